@@ -1,6 +1,7 @@
 package dev.warren.control;
 
 import dev.warren.control.LostTaskDetector.Silent;
+import dev.warren.rabbit.connection.Backoff;
 import dev.warren.rabbit.connection.QueueCounts;
 import dev.warren.rabbit.publish.DelayQueues;
 import java.time.Duration;
@@ -58,7 +59,7 @@ final class LostTaskSearch {
    */
   static final Duration OVERDUE = Duration.ofMinutes(15);
 
-  private static final Duration LONGEST_TIMEOUT = Duration.ofMinutes(10);
+  private static final Backoff PROBE_TIMEOUT = new Backoff(FIRST_TIMEOUT, Duration.ofMinutes(10));
   private static final int MOST_PROBES = 16;
 
   /** The largest number of tasks in one round: some 2 MB to each worker. */
@@ -79,7 +80,7 @@ final class LostTaskSearch {
   /** When each unanswered probe was made, the oldest first. */
   private final Map<String, Long> probes = new LinkedHashMap<>();
 
-  private Duration timeout = FIRST_TIMEOUT;
+  private int timeouts; // of probes in a row
   private final Map<String, Trace> traces = new HashMap<>();
   private List<Silent> silent = List.of();
   private DelayQueues.Look delays = new DelayQueues.Look(0, 0, 0);
@@ -107,7 +108,7 @@ final class LostTaskSearch {
     if (look.ready() == 0) {
       goneBefore = now;
       probes.clear();
-      timeout = FIRST_TIMEOUT;
+      timeouts = 0;
     }
     return asked(now)
         .filter(this::isGone)
@@ -182,11 +183,10 @@ final class LostTaskSearch {
     }
     if (!probes.isEmpty()) {
       long newest = probes.values().stream().reduce((first, second) -> second).orElse(now);
-      if (now - newest < timeout.toNanos()) {
+      if (now - newest < PROBE_TIMEOUT.after(timeouts + 1L).toNanos()) {
         return null;
       }
-      Duration doubled = timeout.multipliedBy(2); // the probe itself may have been purged
-      timeout = doubled.compareTo(LONGEST_TIMEOUT) < 0 ? doubled : LONGEST_TIMEOUT;
+      timeouts++; // the probe itself may have been purged
     }
     if (probes.size() >= MOST_PROBES) {
       probes.remove(probes.keySet().iterator().next());
@@ -211,7 +211,7 @@ final class LostTaskSearch {
       goneBefore = made;
     }
     probes.values().removeIf(other -> other - made <= 0);
-    timeout = FIRST_TIMEOUT;
+    timeouts = 0;
     return true;
   }
 

@@ -1,8 +1,10 @@
 package dev.warren.producer.store.jdbc;
 
+import dev.warren.rabbit.connection.Backoff;
 import dev.warren.wire.codec.Causes;
 import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
+import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -24,10 +26,10 @@ final class Migration implements FlywayMigrationStrategy, DisposableBean {
 
   private static final Logger log = LoggerFactory.getLogger(Migration.class);
 
-  private static final long FIRST_PAUSE_MILLIS = 500;
-  private static final long LONGEST_PAUSE_MILLIS = 5000;
+  private static final Duration FIRST_PAUSE = Duration.ofMillis(500);
+  private static final Duration LONGEST_PAUSE = Duration.ofSeconds(5);
 
-  private static final long PATIENCE_NANOS = 10_000_000_000L;
+  private static final long OPEN_TIMEOUT_NANOS = 10_000_000_000L;
 
   private static final int H2_IN_USE = 90020;
   private static final String NO_CONNECTION = "08";
@@ -60,26 +62,25 @@ final class Migration implements FlywayMigrationStrategy, DisposableBean {
     long begin = System.nanoTime();
     SQLException cause = tryOnce(flyway);
     while (cause instanceof SQLTransientConnectionException
-        && System.nanoTime() - begin < PATIENCE_NANOS) {
+        && System.nanoTime() - begin < OPEN_TIMEOUT_NANOS) {
       cause = tryOnce(flyway); // a busy machine takes its time to open even a file
     }
     if (cause != null) {
       log.warn("Database not available yet ({}); retrying", cause.getMessage());
-      Thread thread = new Thread(() -> goOn(flyway), "warren-migration");
+      Thread thread = new Thread(() -> retry(flyway), "warren-migration");
       thread.setDaemon(true);
       thread.start();
     }
   }
 
-  private void goOn(Flyway flyway) {
+  private void retry(Flyway flyway) {
     try {
-      long pause = FIRST_PAUSE_MILLIS;
-      while (!closed.await(pause, TimeUnit.MILLISECONDS)) {
+      Backoff backoff = new Backoff(FIRST_PAUSE, LONGEST_PAUSE);
+      while (!closed.await(backoff.next().toMillis(), TimeUnit.MILLISECONDS)) {
         if (tryOnce(flyway) == null) {
           log.info("Database available");
           return;
         }
-        pause = Math.min(LONGEST_PAUSE_MILLIS, 2 * pause);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -91,7 +92,7 @@ final class Migration implements FlywayMigrationStrategy, DisposableBean {
   /** Returns null after a successful migration, or the reason for a retry. */
   private @Nullable SQLException tryOnce(Flyway flyway) {
     try {
-      migrateAndTell(flyway);
+      migrateAndLog(flyway);
       return null;
     } catch (FlywayException e) {
       SQLException cause = sqlCause(e);
@@ -120,7 +121,7 @@ final class Migration implements FlywayMigrationStrategy, DisposableBean {
     }
   }
 
-  private static void migrateAndTell(Flyway flyway) {
+  private static void migrateAndLog(Flyway flyway) {
     int pending = flyway.info().pending().length;
     if (pending > 0) {
       log.info("Migrating the database's tables: {} steps; this may take a while", pending);

@@ -1,13 +1,12 @@
 package dev.warren.producer.store.state;
 
+import dev.warren.rabbit.connection.Backoff;
 import java.time.Duration;
 
 /** The back-off between the attempts of a task. */
 final class RetryBackoff {
 
-  private static final long FIRST_MILLIS = 1000;
-  private static final long LONGEST_MILLIS = 10 * 60 * 1000;
-  private static final int MOST_DOUBLINGS = 20;
+  private static final Backoff BACKOFF = new Backoff(Duration.ofSeconds(1), Duration.ofMinutes(10));
   private static final double JITTER = 0.2;
 
   private RetryBackoff() {}
@@ -20,8 +19,7 @@ final class RetryBackoff {
    * @param jitter from 0, the shortest delay, to 1, the longest
    */
   static Duration before(int retry, double jitter) {
-    long whole =
-        Math.min(LONGEST_MILLIS, FIRST_MILLIS << Math.min(MOST_DOUBLINGS, Math.max(0, retry - 1)));
+    long whole = BACKOFF.after(Math.max(1, retry)).toMillis();
     return Duration.ofMillis(Math.round(whole * (1 + JITTER * (2 * jitter - 1))));
   }
 }
