@@ -6,7 +6,6 @@ import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -29,12 +28,15 @@ final class Applications {
   private final Checkout checkout;
   private final Log log;
   private final Map<String, String> environment = new HashMap<>();
+  private final ExtractedJar producer;
+  private final ExtractedJar worker;
+  private final Thread archiver = new Thread(this::archive, "archiver");
   private final Path run;
   private final int managementPort;
   private volatile @Nullable String refusal;
 
   Applications(UpOptions options, Broker broker, Checkout checkout, Ports ports, Log log)
-      throws IOException {
+      throws IOException, InterruptedException {
     this.options = options;
     this.checkout = checkout;
     this.log = log;
@@ -47,10 +49,39 @@ final class Applications {
     if (options.queueType != null) {
       environment.put("WARREN_QUEUES_TASKS_TYPE", options.queueType.name().toLowerCase());
     }
-    // A later build must not change what runs.
     Path root = checkout.root();
-    Files.copy(root.resolve(Build.PRODUCER), producerJar(), StandardCopyOption.REPLACE_EXISTING);
-    Files.copy(root.resolve(Build.WORKER), workerJar(), StandardCopyOption.REPLACE_EXISTING);
+    this.producer = ExtractedJar.of(root.resolve(Build.PRODUCER), checkout.file("code/producer"));
+    this.worker = ExtractedJar.of(root.resolve(Build.WORKER), checkout.file("code/worker"));
+  }
+
+  /** Begins to make the archives of classes that are missing, so that later starts are faster. */
+  void beginArchiving() {
+    archiver.start();
+  }
+
+  /** Ends a trial start that is under way. The next stack tries again. */
+  void endArchiving() {
+    archiver.interrupt();
+    try {
+      archiver.join();
+    } catch (InterruptedException e) {
+      // another signal; the trial start ends with this process
+    }
+  }
+
+  private void archive() {
+    try {
+      for (ExtractedJar code : List.of(worker, producer)) {
+        if (code.archiveClasses()) {
+          log.say(
+              "%s starts faster from now on: its classes are archived", code.jar().getFileName());
+        }
+      }
+    } catch (IOException e) {
+      log.say("starts stay as slow as this one, because classes cannot be archived: %s", e);
+    } catch (InterruptedException e) {
+      // the stack stops
+    }
   }
 
   int managementPort() {
@@ -63,16 +94,15 @@ final class Applications {
   }
 
   Service producer() {
-    List<String> command =
-        java(
-            producerJar(),
+    List<String> arguments =
+        List.of(
             "--server.port=" + options.httpPort,
             "--management.server.port=" + managementPort,
             "--warren.producer.data=" + checkout.file("producer"),
             "--warren.producer.observe=tasks");
     return new Service(
         "producer",
-        () -> start("producer", command),
+        () -> start("producer", producer, arguments),
         this::producerIsReady,
         "Accepted tasks are in its database. ",
         log);
@@ -82,48 +112,33 @@ final class Applications {
     String name = "worker-" + number;
     Path ready = run.resolve(name + ".ready");
     // A task that this worker does not know waits a minute for a worker of the user's that does.
-    List<String> command =
-        java(
-            workerJar(),
-            "--warren.worker.ready-file=" + ready,
-            "--warren.worker.unknown-task-ttl=60s");
+    List<String> arguments =
+        new ArrayList<>(
+            List.of("--warren.worker.ready-file=" + ready, "--warren.worker.unknown-task-ttl=60s"));
     if (options.concurrency != null) {
-      command.add("--warren.worker.concurrency=" + options.concurrency);
+      arguments.add("--warren.worker.concurrency=" + options.concurrency);
     }
     return new Service(
         name,
         () -> {
           ready.toFile().delete();
-          return start(name, command);
+          return start(name, worker, arguments);
         },
         () -> Files.exists(ready),
         "Its unfinished tasks return to the queue. ",
         log);
   }
 
-  private Path producerJar() {
-    return run.resolve("producer.jar");
-  }
-
-  private Path workerJar() {
-    return run.resolve("worker.jar");
-  }
-
-  private List<String> java(Path jar, String... arguments) {
-    List<String> command =
-        new ArrayList<>(
-            List.of(
-                Machine.java(),
-                "-XX:+ExitOnOutOfMemoryError",
-                "-jar",
-                jar.toString(),
-                "--spring.main.banner-mode=off",
-                "--spring.output.ansi.enabled=" + (log.hasColours() ? "always" : "never")));
-    command.addAll(List.of(arguments));
-    return command;
-  }
-
-  private StackProcess start(String name, List<String> command) {
+  private StackProcess start(String name, ExtractedJar code, List<String> arguments) {
+    List<String> command = new ArrayList<>(List.of(Machine.java(), "-XX:+ExitOnOutOfMemoryError"));
+    command.addAll(code.jvmOptions());
+    command.addAll(
+        List.of(
+            "-jar",
+            code.jar().toString(),
+            "--spring.main.banner-mode=off",
+            "--spring.output.ansi.enabled=" + (log.hasColours() ? "always" : "never")));
+    command.addAll(arguments);
     return StackProcess.start(name, Launch.of(command, environment), line -> output(name, line));
   }
 

@@ -89,6 +89,7 @@ final class Stack {
       awaitReady(worker, APPLICATION_LIMIT);
     }
     checkout.write("api.url", "http://127.0.0.1:" + options.httpPort);
+    started.beginArchiving();
   }
 
   private static void requireFreePort(int port, String option) {
@@ -215,6 +216,9 @@ final class Stack {
     Thread.interrupted(); // the signal is handled
     if (!all().isEmpty()) {
       log.say("stopping: workers, then producer, then broker");
+    }
+    if (applications != null) {
+      applications.endArchiving();
     }
     stop(workers);
     stop(producer == null ? List.of() : List.of(producer));

@@ -143,6 +143,11 @@ final class StackProcess {
     return ended;
   }
 
+  /** Returns whether the process has ended with exit status 0. */
+  boolean hasSucceeded() {
+    return !process.isAlive() && process.exitValue() == 0;
+  }
+
   /** Describes how the process ended; null while it is alive. */
   @Nullable String end() {
     if (process.isAlive()) {
