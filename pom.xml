@@ -59,7 +59,8 @@
   <properties>
     <java.version>17</java.version>
     <!-- Tests run for seconds: the second compiler costs more than it gives. -->
-    <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
+    <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=128m -XX:+UseSerialGC ${test.pages}</argLine>
+    <test.pages/>
     <module.name>dev.warren.application</module.name>
     <surefire.skip>${skipTests}</surefire.skip>
     <skipTests>false</skipTests>
@@ -413,6 +414,18 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <profile>
+      <!-- Page faults are slow in virtual machines. Only the JVM for Linux knows this option. -->
+      <id>huge-pages-for-tests</id>
+      <activation>
+        <file>
+          <exists>/sys/kernel/mm/transparent_hugepage/enabled</exists>
+        </file>
+      </activation>
+      <properties>
+        <test.pages>-XX:+UseTransparentHugePages</test.pages>
+      </properties>
     </profile>
     <profile>
       <id>format-is-checked-on-17</id>

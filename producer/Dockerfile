@@ -1,10 +1,12 @@
 # Built from the project's root: docker build -f producer/Dockerfile .
 
 FROM maven:3-eclipse-temurin-25 AS build
+# examples/demo-worker/Dockerfile begins with the same steps, so both images share one build.
 WORKDIR /src
+# A build is too short for the optimising compiler to pay.
+ENV MAVEN_OPTS="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC"
 # The POMs first, and a build without sources: the layer with all that Maven fetches is made again
 # only when a POM changes. Other modules are struck from the list: they have no part in the images.
-# Up to here examples/demo-worker/Dockerfile says the same, so both share that layer.
 COPY pom.xml ./
 COPY common/pom.xml common/
 COPY worker/pom.xml worker/
@@ -13,9 +15,11 @@ COPY examples/demo-worker/pom.xml examples/demo-worker/
 RUN sed -i -E '/<module>/ { />(common|worker|producer|examples\/demo-worker)</ !d }' pom.xml \
  && mvn -q -B package -DskipTests -Dspotless.check.skip=true && rm -r */target examples/*/target
 COPY common/src common/src
+COPY worker/src worker/src
 COPY producer/src producer/src
-RUN mvn -q -B -pl producer -am package -DskipTests -Dspotless.check.skip=true \
- && java -Djarmode=tools -jar producer/target/warren-producer-app.jar extract --layers --destination /app
+COPY examples/demo-worker/src examples/demo-worker/src
+RUN mvn -q -B package -DskipTests -Dspotless.check.skip=true
+RUN java -Djarmode=tools -jar producer/target/warren-producer-app.jar extract --layers --destination /app
 
 FROM eclipse-temurin:25-jre
 WORKDIR /app
@@ -37,6 +41,6 @@ EXPOSE 8080
 # have no curl.
 HEALTHCHECK --start-period=60s --interval=5s --timeout=5s --retries=6 \
   CMD ["bash", "-c", "exec 3<>/dev/tcp/127.0.0.1/8081 && printf 'GET /actuator/health/readiness HTTP/1.0\\r\\nHost: localhost\\r\\n\\r\\n' >&3 && read -r -t 4 status <&3 && [[ $status == *' 200'* ]]"]
-# Flags here and not in JAVA_TOOL_OPTIONS, which stays free for whoever runs the image.
+# Flags here and not in JAVA_TOOL_OPTIONS, which stays free for the users of the image.
 ENTRYPOINT ["java", "-XX:MaxRAMPercentage=75", "-XX:+ExitOnOutOfMemoryError", \
   "-XX:AOTCache=classes.aot", "-Xlog:aot*=off", "-jar", "warren-producer-app.jar"]

@@ -1,10 +1,12 @@
 # Built from the project's root: docker build -f examples/demo-worker/Dockerfile .
 
 FROM maven:3-eclipse-temurin-25 AS build
+# producer/Dockerfile begins with the same steps, so both images share one build.
 WORKDIR /src
+# A build is too short for the optimising compiler to pay.
+ENV MAVEN_OPTS="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC"
 # The POMs first, and a build without sources: the layer with all that Maven fetches is made again
 # only when a POM changes. Other modules are struck from the list: they have no part in the images.
-# Up to here producer/Dockerfile says the same, so both share that layer.
 COPY pom.xml ./
 COPY common/pom.xml common/
 COPY worker/pom.xml worker/
@@ -14,9 +16,10 @@ RUN sed -i -E '/<module>/ { />(common|worker|producer|examples\/demo-worker)</ !
  && mvn -q -B package -DskipTests -Dspotless.check.skip=true && rm -r */target examples/*/target
 COPY common/src common/src
 COPY worker/src worker/src
+COPY producer/src producer/src
 COPY examples/demo-worker/src examples/demo-worker/src
-RUN mvn -q -B -pl examples/demo-worker -am package -DskipTests -Dspotless.check.skip=true \
- && java -Djarmode=tools -jar examples/demo-worker/target/warren-demo-worker.jar extract --layers --destination /app
+RUN mvn -q -B package -DskipTests -Dspotless.check.skip=true
+RUN java -Djarmode=tools -jar examples/demo-worker/target/warren-demo-worker.jar extract --layers --destination /app
 
 FROM eclipse-temurin:25-jre
 WORKDIR /app
