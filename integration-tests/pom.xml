@@ -121,25 +121,30 @@
             <include>**/*Test.java</include>
           </includes>
           <groups>${it.groups}</groups>
+          <systemPropertyVariables>
+            <!-- Applications in the JVM of the tests leave its logging as it is. -->
+            <org.springframework.boot.logging.LoggingSystem>none</org.springframework.boot.logging.LoggingSystem>
+          </systemPropertyVariables>
           <forkedProcessTimeoutInSeconds>${it.timeout}</forkedProcessTimeoutInSeconds>
         </configuration>
         <executions>
           <execution>
             <id>default</id><!-- the parent's, which verifies the results of both as well -->
             <configuration>
-              <excludedGroups>alone,${it.excludedGroups}</excludedGroups>
+              <excludedGroups>campaign,${it.excludedGroups}</excludedGroups>
               <!-- Much of the time is spent waiting for what must not happen. -->
-              <forkCount>4</forkCount>
+              <forkCount>5</forkCount>
             </configuration>
           </execution>
           <execution>
-            <id>alone</id>
+            <id>campaign</id>
             <goals>
               <goal>integration-test</goal>
             </goals>
             <configuration>
-              <groups>alone</groups>
+              <groups>campaign</groups>
               <excludedGroups>${it.excludedGroups}</excludedGroups>
+              <forkCount>2</forkCount>
             </configuration>
           </execution>
         </executions>

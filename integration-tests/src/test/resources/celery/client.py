@@ -231,7 +231,8 @@ def expired():
 @case
 def expired_in_its_queue():
     """a task that expires while it waits in its queue is revoked"""
-    busy = [app.send_task("t.sleep", args=[0.5]) for _ in range(40)]
+    # Longer than the expiry, because a task may overtake others that a worker has prefetched.
+    busy = [app.send_task("t.sleep", args=[2]) for _ in range(10)]
     results = [app.send_task("t.add", args=[1, 1], expires=1) for _ in range(3)]
     for result in results:
         assert "expired" in str(fails(result, "TaskRevokedError"))
@@ -702,7 +703,7 @@ def full_queue_of_a_stock_client():
 
 @case
 def declared_otherwise():
-    """a client that declares Warren's queue in its own way is told which argument differs"""
+    """a client that declares Warren's queue in its own way learns which argument differs"""
     try:
         bounded(declares=True).send_task("t.add", args=[1, 1])
     except Exception as e:

@@ -11,6 +11,7 @@ import dev.warren.WorkerPool;
 import dev.warren.it.journal.Journal;
 import dev.warren.it.journal.JournalWorker;
 import dev.warren.it.kit.Deadline;
+import dev.warren.it.kit.EmbeddedWorker;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.WorkerProcess;
 import java.nio.file.Path;
@@ -59,7 +60,7 @@ class BoundTest {
 
   @Test
   void whatWaitsAndWhatIsHeldStaysWithinTheBoundAfterACountdown() throws Exception {
-    try (WorkerProcess worker = worker(queue).startReady()) {
+    try (EmbeddedWorker worker = worker(queue).startEmbedded()) {
       WorkerPool pool = warren.pool(queue);
       AsyncResult<String> later = pool.applyAsync(task("later").countdown(Duration.ofSeconds(2)));
 
@@ -74,7 +75,7 @@ class BoundTest {
 
   @Test
   void whatWaitsAndWhatIsHeldStaysWithinTheBoundsOfSeveralQueues() throws Exception {
-    try (WorkerProcess worker = worker(queue + ":3," + other).startReady()) {
+    try (EmbeddedWorker worker = worker(queue + ":3," + other).startEmbedded()) {
       fill(List.of(warren.pool(queue), warren.pool(other)));
 
       int heldOfNew = SLOTS * ((1 + 3) + (1 + 1));

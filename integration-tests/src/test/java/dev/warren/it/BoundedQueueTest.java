@@ -12,6 +12,8 @@ import dev.warren.WarrenException.QueueFullException;
 import dev.warren.WarrenSettings;
 import dev.warren.WorkerPool;
 import dev.warren.it.kit.Deadline;
+import dev.warren.it.kit.EmbeddedProducer;
+import dev.warren.it.kit.EmbeddedWorker;
 import dev.warren.it.kit.ProducerProcess;
 import dev.warren.it.kit.Rest;
 import dev.warren.it.kit.TaskApi;
@@ -35,7 +37,7 @@ class BoundedQueueTest {
 
   @Test
   void theTaskBeyondTheBoundIsAnswered429AndTheOthersRunLater() {
-    try (ProducerProcess producer = ProducerProcess.on(uri).queue(queue, BOUND).startReady()) {
+    try (EmbeddedProducer producer = ProducerProcess.on(uri).queue(queue, BOUND).startEmbedded()) {
       TaskApi tasks = producer.tasks();
       assertThat(tasks.queue(queue).path("empty").asBoolean()).isTrue();
       List<String> ids = new ArrayList<>();
@@ -55,7 +57,7 @@ class BoundedQueueTest {
       assertThat(full.path("empty").asBoolean()).isFalse();
       assertThat(full.path("consumers").asInt()).isZero();
 
-      try (WorkerProcess worker = WorkerProcess.on(uri).queue(queue, BOUND).start()) {
+      try (EmbeddedWorker worker = WorkerProcess.on(uri).queue(queue, BOUND).startEmbedded()) {
         for (int i = 0; i < BOUND; i++) {
           JsonNode done = tasks.awaitDone(ids.get(i), Deadline.APP_START);
           assertThat(done.path("result").asInt()).isEqualTo(i);
@@ -93,7 +95,7 @@ class BoundedQueueTest {
       assertThat(full.isFull()).isTrue();
       assertThat(full.size()).isEqualTo(BOUND);
 
-      try (WorkerProcess worker = WorkerProcess.on(uri).queue(queue, BOUND).start()) {
+      try (EmbeddedWorker worker = WorkerProcess.on(uri).queue(queue, BOUND).startEmbedded()) {
         for (int i = 0; i < BOUND; i++) {
           assertThat(accepted.get(i).get(Deadline.APP_START)).isEqualTo(i);
         }

@@ -9,6 +9,8 @@ import dev.warren.it.journal.Journal;
 import dev.warren.it.journal.JournalWorker;
 import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
+import dev.warren.it.kit.EmbeddedProducer;
+import dev.warren.it.kit.EmbeddedWorker;
 import dev.warren.it.kit.PlainAmqp;
 import dev.warren.it.kit.ProducerProcess;
 import dev.warren.it.kit.Rest;
@@ -50,8 +52,8 @@ class BrokerFaultsTest {
   private static final Duration SOON = Duration.ofSeconds(8);
 
   @AutoClose private static TestBroker broker;
-  @AutoClose private static WorkerProcess worker;
-  @AutoClose private static ProducerProcess producer;
+  @AutoClose private static EmbeddedWorker worker;
+  @AutoClose private static EmbeddedProducer producer;
   @AutoClose private static Warren warren;
 
   private final TaskApi tasks = producer.tasks();
@@ -61,9 +63,9 @@ class BrokerFaultsTest {
   @BeforeAll
   static void start() {
     broker = TestBroker.own();
-    worker = WorkerProcess.on(broker.uri()).queue(QUEUE).running(JournalWorker.class).start();
-    producer = ProducerProcess.on(broker.uri()).queue(QUEUE).startReady();
-    worker.awaitReady();
+    worker =
+        WorkerProcess.on(broker.uri()).queue(QUEUE).running(JournalWorker.class).startEmbedded();
+    producer = ProducerProcess.on(broker.uri()).queue(QUEUE).startEmbedded();
     warren = Warren.connect(broker.uri());
   }
 
@@ -97,13 +99,13 @@ class BrokerFaultsTest {
     String full = TestBroker.uniqueName("full");
     Journal journal = Journal.in(folder);
     Map<String, AsyncResult<String>> handles = new LinkedHashMap<>();
-    try (WorkerProcess busy =
+    try (EmbeddedWorker busy =
         WorkerProcess.on(broker.uri())
             .queue(full)
             .concurrency(SLOTS)
             .set("warren.queues." + full + ".max-length", FEW)
             .running(JournalWorker.class)
-            .startReady()) {
+            .startEmbedded()) {
       warren.pool(full);
       broker.restart(); // as above
       Deadline.await("it takes tasks again", Deadline.HEALED, busy::isReady);

@@ -14,12 +14,16 @@ import dev.warren.AsyncResult;
 import dev.warren.BoundedQueue;
 import dev.warren.Chord;
 import dev.warren.Group;
+import dev.warren.ProcessPoolSettings;
 import dev.warren.TaskCall;
 import dev.warren.TaskRef;
 import dev.warren.Warren;
 import dev.warren.WorkerPool;
 import dev.warren.it.kit.BrokerUsers;
 import dev.warren.it.kit.Deadline;
+import dev.warren.it.kit.EmbeddedProducer;
+import dev.warren.it.kit.EmbeddedWorker;
+import dev.warren.it.kit.PackagedPool;
 import dev.warren.it.kit.PlainAmqp;
 import dev.warren.it.kit.ProducerProcess;
 import dev.warren.it.kit.TaskApi;
@@ -83,8 +87,8 @@ class BrokerPermissionsTest {
   private static final Duration PROCESS_START = Deadline.APP_START.multipliedBy(2);
 
   private static BrokerUsers users;
-  private static WorkerProcess worker;
-  private static ProducerProcess producer;
+  private static EmbeddedWorker worker;
+  private static EmbeddedProducer producer;
 
   @BeforeAll
   static void start() {
@@ -93,12 +97,12 @@ class BrokerPermissionsTest {
         WorkerProcess.on(users.uri(WORKER))
             .queue(TASKS, BOUND)
             .set("warren.worker.unknown-task-ttl", "1s")
-            .startReady();
+            .startEmbedded();
     producer =
         ProducerProcess.on(users.uri(PRODUCER))
             .queue(TASKS, BOUND)
             .set("warren.producer.observe", "tasks")
-            .startReady();
+            .startEmbedded();
     try (PlainAmqp admin = PlainAmqp.to(users.uri(ADMIN))) {
       List.of(RESULTS, OBSERVED, REPLIES, COMMANDS, FOREIGN)
           .forEach(queue -> admin.declare(queue, Map.of()));
@@ -258,7 +262,8 @@ class BrokerPermissionsTest {
       assertThat(queue.take(Deadline.TASK)).isEqualTo("item");
 
       assertThatAWorkerHasTheBrokerHoldTasks(warren);
-      WorkerPool own = warren.pool(1, ProcessTasks.class);
+      WorkerPool own =
+          PackagedPool.of(warren, ProcessPoolSettings.of(1).running(ProcessTasks.class));
       assertThat(own.applyAsync(PID, 0).get(PROCESS_START))
           .isPositive()
           .isNotEqualTo(ProcessHandle.current().pid());

@@ -11,6 +11,7 @@ import dev.warren.it.journal.Journal;
 import dev.warren.it.journal.JournalWorker;
 import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
+import dev.warren.it.kit.EmbeddedWorker;
 import dev.warren.it.kit.PlainAmqp;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.WorkerProcess;
@@ -55,8 +56,8 @@ class CancelAheadTest {
             broker.ctl("list_queues", "name", "messages").contains("warren.revoked\t2") ? 1 : null);
 
     AsyncResult<String> last = submit(journal, "last");
-    try (WorkerProcess worker =
-        WorkerProcess.on(broker.uri()).queue(queue).running(JournalWorker.class).startReady()) {
+    try (EmbeddedWorker worker =
+        WorkerProcess.on(broker.uri()).queue(queue).running(JournalWorker.class).startEmbedded()) {
       assertThat(last.get(Deadline.HEALED)).isEqualTo("last");
       assertThat(worker.isAlive()).isTrue();
     }
@@ -72,8 +73,11 @@ class CancelAheadTest {
     warren.pool(other);
     try (PlainAmqp amqp = PlainAmqp.to(broker.uri())) {
       String replies = amqp.replyQueue();
-      try (WorkerProcess mover =
-          WorkerProcess.on(broker.uri()).queue(queue).running(JournalWorker.class).startReady()) {
+      try (EmbeddedWorker mover =
+          WorkerProcess.on(broker.uri())
+              .queue(queue)
+              .running(JournalWorker.class)
+              .startEmbedded()) {
         Deadline.await("levels are there", Deadline.TASK, () -> amqp.exists("warren.delay.4096s"));
         putDelayed(amqp, id, other, journal, replies);
         Deadline.await("it is held", Deadline.TASK, () -> amqp.count("warren.delay.2048s") == 0);
@@ -93,8 +97,11 @@ class CancelAheadTest {
       }
       amqp.delete("warren.revoked");
 
-      try (WorkerProcess worker =
-          WorkerProcess.on(broker.uri()).queue(other).running(JournalWorker.class).startReady()) {
+      try (EmbeddedWorker worker =
+          WorkerProcess.on(broker.uri())
+              .queue(other)
+              .running(JournalWorker.class)
+              .startEmbedded()) {
         assertThat(new String(amqp.awaitOne(replies, Deadline.TASK).getBody(), UTF_8))
             .contains("REVOKED");
         assertThat(worker.isAlive()).isTrue();

@@ -13,6 +13,7 @@ import dev.warren.WorkerPool;
 import dev.warren.it.journal.Journal;
 import dev.warren.it.journal.JournalWorker;
 import dev.warren.it.kit.Deadline;
+import dev.warren.it.kit.EmbeddedWorker;
 import dev.warren.it.kit.PlainAmqp;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.WorkerProcess;
@@ -36,7 +37,7 @@ class CancelTest {
 
   @TempDir private Path folder;
   private Journal journal;
-  private WorkerProcess worker;
+  private EmbeddedWorker worker;
   private Warren warren;
   private WorkerPool pool;
 
@@ -54,12 +55,12 @@ class CancelTest {
     worker.close();
   }
 
-  private WorkerProcess worker() {
+  private EmbeddedWorker worker() {
     return WorkerProcess.on(uri)
         .queue(queue)
         .concurrency(1)
         .running(JournalWorker.class)
-        .startReady();
+        .startEmbedded();
   }
 
   @Test
@@ -79,7 +80,7 @@ class CancelTest {
   /** The revocation is kept for workers that are started later. */
   @Test
   void aTaskThatIsCancelledWhileThereIsNoWorkerNeverRuns() throws Exception {
-    worker.kill9();
+    worker.close();
     AsyncResult<String> unwanted = submit("unwanted", 0);
     unwanted.acceptance().join();
 
@@ -130,13 +131,14 @@ class CancelTest {
   @Test
   void anotherWorkerGoesOn() throws Exception {
     AsyncResult<String> unwanted = begin("unwanted", LONG);
-    try (WorkerProcess second = worker()) {
+    try (EmbeddedWorker second = worker()) {
       AsyncResult<String> wanted = begin("wanted", 2_000);
-      assertThat(journal.begunBy(second.pid())).containsExactly("wanted");
 
       unwanted.cancel();
 
       assertThat(wanted.get(Deadline.TASK)).isEqualTo("wanted");
+      assertThat(second.isReady()).isTrue();
+      assertThat(journal.begun()).containsExactly("unwanted", "wanted");
     }
   }
 

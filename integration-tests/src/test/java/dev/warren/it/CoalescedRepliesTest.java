@@ -13,6 +13,7 @@ import dev.warren.WarrenSettings;
 import dev.warren.WorkerPool;
 import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
+import dev.warren.it.kit.EmbeddedWorker;
 import dev.warren.it.kit.PlainAmqp;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.WorkerProcess;
@@ -40,12 +41,12 @@ class CoalescedRepliesTest {
   private static final TaskRef<Integer> WORD_COUNT = TaskRef.of("text.word_count", Integer.class);
   private static final int MANY = 2_000;
 
-  @AutoClose private static WorkerProcess worker;
+  @AutoClose private static EmbeddedWorker worker;
   @AutoClose private static PlainAmqp amqp;
 
   @BeforeAll
   static void start() {
-    worker = WorkerProcess.on(URI).queue(QUEUE).startReady();
+    worker = WorkerProcess.on(URI).queue(QUEUE).startEmbedded();
     amqp = PlainAmqp.to(URI);
   }
 
@@ -148,7 +149,7 @@ class CoalescedRepliesTest {
       amqp.put(queue, properties, "[[\"a b\"], {}, {}]".getBytes(StandardCharsets.UTF_8));
     }
     List<WireMessage> all = new ArrayList<>();
-    try (WorkerProcess own = WorkerProcess.on(URI).queue(queue).startReady()) {
+    try (EmbeddedWorker own = WorkerProcess.on(URI).queue(queue).startEmbedded()) {
       Deadline.await(
           "all have come",
           Deadline.TASK,

@@ -3,6 +3,7 @@ package dev.warren.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.it.kit.Deadline;
+import dev.warren.it.kit.EmbeddedProducer;
 import dev.warren.it.kit.ProducerProcess;
 import dev.warren.it.kit.TaskApi;
 import dev.warren.it.kit.TestBroker;
@@ -25,7 +26,7 @@ class DemoWorkerTest {
   private static final String QUEUE = TestBroker.uniqueName("demo");
 
   @AutoClose private static WorkerProcess worker;
-  @AutoClose private static ProducerProcess producer;
+  @AutoClose private static EmbeddedProducer producer;
 
   private final TaskApi tasks = producer.tasks();
 
@@ -33,7 +34,7 @@ class DemoWorkerTest {
   static void start() {
     String uri = TestBroker.shared().uri();
     worker = WorkerProcess.on(uri).queue(QUEUE).start();
-    producer = ProducerProcess.on(uri).queue(QUEUE).startReady();
+    producer = ProducerProcess.on(uri).queue(QUEUE).startEmbedded();
     worker.awaitReady();
   }
 

@@ -10,6 +10,7 @@ import dev.warren.it.journal.Journal;
 import dev.warren.it.journal.JournalWorker;
 import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
+import dev.warren.it.kit.EmbeddedWorker;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.WorkerProcess;
 import java.nio.file.Path;
@@ -36,7 +37,7 @@ class DrainTest {
   void onSigtermRunningTasksEndOnceAndTheOthersGoToAnotherWorker() throws Exception {
     Journal journal = Journal.in(folder);
     try (WorkerProcess leaving = worker().start();
-        WorkerProcess staying = worker().startReady();
+        EmbeddedWorker staying = worker().startEmbedded();
         Warren warren = Warren.connect(uri)) {
       leaving.awaitReady();
       Map<String, AsyncResult<String>> handles = submit(warren.pool(queue), journal, 20, 600);
@@ -67,7 +68,7 @@ class DrainTest {
 
       assertThat(leaving.awaitExit()).isZero();
       assertThat(handles.get("k0").isReady()).isFalse();
-      try (WorkerProcess next = worker().start()) {
+      try (EmbeddedWorker next = worker().startEmbedded()) {
         assertThat(handles.get("k0").get(Deadline.HEALED)).isEqualTo("k0");
         assertThat(journal.begunBy(next.pid())).containsExactly("k0");
       }

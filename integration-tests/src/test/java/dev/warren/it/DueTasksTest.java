@@ -6,6 +6,7 @@ import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.it.journal.Journal;
 import dev.warren.it.journal.JournalWorker;
 import dev.warren.it.kit.Deadline;
+import dev.warren.it.kit.EmbeddedWorker;
 import dev.warren.it.kit.PlainAmqp;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.WorkerProcess;
@@ -35,7 +36,7 @@ class DueTasksTest {
       put(queue, journal, "long", 10_000);
       Deadline.await(
           "the only slot is busy", Deadline.TASK, () -> journal.runningIn(busy.pid()) == 1);
-      try (WorkerProcess idle = worker().startReady()) {
+      try (EmbeddedWorker idle = worker().startEmbedded()) {
         for (String key : List.of("a", "b", "c", "d")) {
           put(queue + ".due", journal, key, 1);
         }

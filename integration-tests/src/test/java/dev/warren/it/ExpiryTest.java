@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.warren.it.journal.Journal;
 import dev.warren.it.journal.JournalWorker;
 import dev.warren.it.kit.Deadline;
+import dev.warren.it.kit.EmbeddedProducer;
+import dev.warren.it.kit.EmbeddedWorker;
 import dev.warren.it.kit.ProducerProcess;
 import dev.warren.it.kit.TaskApi;
 import dev.warren.it.kit.TestBroker;
@@ -27,7 +29,7 @@ class ExpiryTest {
     String uri = TestBroker.shared().uri();
     String queue = TestBroker.uniqueName("expiry");
     Journal journal = Journal.in(folder);
-    try (ProducerProcess producer = ProducerProcess.on(uri).queue(queue).startReady()) {
+    try (EmbeddedProducer producer = ProducerProcess.on(uri).queue(queue).startEmbedded()) {
       TaskApi tasks = producer.tasks();
       Instant soon = Instant.now().plusSeconds(1);
       String expiring =
@@ -46,8 +48,8 @@ class ExpiryTest {
       String lasting = tasks.accepted(Journal.TASK, journal.file(), "lasting", 1);
       Deadline.await("it has expired", Deadline.TASK, () -> Instant.now().isAfter(soon));
 
-      try (WorkerProcess worker =
-          WorkerProcess.on(uri).queue(queue).running(JournalWorker.class).start()) {
+      try (EmbeddedWorker worker =
+          WorkerProcess.on(uri).queue(queue).running(JournalWorker.class).startEmbedded()) {
         JsonNode done = tasks.awaitDone(expiring, Deadline.APP_START);
         assertThat(done.path("state").asString()).isEqualTo("EXPIRED");
         assertThat(done.has("result")).isFalse();

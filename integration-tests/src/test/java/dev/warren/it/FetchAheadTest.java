@@ -6,7 +6,9 @@ import dev.warren.AsyncResult;
 import dev.warren.TaskRef;
 import dev.warren.Warren;
 import dev.warren.WorkerPool;
+import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
+import dev.warren.it.kit.EmbeddedWorker;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.WorkerProcess;
 import java.util.ArrayList;
@@ -31,14 +33,15 @@ class FetchAheadTest {
 
   @Test
   void whatWasFetchedAheadOfASlowTaskRunsInAnIdleWorker() throws Exception {
-    try (WorkerProcess busy = WorkerProcess.on(uri).queue(queue).concurrency(1).startReady()) {
+    try (EmbeddedWorker busy = WorkerProcess.on(uri).queue(queue).concurrency(1).startEmbedded()) {
       AsyncResult<Object> slow = runningAndFetchingAhead();
       List<AsyncResult<Integer>> behind = new ArrayList<>();
       for (int i = 0; i < 20; i++) {
         behind.add(pool.applyAsync(WORD_COUNT, "a b c"));
       }
 
-      try (WorkerProcess idle = WorkerProcess.on(uri).queue(queue).concurrency(1).startReady()) {
+      try (EmbeddedWorker idle =
+          WorkerProcess.on(uri).queue(queue).concurrency(1).startEmbedded()) {
         for (AsyncResult<Integer> one : behind) {
           assertThat(one.get(Deadline.TASK)).isEqualTo(3);
         }
@@ -54,13 +57,13 @@ class FetchAheadTest {
   void aWorkerThatIsKilledLosesNoneOfThem() throws Exception {
     List<AsyncResult<Integer>> all = new ArrayList<>();
     try (WorkerProcess worker = WorkerProcess.on(uri).queue(queue).concurrency(2).startReady()) {
-      for (int i = 0; i < 20_000; i++) {
+      for (int i = 0; i < Ci.count(8_000, 20_000); i++) {
         all.add(pool.applyAsync(WORD_COUNT, "a b c"));
       }
       Deadline.await("some have run", Deadline.TASK, () -> all.get(2_000).isReady());
       worker.kill9();
     }
-    try (WorkerProcess other = WorkerProcess.on(uri).queue(queue).concurrency(2).startReady()) {
+    try (EmbeddedWorker other = WorkerProcess.on(uri).queue(queue).concurrency(2).startEmbedded()) {
       for (AsyncResult<Integer> one : all) {
         assertThat(one.get(Deadline.HEALED)).isEqualTo(3);
       }

@@ -6,6 +6,7 @@ import dev.warren.TaskRef;
 import dev.warren.Warren;
 import dev.warren.WorkerPool;
 import dev.warren.it.kit.Deadline;
+import dev.warren.it.kit.EmbeddedWorker;
 import dev.warren.it.kit.PlainAmqp;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.WorkerProcess;
@@ -22,12 +23,12 @@ class FewChannelsTest {
 
   @Test
   void theWorkerKeepsSomeForItselfAndTellsHowManySlotsTakeTasks() throws Exception {
-    try (WorkerProcess worker =
+    try (EmbeddedWorker worker =
             WorkerProcess.on(uri)
                 .queue(queue)
                 .concurrency(100)
                 .set("spring.rabbitmq.requested-channel-max", 64)
-                .startReady();
+                .startEmbedded();
         Warren warren = Warren.connect(uri);
         PlainAmqp amqp = PlainAmqp.to(uri)) {
       WorkerPool pool = warren.pool(queue);

@@ -16,6 +16,7 @@ import dev.warren.WarrenException.TopologyMismatchException;
 import dev.warren.WarrenSettings;
 import dev.warren.WorkerPool;
 import dev.warren.it.kit.Deadline;
+import dev.warren.it.kit.EmbeddedWorker;
 import dev.warren.it.kit.FreePort;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.WorkerProcess;
@@ -34,14 +35,14 @@ class LibraryFailuresTest {
   private static final TaskRef<String> FAIL = TaskRef.of("demo.fail", String.class);
   private static final TaskRef<Double> SLEEP = TaskRef.of("demo.sleep", Double.class);
 
-  @AutoClose private static WorkerProcess worker;
+  @AutoClose private static EmbeddedWorker worker;
   @AutoClose private static Warren warren;
 
   private final WorkerPool pool = warren.pool(QUEUE);
 
   @BeforeAll
   static void start() {
-    worker = WorkerProcess.on(TestBroker.shared().uri()).queue(QUEUE).startReady();
+    worker = WorkerProcess.on(TestBroker.shared().uri()).queue(QUEUE).startEmbedded();
     warren = Warren.connect(TestBroker.shared().uri());
   }
 

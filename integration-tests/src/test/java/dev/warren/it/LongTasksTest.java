@@ -8,6 +8,7 @@ import dev.warren.Warren;
 import dev.warren.it.journal.Journal;
 import dev.warren.it.journal.JournalWorker;
 import dev.warren.it.kit.Deadline;
+import dev.warren.it.kit.EmbeddedWorker;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.WorkerProcess;
 import java.nio.file.Path;
@@ -52,7 +53,7 @@ class LongTasksTest {
   @Test
   void aTaskThatRunsForLongerThanTheBrokersTimeoutRunsOnce() throws Exception {
     Journal journal = Journal.in(folder);
-    try (WorkerProcess worker = worker().startReady()) {
+    try (EmbeddedWorker worker = worker().startEmbedded()) {
       AsyncResult<Object> result = put(journal, "long", CONSUMER_TIMEOUT.multipliedBy(3));
       for (int i = 0; i < 20; i++) { // beside it, and after it was renewed
         put(journal, "short-" + i, Duration.ofMillis(300)).get(Deadline.TASK);

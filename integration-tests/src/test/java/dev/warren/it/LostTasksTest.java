@@ -12,6 +12,7 @@ import dev.warren.it.journal.Journal;
 import dev.warren.it.journal.JournalWorker;
 import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
+import dev.warren.it.kit.EmbeddedWorker;
 import dev.warren.it.kit.PlainAmqp;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.WorkerProcess;
@@ -63,7 +64,7 @@ class LostTasksTest {
 
   @Test
   void whatWaitsInAQueueThatIsDeletedIsLostAndWhatRunsIsNot() throws Exception {
-    try (WorkerProcess worker = worker(1)) {
+    try (EmbeddedWorker worker = worker(1)) {
       AsyncResult<String> running = begin("running", LONG);
       List<AsyncResult<String>> waiting = submitThree();
 
@@ -77,7 +78,7 @@ class LostTasksTest {
 
   @Test
   void whatWaitsInAQueueThatIsPurgedIsLostAndWhatRunsIsNot() throws Exception {
-    try (WorkerProcess worker = worker(1)) {
+    try (EmbeddedWorker worker = worker(1)) {
       AsyncResult<String> running = begin("running", LONG);
       List<AsyncResult<String>> waiting = submitThree();
 
@@ -100,7 +101,7 @@ class LostTasksTest {
 
   @Test
   void whatIsPurgedIsLostAlthoughOthersKeepTheQueueBusy() throws Exception {
-    try (WorkerProcess worker = worker(1);
+    try (EmbeddedWorker worker = worker(1);
         Warren other = Warren.connect(uri)) {
       AsyncResult<String> running = begin("running", 2_000);
       List<AsyncResult<String>> waiting = submitThree();
@@ -145,7 +146,7 @@ class LostTasksTest {
             .running(JournalWorker.class)
             .startReady()) {
       AsyncResult<String> held = begin("held", LONG);
-      try (WorkerProcess other = worker(1)) {
+      try (EmbeddedWorker other = worker(1)) {
         worker.sigstop();
         assertThat(held.await(Duration.ofSeconds(35))).isFalse();
         worker.sigcont();
@@ -158,7 +159,7 @@ class LostTasksTest {
 
   @Test
   void whatRunsForLongIsNotLost() throws Exception {
-    try (WorkerProcess worker = worker(2)) {
+    try (EmbeddedWorker worker = worker(2)) {
       AsyncResult<String> running = begin("running", LONG);
 
       assertThat(running.get(Deadline.HEALED)).isEqualTo("running");
@@ -186,7 +187,7 @@ class LostTasksTest {
   @Test
   void whatNoWorkerKnowsYetIsNotLost() throws Exception {
     TaskRef<String> unknown = TaskRef.of("not.yet_deployed", String.class);
-    try (WorkerProcess worker = worker(2)) {
+    try (EmbeddedWorker worker = worker(2)) {
       AsyncResult<String> handle = pool.applyAsync(unknown);
 
       assertThat(handle.await(Duration.ofSeconds(40))).isFalse();
@@ -200,7 +201,7 @@ class LostTasksTest {
 
     assertThat(waiting.get(0).await(Duration.ofSeconds(30))).isFalse();
 
-    try (WorkerProcess worker = worker(1)) {
+    try (EmbeddedWorker worker = worker(1)) {
       for (AsyncResult<String> handle : waiting) {
         assertThat(handle.get(Deadline.HEALED)).isEqualTo("waiting");
       }
@@ -208,12 +209,12 @@ class LostTasksTest {
     }
   }
 
-  private WorkerProcess worker(int slots) {
+  private EmbeddedWorker worker(int slots) {
     return WorkerProcess.on(uri)
         .queue(queue)
         .concurrency(slots)
         .running(JournalWorker.class)
-        .startReady();
+        .startEmbedded();
   }
 
   private AsyncResult<String> begin(String key, int millis) {

@@ -8,6 +8,7 @@ import dev.warren.TaskRef;
 import dev.warren.Warren;
 import dev.warren.it.MalformedMessages.Malformed;
 import dev.warren.it.kit.Deadline;
+import dev.warren.it.kit.EmbeddedWorker;
 import dev.warren.it.kit.PlainAmqp;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.WorkerProcess;
@@ -120,7 +121,7 @@ class MalformedMessagesTest {
     amqp.put(other, expiring, "[[\"a b\"], {}, {}]".getBytes(StandardCharsets.UTF_8));
     Deadline.await("it expires", Deadline.TASK, () -> amqp.count(other + ".due") == 1);
 
-    try (WorkerProcess another = startOn(other)) {
+    try (EmbeddedWorker another = startOn(other)) {
       GetResponse kept = amqp.awaitOne(other + ".dead", Deadline.TASK);
       assertThat(kept.getProps().getHeaders().get("x-warren-reason"))
           .asString()
@@ -129,8 +130,8 @@ class MalformedMessagesTest {
     }
   }
 
-  private WorkerProcess startOn(String name) {
-    return WorkerProcess.on(uri).queue(name).startReady();
+  private EmbeddedWorker startOn(String name) {
+    return WorkerProcess.on(uri).queue(name).startEmbedded();
   }
 
   private void theNextTaskRuns() throws Exception {

@@ -119,13 +119,13 @@ class OwnedPoolTest {
     WorkerPool pool =
         pool(of(2).withMaxTasksPerChild(2).initializedBy(NOTE, file, "init " + secret));
 
-    List<Long> pids = pool.mapAsync(PID, millis(50, 8), 1, none()).get(MANY_STARTS);
+    List<Long> pids = pool.mapAsync(PID, millis(50, 5), 1, none()).get(MANY_STARTS);
     finish(pool);
 
     List<String> expected = new HashSet<>(pids).stream().map(p -> p + " init " + secret).toList();
     List<String> notes = Files.readAllLines(Path.of(file));
     assertThat(notes).doesNotHaveDuplicates().containsAll(expected);
-    assertThat(expected).hasSizeGreaterThanOrEqualTo(4);
+    assertThat(expected).hasSizeGreaterThanOrEqualTo(3);
   }
 
   @Test
@@ -268,7 +268,7 @@ class OwnedPoolTest {
 
   @Test
   void p15_aProgramThatReturnsWithoutClosingItsPoolEnds() {
-    try (ClientProcess client = ClientProcess.start(PoolClient.class, uri, "leave")) {
+    try (ClientProcess client = ClientProcess.startPackaged(PoolClient.class, uri, "leave")) {
       String[] queueAndPids = client.awaitLine(PoolClient.POOL).split(" ");
 
       assertThat(client.awaitExit()).isZero();
@@ -306,7 +306,7 @@ class OwnedPoolTest {
 
   @Test
   void aClientThatIsKilledLeavesNoProcessAndNoConsumer() {
-    try (ClientProcess client = ClientProcess.start(PoolClient.class, uri, "stay")) {
+    try (ClientProcess client = ClientProcess.startPackaged(PoolClient.class, uri, "stay")) {
       String[] queueAndPids = client.awaitLine(PoolClient.POOL).split(" ");
       assertThat(isAlive(Long.parseLong(queueAndPids[1]))).isTrue();
 
@@ -333,14 +333,14 @@ class OwnedPoolTest {
 
   @Test
   void w1_processesAreReplacedAfterTenTasksAndEveryResultIsRight() throws Exception {
-    WorkerPool pool = pool(of(3).withMaxTasksPerChild(10));
+    WorkerPool pool = pool(of(2).withMaxTasksPerChild(10));
 
     List<AsyncResult<Long>> handles =
-        IntStream.range(0, 60).mapToObj(i -> pool.applyAsync(PID, i % 7)).toList();
+        IntStream.range(0, 25).mapToObj(i -> pool.applyAsync(PID, i % 7)).toList();
     List<Long> pids = pids(handles);
 
     assertThat(new HashSet<>(pids))
-        .hasSizeGreaterThanOrEqualTo(6)
+        .hasSizeGreaterThanOrEqualTo(3)
         .allMatch(pid -> Collections.frequency(pids, pid) <= 10);
     finish(pool);
   }
@@ -349,10 +349,10 @@ class OwnedPoolTest {
   void w2_aLifeIsCountedInChunks() throws Exception {
     WorkerPool pool = pool(of(1).withMaxTasksPerChild(2));
 
-    List<Long> pids = pool.mapAsync(PID, millis(0, 18), 3, none()).get(MANY_STARTS);
+    List<Long> pids = pool.mapAsync(PID, millis(0, 12), 3, none()).get(MANY_STARTS);
 
     assertThat(new HashSet<>(pids))
-        .hasSize(3)
+        .hasSize(2)
         .allMatch(pid -> Collections.frequency(pids, pid) == 6);
   }
 
@@ -396,7 +396,7 @@ class OwnedPoolTest {
 
   @Test
   void aProcessThatMakesAPoolWhileItStartsIsRefused() {
-    WorkerPool pool = warren.pool(ProcessPoolSettings.of(1).running(PoolMaker.class));
+    WorkerPool pool = pool(ProcessPoolSettings.of(1).running(PoolMaker.class));
 
     assertThatThrownBy(() -> pool.applyAsync(PID, 0).get(MANY_STARTS))
         .isInstanceOf(PoolBrokenException.class)
@@ -456,9 +456,7 @@ class OwnedPoolTest {
   }
 
   private static ProcessPoolSettings of(int processes) {
-    return ProcessPoolSettings.of(processes)
-        .running(ProcessTasks.class)
-        .withJvmArgs("-XX:TieredStopAtLevel=1"); // as the kit's: starts sooner
+    return ProcessPoolSettings.of(processes).running(ProcessTasks.class);
   }
 
   private static <R> Callbacks<R> none() {

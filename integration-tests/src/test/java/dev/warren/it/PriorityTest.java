@@ -13,6 +13,7 @@ import dev.warren.WarrenSettings;
 import dev.warren.it.journal.Journal;
 import dev.warren.it.journal.JournalWorker;
 import dev.warren.it.kit.Deadline;
+import dev.warren.it.kit.EmbeddedWorker;
 import dev.warren.it.kit.PlainAmqp;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.WorkerProcess;
@@ -53,7 +54,7 @@ class PriorityTest {
     put(queue + ".due", due, "low", 1);
     put(queue + ".due", due, "high", 9);
 
-    try (WorkerProcess worker = worker().startReady()) {
+    try (EmbeddedWorker worker = worker().startEmbedded()) {
       Deadline.await("the new ones have run", Deadline.TASK, () -> journal.ended().size() == 5);
       Deadline.await("the due ones have run", Deadline.TASK, () -> due.ended().size() == 2);
       assertThat(worker.isAlive()).isTrue();
@@ -79,13 +80,13 @@ class PriorityTest {
       put(queue, journal, "high", 9);
     }
 
-    try (WorkerProcess worker =
+    try (EmbeddedWorker worker =
         WorkerProcess.on(uri)
             .queue(queue)
             .set("warren.queues." + queue + ".type", "quorum")
             .concurrency(1)
             .running(JournalWorker.class)
-            .startReady()) {
+            .startEmbedded()) {
       Deadline.await("all have run", Deadline.TASK, () -> journal.ended().size() == 12);
       assertThat(worker.isAlive()).isTrue();
     }

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
+import dev.warren.it.kit.EmbeddedProducer;
+import dev.warren.it.kit.EmbeddedWorker;
 import dev.warren.it.kit.PlainAmqp;
 import dev.warren.it.kit.ProducerProcess;
 import dev.warren.it.kit.Rest;
@@ -22,8 +24,8 @@ class QueueDeletedTest {
 
   private static final String QUEUE = TestBroker.uniqueName("deleted");
 
-  @AutoClose private static WorkerProcess worker;
-  @AutoClose private static ProducerProcess producer;
+  @AutoClose private static EmbeddedWorker worker;
+  @AutoClose private static EmbeddedProducer producer;
   @AutoClose private static PlainAmqp amqp;
 
   private final TaskApi tasks = producer.tasks();
@@ -31,9 +33,8 @@ class QueueDeletedTest {
   @BeforeAll
   static void start() {
     String uri = TestBroker.shared().uri();
-    worker = WorkerProcess.on(uri).queue(QUEUE, 100).start();
-    producer = ProducerProcess.on(uri).queue(QUEUE, 100).startReady();
-    worker.awaitReady();
+    worker = WorkerProcess.on(uri).queue(QUEUE, 100).startEmbedded();
+    producer = ProducerProcess.on(uri).queue(QUEUE, 100).startEmbedded();
     amqp = PlainAmqp.to(uri);
   }
 

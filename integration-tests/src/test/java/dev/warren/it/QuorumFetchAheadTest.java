@@ -8,7 +8,9 @@ import dev.warren.Warren;
 import dev.warren.WorkerPool;
 import dev.warren.it.journal.Journal;
 import dev.warren.it.journal.JournalWorker;
+import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
+import dev.warren.it.kit.EmbeddedWorker;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.WorkerProcess;
 import java.nio.file.Path;
@@ -29,7 +31,8 @@ import org.junit.jupiter.api.io.TempDir;
 class QuorumFetchAheadTest {
 
   /** For a longer run: {@code -Dwarren.test.short-tasks=100000}. */
-  private static final int TASKS = Integer.getInteger("warren.test.short-tasks", 10_000);
+  private static final int TASKS =
+      Integer.getInteger("warren.test.short-tasks", Ci.count(5_000, 10_000));
 
   private static final TaskRef<String> NOTE = TaskRef.of(Journal.NOTE, String.class);
 
@@ -50,7 +53,7 @@ class QuorumFetchAheadTest {
   @Test
   void shortTasksRunOnceAndLoseNeitherAConnectionNorAnAttempt() throws Exception {
     Journal journal = Journal.in(folder);
-    try (WorkerProcess worker = worker().startReady()) {
+    try (EmbeddedWorker worker = worker().startEmbedded()) {
       WorkerPool pool = warren.pool(queue); // takes the worker's queue as it is
       List<AsyncResult<String>> results = new ArrayList<>();
       for (int i = 0; i < TASKS; i++) {
@@ -73,7 +76,7 @@ class QuorumFetchAheadTest {
   void anOrderlyStopWhileTasksComeChargesNone() throws Exception {
     Journal journal = Journal.in(folder);
     List<AsyncResult<String>> results = new ArrayList<>();
-    WorkerProcess worker = worker().startReady();
+    EmbeddedWorker worker = worker().startEmbedded();
     WorkerPool pool = warren.pool(queue);
     for (int round = 0; round < 3; round++) {
       for (int i = 0; i < 2_000; i++) {
@@ -81,7 +84,7 @@ class QuorumFetchAheadTest {
       }
       AsyncResult<String> some = results.get(results.size() - 1_500);
       Deadline.await("some have run", Deadline.TASK, some::isReady);
-      WorkerProcess next = worker().startReady();
+      EmbeddedWorker next = worker().startEmbedded();
       stop(worker);
       worker = next;
     }
@@ -93,9 +96,8 @@ class QuorumFetchAheadTest {
     assertRanOnce(journal, results.size());
   }
 
-  private static void stop(WorkerProcess worker) {
-    worker.sigterm();
-    worker.awaitExit();
+  private static void stop(EmbeddedWorker worker) {
+    worker.stop();
     assertLostNothing(worker);
   }
 
@@ -103,6 +105,7 @@ class QuorumFetchAheadTest {
     return WorkerProcess.on(uri)
         .queue(queue)
         .set("warren.queues." + queue + ".type", "quorum")
+        .set("warren.worker.drain-timeout", "30s")
         .concurrency(4)
         .running(JournalWorker.class);
   }
@@ -113,7 +116,7 @@ class QuorumFetchAheadTest {
     assertThat(begun.size() - tasks).as("tasks that ran twice").isZero();
   }
 
-  private static void assertLostNothing(WorkerProcess worker) {
+  private static void assertLostNothing(EmbeddedWorker worker) {
     assertThat(worker.log().lines())
         .noneMatch(line -> line.contains("connection lost"))
         .noneMatch(line -> line.contains("was with a worker that was lost"));

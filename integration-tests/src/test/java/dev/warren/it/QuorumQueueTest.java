@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
+import dev.warren.it.kit.EmbeddedProducer;
+import dev.warren.it.kit.EmbeddedWorker;
 import dev.warren.it.kit.ProducerProcess;
 import dev.warren.it.kit.TaskApi;
 import dev.warren.it.kit.TestBroker;
@@ -28,8 +30,8 @@ class QuorumQueueTest {
     String uri = TestBroker.shared().uri();
     String queue = TestBroker.uniqueName("quorum");
     String type = "warren.queues." + queue + ".type";
-    try (ProducerProcess producer =
-        ProducerProcess.on(uri).queue(queue, BOUND).set(type, "quorum").startReady()) {
+    try (EmbeddedProducer producer =
+        ProducerProcess.on(uri).queue(queue, BOUND).set(type, "quorum").startEmbedded()) {
       TaskApi tasks = producer.tasks();
       List<String> accepted = new ArrayList<>();
       int status = 202;
@@ -44,8 +46,8 @@ class QuorumQueueTest {
       assertThat(accepted).hasSizeBetween(BOUND, BOUND + SLACK);
       assertThat(tasks.queue(queue).path("full").asBoolean()).isTrue();
 
-      try (WorkerProcess worker =
-          WorkerProcess.on(uri).queue(queue, BOUND).set(type, "quorum").start()) {
+      try (EmbeddedWorker worker =
+          WorkerProcess.on(uri).queue(queue, BOUND).set(type, "quorum").startEmbedded()) {
         for (String id : accepted) {
           JsonNode done = tasks.awaitDone(id, Deadline.APP_START);
           assertThat(done.path("result").asInt()).isEqualTo(2);

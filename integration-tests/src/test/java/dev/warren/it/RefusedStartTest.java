@@ -1,15 +1,19 @@
 package dev.warren.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.warren.QueueSettings;
 import dev.warren.QueueType;
 import dev.warren.Warren;
+import dev.warren.WarrenException.AccessRefusedException;
+import dev.warren.WarrenException.TopologyMismatchException;
 import dev.warren.WarrenSettings;
 import dev.warren.it.kit.AppProcess;
 import dev.warren.it.kit.ProducerProcess;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.WorkerProcess;
+import dev.warren.wire.codec.Causes;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
@@ -24,15 +28,14 @@ class RefusedStartTest {
 
   private final String queue = TestBroker.uniqueName("refused");
 
-  /** An application that is started, given where the broker is and a queue's name. */
-  interface Application {
-    AppProcess start(String uri, String queue);
-  }
-
   static Stream<Named<Application>> applications() {
     return Stream.of(
-        Named.of("worker", (uri, q) -> WorkerProcess.on(uri).queue(q, CONFIGURED).start()),
-        Named.of("producer", (uri, q) -> ProducerProcess.on(uri).queue(q, CONFIGURED).start()));
+        Named.of("worker", WorkerProcess::on), Named.of("producer", ProducerProcess::on));
+  }
+
+  /** What to start an application with, given where the broker is. */
+  interface Application {
+    AppProcess.Spec<?> on(String uri);
   }
 
   @ParameterizedTest
@@ -40,7 +43,7 @@ class RefusedStartTest {
   void aQueueWithAnotherBoundIsNamedWithBothValues(Application application) {
     String uri = TestBroker.shared().uri();
     declare(uri, new QueueSettings(7, QueueType.CLASSIC, null, null));
-    try (AppProcess process = application.start(uri, queue)) {
+    try (AppProcess process = application.on(uri).queue(queue, CONFIGURED).start()) {
       assertThat(process.awaitExit()).isNotZero();
       assertThat(explanation(process))
           .contains(queue)
@@ -56,22 +59,15 @@ class RefusedStartTest {
   void aQueueOfAnotherTypeIsNamedWithBothTypes(Application application) {
     String uri = TestBroker.shared().uri();
     declare(uri, new QueueSettings(CONFIGURED, QueueType.QUORUM, null, null));
-    try (AppProcess process = application.start(uri, queue)) {
-      assertThat(process.awaitExit()).isNotZero();
-      assertThat(explanation(process))
-          .contains(queue)
-          .contains("type")
-          .contains("quorum")
-          .contains("classic");
-      assertThat(process.log()).doesNotContain("\tat ");
-    }
+    assertThat(refusal(application.on(uri), TopologyMismatchException.class))
+        .contains(queue, "type", "quorum", "classic");
   }
 
   @ParameterizedTest
   @MethodSource("applications")
   void aWrongPasswordIsRefusedWithoutBeingShown(Application application) {
     String uri = TestBroker.shared().uri(TestBroker.USER, WRONG);
-    try (AppProcess process = application.start(uri, queue)) {
+    try (AppProcess process = application.on(uri).queue(queue, CONFIGURED).start()) {
       assertThat(process.awaitExit()).isNotZero();
       assertThat(explanation(process)).contains(TestBroker.USER).contains("ACCESS_REFUSED");
       assertThat(process.log()).doesNotContain(WRONG).doesNotContain("\tat ");
@@ -82,11 +78,19 @@ class RefusedStartTest {
   @MethodSource("applications")
   void aVirtualHostThatDoesNotExistIsNamed(Application application) {
     String uri = TestBroker.shared().uri() + "/no-such-vhost";
-    try (AppProcess process = application.start(uri, queue)) {
-      assertThat(process.awaitExit()).isNotZero();
-      assertThat(explanation(process)).contains("no-such-vhost");
-      assertThat(process.log()).doesNotContain("\tat ");
-    }
+    assertThat(refusal(application.on(uri), AccessRefusedException.class))
+        .contains("no-such-vhost");
+  }
+
+  /** Why a start in this JVM fails. For each kind, another test shows what a process prints. */
+  private String refusal(AppProcess.Spec<?> spec, Class<? extends Throwable> kind) {
+    Throwable thrown = catchThrowable(() -> spec.queue(queue, CONFIGURED).startEmbedded().close());
+    assertThat(thrown).isNotNull();
+    return Causes.of(thrown).stream()
+        .filter(kind::isInstance)
+        .map(Throwable::getMessage)
+        .findFirst()
+        .orElseThrow(() -> new AssertionError(thrown));
   }
 
   private void declare(String uri, QueueSettings settings) {

@@ -9,6 +9,8 @@ import dev.warren.TaskRef;
 import dev.warren.Warren;
 import dev.warren.WarrenException.ResultLostException;
 import dev.warren.it.kit.Deadline;
+import dev.warren.it.kit.EmbeddedProducer;
+import dev.warren.it.kit.EmbeddedWorker;
 import dev.warren.it.kit.PlainAmqp;
 import dev.warren.it.kit.ProducerProcess;
 import dev.warren.it.kit.TaskApi;
@@ -29,8 +31,8 @@ class RepliesTest {
   private static final String NOBODYS = TestBroker.uniqueName("nobodys");
   private static final TaskRef<Integer> WORD_COUNT = TaskRef.of("text.word_count", Integer.class);
 
-  @AutoClose private static WorkerProcess worker;
-  @AutoClose private static ProducerProcess producer;
+  @AutoClose private static EmbeddedWorker worker;
+  @AutoClose private static EmbeddedProducer producer;
   @AutoClose private static PlainAmqp amqp;
 
   private final TaskApi tasks = producer.tasks();
@@ -38,13 +40,12 @@ class RepliesTest {
   @BeforeAll
   static void start() {
     String uri = TestBroker.shared().uri();
-    worker = WorkerProcess.on(uri).queue(QUEUE).start();
+    worker = WorkerProcess.on(uri).queue(QUEUE).startEmbedded();
     producer =
         ProducerProcess.on(uri)
             .queue(QUEUE)
             .set("warren.queues." + NOBODYS + ".max-length", 100)
-            .startReady();
-    worker.awaitReady();
+            .startEmbedded();
     amqp = PlainAmqp.to(uri);
   }
 

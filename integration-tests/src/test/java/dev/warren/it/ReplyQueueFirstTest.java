@@ -9,6 +9,7 @@ import dev.warren.Warren;
 import dev.warren.WarrenException.BrokerUnavailableException;
 import dev.warren.WarrenSettings;
 import dev.warren.it.kit.Deadline;
+import dev.warren.it.kit.EmbeddedWorker;
 import dev.warren.it.kit.PlainAmqp;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.WorkerProcess;
@@ -64,7 +65,7 @@ class ReplyQueueFirstTest {
 
   @Test
   void itGoesOnOnceThereIsOne() throws Exception {
-    try (WorkerProcess worker = WorkerProcess.on(BROKER.uri()).queue(queue).startReady();
+    try (EmbeddedWorker worker = WorkerProcess.on(BROKER.uri()).queue(queue).startEmbedded();
         Warren warren = client(Deadline.HEALED)) {
       AsyncResult<Integer> result = warren.pool(queue).applyAsync(WORD_COUNT, "a b");
 

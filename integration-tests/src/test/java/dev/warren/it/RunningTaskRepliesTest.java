@@ -6,6 +6,7 @@ import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.it.journal.Journal;
 import dev.warren.it.journal.JournalWorker;
 import dev.warren.it.kit.Deadline;
+import dev.warren.it.kit.EmbeddedWorker;
 import dev.warren.it.kit.PlainAmqp;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.WorkerProcess;
@@ -31,7 +32,7 @@ class RunningTaskRepliesTest {
   private static final String QUEUE = TestBroker.uniqueName("telling");
   private static final JsonMapper JSON = new JsonMapper();
 
-  @AutoClose private static WorkerProcess worker;
+  @AutoClose private static EmbeddedWorker worker;
   @AutoClose private static PlainAmqp amqp;
 
   private final String replies = amqp.replyQueue();
@@ -41,7 +42,7 @@ class RunningTaskRepliesTest {
   @BeforeAll
   static void start() {
     String uri = TestBroker.shared().uri();
-    worker = WorkerProcess.on(uri).queue(QUEUE).running(JournalWorker.class).startReady();
+    worker = WorkerProcess.on(uri).queue(QUEUE).running(JournalWorker.class).startEmbedded();
     amqp = PlainAmqp.to(uri);
   }
 

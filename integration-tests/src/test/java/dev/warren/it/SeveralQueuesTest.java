@@ -10,6 +10,7 @@ import dev.warren.it.journal.Journal;
 import dev.warren.it.journal.JournalWorker;
 import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
+import dev.warren.it.kit.EmbeddedWorker;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.WorkerProcess;
 import java.nio.file.Path;
@@ -41,7 +42,7 @@ class SeveralQueuesTest {
       results.add(put(urgent, journal, "urgent", 20));
     }
 
-    try (WorkerProcess worker = worker(1).startReady()) {
+    try (EmbeddedWorker worker = worker(1).startEmbedded()) {
       for (AsyncResult<Object> result : results) {
         result.get(Deadline.TASK);
       }
@@ -60,7 +61,7 @@ class SeveralQueuesTest {
       Deadline.await("it runs", Deadline.TASK, () -> journal.begun().size() == 1);
       AsyncResult<Object> waiting = put(bulk, journal, "second", 0);
 
-      try (WorkerProcess idle = worker(1).startReady()) {
+      try (EmbeddedWorker idle = worker(1).startEmbedded()) {
         waiting.get(Deadline.TASK);
 
         assertThat(running.isReady()).isFalse();

@@ -7,6 +7,7 @@ import com.rabbitmq.client.GetResponse;
 import dev.warren.TaskRef;
 import dev.warren.Warren;
 import dev.warren.it.kit.Deadline;
+import dev.warren.it.kit.EmbeddedWorker;
 import dev.warren.it.kit.PlainAmqp;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.WorkerProcess;
@@ -26,13 +27,13 @@ class SmallFramesTest {
   private static final TaskRef<Integer> WORD_COUNT = TaskRef.of("text.word_count", Integer.class);
 
   @AutoClose private static final TestBroker broker = TestBroker.own();
-  @AutoClose private static WorkerProcess worker;
+  @AutoClose private static EmbeddedWorker worker;
   @AutoClose private static PlainAmqp amqp;
 
   @BeforeAll
   static void start() {
     broker.ctl("eval", "application:set_env(rabbit, frame_max, " + FRAME_MAX + ").");
-    worker = WorkerProcess.on(broker.uri()).queue(QUEUE).startReady();
+    worker = WorkerProcess.on(broker.uri()).queue(QUEUE).startEmbedded();
     amqp = PlainAmqp.to(broker.uri());
   }
 

@@ -7,6 +7,7 @@ import dev.warren.it.kit.AppJar;
 import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.ProjectFiles;
+import dev.warren.it.kit.ShortLivedJvm;
 import dev.warren.it.kit.TestBroker;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -68,6 +69,7 @@ class TutorialTest {
     ProcessBuilder builder =
         new ProcessBuilder(command).redirectOutput(output.toFile()).redirectError(errors.toFile());
     builder.environment().put("WARREN_BROKER", TestBroker.shared().uri());
+    builder.environment().put("JAVA_TOOL_OPTIONS", String.join(" ", ShortLivedJvm.options()));
     Process process = builder.start();
     try {
       assertThat(process.waitFor(Deadline.HEALED.toSeconds() * 2, TimeUnit.SECONDS))

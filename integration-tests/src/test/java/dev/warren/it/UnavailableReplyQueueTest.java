@@ -8,6 +8,7 @@ import dev.warren.AsyncResult;
 import dev.warren.TaskRef;
 import dev.warren.Warren;
 import dev.warren.it.kit.Deadline;
+import dev.warren.it.kit.EmbeddedWorker;
 import dev.warren.it.kit.PlainAmqp;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.WorkerProcess;
@@ -33,12 +34,12 @@ class UnavailableReplyQueueTest {
   /** What its replies may take, after a look at a queue that was refused twice. */
   private static final Duration SOON = Duration.ofSeconds(20);
 
-  @AutoClose private static WorkerProcess worker;
+  @AutoClose private static EmbeddedWorker worker;
   @AutoClose private static PlainAmqp amqp;
 
   @BeforeAll
   static void start() {
-    worker = WorkerProcess.on(BROKER.uri()).queue(QUEUE).startReady();
+    worker = WorkerProcess.on(BROKER.uri()).queue(QUEUE).startEmbedded();
     amqp = PlainAmqp.to(BROKER.uri());
   }
 
@@ -58,7 +59,7 @@ class UnavailableReplyQueueTest {
   void itsTasksAreAcknowledgedMeanwhile() {
     String queue = TestBroker.uniqueName("unavailable");
     String full = fullReplyQueue();
-    try (WorkerProcess own = WorkerProcess.on(BROKER.uri()).queue(queue).startReady()) {
+    try (EmbeddedWorker own = WorkerProcess.on(BROKER.uri()).queue(queue).startEmbedded()) {
       submit(queue, full);
 
       Deadline.await(

@@ -8,6 +8,8 @@ import dev.warren.it.journal.Journal;
 import dev.warren.it.journal.JournalWorker;
 import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
+import dev.warren.it.kit.EmbeddedProducer;
+import dev.warren.it.kit.EmbeddedWorker;
 import dev.warren.it.kit.PlainAmqp;
 import dev.warren.it.kit.ProducerProcess;
 import dev.warren.it.kit.TaskApi;
@@ -32,8 +34,8 @@ class UnknownTaskTest {
 
   @Test
   void itIsRetriedAndFailsAsNotRegisteredWhenItsTimeIsUp() {
-    try (WorkerProcess worker = worker("3s").start();
-        ProducerProcess producer = ProducerProcess.on(uri).queue(queue).startReady()) {
+    try (EmbeddedWorker worker = worker("3s").startEmbedded();
+        EmbeddedProducer producer = ProducerProcess.on(uri).queue(queue).startEmbedded()) {
       worker.awaitReady();
       TaskApi tasks = producer.tasks();
 
@@ -52,14 +54,14 @@ class UnknownTaskTest {
   @Test
   void aWorkerThatStartsMeanwhileAndKnowsItRunsIt() {
     Journal journal = Journal.in(folder);
-    try (WorkerProcess old = worker("5m").start();
-        ProducerProcess producer = ProducerProcess.on(uri).queue(queue).startReady()) {
+    try (EmbeddedWorker old = worker("5m").startEmbedded();
+        EmbeddedProducer producer = ProducerProcess.on(uri).queue(queue).startEmbedded()) {
       old.awaitReady();
       TaskApi tasks = producer.tasks();
       String id = tasks.accepted(Journal.TASK, journal.file(), "new", 1);
       awaitState(tasks, id, "RETRYING");
 
-      try (WorkerProcess fresh = worker("5m").running(JournalWorker.class).startReady()) {
+      try (EmbeddedWorker fresh = worker("5m").running(JournalWorker.class).startEmbedded()) {
         JsonNode done = tasks.awaitDone(id, Deadline.HEALED);
         assertThat(done.path("state").asString()).isEqualTo("SUCCEEDED");
         assertThat(done.path("worker").asString()).isEqualTo(fresh.name());
@@ -70,7 +72,7 @@ class UnknownTaskTest {
 
   @Test
   void aForgedMomentDoesNotMakeItGoRoundForEver() {
-    try (WorkerProcess worker = worker("1s").startReady();
+    try (EmbeddedWorker worker = worker("1s").startEmbedded();
         PlainAmqp amqp = PlainAmqp.to(uri)) {
       String replies = amqp.replyQueue();
       Map<String, Object> headers =

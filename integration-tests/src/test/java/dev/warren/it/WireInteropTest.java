@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.rabbitmq.client.AMQP.BasicProperties;
 import com.rabbitmq.client.GetResponse;
 import dev.warren.it.kit.Deadline;
+import dev.warren.it.kit.EmbeddedWorker;
 import dev.warren.it.kit.PlainAmqp;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.WorkerProcess;
@@ -31,7 +32,7 @@ class WireInteropTest {
   private static final String EMBED =
       "{\"callbacks\": null, \"errbacks\": null, \"chain\": null, \"chord\": null}";
 
-  @AutoClose private static WorkerProcess worker;
+  @AutoClose private static EmbeddedWorker worker;
   @AutoClose private static PlainAmqp amqp;
 
   private final String id = UUID.randomUUID().toString();
@@ -39,7 +40,7 @@ class WireInteropTest {
   @BeforeAll
   static void start() {
     String uri = TestBroker.shared().uri();
-    worker = WorkerProcess.on(uri).queue(QUEUE).startReady();
+    worker = WorkerProcess.on(uri).queue(QUEUE).startEmbedded();
     amqp = PlainAmqp.to(uri);
   }
 

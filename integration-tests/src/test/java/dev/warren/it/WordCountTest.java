@@ -6,6 +6,7 @@ import dev.warren.TaskRef;
 import dev.warren.Warren;
 import dev.warren.WorkerPool;
 import dev.warren.it.kit.Ci;
+import dev.warren.it.kit.EmbeddedWorker;
 import dev.warren.it.kit.ProjectFiles;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.WorkerProcess;
@@ -35,8 +36,8 @@ class WordCountTest {
     for (Path file : files) {
       texts.add(Files.readString(file));
     }
-    try (WorkerProcess first = WorkerProcess.on(uri).queue(queue).start();
-        WorkerProcess second = WorkerProcess.on(uri).queue(queue).startReady();
+    try (EmbeddedWorker first = WorkerProcess.on(uri).queue(queue).startEmbedded();
+        EmbeddedWorker second = WorkerProcess.on(uri).queue(queue).startEmbedded();
         Warren warren = Warren.connect(uri)) {
       first.awaitReady();
       WorkerPool pool = warren.pool(queue);

@@ -9,6 +9,7 @@ import dev.warren.WorkerPool;
 import dev.warren.it.journal.Journal;
 import dev.warren.it.journal.JournalWorker;
 import dev.warren.it.kit.Deadline;
+import dev.warren.it.kit.EmbeddedWorker;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.WorkerProcess;
 import java.nio.file.Path;
@@ -47,7 +48,7 @@ class WorkerLimitsTest {
       assertThat(journal.begunBy(worker.pid())).hasSize(3);
       assertThat(journal.ended()).hasSize(3);
       assertThat(pool.queue().size() + pool.queue().due()).isEqualTo(5);
-      try (WorkerProcess next = worker().startReady()) {
+      try (EmbeddedWorker next = worker().startEmbedded()) {
         for (int i = 0; i < handles.size(); i++) {
           assertThat(handles.get(i).get(Deadline.HEALED)).isEqualTo("k" + i);
         }

@@ -9,6 +9,8 @@ import dev.warren.WorkerPool;
 import dev.warren.it.journal.Journal;
 import dev.warren.it.journal.JournalWorker;
 import dev.warren.it.kit.Deadline;
+import dev.warren.it.kit.EmbeddedProducer;
+import dev.warren.it.kit.EmbeddedWorker;
 import dev.warren.it.kit.ProducerProcess;
 import dev.warren.it.kit.TaskApi;
 import dev.warren.it.kit.TestBroker;
@@ -36,8 +38,8 @@ class WorkerLossTest {
   void everyTaskPostedOverRestGetsItsResult() {
     Journal journal = Journal.in(folder);
     try (WorkerProcess victim = worker().start();
-        WorkerProcess survivor = worker().start();
-        ProducerProcess producer = ProducerProcess.on(uri).queue(queue).startReady()) {
+        EmbeddedWorker survivor = worker().startEmbedded();
+        EmbeddedProducer producer = ProducerProcess.on(uri).queue(queue).startEmbedded()) {
       victim.awaitReady();
       survivor.awaitReady();
       TaskApi tasks = producer.tasks();
@@ -62,7 +64,7 @@ class WorkerLossTest {
   void everyHandleOfTheLibraryGetsItsResult() throws Exception {
     Journal journal = Journal.in(folder);
     try (WorkerProcess victim = worker().start();
-        WorkerProcess survivor = worker().startReady();
+        EmbeddedWorker survivor = worker().startEmbedded();
         Warren warren = Warren.connect(uri)) {
       victim.awaitReady();
       WorkerPool pool = warren.pool(queue);

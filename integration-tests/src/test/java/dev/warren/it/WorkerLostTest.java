@@ -14,6 +14,7 @@ import dev.warren.it.journal.Journal;
 import dev.warren.it.journal.JournalWorker;
 import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
+import dev.warren.it.kit.EmbeddedWorker;
 import dev.warren.it.kit.PlainAmqp;
 import dev.warren.it.kit.SupervisedWorker;
 import dev.warren.it.kit.TestBroker;
@@ -110,7 +111,7 @@ class WorkerLostTest {
       leaving.awaitExit();
 
       assertThat(leaving.log()).contains("the broker redelivers 0 tasks");
-      try (WorkerProcess next = worker(uri).startReady()) {
+      try (EmbeddedWorker next = worker(uri).startEmbedded()) {
         for (int i = 0; i < 2; i++) {
           JsonNode reply = JSON.readTree(amqp.awaitOne(replies, Deadline.HEALED).getBody());
           assertThat(reply.path("status").asString()).isEqualTo("SUCCESS");

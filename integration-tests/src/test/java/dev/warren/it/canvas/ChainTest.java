@@ -14,6 +14,7 @@ import dev.warren.WarrenException.TaskRevokedException;
 import dev.warren.WorkerPool;
 import dev.warren.it.journal.Journal;
 import dev.warren.it.kit.Deadline;
+import dev.warren.it.kit.EmbeddedWorker;
 import dev.warren.it.kit.PlainAmqp;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.WorkerProcess;
@@ -37,7 +38,7 @@ class ChainTest {
 
   private static final String QUEUE = TestBroker.uniqueName("chain");
 
-  @AutoClose private static WorkerProcess worker;
+  @AutoClose private static EmbeddedWorker worker;
 
   private final String uri = TestBroker.shared().uri();
 
@@ -48,7 +49,7 @@ class ChainTest {
 
   @BeforeAll
   static void startWorker() {
-    worker = workerOf(QUEUE).startReady();
+    worker = workerOf(QUEUE).startEmbedded();
   }
 
   @BeforeEach
@@ -129,7 +130,7 @@ class ChainTest {
       AsyncResult<Integer> chain =
           warren
               .pool(other)
-              .applyAsync(Chain.of(ADD.with(1, 2)).then(step("killed", 6_000)).then(ADD.with(10)));
+              .applyAsync(Chain.of(ADD.with(1, 2)).then(step("killed", 12_000)).then(ADD.with(10)));
       Deadline.await("it runs", Deadline.TASK, () -> journal.begun().contains("killed"));
       Deadline.await(
           "the first step is acknowledged",
@@ -137,7 +138,7 @@ class ChainTest {
           () -> TestBroker.shared().messages("/", other) == 0);
 
       killed.kill9();
-      try (WorkerProcess next = workerOf(other).startReady()) {
+      try (EmbeddedWorker next = workerOf(other).startEmbedded()) {
         assertThat(chain.get(Deadline.TASK)).isEqualTo(13);
         assertThat(next.isReady()).isTrue();
       }
@@ -163,13 +164,13 @@ class ChainTest {
   @Test
   void theStepsOfAChainFindRoomInAFullQueue() throws Exception {
     String full = TestBroker.uniqueName("full");
-    try (WorkerProcess slow =
+    try (EmbeddedWorker slow =
             WorkerProcess.on(uri)
                 .queue(full)
                 .concurrency(1)
                 .set("warren.queues." + full + ".max-length", 1)
                 .running(CanvasWorker.class)
-                .startReady();
+                .startEmbedded();
         PlainAmqp amqp = PlainAmqp.to(uri)) {
       WorkerPool bounded = warren.pool(full);
       AsyncResult<Integer> chain =

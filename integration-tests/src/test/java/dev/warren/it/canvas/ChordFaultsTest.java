@@ -11,6 +11,7 @@ import dev.warren.WorkerPool;
 import dev.warren.it.journal.Journal;
 import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
+import dev.warren.it.kit.EmbeddedWorker;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.WorkerProcess;
 import java.nio.file.Path;
@@ -36,8 +37,8 @@ class ChordFaultsTest {
   @AutoClose private final TestBroker broker = TestBroker.own();
 
   @AutoClose
-  private final WorkerProcess worker =
-      WorkerProcess.on(broker.uri()).queue(queue).running(CanvasWorker.class).startReady();
+  private final EmbeddedWorker worker =
+      WorkerProcess.on(broker.uri()).queue(queue).running(CanvasWorker.class).startEmbedded();
 
   @AutoClose private final Warren warren = Warren.connect(broker.uri());
   private final WorkerPool pool = warren.pool(queue);

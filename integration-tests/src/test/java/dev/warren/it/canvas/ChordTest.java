@@ -16,6 +16,7 @@ import dev.warren.WorkerPool;
 import dev.warren.it.journal.Journal;
 import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
+import dev.warren.it.kit.EmbeddedWorker;
 import dev.warren.it.kit.PlainAmqp;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.WorkerProcess;
@@ -53,12 +54,12 @@ class ChordTest {
   @AutoClose private PlainAmqp amqp;
   @AutoClose private Warren warren;
   private WorkerPool pool;
-  private WorkerProcess worker;
+  private EmbeddedWorker worker;
 
   @BeforeEach
   void start() {
     journal = Journal.in(folder);
-    worker = worker().startReady();
+    worker = worker().startEmbedded();
     warren = Warren.connect(uri);
     pool = warren.pool(queue);
     amqp = PlainAmqp.to(uri);
@@ -81,7 +82,7 @@ class ChordTest {
 
   @Test
   void aWorkerThatIsKilledInTheMiddleOfManyTasksDoesNotMakeItRunTwice() throws Exception {
-    try (WorkerProcess second = worker().startReady()) {
+    try (WorkerProcess victim = worker().startReady()) {
       Group<Integer> group =
           Group.of(
               IntStream.range(0, MANY)
@@ -93,10 +94,10 @@ class ChordTest {
       AsyncResult<List<Integer>> chord = pool.applyAsync(Chord.of(group, callback(0)));
       Deadline.await("half of it ran", Deadline.HEALED, () -> parts() >= MANY / 2);
 
-      worker.kill9();
+      victim.kill9();
 
       assertThat(chord.get(Deadline.HEALED)).isEqualTo(upTo(MANY));
-      assertThat(second.isReady()).isTrue();
+      assertThat(worker.isReady()).isTrue();
     }
     assertThat(journal.begun().stream().filter("callback"::equals)).hasSize(1);
     assertThat(parts()).isGreaterThanOrEqualTo(MANY);
@@ -109,12 +110,14 @@ class ChordTest {
   /** It is given the same results again, because the broker has kept them. */
   @Test
   void aCallbackWhoseWorkerIsKilledRunsAgainWithAllResults() throws Exception {
-    AsyncResult<List<Integer>> chord =
-        pool.applyAsync(Chord.of(Group.of(calls(20)), callback(3_000)));
-    Deadline.await("it runs", Deadline.TASK, () -> journal.begun().contains("callback"));
-
-    worker.kill9();
-    worker = worker().startReady();
+    worker.close();
+    AsyncResult<List<Integer>> chord;
+    try (WorkerProcess victim = worker().startReady()) {
+      chord = pool.applyAsync(Chord.of(Group.of(calls(20)), callback(3_000)));
+      Deadline.await("it runs", Deadline.TASK, () -> journal.begun().contains("callback"));
+      victim.kill9();
+    }
+    worker = worker().startEmbedded();
 
     assertThat(chord.get(Deadline.HEALED)).isEqualTo(upTo(20));
     assertThat(journal.begun()).containsExactly("callback", "callback");
@@ -134,8 +137,7 @@ class ChordTest {
   /** As a crash between the copy of a message and its ack can leave it. */
   @Test
   void aSecondMessageForACallbackDoesNotRunIt() throws Exception {
-    worker.sigterm();
-    worker.awaitExit();
+    worker.close();
     AsyncResult<List<Integer>> chord = pool.applyAsync(chordOf(3));
     chord.acceptance().join();
     List<GetResponse> messages = amqp.takeAll(queue);
@@ -144,7 +146,7 @@ class ChordTest {
     amqp.put(queue, last.getProps(), last.getBody());
     String replies = repliesOf(last);
 
-    worker = worker().startReady();
+    worker = worker().startEmbedded();
 
     assertThat(chord.get(Deadline.TASK)).isEqualTo(upTo(3));
     Deadline.await(
@@ -252,8 +254,7 @@ class ChordTest {
 
   @Test
   void aChordThatFailsWithoutAWorkerLeavesNoQueue() throws Exception {
-    worker.sigterm();
-    worker.awaitExit();
+    worker.close();
     AsyncResult<List<Integer>> chord = pool.applyAsync(chordOf(2));
     chord.acceptance().join();
     List<GetResponse> messages = amqp.takeAll(queue);

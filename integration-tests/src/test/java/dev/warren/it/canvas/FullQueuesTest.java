@@ -12,6 +12,7 @@ import dev.warren.WarrenException.QueueFullException;
 import dev.warren.WorkerPool;
 import dev.warren.it.journal.Journal;
 import dev.warren.it.kit.Deadline;
+import dev.warren.it.kit.EmbeddedWorker;
 import dev.warren.it.kit.PlainAmqp;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.WorkerProcess;
@@ -43,9 +44,9 @@ class FullQueuesTest {
 
   @Test
   void boundedQueuesWhoseChainsFeedEachOtherInARingGoOn() throws Exception {
-    try (WorkerProcess ofA = worker(a).startReady();
-        WorkerProcess ofB = worker(b).startReady();
-        WorkerProcess ofC = worker(c).startReady()) {
+    try (EmbeddedWorker ofA = worker(a).startEmbedded();
+        EmbeddedWorker ofB = worker(b).startEmbedded();
+        EmbeddedWorker ofC = worker(c).startEmbedded()) {
       List<String> ring = List.of(a, b, c);
       List<AsyncResult<Integer>> chains = new ArrayList<>();
       for (int i = 0; i < 45; i++) {
@@ -68,7 +69,7 @@ class FullQueuesTest {
   void aQueueOfOthersIsWaitedForOutsideThePrefetch() throws Exception {
     amqp.declare(b, Map.of("x-max-length", 1, "x-overflow", "reject-publish"));
     amqp.put(b, new BasicProperties(), new byte[0]);
-    try (WorkerProcess worker = worker(a).startReady()) {
+    try (EmbeddedWorker worker = worker(a).startEmbedded()) {
       WorkerPool pool = warren.pool(a);
       for (int i = 0; i < 3; i++) {
         pool.applyAsync(Chain.of(first(a)).then(next(b)));

@@ -11,6 +11,7 @@ import dev.warren.it.kit.Celery;
 import dev.warren.it.kit.CeleryWorker;
 import dev.warren.it.kit.CommandLine;
 import dev.warren.it.kit.Deadline;
+import dev.warren.it.kit.EmbeddedWorker;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.WorkerProcess;
 import java.util.Map;
@@ -28,12 +29,12 @@ class CeleryCommandLineTest {
   private static final String JVM = "jvm@" + QUEUE;
   private static final String PYTHON = "python@" + QUEUE;
 
-  @AutoClose private static WorkerProcess worker;
+  @AutoClose private static EmbeddedWorker worker;
   @AutoClose private static CeleryWorker celery;
 
   @BeforeAll
   static void start() {
-    worker = WorkerProcess.on(URI).queue(QUEUE).named(JVM).startReady();
+    worker = WorkerProcess.on(URI).queue(QUEUE).named(JVM).startEmbedded();
     celery = CeleryWorker.startReady(URI, QUEUE + "-python", QUEUE, PYTHON, 1);
   }
 

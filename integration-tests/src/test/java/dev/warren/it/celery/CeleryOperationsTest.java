@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.it.kit.CeleryWorker;
 import dev.warren.it.kit.Deadline;
+import dev.warren.it.kit.EmbeddedProducer;
 import dev.warren.it.kit.ProducerProcess;
 import dev.warren.it.kit.Rest;
 import dev.warren.it.kit.TestBroker;
@@ -22,12 +23,12 @@ class CeleryOperationsTest {
   private static final String URI = TestBroker.shared().uri();
 
   @AutoClose private static CeleryWorker worker;
-  @AutoClose private static ProducerProcess producer;
+  @AutoClose private static EmbeddedProducer producer;
 
   @BeforeAll
   static void start() {
     worker = CeleryWorker.startReady(URI, QUEUE, QUEUE + "-java", "python@operations", 2);
-    producer = ProducerProcess.on(URI).queue(QUEUE).startReady();
+    producer = ProducerProcess.on(URI).queue(QUEUE).startEmbedded();
   }
 
   @Test

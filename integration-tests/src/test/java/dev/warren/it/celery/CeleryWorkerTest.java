@@ -18,6 +18,7 @@ import dev.warren.it.journal.Journal;
 import dev.warren.it.kit.CeleryWorker;
 import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
+import dev.warren.it.kit.EmbeddedWorker;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.WorkerProcess;
 import java.nio.file.Path;
@@ -57,7 +58,7 @@ class CeleryWorkerTest {
   private static final String JAVA_QUEUE = TestBroker.uniqueName("java");
   private static final String URI = TestBroker.shared().uri();
 
-  @AutoClose private static WorkerProcess java;
+  @AutoClose private static EmbeddedWorker java;
   @AutoClose private static CeleryWorker worker;
 
   @TempDir private Path folder;
@@ -67,7 +68,7 @@ class CeleryWorkerTest {
 
   @BeforeAll
   static void startWorker() {
-    java = WorkerProcess.on(URI).queue(JAVA_QUEUE).running(InteropWorker.class).startReady();
+    java = WorkerProcess.on(URI).queue(JAVA_QUEUE).running(InteropWorker.class).startEmbedded();
     worker = celery(QUEUE, "python@here", 2);
   }
 
@@ -134,7 +135,7 @@ class CeleryWorkerTest {
   }
 
   @Test
-  void itIsToldThatAPythonTaskHasStarted() throws Exception {
+  void theHandleShowsThatAPythonTaskHasStarted() throws Exception {
     AsyncResult<String> task = pool.applyAsync(SLEEP.with(journal.file(), "started", 2));
 
     Deadline.await("it is told", Deadline.TASK, () -> stateOf(task).contains("STARTED"));
@@ -361,7 +362,7 @@ class CeleryWorkerTest {
 
   /** Celery acks early by default: nobody has the task any more. */
   @Test
-  void aTaskOfAPythonWorkerThatIsKilledIsToldLostOtherwise() throws Exception {
+  void aTaskOfAPythonWorkerThatIsKilledIsReportedLostOtherwise() throws Exception {
     String queue = TestBroker.uniqueName("python-early");
     try (CeleryWorker first = celery(queue, "third@here", 1)) {
       AsyncResult<String> task =

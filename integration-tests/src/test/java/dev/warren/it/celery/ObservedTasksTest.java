@@ -13,6 +13,8 @@ import dev.warren.it.kit.Celery;
 import dev.warren.it.kit.CeleryWorker;
 import dev.warren.it.kit.CommandLine;
 import dev.warren.it.kit.Deadline;
+import dev.warren.it.kit.EmbeddedProducer;
+import dev.warren.it.kit.EmbeddedWorker;
 import dev.warren.it.kit.ProducerProcess;
 import dev.warren.it.kit.Rest;
 import dev.warren.it.kit.TestBroker;
@@ -34,19 +36,22 @@ class ObservedTasksTest {
   private static final String TASKS = "/api/v1/tasks";
   private static final String URI = TestBroker.shared().uri();
 
-  @AutoClose private static WorkerProcess java;
+  @AutoClose private static EmbeddedWorker java;
   @AutoClose private static CeleryWorker python;
-  @AutoClose private static ProducerProcess producer;
+  @AutoClose private static EmbeddedProducer producer;
   @AutoClose private static Warren warren;
   private static WorkerPool pool;
   private static Rest rest;
 
   @BeforeAll
   static void start() {
-    java = WorkerProcess.on(URI).queue(QUEUE).startReady();
+    java = WorkerProcess.on(URI).queue(QUEUE).startEmbedded();
     python = CeleryWorker.startReady(URI, PYTHON_QUEUE, QUEUE, "python@observed", 1);
     producer =
-        ProducerProcess.on(URI).queue(QUEUE).set("warren.producer.observe", "tasks").startReady();
+        ProducerProcess.on(URI)
+            .queue(QUEUE)
+            .set("warren.producer.observe", "tasks")
+            .startEmbedded();
     rest = producer.rest();
     warren = Warren.connect(URI);
     pool = warren.pool(QUEUE);

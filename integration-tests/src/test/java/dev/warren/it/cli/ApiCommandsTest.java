@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.warren.cli.Main;
 import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
+import dev.warren.it.kit.EmbeddedProducer;
+import dev.warren.it.kit.EmbeddedWorker;
 import dev.warren.it.kit.ProducerProcess;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.WorkerProcess;
@@ -31,8 +33,8 @@ class ApiCommandsTest {
   private static final JsonMapper JSON = JsonMapper.builder().build();
   private static final String QUEUE = TestBroker.uniqueName("cli");
 
-  private static ProducerProcess producer;
-  private static WorkerProcess worker;
+  private static EmbeddedProducer producer;
+  private static EmbeddedWorker worker;
 
   /** What a command printed, and its exit code. */
   private record Result(int exitCode, String out, String err) {
@@ -45,9 +47,8 @@ class ApiCommandsTest {
   @BeforeAll
   static void start() {
     String uri = TestBroker.shared().uri();
-    worker = WorkerProcess.on(uri).queue(QUEUE).start();
-    producer = ProducerProcess.on(uri).queue(QUEUE).startReady();
-    worker.awaitReady();
+    worker = WorkerProcess.on(uri).queue(QUEUE).startEmbedded();
+    producer = ProducerProcess.on(uri).queue(QUEUE).startEmbedded();
   }
 
   @AfterAll

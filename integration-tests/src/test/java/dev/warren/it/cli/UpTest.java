@@ -1,6 +1,7 @@
 package dev.warren.it.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.contentOf;
 
 import dev.warren.it.kit.AppJar;
 import dev.warren.it.kit.Ci;
@@ -9,7 +10,9 @@ import dev.warren.it.kit.FreePort;
 import dev.warren.it.kit.Rest;
 import dev.warren.it.kit.StackLauncher;
 import dev.warren.it.kit.TaskApi;
+import java.io.File;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -38,9 +41,13 @@ class UpTest {
       assertThat(second.log())
           .contains("already up from this checkout (launcher: pid " + stack.pid());
 
+      stack.awaitLine("warren-demo-worker.jar starts faster from now on");
       stack.kill9("worker-1");
       stack.awaitLine("worker-1 is ready", 2);
       assertThat(result(tasks, "one two three")).isEqualTo(3);
+      assertThat(processes(checkout))
+          .as("the new worker has mapped the archive of its classes")
+          .anyMatch(process -> memoryMap(process).contains("code/worker/classes-"));
 
       stack.kill9("broker");
       stack.awaitLine("broker is ready", 2);
@@ -69,6 +76,10 @@ class UpTest {
           Deadline.APP_STOP,
           () -> all.stream().noneMatch(ProcessHandle::isAlive));
     }
+  }
+
+  private static String memoryMap(ProcessHandle process) {
+    return contentOf(new File("/proc/" + process.pid() + "/maps"), StandardCharsets.ISO_8859_1);
   }
 
   private static int result(TaskApi tasks, String text) {

@@ -10,6 +10,7 @@ import dev.warren.Warren;
 import dev.warren.WarrenException.PoolTerminatedException;
 import dev.warren.WarrenException.TaskFailedException;
 import dev.warren.it.kit.Deadline;
+import dev.warren.it.kit.EmbeddedWorker;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.WorkerProcess;
 import java.util.List;
@@ -31,7 +32,7 @@ class ExecutorServiceTest {
 
   private static final String QUEUE = TestBroker.uniqueName("executor");
 
-  @AutoClose private static WorkerProcess worker;
+  @AutoClose private static EmbeddedWorker worker;
   @AutoClose private static Warren warren;
 
   private final ExecutorService executor = warren.pool(QUEUE).asExecutorService();
@@ -39,7 +40,7 @@ class ExecutorServiceTest {
   @BeforeAll
   static void start() {
     String uri = TestBroker.shared().uri();
-    worker = WorkerProcess.on(uri).queue(QUEUE).running(ConformanceWorker.class).startReady();
+    worker = WorkerProcess.on(uri).queue(QUEUE).running(ConformanceWorker.class).startEmbedded();
     warren = Warren.connect(uri);
   }
 

@@ -17,6 +17,7 @@ import dev.warren.WarrenSettings;
 import dev.warren.WorkerPool;
 import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
+import dev.warren.it.kit.EmbeddedWorker;
 import dev.warren.it.kit.PlainAmqp;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.WorkerProcess;
@@ -48,8 +49,8 @@ class ImapConformanceTest {
 
   private static final String QUEUE = TestBroker.uniqueName("imap");
 
-  @AutoClose private static WorkerProcess one;
-  @AutoClose private static WorkerProcess other;
+  @AutoClose private static EmbeddedWorker one;
+  @AutoClose private static EmbeddedWorker other;
   @AutoClose private static Warren warren;
   @AutoClose private static PlainAmqp amqp;
 
@@ -59,9 +60,8 @@ class ImapConformanceTest {
   @BeforeAll
   static void start() {
     String uri = TestBroker.shared().uri();
-    one = WorkerProcess.on(uri).queue(QUEUE).running(ConformanceWorker.class).start();
-    other = WorkerProcess.on(uri).queue(QUEUE).running(ConformanceWorker.class).startReady();
-    one.awaitReady();
+    one = WorkerProcess.on(uri).queue(QUEUE).running(ConformanceWorker.class).startEmbedded();
+    other = WorkerProcess.on(uri).queue(QUEUE).running(ConformanceWorker.class).startEmbedded();
     warren = Warren.connect(uri);
     amqp = PlainAmqp.to(uri);
   }

@@ -21,6 +21,7 @@ import dev.warren.WarrenSettings;
 import dev.warren.WorkerPool;
 import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
+import dev.warren.it.kit.EmbeddedWorker;
 import dev.warren.it.kit.PlainAmqp;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.WorkerProcess;
@@ -53,8 +54,8 @@ class MapConformanceTest {
   /** Of both workers together. */
   private static final int SLOTS = 4;
 
-  @AutoClose private static WorkerProcess one;
-  @AutoClose private static WorkerProcess other;
+  @AutoClose private static EmbeddedWorker one;
+  @AutoClose private static EmbeddedWorker other;
   @AutoClose private static Warren warren;
   @AutoClose private static PlainAmqp amqp;
 
@@ -63,9 +64,8 @@ class MapConformanceTest {
   @BeforeAll
   static void start() {
     String uri = TestBroker.shared().uri();
-    one = WorkerProcess.on(uri).queue(QUEUE).running(ConformanceWorker.class).start();
-    other = WorkerProcess.on(uri).queue(QUEUE).running(ConformanceWorker.class).startReady();
-    one.awaitReady();
+    one = WorkerProcess.on(uri).queue(QUEUE).running(ConformanceWorker.class).startEmbedded();
+    other = WorkerProcess.on(uri).queue(QUEUE).running(ConformanceWorker.class).startEmbedded();
     warren = Warren.connect(uri);
     amqp = PlainAmqp.to(uri);
   }
@@ -135,21 +135,19 @@ class MapConformanceTest {
   @ParameterizedTest
   @CsvSource({"100, 15", "16, 16", "17, 9", "3, 3", "1600, 16"})
   void m4_theDefaultChunkSizeIsAQuarterOfAnEvenShare(int items, int messages) throws Exception {
-    assertThat(pool.queue().consumers()).isEqualTo(SLOTS);
-    Deadline.await("what ran before is acked", Deadline.TASK, () -> messagesIn(QUEUE) == 0);
-    one.sigstop(); // what it holds is not acked, and counts
-    other.sigstop();
-    AsyncResult<List<Long>> handle;
-    try {
-      handle = pool.mapAsync(SQUARE, numbers(items));
+    WorkerPool own = warren.pool(TestBroker.uniqueName("chunks"));
+    assertThat(own.queue().isEmpty()).isTrue();
+    AsyncResult<?> handle;
+    try (PlainAmqp slots = PlainAmqp.to(TestBroker.shared().uri())) {
+      IntStream.range(0, SLOTS).forEach(slot -> slots.hold(own.queueName()));
+      handle = own.mapAsync(SQUARE, numbers(items));
       handle.acceptance().get(20, TimeUnit.SECONDS);
-
-      assertThat(messagesIn(QUEUE)).isEqualTo(messages);
-    } finally {
-      one.sigcont();
-      other.sigcont();
     }
-    assertThat(handle.get(Deadline.TASK)).isEqualTo(squares(items));
+    handle.cancel();
+
+    Deadline.await("all are requeued", Deadline.TASK, () -> own.queue().consumers() == 0);
+    assertThat(amqp.takeAll(own.queueName())).hasSize(messages);
+    assertThat(pool.map(SQUARE, numbers(items))).isEqualTo(squares(items));
   }
 
   @Test
@@ -160,18 +158,6 @@ class MapConformanceTest {
 
     assertThat(amqp.takeAll(nobodys)).hasSize(4);
     handle.cancel();
-  }
-
-  /** Those that wait and those that a worker holds. */
-  private static int messagesIn(String queue) {
-    return TestBroker.shared()
-        .ctl("-q", "list_queues", "name", "messages")
-        .lines()
-        .map(line -> line.trim().split("\\s+"))
-        .filter(words -> words[0].equals(queue))
-        .mapToInt(words -> Integer.parseInt(words[1]))
-        .findAny()
-        .orElseThrow();
   }
 
   // --- M5 to M7: input ---------------------------------------------------------------------------
@@ -409,11 +395,11 @@ class MapConformanceTest {
       Deadline.await("the queue is full", Deadline.TASK, () -> own.pool(queue).queue().isFull());
       assertThat(handle.acceptance()).isNotDone();
 
-      try (WorkerProcess worker =
+      try (EmbeddedWorker worker =
           WorkerProcess.on(TestBroker.shared().uri())
               .queue(queue, 3)
               .running(ConformanceWorker.class)
-              .startReady()) {
+              .startEmbedded()) {
         assertThat(handle.get(Deadline.HEALED)).isEqualTo(squares(200));
         assertThat(handle.acceptance()).isCompleted();
         assertThat(worker.isAlive()).isTrue();

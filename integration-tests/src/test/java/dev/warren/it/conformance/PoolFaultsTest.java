@@ -17,6 +17,7 @@ import dev.warren.WarrenSettings;
 import dev.warren.WorkerPool;
 import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
+import dev.warren.it.kit.EmbeddedWorker;
 import dev.warren.it.kit.PlainAmqp;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.WorkerProcess;
@@ -66,7 +67,7 @@ class PoolFaultsTest {
           warren.pool(queue).mapAsync(WORK, heldSecondOfFour(work, 3), 4, Callbacks.none());
       killInTheMiddle(victim, work);
 
-      try (WorkerProcess survivor = worker.startReady()) {
+      try (EmbeddedWorker survivor = worker.startEmbedded()) {
         work.release();
 
         assertThat(map.get(Deadline.HEALED)).isEqualTo(Work.keys(0, 12));
@@ -85,7 +86,7 @@ class PoolFaultsTest {
             warren.pool(queue).imap(WORK, heldSecondOfFour(work, 3), StreamOptions.chunkSize(4))) {
       killInTheMiddle(victim, work);
 
-      try (WorkerProcess survivor = worker.startReady()) {
+      try (EmbeddedWorker survivor = worker.startEmbedded()) {
         work.release();
 
         List<String> values = new ArrayList<>();
@@ -122,7 +123,7 @@ class PoolFaultsTest {
   @Test
   void aMapOutlastsARestartOfTheBroker() throws Exception {
     Work work = new Work();
-    try (WorkerProcess running = worker.startReady();
+    try (EmbeddedWorker running = worker.startEmbedded();
         Warren warren = Warren.connect(broker.uri())) {
       AsyncResult<List<String>> map =
           warren.pool(queue).mapAsync(WORK, work.held(0, 40), 3, Callbacks.none());
@@ -139,7 +140,7 @@ class PoolFaultsTest {
   @Tag(Ci.NIGHTLY)
   @Test
   void aStreamOutlastsARestartOfTheBroker() throws Exception {
-    try (WorkerProcess running = worker.startReady();
+    try (EmbeddedWorker running = worker.startEmbedded();
         Warren warren = Warren.connect(broker.uri());
         ResultStream<Long> stream =
             warren
@@ -164,7 +165,7 @@ class PoolFaultsTest {
   @Test
   void aMapThatIsBegunWhileTheBrokerIsAwayEndsWhenItIsBack() throws Exception {
     WarrenSettings patient = WarrenSettings.defaults().withPublishTimeout(Deadline.HEALED);
-    try (WorkerProcess running = worker.startReady();
+    try (EmbeddedWorker running = worker.startEmbedded();
         Warren warren = Warren.connect(broker.uri(), patient)) {
       WorkerPool pool = warren.pool(queue);
       assertThat(pool.apply(SQUARE, 2)).isEqualTo(4);
@@ -195,7 +196,7 @@ class PoolFaultsTest {
 
       assertThatThrownBy(() -> map.get(Deadline.HEALED)).isInstanceOf(ResultLostException.class);
       amqp.takeAll(queue);
-      try (WorkerProcess running = worker.startReady()) {
+      try (EmbeddedWorker running = worker.startEmbedded()) {
         assertThat(warren.pool(queue).map(SQUARE, List.of(1, 2, 3))).containsExactly(1L, 4L, 9L);
         assertThat(running.isAlive()).isTrue();
       }

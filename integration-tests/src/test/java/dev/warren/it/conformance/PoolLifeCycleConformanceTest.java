@@ -19,6 +19,7 @@ import dev.warren.WarrenException.PoolClosedException;
 import dev.warren.WarrenException.PoolTerminatedException;
 import dev.warren.WorkerPool;
 import dev.warren.it.kit.Deadline;
+import dev.warren.it.kit.EmbeddedWorker;
 import dev.warren.it.kit.PlainAmqp;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.WorkerProcess;
@@ -46,8 +47,8 @@ class PoolLifeCycleConformanceTest {
   /** Of both workers together. */
   private static final int SLOTS = 4;
 
-  @AutoClose private static WorkerProcess one;
-  @AutoClose private static WorkerProcess other;
+  @AutoClose private static EmbeddedWorker one;
+  @AutoClose private static EmbeddedWorker other;
   @AutoClose private static Warren warren;
   @AutoClose private static PlainAmqp amqp;
 
@@ -57,9 +58,8 @@ class PoolLifeCycleConformanceTest {
   @BeforeAll
   static void start() {
     String uri = TestBroker.shared().uri();
-    one = WorkerProcess.on(uri).queue(QUEUE).running(ConformanceWorker.class).start();
-    other = WorkerProcess.on(uri).queue(QUEUE).running(ConformanceWorker.class).startReady();
-    one.awaitReady();
+    one = WorkerProcess.on(uri).queue(QUEUE).running(ConformanceWorker.class).startEmbedded();
+    other = WorkerProcess.on(uri).queue(QUEUE).running(ConformanceWorker.class).startEmbedded();
     warren = Warren.connect(uri);
     amqp = PlainAmqp.to(uri);
   }

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** As {@link CrashMatrixTest}: two producers on one PostgreSQL, and callers who take turns. */
-@Tag(Ci.ALONE)
+@Tag(Ci.CAMPAIGN)
 class CrashMatrixPostgresTest {
 
   /** Places at which two producers may meet, and the database; the others are as with H2. */

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** What callers were told is what happened, whatever is killed: one producer, H2 on a file. */
-@Tag(Ci.ALONE)
+@Tag(Ci.CAMPAIGN)
 @Tag(Ci.NIGHTLY)
 class CrashMatrixTest {
 

@@ -167,11 +167,11 @@ final class Faults {
     if (next == null) {
       victim.spec().failNowhere();
       victim.start();
-      victim.process().awaitReady();
+      load.yieldTo(victim.process()::awaitReady);
     } else {
       victim.spec().failAt(next, hits(next));
       victim.start();
-      awaitReadyOrDead(victim);
+      load.yieldTo(() -> awaitReadyOrDead(victim));
     }
     history.add(Kind.FAULT_END, victim.name(), "", "", point);
     return (System.nanoTime() - diedAt.get()) / 1e9;
@@ -191,7 +191,7 @@ final class Faults {
     } else {
       journal.awaitNext(signal, SIGNAL_SECONDS);
     }
-    return broken("producer killed", () -> lastOne().killAndStart());
+    return broken("producer killed", () -> load.yieldTo(lastOne()::killAndStart));
   }
 
   // --- all others --------------------------------------------------------------------------------

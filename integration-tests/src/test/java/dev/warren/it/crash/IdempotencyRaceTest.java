@@ -3,6 +3,8 @@ package dev.warren.it.crash;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.it.kit.Deadline;
+import dev.warren.it.kit.EmbeddedProducer;
+import dev.warren.it.kit.EmbeddedWorker;
 import dev.warren.it.kit.ProducerProcess;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.WorkerProcess;
@@ -32,8 +34,8 @@ class IdempotencyRaceTest {
   private static final String QUEUE = TestBroker.uniqueName("race");
   private static final Duration ANSWER = Duration.ofSeconds(20);
 
-  @AutoClose private static WorkerProcess worker;
-  @AutoClose private static ProducerProcess producer;
+  @AutoClose private static EmbeddedWorker worker;
+  @AutoClose private static EmbeddedProducer producer;
 
   @AutoClose("shutdownNow")
   private static final ExecutorService CALLER = Executors.newFixedThreadPool(CALLERS);
@@ -43,9 +45,8 @@ class IdempotencyRaceTest {
   @BeforeAll
   static void start() {
     String uri = TestBroker.shared().uri();
-    worker = WorkerProcess.on(uri).queue(QUEUE).running(CrashWorker.class).start();
-    producer = ProducerProcess.on(uri).queue(QUEUE).startReady();
-    worker.awaitReady();
+    worker = WorkerProcess.on(uri).queue(QUEUE).running(CrashWorker.class).startEmbedded();
+    producer = ProducerProcess.on(uri).queue(QUEUE).startEmbedded();
   }
 
   @Test

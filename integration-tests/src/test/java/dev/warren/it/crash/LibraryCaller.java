@@ -38,7 +38,6 @@ final class LibraryCaller {
 
   private static final TaskRef<Long> WORK = TaskRef.of(CrashTasks.NAME, Long.class);
   private static final long LOOK_MILLIS = 100;
-  private static final long PAUSE_MILLIS = 20;
   private static final int REJECTED_PAUSE_MILLIS = 200;
 
   private final History history;
@@ -58,7 +57,8 @@ final class LibraryCaller {
    * The program.
    *
    * @param args the broker's URIs, the queue, its bound, the journal, the file for events, the
-   *     first key, and how many seconds handles may need after the end
+   *     first key, how many seconds handles may need after the end, and the milliseconds between
+   *     two submissions
    */
   public static void main(String[] args) throws InterruptedException {
     String queue = args[1];
@@ -73,7 +73,7 @@ final class LibraryCaller {
       LibraryCaller caller =
           new LibraryCaller(history, events.getFileName().toString(), warren.pool(queue), args[3]);
       System.out.println("submitting");
-      caller.submitUntil(stopFile(events), firstKey);
+      caller.submitUntil(stopFile(events), firstKey, Long.parseLong(args[7]));
       caller.awaitHandles(Duration.ofSeconds(Long.parseLong(args[6])));
     }
     System.out.println("done");
@@ -85,11 +85,11 @@ final class LibraryCaller {
     return events.resolveSibling(events.getFileName() + ".stop");
   }
 
-  private void submitUntil(Path stop, long firstKey) throws InterruptedException {
+  private void submitUntil(Path stop, long firstKey, long pauseMillis) throws InterruptedException {
     for (long key = firstKey; !Files.exists(stop); key++) {
       if (free.tryAcquire(LOOK_MILLIS, TimeUnit.MILLISECONDS)) {
         submit(key);
-        TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
+        TimeUnit.MILLISECONDS.sleep(pauseMillis);
       } else {
         key--;
       }

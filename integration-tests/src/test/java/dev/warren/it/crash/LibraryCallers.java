@@ -1,6 +1,7 @@
 package dev.warren.it.crash;
 
 import dev.warren.it.crash.Event.Kind;
+import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.ClientProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -58,7 +59,7 @@ final class LibraryCallers implements AutoCloseable {
     int number = all.size() + 1;
     Path events = folder.resolve("caller-" + number + ".jsonl");
     ClientProcess process =
-        ClientProcess.start(
+        ClientProcess.startPackaged(
             LibraryCaller.class,
             brokers,
             queue,
@@ -66,7 +67,8 @@ final class LibraryCallers implements AutoCloseable {
             journal,
             events.toString(),
             String.valueOf(number * KEYS_EACH),
-            String.valueOf(quiet.toSeconds()));
+            String.valueOf(quiet.toSeconds()),
+            String.valueOf(Ci.count(60, 20)));
     Caller caller = new Caller(events, process);
     all.add(caller);
     running.add(caller);

@@ -35,6 +35,7 @@ import tools.jackson.databind.json.JsonMapper;
 final class Load implements AutoCloseable {
 
   private static final int READERS = 4;
+  private static final int MOST_PAUSES = 30;
   private static final int LATEST = 64;
   private static final Duration ANSWER = Duration.ofSeconds(15);
   private static final Duration WAIT = Duration.ofSeconds(2);
@@ -58,6 +59,7 @@ final class Load implements AutoCloseable {
   private final List<Thread> submitters = new ArrayList<>();
   private final List<Thread> readers = new ArrayList<>();
   private volatile long target; // accepted ones, beyond which callers take their time
+  private volatile boolean isProducerStarting;
   private volatile long stoppedAt;
 
   Load(History history, Site site, String journal, int submitterCount) {
@@ -101,6 +103,16 @@ final class Load implements AutoCloseable {
     target = acceptedOnes;
   }
 
+  /** Leaves the processors to a producer that starts: under full load it would need a minute. */
+  void yieldTo(Runnable start) {
+    isProducerStarting = true;
+    try {
+      start.run();
+    } finally {
+      isProducerStarting = false;
+    }
+  }
+
   /** What was answered how often. */
   Map<String, LongAdder> answers() {
     return answers;
@@ -132,9 +144,18 @@ final class Load implements AutoCloseable {
     ProducerClient client = new ProducerClient(site.addresses());
     while (isOn()) {
       boolean taken = submit(client, String.valueOf(keys.incrementAndGet()));
-      if (!taken || accepted.size() >= target) {
-        pause();
-      }
+      pauseAfter(taken);
+    }
+  }
+
+  /** Beyond the target callers take their time, and more of it while a producer starts. */
+  private void pauseAfter(boolean hasSucceeded) {
+    if (!hasSucceeded || accepted.size() >= target) {
+      pause();
+    }
+    int more = ThreadLocalRandom.current().nextInt(MOST_PAUSES);
+    while (more-- > 0 && isProducerStarting && accepted.size() >= target) {
+      pause();
     }
   }
 
@@ -236,9 +257,7 @@ final class Load implements AutoCloseable {
               .skip(ThreadLocalRandom.current().nextInt(LATEST))
               .findFirst()
               .orElse(null);
-      if (id == null || !new Reader(history, client).read(id, WAIT)) {
-        pause();
-      }
+      pauseAfter(id != null && new Reader(history, client).read(id, WAIT));
     }
   }
 }

@@ -21,11 +21,11 @@ import org.junit.jupiter.api.Test;
  * The broker's memory alarm under load: it stops reading from whoever publishes. {@code
  * -Dwarren.alarm.seconds=30} makes it long; how fast the refusals were is printed.
  */
-@Tag(Ci.ALONE)
+@Tag(Ci.CAMPAIGN)
 class MemoryAlarmTest {
 
   private static final Duration ALARM =
-      Duration.ofSeconds(Integer.getInteger("warren.alarm.seconds", 10));
+      Duration.ofSeconds(Integer.getInteger("warren.alarm.seconds", Ci.count(4, 10)));
   private static final int BEFORE = 300;
   private static final int MAX_LENGTH = 200;
   private static final Duration ANSWER = Duration.ofSeconds(10);

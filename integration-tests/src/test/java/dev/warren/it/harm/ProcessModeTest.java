@@ -58,10 +58,10 @@ class ProcessModeTest {
     worker =
         WorkerProcess.on(broker.uri())
             .queue(QUEUE)
-            .runningPacked(HarmWorker.class)
+            .running(HarmWorker.class)
             .set("warren.worker.isolation", "process")
             .set("warren.worker.child.silence", SILENCE.toSeconds() + "s")
-            .set("warren.worker.child.jvm-args", "-Xmx64m")
+            .childJvm("-Xmx64m")
             .startReady();
     warren = Warren.connect(broker.uri());
     pool = warren.pool(QUEUE);

@@ -35,7 +35,7 @@ class ReplacedChildrenTest {
 
   @Test
   void afterSoManyTasks() throws Exception {
-    try (WorkerProcess worker = workerWithOneChild("max-tasks", "2")) {
+    try (WorkerProcess worker = workerWithOneChild("max-tasks", "2").startReady()) {
       List<Long> pids = new ArrayList<>();
       for (int i = 0; i < 6; i++) {
         pids.add(runOne());
@@ -50,14 +50,15 @@ class ReplacedChildrenTest {
 
   @Test
   void afterATaskThatLeavesItTooLarge() throws Exception {
-    try (WorkerProcess worker = workerWithOneChild("max-memory", "1MB")) {
+    try (WorkerProcess worker = workerWithOneChild("max-memory", "1MB").startReady()) {
       assertThat(List.of(runOne(), runOne(), runOne(), worker.pid())).doesNotHaveDuplicates();
     }
   }
 
   @Test
-  void whenItIsTooOld() throws Exception {
-    try (WorkerProcess worker = workerWithOneChild("max-age", "3s")) {
+  void whenItIsTooOldAlsoInAnExecutableJar() throws Exception {
+    try (WorkerProcess worker =
+        workerWithOneChild("max-age", "3s").runningPacked(HarmWorker.class).startReady()) {
       long first = runOne();
       Deadline.await("another one runs tasks", Deadline.TASK, () -> runOne() != first);
 
@@ -72,15 +73,14 @@ class ReplacedChildrenTest {
     }
   }
 
-  private WorkerProcess workerWithOneChild(String limit, String value) {
+  private WorkerProcess.Spec workerWithOneChild(String limit, String value) {
     return WorkerProcess.on(TestBroker.shared().uri())
         .queue(queue)
         .concurrency(1)
         .running(HarmWorker.class)
         .set("warren.worker.isolation", "process")
         .set("warren.worker.initializer", "harm.prepare")
-        .set("warren.worker.child." + limit, value)
-        .startReady();
+        .set("warren.worker.child." + limit, value);
   }
 
   /** Where it ran. */

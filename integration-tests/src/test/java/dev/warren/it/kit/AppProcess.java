@@ -1,5 +1,6 @@
 package dev.warren.it.kit;
 
+import dev.warren.cli.up.ExtractedJar;
 import java.io.File;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -13,8 +14,7 @@ import java.util.regex.Pattern;
 public abstract class AppProcess implements AutoCloseable {
 
   /** A small heap on purpose: what a process takes must be bounded whatever comes in. */
-  private static final List<String> JVM =
-      List.of("-Xmx192m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
+  private static final String HEAP = "-Xmx192m";
 
   /** For {@link #classPath}: none. */
   static final Pattern NO_LIBRARIES = Pattern.compile("(?!)");
@@ -24,7 +24,7 @@ public abstract class AppProcess implements AutoCloseable {
   AppProcess(String name, List<String> program, Map<String, String> settings) {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(JVM);
+    command.addAll(List.of(ShortLivedJvm.options(HEAP)));
     command.addAll(program);
     settings.forEach((property, value) -> command.add("--" + property + "=" + value));
     ProcessBuilder builder = new ProcessBuilder(command);
@@ -39,7 +39,7 @@ public abstract class AppProcess implements AutoCloseable {
 
   /** The options and the jar of a packaged application. */
   static List<String> jar(AppJar app) {
-    AppCode code = AppCode.of(app);
+    ExtractedJar code = AppCode.of(app);
     List<String> words = new ArrayList<>(code.jvmOptions());
     words.addAll(List.of("-jar", code.jar().toString()));
     return words;
@@ -132,7 +132,7 @@ public abstract class AppProcess implements AutoCloseable {
   }
 
   /** What to start an application with. */
-  abstract static class Spec<S extends Spec<S>> {
+  public abstract static class Spec<S extends Spec<S>> {
 
     final Map<String, String> settings = new LinkedHashMap<>();
 
@@ -155,6 +155,12 @@ public abstract class AppProcess implements AutoCloseable {
     public S queue(String name, int maxLength) {
       return queue(name).set("warren.queues." + name + ".max-length", maxLength);
     }
+
+    /** Starts the process and does not wait. */
+    public abstract AppProcess start();
+
+    /** Starts the application in this JVM instead, and waits until it takes tasks. */
+    public abstract EmbeddedApp startEmbedded();
 
     abstract S self();
   }

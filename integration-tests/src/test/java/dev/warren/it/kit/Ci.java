@@ -12,8 +12,8 @@ public final class Ci {
   /** Runs in both passes, because it depends on the JDK or on the broker's version. */
   public static final String EACH_PASS = "each-pass";
 
-  /** Starts so many processes that no other test class runs beside it; first pass. */
-  public static final String ALONE = "alone";
+  /** Starts so many processes that it runs after the other classes, two at a time; first pass. */
+  public static final String CAMPAIGN = "campaign";
 
   /**
    * Proves at greater cost, or with other faults, what a cheaper test of the same run proves.
@@ -22,4 +22,12 @@ public final class Ci {
   public static final String NIGHTLY = "nightly";
 
   private Ci() {}
+
+  /**
+   * How often a test repeats something. {@code .ci/run} asks for the short form, with {@code
+   * -Dwarren.test.short}. {@code ./warren test} and each nightly run use the full one.
+   */
+  public static int count(int inShort, int inFull) {
+    return Boolean.getBoolean("warren.test.short") ? inShort : inFull;
+  }
 }

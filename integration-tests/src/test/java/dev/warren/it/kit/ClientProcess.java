@@ -18,6 +18,13 @@ public final class ClientProcess extends AppProcess {
     return start(classPath -> classPath, main, args);
   }
 
+  /** Starts a program that needs only the libraries of the packaged worker, which is faster. */
+  public static ClientProcess startPackaged(Class<?> main, String... args) {
+    List<String> program = new ArrayList<>(AppProcess.main(main));
+    program.addAll(List.of(args));
+    return new ClientProcess(main.getSimpleName(), program);
+  }
+
   /** Starts a program with another class path than that of these tests. */
   public static ClientProcess start(
       UnaryOperator<List<String>> classPath, Class<?> main, String... args) {

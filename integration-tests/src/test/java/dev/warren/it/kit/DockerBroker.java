@@ -23,6 +23,7 @@ final class DockerBroker implements TestBroker {
   /** Of a container that was not started yet. */
   DockerBroker(RabbitMQContainer container) {
     this.container = container.withAdminUser(USER).withAdminPassword(PASSWORD);
+    container.withStartupTimeout(Deadline.BROKER_START);
     this.docker = container.getDockerClient();
     container.setPortBindings(List.of("127.0.0.1:" + port + ":" + AMQP));
   }

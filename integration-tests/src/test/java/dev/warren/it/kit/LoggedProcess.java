@@ -47,7 +47,7 @@ final class LoggedProcess {
       Process process = builder.redirectErrorStream(true).redirectOutput(log.toFile()).start();
       LiveProcesses.register(process);
       LoggedProcess started = new LoggedProcess(name, log, process);
-      LogsOfFailedTests.remember(started);
+      LogsOfFailedTests.remember(started::isAlive, started::logTail);
       return started;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -75,17 +75,21 @@ final class LoggedProcess {
     }
   }
 
+  /** The last lines of a log. */
+  static String tail(String log) {
+    List<String> lines = log.lines().toList();
+    return String.join("\n", lines.subList(Math.max(0, lines.size() - TAIL_LINES), lines.size()));
+  }
+
   /** The last lines of the log, under a heading. */
   String logTail() {
-    List<String> lines = log().lines().toList();
-    List<String> tail = lines.subList(Math.max(0, lines.size() - TAIL_LINES), lines.size());
     return "--- %s (pid %d, %s), end of %s ---%n%s%n"
         .formatted(
             name,
             pid(),
             isAlive() ? "alive" : "exit code " + process.exitValue(),
             logFile,
-            String.join(System.lineSeparator(), tail));
+            tail(log()));
   }
 
   /** This, or a failure that shows the log's end if the process has ended. */

@@ -2,27 +2,31 @@ package dev.warren.it.kit;
 
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * Prints the end of the log of every process that a failed test has seen. Registered for all tests
- * through JUnit's service file.
+ * Prints the end of the log of every process and application that a failed test has seen.
+ * Registered for all tests through JUnit's service file.
  */
 public final class LogsOfFailedTests implements AfterTestExecutionCallback, AfterAllCallback {
 
-  private static final List<LoggedProcess> SEEN = new CopyOnWriteArrayList<>();
+  private record Seen(BooleanSupplier isAlive, Supplier<String> logTail) {}
 
-  static void remember(LoggedProcess process) {
-    SEEN.add(process);
+  private static final List<Seen> SEEN = new CopyOnWriteArrayList<>();
+
+  static void remember(BooleanSupplier isAlive, Supplier<String> logTail) {
+    SEEN.add(new Seen(isAlive, logTail));
   }
 
   @Override
   public void afterTestExecution(ExtensionContext context) {
     if (context.getExecutionException().isPresent()) {
       System.out.println("=== FAILED: " + context.getUniqueId());
-      SEEN.forEach(process -> System.out.println(process.logTail()));
+      SEEN.forEach(seen -> System.out.println(seen.logTail().get()));
     }
     forgetTheEnded();
   }
@@ -30,12 +34,12 @@ public final class LogsOfFailedTests implements AfterTestExecutionCallback, Afte
   @Override
   public void afterAll(ExtensionContext context) {
     if (context.getExecutionException().isPresent()) {
-      SEEN.forEach(process -> System.out.println(process.logTail()));
+      SEEN.forEach(seen -> System.out.println(seen.logTail().get()));
     }
     forgetTheEnded();
   }
 
   private static void forgetTheEnded() {
-    SEEN.removeIf(process -> !process.isAlive());
+    SEEN.removeIf(seen -> !seen.isAlive().getAsBoolean());
   }
 }

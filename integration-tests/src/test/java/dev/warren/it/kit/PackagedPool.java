@@ -21,7 +21,7 @@ public final class PackagedPool {
       String own = System.getProperty(CLASS_PATH);
       System.setProperty(CLASS_PATH, AppProcess.classPath(AppProcess.NO_LIBRARIES));
       try {
-        return warren.pool(settings.withJvmArgs(archive));
+        return warren.pool(settings.withJvmArgs(ShortLivedJvm.options(archive)));
       } finally {
         System.setProperty(CLASS_PATH, own);
       }

@@ -136,6 +136,11 @@ public final class PlainAmqp implements AutoCloseable {
     return call(() -> channel.messageCount(queue));
   }
 
+  /** Adds a consumer that holds what it gets, until this client is closed. */
+  public void hold(String queue) {
+    run(() -> channel.basicConsume(queue, false, (tag, delivery) -> {}, tag -> {}));
+  }
+
   /** Who consumes from a queue; none if there is no such queue. */
   public long consumers(String queue) {
     return exists(queue) ? call(() -> channel.consumerCount(queue)) : 0;

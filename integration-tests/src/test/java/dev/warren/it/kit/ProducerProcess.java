@@ -5,17 +5,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** A REST service. */
-public final class ProducerProcess extends AppProcess {
+public final class ProducerProcess extends AppProcess implements TestProducer {
 
-  private final String address;
-  private final Rest rest;
-  private final Rest management;
+  private final Endpoints endpoints;
 
   private ProducerProcess(Spec spec) {
     super("producer", spec.program(), spec.settings);
-    this.address = "http://127.0.0.1:" + spec.port;
-    this.rest = new Rest(address);
-    this.management = new Rest("http://127.0.0.1:" + spec.managementPort);
+    this.endpoints = Endpoints.on(spec.port, spec.managementPort);
   }
 
   /** A producer on a broker, on free ports. */
@@ -23,29 +19,9 @@ public final class ProducerProcess extends AppProcess {
     return new Spec(uri);
   }
 
-  /** Scheme, host and port of its REST interface. */
-  public String address() {
-    return address;
-  }
-
-  /** Its REST interface. */
-  public Rest rest() {
-    return rest;
-  }
-
-  /** Its REST interface, in terms of tasks. */
-  public TaskApi tasks() {
-    return new TaskApi(rest);
-  }
-
-  /** Its management interface. */
-  public Rest management() {
-    return management;
-  }
-
-  /** Whether it says that it takes tasks. */
-  public boolean isReady() {
-    return management.answers("/actuator/health/readiness", 200);
+  @Override
+  public Endpoints endpoints() {
+    return endpoints;
   }
 
   /** Waits until it takes tasks. */
@@ -67,7 +43,7 @@ public final class ProducerProcess extends AppProcess {
         Deadline.APP_START,
         () -> {
           mustBeAlive();
-          return management.answers("/actuator/health/liveness", 200);
+          return management().answers("/actuator/health/liveness", 200);
         });
     return this;
   }
@@ -122,7 +98,7 @@ public final class ProducerProcess extends AppProcess {
       return program;
     }
 
-    /** Starts the process and does not wait. */
+    @Override
     public ProducerProcess start() {
       return new ProducerProcess(this);
     }
@@ -136,6 +112,11 @@ public final class ProducerProcess extends AppProcess {
         producer.close();
         throw e;
       }
+    }
+
+    @Override
+    public EmbeddedProducer startEmbedded() {
+      return EmbeddedApp.ready(new EmbeddedProducer(Endpoints.on(port, managementPort), settings));
     }
 
     @Override

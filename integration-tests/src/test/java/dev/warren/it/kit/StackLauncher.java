@@ -22,7 +22,9 @@ public final class StackLauncher implements AutoCloseable {
     command.add("-Dwarren.checkout=" + checkout);
     command.addAll(List.of("-jar", AppJar.CLI.file().toString(), "up"));
     command.addAll(List.of(options));
-    return new StackLauncher(LoggedProcess.start("up", new ProcessBuilder(command)));
+    ProcessBuilder builder = new ProcessBuilder(command);
+    builder.environment().put("JAVA_TOOL_OPTIONS", String.join(" ", ShortLivedJvm.options()));
+    return new StackLauncher(LoggedProcess.start("up", builder));
   }
 
   /** The launcher's process id. */

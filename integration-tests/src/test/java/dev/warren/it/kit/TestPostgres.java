@@ -43,10 +43,16 @@ public interface TestPostgres extends TestServer {
 
   /** Makes an empty database; its JDBC URL. */
   default String newDatabase() {
+    return copyOf(url("template1"));
+  }
+
+  /** Copies the database of a JDBC URL, to which nobody is connected; the URL of the copy. */
+  default String copyOf(String url) {
+    String template = url.substring(url.lastIndexOf('/') + 1);
     String name = TestBroker.uniqueName("db").replace('-', '_');
     try (Connection connection = connect();
         Statement statement = connection.createStatement()) {
-      statement.execute("create database " + name);
+      statement.execute("create database " + name + " template " + template);
     } catch (SQLException e) {
       throw new IllegalStateException("database " + name + " could not be made", e);
     }

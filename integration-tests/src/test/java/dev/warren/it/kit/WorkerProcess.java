@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 
 /** A worker service. */
 public final class WorkerProcess extends AppProcess {
@@ -51,12 +52,14 @@ public final class WorkerProcess extends AppProcess {
   public static final class Spec extends AppProcess.Spec<Spec> {
 
     private String name = "worker-" + COUNT.incrementAndGet();
-    private List<String> program = AppProcess.jar(AppJar.WORKER);
+    private String tasks = "dev.warren.demo";
+    private Supplier<List<String>> program = () -> AppProcess.jar(AppJar.WORKER);
     private final List<String> jvmOptions = new ArrayList<>();
 
     private Spec(String uri) {
       super(uri);
       concurrency(2);
+      childJvm();
     }
 
     /** Names the worker. */
@@ -76,9 +79,15 @@ public final class WorkerProcess extends AppProcess {
       return this;
     }
 
+    /** Starts the JVMs of its children with these options, beside those of all tests. */
+    public Spec childJvm(String... options) {
+
+      return set("warren.worker.child.jvm-args", String.join(",", ShortLivedJvm.options(options)));
+    }
+
     /** Starts another application in place of the demo worker. */
     public Spec running(AppJar jar) {
-      this.program = List.of("-jar", jar.file().toString());
+      this.program = () -> List.of("-jar", jar.file().toString());
       return this;
     }
 
@@ -87,14 +96,15 @@ public final class WorkerProcess extends AppProcess {
      * application of a user does.
      */
     public Spec running(Class<?> application) {
-      this.program = AppProcess.main(application);
+      this.program = () -> AppProcess.main(application);
+      this.tasks = application.getPackageName();
       return set("logging.level.root", "INFO"); // the tests' own logback-test.xml says less
     }
 
     /** As {@link #running(Class)}, with the libraries that trace, and an address for the spans. */
     public Spec runningTraced(Class<?> application, SpanCollector spans) {
       running(application);
-      this.program = AppProcess.main(application, SpanCollector.LIBRARIES);
+      this.program = () -> AppProcess.main(application, SpanCollector.LIBRARIES);
       spans.settings().forEach(this::set);
       return this;
     }
@@ -103,22 +113,23 @@ public final class WorkerProcess extends AppProcess {
     public Spec runningPacked(Class<?> application) {
       running(application);
       this.program =
-          List.of(
-              "-cp",
-              AppJar.WORKER.file().toString(),
-              "-Dloader.path=" + ProjectFiles.module("integration-tests/target/test-classes"),
-              "-Dloader.main=" + application.getName(),
-              "org.springframework.boot.loader.launch.PropertiesLauncher");
+          () ->
+              List.of(
+                  "-cp",
+                  AppJar.WORKER.file().toString(),
+                  "-Dloader.path=" + ProjectFiles.module("integration-tests/target/test-classes"),
+                  "-Dloader.main=" + application.getName(),
+                  "org.springframework.boot.loader.launch.PropertiesLauncher");
       return this;
     }
 
-    /** Starts the process and does not wait. */
+    @Override
     public WorkerProcess start() {
       Path readyFile = LoggedProcess.folder().resolve(TestBroker.uniqueName(name) + ".ready");
       set("warren.worker.name", name);
       set("warren.worker.ready-file", readyFile);
       List<String> command = new ArrayList<>(jvmOptions);
-      command.addAll(program);
+      command.addAll(program.get());
       return new WorkerProcess(name, readyFile, command, this);
     }
 
@@ -131,6 +142,11 @@ public final class WorkerProcess extends AppProcess {
         worker.close();
         throw e;
       }
+    }
+
+    @Override
+    public EmbeddedWorker startEmbedded() {
+      return EmbeddedApp.ready(new EmbeddedWorker(name, tasks, settings));
     }
 
     @Override

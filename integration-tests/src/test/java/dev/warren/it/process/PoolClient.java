@@ -4,6 +4,7 @@ import dev.warren.ProcessPoolSettings;
 import dev.warren.Warren;
 import dev.warren.WarrenException;
 import dev.warren.WorkerPool;
+import dev.warren.it.kit.ShortLivedJvm;
 import java.util.List;
 
 /** A program that uses a pool with processes of its own and is then killed, or just returns. */
@@ -22,7 +23,11 @@ public final class PoolClient {
   public static void main(String[] args) throws InterruptedException {
     Warren warren = Warren.connect(args[0]);
     try {
-      WorkerPool pool = warren.pool(ProcessPoolSettings.of(2).running(ProcessTasks.class));
+      WorkerPool pool =
+          warren.pool(
+              ProcessPoolSettings.of(2)
+                  .running(ProcessTasks.class)
+                  .withJvmArgs(ShortLivedJvm.options()));
       List<Long> pids = pool.map(ProcessTasks.PID, List.of(500, 500), 1);
       System.out.println(POOL + pool.queueName() + " " + pids.get(0) + " " + pids.get(1));
       if (args[1].equals("stay")) {

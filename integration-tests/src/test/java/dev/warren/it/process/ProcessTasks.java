@@ -4,6 +4,7 @@ import dev.warren.ProcessPoolSettings;
 import dev.warren.TaskRef;
 import dev.warren.Warren;
 import dev.warren.WorkerPool;
+import dev.warren.it.kit.ShortLivedJvm;
 import dev.warren.worker.Task;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -85,7 +86,11 @@ public class ProcessTasks {
   @Task("process.nested")
   public List<Long> nested(String uri) throws InterruptedException {
     try (Warren warren = Warren.connect(uri)) {
-      WorkerPool pool = warren.pool(ProcessPoolSettings.of(2).running(ProcessTasks.class));
+      WorkerPool pool =
+          warren.pool(
+              ProcessPoolSettings.of(2)
+                  .running(ProcessTasks.class)
+                  .withJvmArgs(ShortLivedJvm.options()));
       long inner = pool.map(PID, List.of(0, 0)).get(0);
       pool.close();
       pool.join();

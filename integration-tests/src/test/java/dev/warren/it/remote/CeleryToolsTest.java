@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.warren.TaskRef;
 import dev.warren.Warren;
 import dev.warren.it.kit.Deadline;
+import dev.warren.it.kit.EmbeddedWorker;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.WorkerProcess;
 import org.junit.jupiter.api.BeforeAll;
@@ -34,8 +35,8 @@ class CeleryToolsTest {
     String python = "py@" + ofPython;
     try (CeleryTools celery = CeleryTools.start(uri, ofPython, "work", python);
         Remote remote = Remote.to(uri);
-        WorkerProcess worker =
-            WorkerProcess.on(uri).queue(queue).named("jvm@" + queue).startReady()) {
+        EmbeddedWorker worker =
+            WorkerProcess.on(uri).queue(queue).named("jvm@" + queue).startEmbedded()) {
       remote.awaitEvent(python, "worker-online");
       assertThat(celery.isAlive()).isTrue();
 
@@ -69,8 +70,8 @@ class CeleryToolsTest {
 
   @Test
   void celerysPictureOfTheClusterHasTheWorkerAndItsTasks() throws Exception {
-    try (WorkerProcess worker =
-            WorkerProcess.on(uri).queue(queue).set("warren.worker.events", true).startReady();
+    try (EmbeddedWorker worker =
+            WorkerProcess.on(uri).queue(queue).set("warren.worker.events", true).startEmbedded();
         CeleryTools tools = CeleryTools.start(uri, ofPython, "watch", worker.name());
         Remote remote = Remote.to(uri);
         Warren warren = Warren.connect(uri)) {

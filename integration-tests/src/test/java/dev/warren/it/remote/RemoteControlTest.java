@@ -10,6 +10,7 @@ import dev.warren.WorkerPool;
 import dev.warren.it.journal.Journal;
 import dev.warren.it.journal.JournalWorker;
 import dev.warren.it.kit.Deadline;
+import dev.warren.it.kit.EmbeddedWorker;
 import dev.warren.it.kit.PlainAmqp;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.WorkerProcess;
@@ -36,7 +37,7 @@ class RemoteControlTest {
 
   @TempDir private Path folder;
   private Journal journal;
-  private WorkerProcess worker;
+  private EmbeddedWorker worker;
   private Remote remote;
   private Warren warren;
   private WorkerPool pool;
@@ -44,16 +45,18 @@ class RemoteControlTest {
   @BeforeEach
   void start() throws Exception {
     journal = Journal.in(folder);
-    worker =
-        WorkerProcess.on(uri)
-            .queue(queue)
-            .concurrency(1)
-            .running(JournalWorker.class)
-            .set("warren.worker.control.allow", "*")
-            .startReady();
+    worker = worker().startEmbedded();
     remote = Remote.to(uri);
     warren = Warren.connect(uri);
     pool = warren.pool(queue);
+  }
+
+  private WorkerProcess.Spec worker() {
+    return WorkerProcess.on(uri)
+        .queue(queue)
+        .concurrency(1)
+        .running(JournalWorker.class)
+        .set("warren.worker.control.allow", "*");
   }
 
   @AfterEach
@@ -230,20 +233,23 @@ class RemoteControlTest {
 
   @Test
   void itEndsInGoodOrderWhenItIsTold() throws Exception {
-    AsyncResult<String> running = pool.applyAsync(WORK, journal.file(), "running", 2_000);
-    Deadline.await("it runs", Deadline.TASK, () -> journal.begun().contains("running"));
+    worker.close();
+    try (WorkerProcess process = worker().startReady()) {
+      AsyncResult<String> running = pool.applyAsync(WORK, journal.file(), "running", 2_000);
+      Deadline.await("it runs", Deadline.TASK, () -> journal.begun().contains("running"));
 
-    ask("shutdown");
+      remote.ask(process.name(), "shutdown");
 
-    assertThat(running.get(Deadline.TASK)).isEqualTo("running");
-    assertThat(worker.awaitExit()).isZero();
-    assertThat(worker.log()).contains("stopping 4/4: done; the broker redelivers 0 tasks");
+      assertThat(running.get(Deadline.TASK)).isEqualTo("running");
+      assertThat(process.awaitExit()).isZero();
+      assertThat(process.log()).contains("stopping 4/4: done; the broker redelivers 0 tasks");
+    }
   }
 
   @Test
   void whatItWasNotAllowedIsRefused() throws Exception {
-    try (WorkerProcess careful =
-        WorkerProcess.on(uri).queue(TestBroker.uniqueName("careful")).startReady()) {
+    try (EmbeddedWorker careful =
+        WorkerProcess.on(uri).queue(TestBroker.uniqueName("careful")).startEmbedded()) {
       for (String change : List.of("shutdown", "pool_grow", "rate_limit", "add_consumer")) {
         assertThat(remote.ask(careful.name(), change).path("error").asString())
             .isEqualTo(change + " is not allowed here: add it to warren.worker.control.allow");

@@ -8,6 +8,7 @@ import dev.warren.Warren;
 import dev.warren.WarrenSettings;
 import dev.warren.WorkerPool;
 import dev.warren.it.kit.Deadline;
+import dev.warren.it.kit.EmbeddedWorker;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.WorkerProcess;
 import java.util.List;
@@ -31,7 +32,7 @@ class TaskEventsTest {
   void aTasksLifeIsToldInOrder() throws Exception {
     String uri = TestBroker.shared().uri();
     try (Remote remote = Remote.to(uri);
-        WorkerProcess worker = spec(uri).set("warren.worker.events", true).startReady();
+        EmbeddedWorker worker = spec(uri).set("warren.worker.events", true).startEmbedded();
         Warren warren = Warren.connect(uri)) {
       WorkerPool pool = warren.pool(queue);
       AsyncResult<Integer> done = pool.applyAsync(WORDS, "it's a text");
@@ -59,7 +60,7 @@ class TaskEventsTest {
       assertThat(beat.path("freq").asDouble()).isEqualTo(2.0);
       assertThat(beat.path("loadavg")).hasSize(3);
       assertThat(beat.path("sw_ident").asString()).isEqualTo("warren");
-      worker.sigterm();
+      worker.stop();
       assertThat(remote.awaitEvent(worker.name(), "worker-offline").path("processed").asInt())
           .isEqualTo(3);
     }
@@ -96,7 +97,7 @@ class TaskEventsTest {
   void eventsOfTasksAreToldOnlyWhileTheyAreEnabled() throws Exception {
     String uri = TestBroker.shared().uri();
     try (Remote remote = Remote.to(uri);
-        WorkerProcess worker = spec(uri).startReady();
+        EmbeddedWorker worker = spec(uri).startEmbedded();
         Warren warren = Warren.connect(uri)) {
       WorkerPool pool = warren.pool(queue);
       AsyncResult<Integer> before = pool.applyAsync(WORDS, "a");
@@ -110,7 +111,7 @@ class TaskEventsTest {
           .hasToString("{\"ok\":\"task events disabled\"}");
       AsyncResult<Integer> after = pool.applyAsync(WORDS, "c");
       after.get(Deadline.TASK);
-      worker.sigterm(); // what waits to be sent goes ahead of the last event
+      worker.stop(); // what waits to be sent goes ahead of the last event
       remote.awaitEvent(worker.name(), "worker-offline");
 
       assertThat(remote.typesOf(before.id())).isEmpty();
@@ -124,8 +125,8 @@ class TaskEventsTest {
     String user = TestBroker.uniqueName("mute");
     broker.ctl("add_user", user, "silence");
     broker.ctl("set_permissions", "-p", "/", user, "^(?!celeryev).*$", "^(?!celeryev).*$", ".*");
-    try (WorkerProcess worker =
-            spec(broker.uri(user, "silence")).set("warren.worker.events", true).startReady();
+    try (EmbeddedWorker worker =
+            spec(broker.uri(user, "silence")).set("warren.worker.events", true).startEmbedded();
         Warren warren = Warren.connect(broker.uri())) {
       Deadline.await(
           "it tells", Deadline.TASK, () -> worker.log().contains("events cannot be sent"));

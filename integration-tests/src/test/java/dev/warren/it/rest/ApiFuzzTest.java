@@ -4,8 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
+import dev.warren.it.kit.Ci;
+import dev.warren.it.kit.EmbeddedProducer;
 import dev.warren.it.kit.PlainAmqp;
-import dev.warren.it.kit.ProducerProcess;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.WorkerProcess;
 import java.io.BufferedReader;
@@ -37,12 +38,13 @@ import tools.jackson.databind.JsonNode;
  */
 class ApiFuzzTest {
 
-  private static final int REQUESTS = Integer.getInteger("warren.fuzz.requests", 2_000);
+  private static final int REQUESTS =
+      Integer.getInteger("warren.fuzz.requests", Ci.count(600, 2_000));
   private static final long SEED = Long.getLong("warren.fuzz.seed", 1);
   private static final String QUEUE = TestBroker.uniqueName("fuzz");
   private static final Duration TIMEOUT = Duration.ofSeconds(40);
 
-  @AutoClose private static ProducerProcess producer;
+  @AutoClose private static EmbeddedProducer producer;
   @AutoClose private static WorkerProcess worker;
 
   private final HttpClient http =
@@ -54,7 +56,7 @@ class ApiFuzzTest {
   static void start() throws Exception {
     String uri = TestBroker.shared().uri();
     worker = WorkerProcess.on(uri).queue(QUEUE, 2).set("warren.worker.time-limit", "100ms").start();
-    producer = Keys.open(uri).queue(QUEUE, 2).startReady();
+    producer = Keys.open(uri).queue(QUEUE, 2).startEmbedded();
     worker.awaitReady();
     try (PlainAmqp amqp = PlainAmqp.to(uri)) {
       for (int i = 0; i < 100; i++) {

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.rabbitmq.client.AMQP.BasicProperties;
 import com.rabbitmq.client.GetResponse;
 import dev.warren.it.kit.Deadline;
+import dev.warren.it.kit.EmbeddedProducer;
+import dev.warren.it.kit.EmbeddedWorker;
 import dev.warren.it.kit.PlainAmqp;
 import dev.warren.it.kit.ProducerProcess;
 import dev.warren.it.kit.Rest;
@@ -36,13 +38,13 @@ class DeadLettersApiTest {
   private static final String PATH = "/api/v1/dead-letters/" + QUEUE;
 
   @AutoClose private static PlainAmqp amqp;
-  @AutoClose private static ProducerProcess producer;
+  @AutoClose private static EmbeddedProducer producer;
 
   @BeforeAll
   static void start() {
     String uri = TestBroker.shared().uri();
     amqp = PlainAmqp.to(uri);
-    producer = ProducerProcess.on(uri).queue(QUEUE).startReady();
+    producer = ProducerProcess.on(uri).queue(QUEUE).startEmbedded();
   }
 
   @BeforeEach
@@ -57,8 +59,8 @@ class DeadLettersApiTest {
             .contentType("application/json")
             .headers(Map.of("task", "text.word_count", "id", "an-id"))
             .build();
-    try (WorkerProcess worker =
-        WorkerProcess.on(TestBroker.shared().uri()).queue(QUEUE).startReady()) {
+    try (EmbeddedWorker worker =
+        WorkerProcess.on(TestBroker.shared().uri()).queue(QUEUE).startEmbedded()) {
       amqp.put(QUEUE, properties, "no {JSON".getBytes(StandardCharsets.UTF_8));
       Deadline.await("it is a dead letter", Deadline.TASK, () -> amqp.count(DEAD) == 1);
 
@@ -96,8 +98,8 @@ class DeadLettersApiTest {
 
     assertThat(answer.status()).isEqualTo(200);
     assertThat(answer.json()).hasToString("{\"requeued\":1}");
-    try (WorkerProcess worker =
-        WorkerProcess.on(TestBroker.shared().uri()).queue(QUEUE).startReady()) {
+    try (EmbeddedWorker worker =
+        WorkerProcess.on(TestBroker.shared().uri()).queue(QUEUE).startEmbedded()) {
       JsonNode done = producer.tasks().awaitDone(id, Deadline.TASK);
       assertThat(done.path("result").asInt()).isEqualTo(3);
       assertThat(worker.isAlive()).isTrue();
@@ -122,8 +124,8 @@ class DeadLettersApiTest {
 
     assertThat(answer.json()).hasToString("{\"requeued\":1}");
     assertThat(amqp.count(DEAD)).isZero();
-    try (WorkerProcess worker =
-        WorkerProcess.on(TestBroker.shared().uri()).queue(QUEUE).startReady()) {
+    try (EmbeddedWorker worker =
+        WorkerProcess.on(TestBroker.shared().uri()).queue(QUEUE).startEmbedded()) {
       assertThat(producer.tasks().awaitDone(id, Deadline.TASK).path("result").asInt()).isEqualTo(2);
       assertThat(worker.isAlive()).isTrue();
     }

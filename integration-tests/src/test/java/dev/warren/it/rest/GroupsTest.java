@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.warren.it.journal.Journal;
 import dev.warren.it.journal.JournalWorker;
 import dev.warren.it.kit.Deadline;
+import dev.warren.it.kit.EmbeddedWorker;
 import dev.warren.it.kit.ProducerProcess;
 import dev.warren.it.kit.Rest;
 import dev.warren.it.kit.TestBroker;
@@ -49,8 +50,8 @@ class GroupsTest {
   private static final Duration LONG = Duration.ofMinutes(5);
   private static final JsonMapper JSON = new JsonMapper();
 
-  @AutoClose private static WorkerProcess worker;
-  @AutoClose private static WorkerProcess journalWorker;
+  @AutoClose private static EmbeddedWorker worker;
+  @AutoClose private static EmbeddedWorker journalWorker;
   @AutoClose private static ProducerProcess producer;
 
   private static ProducerProcess.Spec spec;
@@ -61,20 +62,18 @@ class GroupsTest {
   @BeforeAll
   static void start() {
     String uri = TestBroker.shared().uri();
-    worker = WorkerProcess.on(uri).queue(QUEUE, 20).start();
+    worker = WorkerProcess.on(uri).queue(QUEUE, 20).startEmbedded();
     journalWorker =
         WorkerProcess.on(uri)
             .queue(JOURNAL_QUEUE, 100)
             .concurrency(1)
             .running(JournalWorker.class)
-            .start();
+            .startEmbedded();
     spec =
         ProducerProcess.on(uri)
             .queue(QUEUE, 20)
             .set("warren.queues." + JOURNAL_QUEUE + ".max-length", 100);
     producer = spec.startReady();
-    worker.awaitReady();
-    journalWorker.awaitReady();
   }
 
   @BeforeEach

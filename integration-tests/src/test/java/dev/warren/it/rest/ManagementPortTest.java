@@ -2,7 +2,8 @@ package dev.warren.it.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.warren.it.kit.ProducerProcess;
+import dev.warren.it.kit.Ci;
+import dev.warren.it.kit.EmbeddedProducer;
 import dev.warren.it.kit.Rest;
 import dev.warren.it.kit.TestBroker;
 import java.util.UUID;
@@ -16,16 +17,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ManagementPortTest {
 
   private static final String PROMETHEUS = "/actuator/prometheus";
-  private static final int CALLS = 1000;
+  private static final int CALLS = Ci.count(200, 1000);
 
-  @AutoClose private static ProducerProcess producer;
+  @AutoClose private static EmbeddedProducer producer;
 
   @BeforeAll
   static void start() {
     producer =
         Keys.open(TestBroker.shared().uri())
             .queue(TestBroker.uniqueName("management"))
-            .startReady();
+            .startEmbedded();
   }
 
   @ParameterizedTest
@@ -99,7 +100,7 @@ class ManagementPortTest {
     String body = producer.management().get(PROMETHEUS).body();
 
     assertThat(series(body)).isLessThan(series(before.body()) + 60);
-    assertThat(body).doesNotContain("M17\"", "M999\"");
+    assertThat(body).doesNotContain("M17\"", "M199\"");
     assertThat(body).contains("uri=\"/api/v1/tasks/{id}\"");
   }
 

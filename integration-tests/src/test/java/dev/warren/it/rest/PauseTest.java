@@ -3,10 +3,13 @@ package dev.warren.it.rest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.it.kit.Deadline;
+import dev.warren.it.kit.EmbeddedProducer;
+import dev.warren.it.kit.EmbeddedWorker;
 import dev.warren.it.kit.ProducerProcess;
 import dev.warren.it.kit.Rest;
 import dev.warren.it.kit.TaskApi;
 import dev.warren.it.kit.TestBroker;
+import dev.warren.it.kit.TestProducer;
 import dev.warren.it.kit.WorkerProcess;
 import java.time.Instant;
 import java.util.Map;
@@ -18,7 +21,7 @@ class PauseTest {
 
   private static final String QUEUE = "tasks";
 
-  private static JsonNode change(ProducerProcess producer, String what, Map<String, ?> body) {
+  private static JsonNode change(TestProducer producer, String what, Map<String, ?> body) {
     Rest.Answer answer = producer.rest().post("/api/v1/queues/" + QUEUE + "/" + what, body);
     assertThat(answer.status()).as(answer.body()).isEqualTo(200);
     return answer.json();
@@ -45,9 +48,8 @@ class PauseTest {
         broker.kill9();
       }
       broker.start();
-      try (WorkerProcess worker = workers.start();
-          ProducerProcess producer = producers.startReady()) {
-        worker.awaitReady();
+      try (EmbeddedWorker worker = workers.startEmbedded();
+          EmbeddedProducer producer = producers.startEmbedded()) {
         TaskApi tasks = producer.tasks();
         assertThat(worker.log()).contains("queue 'tasks' is paused");
         JsonNode queue = tasks.queue(QUEUE);
@@ -60,7 +62,7 @@ class PauseTest {
         tasks.awaitDone(id, Deadline.TASK);
 
         change(producer, "pause", Map.of("until", Instant.now().plusSeconds(10).toString()));
-        producer.kill9();
+        producer.stop();
         Deadline.await(
             "the worker resumes without a producer",
             Deadline.HEALED,

@@ -2,7 +2,7 @@ package dev.warren.it.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.warren.it.kit.ProducerProcess;
+import dev.warren.it.kit.EmbeddedProducer;
 import dev.warren.it.kit.TestBroker;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
@@ -24,7 +24,7 @@ class ProblemJsonTest {
   private static final String QUEUE = TestBroker.uniqueName("problems");
   private static final int MAX_BYTES = 4096;
 
-  @AutoClose private static ProducerProcess producer;
+  @AutoClose private static EmbeddedProducer producer;
 
   @BeforeAll
   static void start() {
@@ -32,7 +32,7 @@ class ProblemJsonTest {
         Keys.open(TestBroker.shared().uri())
             .queue(QUEUE, 1)
             .set("warren.max-message-bytes", MAX_BYTES)
-            .startReady();
+            .startEmbedded();
   }
 
   static Stream<Arguments> badRequests() {

@@ -3,6 +3,8 @@ package dev.warren.it.rest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.it.kit.Deadline;
+import dev.warren.it.kit.EmbeddedProducer;
+import dev.warren.it.kit.EmbeddedWorker;
 import dev.warren.it.kit.ProducerProcess;
 import dev.warren.it.kit.TaskApi;
 import dev.warren.it.kit.TestBroker;
@@ -22,8 +24,8 @@ class QueueLoadApiTest {
   private static final String QUEUE = TestBroker.uniqueName("load");
   private static final int BOUND = 5;
 
-  private static ProducerProcess producer;
-  private static WorkerProcess worker;
+  private static EmbeddedProducer producer;
+  private static EmbeddedWorker worker;
 
   @BeforeAll
   static void start() {
@@ -33,8 +35,8 @@ class QueueLoadApiTest {
             .queue(QUEUE, BOUND)
             .concurrency(1)
             .set("warren.worker.renew-after", "1s")
-            .startReady();
-    producer = ProducerProcess.on(uri).queue(QUEUE, BOUND).startReady();
+            .startEmbedded();
+    producer = ProducerProcess.on(uri).queue(QUEUE, BOUND).startEmbedded();
   }
 
   @AfterAll

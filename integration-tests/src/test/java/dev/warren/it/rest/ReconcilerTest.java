@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.warren.it.journal.Journal;
 import dev.warren.it.journal.JournalWorker;
 import dev.warren.it.kit.Deadline;
+import dev.warren.it.kit.EmbeddedProducer;
+import dev.warren.it.kit.EmbeddedWorker;
 import dev.warren.it.kit.PlainAmqp;
 import dev.warren.it.kit.ProducerProcess;
 import dev.warren.it.kit.TaskApi;
@@ -33,15 +35,15 @@ class ReconcilerTest {
 
   @TempDir private Path folder;
   private Journal journal;
-  private WorkerProcess worker;
-  private ProducerProcess producer;
+  private EmbeddedWorker worker;
+  private EmbeddedProducer producer;
   private PlainAmqp amqp;
   private TaskApi tasks;
 
   @BeforeEach
   void start() {
     journal = Journal.in(folder);
-    producer = ProducerProcess.on(uri).queue(queue).startReady();
+    producer = ProducerProcess.on(uri).queue(queue).startEmbedded();
     tasks = producer.tasks();
     amqp = PlainAmqp.to(uri);
   }
@@ -85,7 +87,11 @@ class ReconcilerTest {
 
   private void startWorker() {
     worker =
-        WorkerProcess.on(uri).queue(queue).concurrency(2).running(JournalWorker.class).startReady();
+        WorkerProcess.on(uri)
+            .queue(queue)
+            .concurrency(2)
+            .running(JournalWorker.class)
+            .startEmbedded();
   }
 
   private void awaitAllDone(List<String> ids) {

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.warren.it.journal.Journal;
 import dev.warren.it.journal.JournalWorker;
 import dev.warren.it.kit.Deadline;
+import dev.warren.it.kit.EmbeddedProducer;
+import dev.warren.it.kit.EmbeddedWorker;
 import dev.warren.it.kit.ProducerProcess;
 import dev.warren.it.kit.Rest;
 import dev.warren.it.kit.TaskApi;
@@ -27,8 +29,8 @@ class RestTaskLifeTest {
   private static final String QUEUE = TestBroker.uniqueName("rest");
   private static final int LONG = 600_000;
 
-  @AutoClose private static WorkerProcess worker;
-  @AutoClose private static ProducerProcess producer;
+  @AutoClose private static EmbeddedWorker worker;
+  @AutoClose private static EmbeddedProducer producer;
 
   @TempDir private Path folder;
   private Journal journal;
@@ -38,9 +40,13 @@ class RestTaskLifeTest {
   @BeforeAll
   static void start() {
     String uri = TestBroker.shared().uri();
-    worker = WorkerProcess.on(uri).queue(QUEUE).concurrency(1).running(JournalWorker.class).start();
-    producer = ProducerProcess.on(uri).queue(QUEUE).startReady();
-    worker.awaitReady();
+    worker =
+        WorkerProcess.on(uri)
+            .queue(QUEUE)
+            .concurrency(1)
+            .running(JournalWorker.class)
+            .startEmbedded();
+    producer = ProducerProcess.on(uri).queue(QUEUE).startEmbedded();
   }
 
   @BeforeEach

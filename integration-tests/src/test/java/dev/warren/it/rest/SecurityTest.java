@@ -3,6 +3,7 @@ package dev.warren.it.rest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.it.kit.AppJar;
+import dev.warren.it.kit.EmbeddedProducer;
 import dev.warren.it.kit.ProducerProcess;
 import dev.warren.it.kit.TestBroker;
 import java.io.IOException;
@@ -46,13 +47,13 @@ class SecurityTest {
     List<String> printed = newApiKey();
     String key = printed.get(0).replace("key:  ", "");
     String hash = printed.get(1).replace("hash: ", "");
-    try (ProducerProcess producer =
+    try (EmbeddedProducer producer =
         ProducerProcess.on(uri)
             .queue(queue)
             .set("server.address", "0.0.0.0")
             .set("warren.producer.api-keys.mine.hash", hash)
             .set("warren.producer.api-keys.mine.scopes", "submit")
-            .startReady()) {
+            .startEmbedded()) {
       RawHttp http = new RawHttp(producer.address());
 
       assertThat(post(http, "Authorization: Bearer " + key + "\r\n")).startsWith("HTTP/1.1 202 ");
@@ -64,7 +65,7 @@ class SecurityTest {
 
   @Test
   void withoutKeysNoWebPageOfAnotherCanPostTasks() {
-    try (ProducerProcess producer = ProducerProcess.on(uri).queue(queue).startReady()) {
+    try (EmbeddedProducer producer = ProducerProcess.on(uri).queue(queue).startEmbedded()) {
       RawHttp http = new RawHttp(producer.address());
 
       assertThat(post(http, "")).startsWith("HTTP/1.1 202 ");
@@ -82,8 +83,8 @@ class SecurityTest {
 
   @Test
   void whoComesTooOftenIs429() {
-    try (ProducerProcess producer =
-        Keys.open(uri).queue(queue).set("warren.producer.rate-limit", 1).startReady()) {
+    try (EmbeddedProducer producer =
+        Keys.open(uri).queue(queue).set("warren.producer.rate-limit", 1).startEmbedded()) {
       RawHttp http = new RawHttp(producer.address());
       String key = "X-API-Key: " + Keys.ALL + "\r\n";
       String answer = "";

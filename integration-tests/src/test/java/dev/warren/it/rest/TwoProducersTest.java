@@ -3,6 +3,8 @@ package dev.warren.it.rest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.it.kit.Deadline;
+import dev.warren.it.kit.EmbeddedProducer;
+import dev.warren.it.kit.EmbeddedWorker;
 import dev.warren.it.kit.ProducerProcess;
 import dev.warren.it.kit.Rest;
 import dev.warren.it.kit.TaskApi;
@@ -34,18 +36,17 @@ class TwoProducersTest {
   private static final String TASKS = "/api/v1/tasks";
   private static final JsonMapper JSON = new JsonMapper();
 
-  @AutoClose private static WorkerProcess worker;
-  @AutoClose private static ProducerProcess one;
-  @AutoClose private static ProducerProcess other;
+  @AutoClose private static EmbeddedWorker worker;
+  @AutoClose private static EmbeddedProducer one;
+  @AutoClose private static EmbeddedProducer other;
 
   @BeforeAll
   static void start() {
     String broker = TestBroker.shared().uri();
     String database = TestPostgres.shared().newDatabase();
-    worker = WorkerProcess.on(broker).queue(QUEUE).concurrency(2).start();
+    worker = WorkerProcess.on(broker).queue(QUEUE).concurrency(2).startEmbedded();
     one = producer(broker, database);
     other = producer(broker, database);
-    worker.awaitReady();
   }
 
   @Test
@@ -64,7 +65,7 @@ class TwoProducersTest {
   void eventsOfATaskComeFromEitherProducer() throws Exception {
     String id = one.tasks().accepted("demo.progress", 4, 2);
 
-    for (ProducerProcess each : List.of(one, other)) {
+    for (EmbeddedProducer each : List.of(one, other)) {
       List<JsonNode> events = events(each, id);
       JsonNode last = events.get(events.size() - 1);
       assertThat(last.path("state").asString()).isEqualTo("SUCCEEDED");
@@ -112,7 +113,7 @@ class TwoProducersTest {
     String name = "no.such." + UUID.randomUUID();
     List<String> newestFirst = new ArrayList<>();
     for (int i = 0; i < 5; i++) {
-      ProducerProcess each = i % 2 == 0 ? one : other;
+      EmbeddedProducer each = i % 2 == 0 ? one : other;
       Map<String, Object> later = Map.of("task", name, "options", Map.of("countdown", 600));
       newestFirst.add(0, TaskApi.id(each.rest().post(TASKS, later)));
     }
@@ -129,15 +130,15 @@ class TwoProducersTest {
     assertThat(listed).isEqualTo(newestFirst);
   }
 
-  private static ProducerProcess producer(String broker, String database) {
+  private static EmbeddedProducer producer(String broker, String database) {
     return ProducerProcess.on(broker)
         .queue(QUEUE)
         .database(database, TestPostgres.USER, TestPostgres.PASSWORD)
-        .startReady();
+        .startEmbedded();
   }
 
   /** All events of a task, up to their end. */
-  private static List<JsonNode> events(ProducerProcess producer, String id)
+  private static List<JsonNode> events(EmbeddedProducer producer, String id)
       throws IOException, InterruptedException {
     URI uri = URI.create(producer.address() + TASKS + "/" + id + "/events");
     HttpResponse<Stream<String>> stream =

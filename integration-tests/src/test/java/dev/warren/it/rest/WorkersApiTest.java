@@ -3,6 +3,7 @@ package dev.warren.it.rest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.it.kit.Deadline;
+import dev.warren.it.kit.EmbeddedProducer;
 import dev.warren.it.kit.ProducerProcess;
 import dev.warren.it.kit.Rest;
 import dev.warren.it.kit.TaskApi;
@@ -21,7 +22,7 @@ class WorkersApiTest {
   private static final String WORKERS = "/api/v1/workers/";
   private static final String QUEUE = TestBroker.uniqueName("workers-api");
 
-  private static ProducerProcess producer;
+  private static EmbeddedProducer producer;
   private static WorkerProcess worker;
   private static Rest rest;
 
@@ -34,7 +35,8 @@ class WorkersApiTest {
             .set("warren.worker.control.allow", "pool_grow,revoke,stack")
             .set("warren.worker.isolation", "process")
             .startReady();
-    producer = ProducerProcess.on(uri).queue(QUEUE).startReady(); // after the worker's first event
+    producer =
+        ProducerProcess.on(uri).queue(QUEUE).startEmbedded(); // after the worker's first event
     rest = producer.rest();
   }
 

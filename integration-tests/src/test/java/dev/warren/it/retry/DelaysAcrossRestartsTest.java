@@ -8,6 +8,7 @@ import dev.warren.Warren;
 import dev.warren.WorkerPool;
 import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
+import dev.warren.it.kit.EmbeddedWorker;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.WorkerProcess;
 import java.time.Duration;
@@ -36,8 +37,8 @@ class DelaysAcrossRestartsTest {
   @AutoClose private final TestBroker broker = TestBroker.own();
 
   @AutoClose
-  private final WorkerProcess worker =
-      WorkerProcess.on(broker.uri()).queue(queue).running(RetryWorker.class).startReady();
+  private final EmbeddedWorker worker =
+      WorkerProcess.on(broker.uri()).queue(queue).running(RetryWorker.class).startEmbedded();
 
   @AutoClose private final Warren warren = Warren.connect(broker.uri());
 

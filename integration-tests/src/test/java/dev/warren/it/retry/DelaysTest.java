@@ -8,6 +8,7 @@ import dev.warren.TaskRef;
 import dev.warren.Warren;
 import dev.warren.WorkerPool;
 import dev.warren.it.kit.Deadline;
+import dev.warren.it.kit.EmbeddedWorker;
 import dev.warren.it.kit.PlainAmqp;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.WorkerProcess;
@@ -37,21 +38,20 @@ class DelaysTest {
   private final String uri = TestBroker.shared().uri();
   private final String queue = TestBroker.uniqueName("delays");
 
-  @AutoClose private WorkerProcess worker;
+  @AutoClose private EmbeddedWorker worker;
   @AutoClose private Warren warren;
   @AutoClose private PlainAmqp amqp;
 
   @BeforeEach
   void start() {
-    worker = worker();
+    worker = worker().startEmbedded();
     warren = Warren.connect(uri);
     amqp = PlainAmqp.to(uri);
-    worker.awaitReady();
     Deadline.await("levels are there", Deadline.TASK, () -> amqp.exists("warren.delay.4096s"));
   }
 
-  private WorkerProcess worker() {
-    return WorkerProcess.on(uri).queue(queue).running(RetryWorker.class).start();
+  private WorkerProcess.Spec worker() {
+    return WorkerProcess.on(uri).queue(queue).running(RetryWorker.class);
   }
 
   @Test
@@ -84,13 +84,15 @@ class DelaysTest {
 
   @Test
   void whatIsDelayedOutlivesAllWorkers() throws Exception {
-    AsyncResult<Long> handle =
-        warren.pool(queue).applyAsync(NOW.with().countdown(Duration.ofSeconds(4)));
-    awaitHeld();
+    worker.close();
+    AsyncResult<Long> handle;
+    try (WorkerProcess victim = worker().startReady()) {
+      handle = warren.pool(queue).applyAsync(NOW.with().countdown(Duration.ofSeconds(4)));
+      awaitHeld();
+      victim.kill9();
+    }
 
-    worker.kill9();
-
-    try (WorkerProcess another = worker()) {
+    try (EmbeddedWorker another = worker().startEmbedded()) {
       assertThat(handle.get(Deadline.HEALED)).isPositive();
       assertThat(another.isAlive()).isTrue();
     }
@@ -147,8 +149,8 @@ class DelaysTest {
     String replies = amqp.replyQueue();
     putIn(DEAD, late, Instant.now(), replies);
 
-    try (WorkerProcess itsOwn =
-        WorkerProcess.on(uri).queue(late).running(RetryWorker.class).startReady()) {
+    try (EmbeddedWorker itsOwn =
+        WorkerProcess.on(uri).queue(late).running(RetryWorker.class).startEmbedded()) {
       assertThat(amqp.awaitOne(replies, Deadline.HEALED).getBody()).isNotEmpty();
       assertThat(itsOwn.isAlive()).isTrue();
     }
@@ -230,11 +232,11 @@ class DelaysTest {
     String pattern = queue + ".#";
     String literal = queue + ".a";
     String replies = amqp.replyQueue();
-    try (WorkerProcess both =
+    try (EmbeddedWorker both =
         WorkerProcess.on(uri)
             .set("warren.worker.queues", literal + "," + pattern)
             .running(RetryWorker.class)
-            .startReady()) {
+            .startEmbedded()) {
       putDelayed(literal, Duration.ofMillis(500), replies);
       putDelayed(pattern, Duration.ofMillis(500), replies);
       putDelayed(literal, Duration.ofSeconds(4), replies);

@@ -8,6 +8,7 @@ import dev.warren.Warren;
 import dev.warren.WorkerPool;
 import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
+import dev.warren.it.kit.EmbeddedWorker;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.WorkerProcess;
 import java.util.ArrayList;
@@ -27,17 +28,21 @@ class QuotasTest {
 
   private final String queue = TestBroker.uniqueName("quotas");
 
-  @AutoClose private WorkerProcess worker;
+  @AutoClose private EmbeddedWorker worker;
   @AutoClose private Warren warren;
   private WorkerPool pool;
 
   @BeforeEach
   void start() {
     String uri = TestBroker.shared().uri();
-    worker = WorkerProcess.on(uri).queue(queue).concurrency(4).running(RetryWorker.class).start();
+    worker =
+        WorkerProcess.on(uri)
+            .queue(queue)
+            .concurrency(4)
+            .running(RetryWorker.class)
+            .startEmbedded();
     warren = Warren.connect(uri);
     pool = warren.pool(queue);
-    worker.awaitReady();
   }
 
   @Test

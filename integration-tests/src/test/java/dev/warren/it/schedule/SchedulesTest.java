@@ -2,9 +2,13 @@ package dev.warren.it.schedule;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.warren.ProcessPoolSettings;
 import dev.warren.TaskRef;
 import dev.warren.Warren;
 import dev.warren.it.kit.Deadline;
+import dev.warren.it.kit.EmbeddedProducer;
+import dev.warren.it.kit.EmbeddedWorker;
+import dev.warren.it.kit.PackagedPool;
 import dev.warren.it.kit.ProducerProcess;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.WorkerProcess;
@@ -27,15 +31,14 @@ class SchedulesTest {
       TaskRef.of("tick.declared", new TypeReference<>() {});
 
   private static String broker;
-  @AutoClose private static ProducerProcess producer;
-  @AutoClose private static WorkerProcess worker;
+  @AutoClose private static EmbeddedProducer producer;
+  @AutoClose private static EmbeddedWorker worker;
 
   @BeforeAll
   static void start() {
     broker = TestBroker.shared().newVirtualHost();
-    producer = ProducerProcess.on(broker).start();
-    worker = WorkerProcess.on(broker).running(ScheduledWorker.class).startReady();
-    producer.awaitReady();
+    producer = ProducerProcess.on(broker).startEmbedded();
+    worker = WorkerProcess.on(broker).running(ScheduledWorker.class).startEmbedded();
   }
 
   @Test
@@ -61,7 +64,8 @@ class SchedulesTest {
   void onlyAWorkerDeclaresSchedulesAndNoProcessOfAPool() throws InterruptedException {
     try (Warren warren = Warren.connect(broker)) {
       assertThat(warren.pool("tasks").apply(DECLARED)).contains("every-second", "nightly");
-      assertThat(warren.pool(1, ScheduledTasks.class).apply(DECLARED)).isEmpty();
+      ProcessPoolSettings one = ProcessPoolSettings.of(1).running(ScheduledTasks.class);
+      assertThat(PackagedPool.of(warren, one).apply(DECLARED)).isEmpty();
     }
   }
 

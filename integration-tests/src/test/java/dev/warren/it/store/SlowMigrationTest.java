@@ -2,6 +2,7 @@ package dev.warren.it.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.warren.it.kit.EmbeddedProducer;
 import dev.warren.it.kit.ProducerProcess;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.TestPostgres;
@@ -24,11 +25,11 @@ class SlowMigrationTest {
   void aSlowMigrationIsWaitedForAndLogged() throws SQLException {
     makeTheFirstTableSlow();
 
-    try (ProducerProcess producer =
+    try (EmbeddedProducer producer =
         ProducerProcess.on(TestBroker.shared().uri())
             .queue(TestBroker.uniqueName("migration"))
             .database(url, TestPostgres.USER, TestPostgres.PASSWORD)
-            .startReady()) {
+            .startEmbedded()) {
       assertThat(producer.log())
           .contains("Migrated the database's tables in")
           .doesNotContain("the database is not there yet");
