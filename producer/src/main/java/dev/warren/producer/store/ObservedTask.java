@@ -23,7 +23,7 @@ public record ObservedTask(
    *
    * @param task the registered name
    * @param args the positional arguments as Python writes them, perhaps cut
-   * @param kwargs the keyword arguments, likewise
+   * @param kwargs the keyword arguments, in the same form
    * @param root the first task of the workflow
    * @param parent the task that has submitted this one
    * @param dueAt the earliest start

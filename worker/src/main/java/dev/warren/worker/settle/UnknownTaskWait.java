@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 record UnknownTaskWait(Duration pause, Map<String, Object> headers, boolean isNews) {
 
-  private static final String TOLD = "warren_unknown_told";
+  private static final String REPORTED = "warren_unknown_reported";
 
   /** How long the task waits before that is news. */
   private static final Duration QUIET = Duration.ofSeconds(1);
@@ -41,11 +41,11 @@ record UnknownTaskWait(Duration pause, Map<String, Object> headers, boolean isNe
       return null;
     }
     Duration age = Duration.between(since, now);
-    boolean isNews = message.headers().get(TOLD) == null && age.compareTo(QUIET) >= 0;
+    boolean isNews = message.headers().get(REPORTED) == null && age.compareTo(QUIET) >= 0;
     Map<String, Object> headers = new LinkedHashMap<>();
     headers.put(WireFormat.UNKNOWN_SINCE, since.toString());
     if (isNews) {
-      headers.put(TOLD, true);
+      headers.put(REPORTED, true);
     }
     return new UnknownTaskWait(pause(age), headers, isNews);
   }
