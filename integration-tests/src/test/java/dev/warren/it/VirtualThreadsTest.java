@@ -9,6 +9,7 @@ import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.WorkerProcess;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -45,6 +46,12 @@ class VirtualThreadsTest {
       }
       assertThat(warren.pool(queue).starmap(sleep, many)).hasSize(500);
       assertThat(worker.isAlive()).isTrue();
+
+      warren.pool(queue).applyAsync(sleep.with(600_000).timeLimit(Duration.ofSeconds(1)));
+      Deadline.await(
+          "the log has the stack of a task near its time limit",
+          Deadline.TASK,
+          () -> worker.log().matches("(?s).*it executes:(\\n\\tat [^\\n]*)*HarmTasks.sleep.*"));
     }
   }
 }

@@ -1,5 +1,10 @@
 package dev.warren.worker;
 
+import static dev.warren.worker.PropertyChecks.atLeast;
+import static dev.warren.worker.PropertyChecks.notNegative;
+import static dev.warren.worker.PropertyChecks.positive;
+import static dev.warren.worker.PropertyChecks.share;
+
 import dev.warren.rabbit.connection.HostName;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,6 +52,8 @@ import org.springframework.util.unit.DataSize;
  *     task or its caller sets another limit. Default: none
  * @param timeLimit how long one attempt may run, unless the task or its caller sets another limit.
  *     In a process, the task is then killed; in a thread, it is interrupted. Default: none
+ * @param stackAt the share of its first time limit at which an attempt logs its stack, once. Less
+ *     than 1; 0 switches it off. Default: 0.8
  * @param child the processes of isolation=process
  * @param events whether the worker sends events of each task, like Celery's -E. The worker always
  *     sends its own heartbeat. Default: false
@@ -75,6 +82,7 @@ public record WorkerProperties(
     Isolation isolation,
     @Nullable Duration softTimeLimit,
     @Nullable Duration timeLimit,
+    Double stackAt,
     ChildProperties child,
     Boolean events,
     Boolean declareSchedules,
@@ -104,6 +112,7 @@ public record WorkerProperties(
       @Nullable Isolation isolation,
       @Nullable Duration softTimeLimit,
       @Nullable Duration timeLimit,
+      @Nullable Double stackAt,
       @Nullable ChildProperties child,
       @Nullable Boolean events,
       @Nullable Boolean declareSchedules,
@@ -140,6 +149,7 @@ public record WorkerProperties(
         isolation == null || isolation == Isolation.DEFAULT ? Isolation.THREAD : isolation;
     this.softTimeLimit = positive("warren.worker.soft-time-limit", softTimeLimit);
     this.timeLimit = positive("warren.worker.time-limit", timeLimit);
+    this.stackAt = share("warren.worker.stack-at", stackAt == null ? 0.8 : stackAt);
     this.child =
         child == null
             ? new ChildProperties(null, null, null, null, null, null, null, null, null)
@@ -172,28 +182,6 @@ public record WorkerProperties(
     return queues.isEmpty()
         ? List.of(new ConsumedQueue(queue == null ? defaultQueue : queue, 1))
         : ConsumedQueue.parse(queues);
-  }
-
-  private static void atLeast(String property, int least, @Nullable Integer value) {
-    if (value != null && value < least) {
-      throw new IllegalArgumentException(
-          "%s must be at least %d: %d".formatted(property, least, value));
-    }
-  }
-
-  private static @Nullable Duration positive(String property, @Nullable Duration value) {
-    if (value != null && (value.isNegative() || value.isZero())) {
-      throw new IllegalArgumentException(property + " must be longer than 0: " + value);
-    }
-    return value;
-  }
-
-  private static Duration notNegative(
-      String property, @Nullable Duration value, Duration otherwise) {
-    if (value != null && value.isNegative()) {
-      throw new IllegalArgumentException(property + " must not be negative: " + value);
-    }
-    return value == null ? otherwise : value;
   }
 
   private static String defaultName() {

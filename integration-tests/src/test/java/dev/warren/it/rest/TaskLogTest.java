@@ -2,6 +2,7 @@ package dev.warren.it.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.warren.it.kit.CommandLine;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.ProducerProcess;
 import dev.warren.it.kit.Rest;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
@@ -42,7 +44,7 @@ class TaskLogTest {
     return WorkerProcess.on(TestBroker.shared().uri())
         .queue(QUEUE + "-" + isolation)
         .set("warren.worker.isolation", isolation)
-        .set("warren.worker.control.allow", "revoke,log")
+        .set("warren.worker.control.allow", "revoke,log,stack")
         .start();
   }
 
@@ -88,5 +90,70 @@ class TaskLogTest {
     assertThat(log.path("running").asBoolean()).isTrue();
     assertThat(log.at("/lines/0/text").asString()).isEqualTo("Taking 1 steps in 600.0 s");
     producer.rest().post("/api/v1/tasks/" + id + "/cancel", Map.of());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"thread", "process"})
+  void aTaskNearItsTimeLimitLogsItsStackOnce(String isolation) {
+    Map<String, ?> call =
+        Map.of(
+            "task",
+            "demo.sleep",
+            "args",
+            List.of(600),
+            "queue",
+            QUEUE + "-" + isolation,
+            "options",
+            Map.of("softTimeLimit", 2));
+    String id = TaskApi.id(producer.rest().post("/api/v1/tasks", call));
+    producer.tasks().awaitDone(id, Deadline.TASK);
+
+    assertThat(log(id).toString())
+        .containsOnlyOnce("near its time limit after 1600 ms")
+        .contains("DemoTasks.sleep");
+    WorkerProcess worker = isolation.equals("thread") ? threads : processes;
+    Deadline.await(
+        "the worker's log has it",
+        Deadline.TASK,
+        () -> worker.log().contains(id + " is near its time limit"));
+  }
+
+  /** Without an answer within 2 s, the problem would be {@code worker-silent}. */
+  @Test
+  void aChildShowsItsStackAndItsWorkerAnswersForAStoppedOne() {
+    String task = "/api/v1/tasks/" + post("process", "demo.sleep", 600);
+    Deadline.await(
+        "the stack has the task's method",
+        Deadline.TASK,
+        () ->
+            producer
+                .rest()
+                .get(task + "/stack")
+                .json()
+                .at("/runs/0")
+                .toString()
+                .matches(".*\"process\".*DemoTasks.sleep.*"));
+
+    signalChildren("STOP");
+    try {
+      Deadline.await(
+          "the worker answers",
+          Deadline.TASK,
+          () -> producer.rest().get(task + "/stack").body().contains("process did not answer"));
+    } finally {
+      signalChildren("CONT");
+      producer.rest().post(task + "/cancel", Map.of());
+    }
+  }
+
+  private static void signalChildren(String signal) {
+    ProcessHandle.of(processes.pid())
+        .orElseThrow()
+        .descendants()
+        .forEach(
+            child ->
+                CommandLine.output(
+                    List.of("sh", "-c", "kill -%s %d || true".formatted(signal, child.pid())),
+                    Map.of()));
   }
 }

@@ -107,6 +107,6 @@ class WrongClocksTest {
   private WorkerProperties properties() {
     return new WorkerProperties(
         1, null, queue, null, null, null, null, null, null, null, null, null, null, null, null,
-        null, null, null, null, null, null);
+        null, null, null, null, null, null, null);
   }
 }

@@ -149,7 +149,8 @@ public class WorkerAutoConfiguration {
       return new IsolationRouter(
           registry,
           rules,
-          new ThreadExecutor(registry, timer, TaskLogs.orWarning(properties.captureLogs())),
+          new ThreadExecutor(
+              registry, timer, TaskLogs.orWarning(properties.captureLogs()), properties.stackAt()),
           () -> processes(settings, wire, registry, properties, origin));
     }
 
@@ -253,7 +254,8 @@ public class WorkerAutoConfiguration {
       ScheduledExecutorService timer = ChildTasks.timer();
       return new ChildTasks(
           wire,
-          new ThreadExecutor(registry, timer, TaskLogs.of(properties.captureLogs())),
+          new ThreadExecutor(
+              registry, timer, TaskLogs.of(properties.captureLogs()), properties.stackAt()),
           () -> {
             tasks.register();
             initializer.run();

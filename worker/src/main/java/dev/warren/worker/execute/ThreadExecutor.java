@@ -29,11 +29,12 @@ public final class ThreadExecutor implements TaskExecutor {
   private final TaskRegistry registry;
   private final ScheduledExecutorService timer;
   private final TaskLogs logs;
+  private final double stackAt;
   private volatile boolean stopping;
 
   /** Creates an executor that keeps no logs. */
   public ThreadExecutor(TaskRegistry registry, ScheduledExecutorService timer) {
-    this(registry, timer, TaskLogs.NONE);
+    this(registry, timer, TaskLogs.NONE, 0);
   }
 
   /**
@@ -41,11 +42,14 @@ public final class ThreadExecutor implements TaskExecutor {
    *
    * @param timer interrupts tasks at their time limits; the caller owns it
    * @param logs keeps what tasks log; closed with this executor
+   * @param stackAt the share of its first time limit at which a task logs its stack; 0 for never
    */
-  public ThreadExecutor(TaskRegistry registry, ScheduledExecutorService timer, TaskLogs logs) {
+  public ThreadExecutor(
+      TaskRegistry registry, ScheduledExecutorService timer, TaskLogs logs, double stackAt) {
     this.registry = registry;
     this.timer = timer;
     this.logs = logs;
+    this.stackAt = stackAt;
   }
 
   @Override
@@ -92,7 +96,7 @@ public final class ThreadExecutor implements TaskExecutor {
       Consumer<Progress> reports,
       Consumer<Outcome> stuck) {
     ThreadState before = ThreadState.now();
-    TimeLimits limits = TimeLimits.begin(task, timer, stuck);
+    TimeLimits limits = TimeLimits.begin(task, timer, stackAt, stuck);
     RunningTask context =
         new RunningTask(
             task, reports, () -> stopping || limits.havePassed() || revoked.getAsBoolean());

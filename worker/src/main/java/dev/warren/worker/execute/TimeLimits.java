@@ -2,6 +2,7 @@ package dev.warren.worker.execute;
 
 import dev.warren.rabbit.connection.Nanos;
 import dev.warren.wire.TaskMessage;
+import dev.warren.worker.Isolation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,19 +49,26 @@ final class TimeLimits {
   /**
    * Starts the limits of a task that begins now in this thread.
    *
+   * @param stackAt the share of the first limit at which the stack is logged; 0 for never
    * @param stuck receives the outcome if the task ignores its interrupt
    */
   static TimeLimits begin(
-      TaskMessage task, ScheduledExecutorService timer, Consumer<Outcome> stuck) {
+      TaskMessage task, ScheduledExecutorService timer, double stackAt, Consumer<Outcome> stuck) {
     TimeLimits limits = new TimeLimits(task, stuck);
     Duration soft = task.softTimeLimit();
     Duration hard = task.timeLimit();
+    Duration first = hard;
     if (soft != null && (hard == null || soft.compareTo(hard) < 0)) {
       limits.schedule(timer, limits::passSoft, soft);
+      first = soft;
     }
     if (hard != null) {
       limits.schedule(timer, limits::passHard, hard);
       limits.schedule(timer, () -> limits.passGrace(hard), hard.plus(GRACE));
+    }
+    if (first != null && stackAt > 0) {
+      Duration age = Duration.ofNanos((long) (Nanos.of(first) * stackAt));
+      limits.schedule(timer, () -> limits.logStack(age), age);
     }
     return limits;
   }
@@ -70,6 +78,20 @@ final class TimeLimits {
       timers.add(timer.schedule(pass, Nanos.of(limit), TimeUnit.NANOSECONDS));
     } catch (RejectedExecutionException e) {
       log.debug("task {} runs without a time limit: the worker has stopped", task.id());
+    }
+  }
+
+  /** The lock keeps the thread in this task while its stack is read. */
+  private synchronized void logStack(Duration age) {
+    if (!ended) {
+      TaskLogContext.put(task.id()); // the line belongs to the task's own log, too
+      log.warn(
+          "Task {} {} is near its time limit after {} ms; it executes:\n\tat {}",
+          task.task(),
+          task.id(),
+          age.toMillis(),
+          String.join("\n\tat ", ThreadStack.of(thread, Isolation.THREAD).frames()));
+      TaskLogContext.clear();
     }
   }
 

@@ -97,7 +97,7 @@ class ApplicationOriginTest {
     WorkerProperties properties =
         new WorkerProperties(
             null, null, null, null, null, null, null, null, null, null, null, null, null, null,
-            null, null, null, null, null, null, null);
+            null, null, null, null, null, null, null, null);
     return origin(args).orders(properties, 1024);
   }
 }

@@ -66,7 +66,7 @@ class TaskLogsTest {
         TaskMessage.of("id", name, List.of(mapper.valueToTree("it")), Map.of())
             .withHeaders(wantsLog ? Map.of(WireFormat.WANTS_LOG, true) : Map.of());
     TaskLogContext.put(task, "tasks");
-    try (ThreadExecutor executor = new ThreadExecutor(registry, timer, TaskLogs.of(capture))) {
+    try (ThreadExecutor executor = new ThreadExecutor(registry, timer, TaskLogs.of(capture), 0)) {
       Outcome outcome = executor.run(task, () -> false, progress -> {});
       log.info("after its end");
       assertThat(executor.lines("id")).isEmpty();
