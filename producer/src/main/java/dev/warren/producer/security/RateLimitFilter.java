@@ -6,6 +6,8 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import org.springframework.security.authentication.AnonymousAuthenticationToken;
 import org.springframework.security.core.Authentication;
 import org.springframework.security.core.context.SecurityContextHolder;
@@ -18,14 +20,27 @@ import org.springframework.web.filter.OncePerRequestFilter;
  */
 final class RateLimitFilter extends OncePerRequestFilter {
 
+  /**
+   * The most callers to remember, because OAuth2 may have any number. The least recent one is
+   * removed first.
+   */
+  private static final int MAX_CALLERS = 10_000;
+
   private final int perSecond;
   private final AccessDeniedHandler refusal;
-  private final TokenBuckets buckets;
+  private final Map<String, TokenBucket> buckets = // guarded by itself
+      new LinkedHashMap<>(16, 0.75f, true) {
+        private static final long serialVersionUID = 1L;
+
+        @Override
+        protected boolean removeEldestEntry(Map.Entry<String, TokenBucket> eldest) {
+          return size() > MAX_CALLERS;
+        }
+      };
 
   RateLimitFilter(int perSecond, AccessDeniedHandler refusal) {
     this.perSecond = perSecond;
     this.refusal = refusal;
-    this.buckets = new TokenBuckets(perSecond, Duration.ofSeconds(1));
   }
 
   @Override
@@ -34,14 +49,19 @@ final class RateLimitFilter extends OncePerRequestFilter {
       throws ServletException, IOException {
     Authentication caller = SecurityContextHolder.getContext().getAuthentication();
     if (caller != null && !(caller instanceof AnonymousAuthenticationToken)) {
-      long now = System.nanoTime();
-      Duration wait = buckets.of(caller.getName(), now).take(now);
+      Duration wait = bucket(caller.getName()).take(System.nanoTime());
       if (!wait.isZero()) {
         refusal.handle(request, response, tooOften(wait));
         return;
       }
     }
     chain.doFilter(request, response);
+  }
+
+  private TokenBucket bucket(String caller) {
+    synchronized (buckets) {
+      return buckets.computeIfAbsent(caller, name -> new TokenBucket(perSecond, System.nanoTime()));
+    }
   }
 
   private RefusedException tooOften(Duration wait) {

@@ -37,7 +37,6 @@ public final class Sessions {
 
   static final Duration REREAD = Duration.ofSeconds(10);
 
-  private static final int FAILURES_PER_MINUTE = 5;
   private static final int MOST_REMEMBERED = 10_000;
 
   /** Strangers with invented cookies must not take the connections of all others. */
@@ -52,8 +51,8 @@ public final class Sessions {
   private final Clock clock;
   private final LongSupplier nanoTime;
   private final SecureRandom random = new SecureRandom();
-  private final TokenBuckets failures = // by address
-      new TokenBuckets(FAILURES_PER_MINUTE, Duration.ofMinutes(1));
+  private final ConcurrentLruCache<String, SignInAttempts> byAddress =
+      new ConcurrentLruCache<>(MOST_REMEMBERED, address -> new SignInAttempts());
   private final ConcurrentLruCache<String, Found> recent; // by the session's id
 
   /**
@@ -111,23 +110,23 @@ public final class Sessions {
    * @throws RefusedException if too many attempts from this address have failed
    */
   public Opened openWithKey(String key, String address) {
-    TokenBucket attempts = attempt(address);
+    SignInAttempts attempts = attempt(address);
     Caller caller =
         keys.callerWith(key).orElseThrow(() -> new BadCredentialsException("no such key"));
-    attempts.putBack();
+    attempts.succeeded();
     return open(caller.getName(), hash(key), List.of(), LIFETIME);
   }
 
   /** As {@link #openWithKey}, for the owner of an OAuth2 token. */
   public Opened openWithToken(String token, String address) {
-    TokenBucket attempts = attempt(address);
+    SignInAttempts attempts = attempt(address);
     if (tokens == null
         || token.isBlank()
         || !(tokens.authenticate(new BearerTokenAuthenticationToken(token))
             instanceof JwtAuthenticationToken caller)) {
       throw new BadCredentialsException("no token that this producer accepts");
     }
-    attempts.putBack();
+    attempts.succeeded();
     List<String> scopes =
         caller.getAuthorities().stream()
             .map(GrantedAuthority::getAuthority)
@@ -148,17 +147,12 @@ public final class Sessions {
     return new Opened(value, lifetime);
   }
 
-  /** Counts an attempt as a failure, until it succeeds. So attempts at the same time count, too. */
-  private TokenBucket attempt(String address) {
-    long now = nanoTime.getAsLong();
-    TokenBucket attempts = failures.of(address, now);
-    Duration wait = attempts.take(now);
-    if (!wait.isZero()) {
-      throw RefusedException.tooOften(
-          "more than %d attempts to sign in from your address have failed within a minute"
-              .formatted(FAILURES_PER_MINUTE),
-          wait);
+  private SignInAttempts attempt(String address) {
+    SignInAttempts attempts;
+    synchronized (byAddress) { // or two first attempts would each get a count of their own
+      attempts = byAddress.get(address);
     }
+    attempts.begin(nanoTime.getAsLong());
     return attempts;
   }
 

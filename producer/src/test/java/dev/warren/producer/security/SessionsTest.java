@@ -122,9 +122,12 @@ class SessionsTest {
     assertThatThrownBy(() -> sessions.openWithKey(KEY, ADDRESS))
         .isInstanceOfSatisfying(
             RefusedException.class,
-            refused -> assertThat(refused.retryAfter()).isEqualTo(Duration.ofSeconds(12)));
+            refused -> assertThat(refused.retryAfter()).isEqualTo(Duration.ofMinutes(1)));
     assertThat(sessions.openWithKey(KEY, "192.0.2.2")).isNotNull();
-    nanos += Duration.ofSeconds(12).toNanos();
+    nanos += Duration.ofSeconds(59).toNanos();
+    assertThatThrownBy(() -> sessions.openWithKey(KEY, ADDRESS))
+        .isInstanceOf(RefusedException.class);
+    nanos += Duration.ofSeconds(1).toNanos();
     assertThat(sessions.openWithKey(KEY, ADDRESS)).isNotNull();
   }
 }

@@ -32,20 +32,6 @@ class TokenBucketTest {
   }
 
   @Test
-  void aTokenThatIsPutBackCanBeTakenAgain() {
-    TokenBucket two = new TokenBucket(2, Duration.ofMinutes(1), START);
-    two.putBack(); // it is full, and stays so
-    two.take(START);
-    two.take(START);
-    assertThat(two.take(START)).isEqualTo(Duration.ofSeconds(30));
-
-    two.putBack();
-
-    assertThat(two.take(START)).isZero();
-    assertThat(two.take(START)).isPositive();
-  }
-
-  @Test
   void whatWasNotUsedForAnHourIsNotSaved() {
     long later = START + Duration.ofHours(1).toNanos();
     for (int i = 0; i < 4; i++) {

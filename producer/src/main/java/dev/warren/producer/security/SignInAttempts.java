@@ -1,0 +1,37 @@
+package dev.warren.producer.security;
+
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+
+/**
+ * Admits {@value #MOST} failed attempts of one address within any minute. A {@link TokenBucket}
+ * would admit twice as many, because it fills meanwhile. Thread-safe; never blocks.
+ */
+final class SignInAttempts {
+
+  private static final int MOST = 5;
+  private static final long MINUTE = Duration.ofMinutes(1).toNanos();
+
+  private final Deque<Long> failures = new ArrayDeque<>(MOST); // oldest first; guarded by this
+
+  /**
+   * Counts an attempt as a failure, until it succeeds. So attempts at the same time count, too.
+   *
+   * @param now the time in nanoseconds, of a monotonic clock
+   * @throws RefusedException if too many attempts have failed
+   */
+  synchronized void begin(long now) {
+    failures.removeIf(at -> now - at >= MINUTE);
+    if (failures.size() == MOST) {
+      throw RefusedException.tooOften(
+          "%d attempts to sign in from your address have failed within a minute".formatted(MOST),
+          Duration.ofNanos(failures.getFirst() + MINUTE - now));
+    }
+    failures.addLast(now);
+  }
+
+  synchronized void succeeded() {
+    failures.pollLast();
+  }
+}
