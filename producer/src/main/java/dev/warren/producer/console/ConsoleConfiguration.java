@@ -2,6 +2,8 @@ package dev.warren.producer.console;
 
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
@@ -9,7 +11,10 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.io.ClassPathResource;
+import org.springframework.core.io.Resource;
 import org.springframework.http.CacheControl;
+import org.springframework.http.HttpHeaders;
+import org.springframework.util.DigestUtils;
 import org.springframework.web.HttpRequestHandler;
 import org.springframework.web.servlet.HandlerInterceptor;
 import org.springframework.web.servlet.HandlerMapping;
@@ -38,17 +43,21 @@ class ConsoleConfiguration implements HandlerInterceptor {
   HandlerMapping consoleMapping(
       ResourceHttpRequestHandler consoleFiles, ResourceHttpRequestHandler consoleLibrary) {
     HttpRequestHandler toConsole =
-        (request, response) -> response.sendRedirect(request.getContextPath() + "/ui/");
+        (request, response) -> { // relative, so that it holds behind any proxy
+          response.setStatus(HttpServletResponse.SC_FOUND);
+          response.setHeader(HttpHeaders.LOCATION, "ui/");
+        };
     HttpRequestHandler page =
         (request, response) ->
             request.getRequestDispatcher("/ui/index.html").forward(request, response);
     SimpleUrlHandlerMapping mapping = new SimpleUrlHandlerMapping();
+    // The library has a wildcard, so that its handler gets only the name of the file.
     mapping.setUrlMap(
         Map.of(
             "/", toConsole,
             "/ui", toConsole,
             "/ui/", page,
-            "/ui/lib/*.js", consoleLibrary,
+            "/ui/lib/lit-html?js", consoleLibrary,
             "/ui/**", consoleFiles));
     mapping.setInterceptors(this);
     return mapping;
@@ -69,7 +78,17 @@ class ConsoleConfiguration implements HandlerInterceptor {
     ResourceHttpRequestHandler files = new ResourceHttpRequestHandler();
     files.setLocations(List.of(new ClassPathResource(folder)));
     files.setCacheControl(CacheControl.noCache());
+    files.setUseLastModified(false); // reproducible jars give all versions of a file the same time
+    files.setEtagGenerator(ConsoleConfiguration::entityTag);
     return files;
+  }
+
+  private static String entityTag(Resource file) {
+    try {
+      return DigestUtils.md5DigestAsHex(file.getContentAsByteArray());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   @Override

@@ -9,6 +9,8 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.springframework.core.io.ClassPathResource;
+import org.webjars.WebJarVersionLocator;
 
 /** The console's files need no build, so nothing else notices a wrong import. */
 class ConsoleFilesTest {
@@ -35,7 +37,11 @@ class ConsoleFilesTest {
 
   @Test
   void thePageIsSmall() throws IOException {
-    long size = 0;
+    long size =
+        new ClassPathResource(
+                "META-INF/resources/webjars/"
+                    + new WebJarVersionLocator().path("lit-html", "lit-html.js"))
+            .contentLength();
     for (Path file : files().toList()) {
       size += Files.size(file);
     }
@@ -44,5 +50,15 @@ class ConsoleFilesTest {
 
   private static Stream<Path> files() throws IOException {
     return Files.walk(FILES).filter(Files::isRegularFile);
+  }
+
+  /** So results, log lines and all other data of tasks can only become text. */
+  @Test
+  void noFileTurnsTextIntoMarkupOrStyle() throws IOException {
+    for (Path file : files().toList()) {
+      assertThat(file)
+          .content()
+          .doesNotContainPattern("(inner|outer|Adjacent|unsafe)HTML|unsafeSVG|styleMap| style=");
+    }
   }
 }
