@@ -21,7 +21,7 @@ public record BulkView(
     BulkOperation.State state,
     @JsonUnwrapped OrderView order,
     MatchesView matches,
-    @JsonUnwrapped ProgressView progress,
+    @JsonUnwrapped HandledView progress,
     @JsonInclude(Include.NON_NULL) @Nullable String error,
     Instant startedAt,
     @Nullable Instant endedAt) {
@@ -37,7 +37,7 @@ public record BulkView(
   }
 
   /** How many tasks are changed, and how many are skipped for which reason. */
-  public record ProgressView(long done, Map<String, Long> skipped) {}
+  public record HandledView(long done, Map<String, Long> skipped) {}
 
   static BulkView of(BulkOperation operation) {
     BulkOperation.Order order = operation.order();
@@ -47,7 +47,7 @@ public record BulkView(
         new OrderView(
             BulkRequest.name(order.action()), order.filter(), order.rate(), order.caller()),
         MatchesView.of(operation.matches()),
-        new ProgressView(operation.progress().done(), operation.progress().skipped()),
+        new HandledView(operation.progress().done(), operation.progress().skipped()),
         operation.error(),
         operation.startedAt(),
         operation.endedAt());

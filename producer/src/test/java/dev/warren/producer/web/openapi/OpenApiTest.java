@@ -32,6 +32,8 @@ import org.springdoc.core.service.OpenAPIService;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.test.web.server.LocalServerPort;
+import org.springframework.context.annotation.ClassPathScanningCandidateComponentProvider;
+import org.springframework.core.type.filter.RegexPatternTypeFilter;
 import org.springframework.test.util.ReflectionTestUtils;
 import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerMapping;
 import tools.jackson.databind.JsonNode;
@@ -237,6 +239,23 @@ class OpenApiTest {
     assertThat(document().at("/components/schemas").propertyNames())
         .filteredOn(name -> name.endsWith("View"))
         .isSubsetOf(OpenApiViews.ALL.stream().map(Class::getSimpleName).toList());
+  }
+
+  /** The document names a schema by its simple name, so one record would replace the other. */
+  @Test
+  void noTwoViewsHaveTheSameName() {
+    var scanner = new ClassPathScanningCandidateComponentProvider(false);
+    scanner.addIncludeFilter(new RegexPatternTypeFilter(Pattern.compile(".*(View|Body)")));
+    Set<String> views = new TreeSet<>();
+    scanner
+        .findCandidateComponents("dev.warren.producer")
+        .forEach(found -> views.add(String.valueOf(found.getBeanClassName())));
+    OpenApiViews.ALL.forEach(view -> views.add(view.getName()));
+
+    assertThat(views)
+        .hasSizeGreaterThan(OpenApiViews.ALL.size())
+        .map(name -> name.replaceAll(".*[.$]", ""))
+        .doesNotHaveDuplicates();
   }
 
   @Test
