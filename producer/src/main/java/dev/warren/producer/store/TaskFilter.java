@@ -121,4 +121,7 @@ public record TaskFilter(List<Condition> conditions) {
 
   /** A number from a first to a last one. */
   public record Numbers(long first, long last) implements Value {}
+
+  /** A value between two limits. */
+  public record Both(Value one, Value other) implements Value {}
 }

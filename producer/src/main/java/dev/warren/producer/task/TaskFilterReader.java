@@ -22,10 +22,11 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,20 +41,10 @@ public final class TaskFilterReader {
   private static final String ARGS = "args.";
   private static final String KWARGS = "kwargs.";
 
-  /** A minus, a field, and its values; or a word alone. No alternative can match twice. */
-  private static final Pattern TERM =
-      Pattern.compile(
-          "(-?)(?:(label\\.[A-Za-z0-9_.-]++|(?:kw)?args\\.[^\\s\":]++|[a-z]++):)?"
-              + "((?:\"[^\"]*+\"|[^\\s\"])++)(?:\\s++|$)");
-
-  private static final String STATES =
-      Arrays.stream(TaskState.values())
-          .map(state -> state.name().toLowerCase(Locale.ROOT))
-          .collect(Collectors.joining(", "));
-
+  private static final Pattern RANGE = Pattern.compile("(.+?)\\.\\.(.+)");
   private static final Pattern LIMIT = Pattern.compile("([<>])(.+)");
   private static final Pattern LENGTH = Pattern.compile("([0-9]{1,9})(ms|s|m|h|d)");
-  private static final Pattern COUNT = Pattern.compile("([<>]?)([0-9]{1,9})");
+  private static final Pattern COUNT = Pattern.compile("([<>]?|([0-9]{1,9})\\.\\.)([0-9]{1,9})");
   private static final Pattern FINGERPRINT = Pattern.compile("[0-9a-f]{16}");
   private static final Pattern TRACE = Pattern.compile("[0-9a-f]{32}");
   private static final Map<String, Duration> UNITS =
@@ -79,31 +70,33 @@ public final class TaskFilterReader {
   /**
    * Reads a search.
    *
-   * @throws ProblemException {@code invalid-parameter} that names the wrong term
+   * @throws ProblemException {@code invalid-parameter} with the {@code position} of the wrong term
    */
   public TaskFilter read(@Nullable String text) {
     if (text == null || text.isBlank()) {
       return TaskFilter.ALL;
     }
-    String search = text.strip();
-    if (search.length() > LONGEST) {
-      throw wrong("a search has at most " + LONGEST + " characters");
+    if (text.length() > LONGEST) {
+      throw wrong("a search has at most " + LONGEST + " characters", LONGEST);
     }
-    if (search.indexOf('\0') >= 0) { // PostgreSQL has none in texts
-      throw wrong("a search has no NUL character");
+    if (text.indexOf('\0') >= 0) { // PostgreSQL has none in texts
+      throw wrong("a search has no NUL character", text.indexOf('\0'));
     }
     List<Condition> conditions = new ArrayList<>();
-    Matcher term = TERM.matcher(search);
-    int at = 0;
-    while (at < search.length()) {
-      if (!term.region(at, search.length()).lookingAt() || conditions.size() == MOST_TERMS) {
-        throw wrong(
-            conditions.size() == MOST_TERMS
-                ? "a search has at most " + MOST_TERMS + " terms"
-                : "a quotation mark has no partner in '" + search.substring(at) + "'");
+    for (int at = 0; at < text.length(); at++) {
+      if (Character.isWhitespace(text.charAt(at))) {
+        continue;
       }
-      conditions.add(condition(!term.group(1).isEmpty(), term.group(2), term.group(3)));
-      at = term.end();
+      if (conditions.size() == MOST_TERMS) {
+        throw wrong("a search has at most " + MOST_TERMS + " terms", at);
+      }
+      try {
+        SearchTerm term = SearchTerm.read(text, at);
+        conditions.add(condition(term.isNegated(), term.field(), term.values()));
+        at = term.end();
+      } catch (IllegalArgumentException e) {
+        throw wrong(String.valueOf(e.getMessage()), at);
+      }
     }
     return new TaskFilter(conditions);
   }
@@ -121,62 +114,58 @@ public final class TaskFilterReader {
     return filter;
   }
 
-  private Condition condition(boolean isNegated, @Nullable String name, String values) {
+  private Condition condition(boolean isNegated, @Nullable String name, List<String> values) {
     if (name == null) {
-      UUID id = id(values);
-      return id == null
-          ? new Condition(
-              Field.TASK, isNegated, List.of(new TaskFilter.Text("*" + plain(values) + "*")))
-          : new Condition(Field.ID, isNegated, List.of(new TaskFilter.Id(id)));
+      return id(values.get(0)) != null
+          ? condition(isNegated, "id", values)
+          : condition(isNegated, "task", values.stream().map(word -> "*" + word + "*").toList());
     }
     if (name.startsWith(LABEL)) {
       String label = name.substring(LABEL.length());
       return new Condition(
           Field.LABEL,
           isNegated,
-          values(values).map(value -> (Value) new TaskFilter.Label(label, value)).toList());
+          values.stream().map(value -> (Value) new TaskFilter.Label(label, value)).toList());
     }
     if (name.startsWith(ARGS) || name.startsWith(KWARGS)) {
       List<String> path = List.of(name.substring(name.indexOf('.') + 1).split("\\.", -1));
       return new Condition(
           name.startsWith(ARGS) ? Field.ARGS : Field.KWARGS,
           isNegated,
-          values(values).map(value -> (Value) new TaskFilter.Argument(path, value)).toList());
+          values.stream().map(value -> (Value) new TaskFilter.Argument(path, value)).toList());
     }
     if (name.equals("since")) {
-      return condition(isNegated, "submitted", (duration(values) == null ? ">" : "<") + values);
+      return condition(
+          isNegated,
+          "submitted",
+          values.stream().map(one -> (duration(one) == null ? ">" : "<") + one).toList());
     }
     Field field =
         Arrays.stream(Field.values())
             .filter(one -> one.name().toLowerCase(Locale.ROOT).equals(name))
             .findFirst()
-            .orElseThrow(() -> wrong("there is no field '%s'; %s".formatted(name, fields())));
+            .orElseThrow(() -> unknown(name));
     return new Condition(
-        field, isNegated, values(values).map(value -> value(field, value)).toList());
+        field, isNegated, values.stream().map(value -> value(field, value)).toList());
   }
 
-  /** The parts between commas that no quotation marks enclose. */
-  private static Stream<String> values(String text) {
-    return Arrays.stream(text.split(",(?=(?:[^\"]*\"[^\"]*\")*[^\"]*$)", -1))
-        .map(TaskFilterReader::plain);
+  private static IllegalArgumentException unknown(String field) {
+    return new IllegalArgumentException(
+        "there is no field '%s'; fields are %s".formatted(field, words(Field.values())));
   }
 
-  private static String plain(String value) {
-    return value.replace("\"", "");
-  }
-
-  private static String fields() {
-    return "fields are "
-        + Arrays.stream(Field.values())
-            .map(field -> field.name().toLowerCase(Locale.ROOT))
-            .collect(Collectors.joining(", "));
+  private static String words(Enum<?>... all) {
+    return Arrays.stream(all)
+        .map(one -> one.name().toLowerCase(Locale.ROOT))
+        .collect(Collectors.joining(", "));
   }
 
   private Value value(Field field, String text) {
     Value value =
         switch (field) {
-          case TASK, QUEUE, WORKER, ERROR, SCHEDULE ->
-              text.isEmpty() ? null : new TaskFilter.Text(text);
+          case SCHEDULE ->
+              text.contains("*") ? new TaskFilter.Text(text) : new TaskFilter.Exact(text);
+          case TASK, QUEUE, WORKER, ERROR -> text.isEmpty() ? null : new TaskFilter.Text(text);
           case FINGERPRINT ->
               FINGERPRINT.matcher(text).matches() ? new TaskFilter.Exact(text) : null;
           case TRACE -> TRACE.matcher(text).matches() ? TaskFilter.TextRange.ofTrace(text) : null;
@@ -189,7 +178,8 @@ public final class TaskFilterReader {
           case ATTEMPTS, RETRIES -> numbers(text);
         };
     if (value == null) {
-      throw wrong("'%s' is no value of %s; %s".formatted(text, field, example(field)));
+      throw new IllegalArgumentException(
+          "'%s' is no value of %s; %s".formatted(text, words(field), example(field)));
     }
     return value;
   }
@@ -198,15 +188,15 @@ public final class TaskFilterReader {
     return switch (field) {
       case SUBMITTED, STARTED, FINISHED, DUE ->
           "use <2h (within the last 2 hours), >2h (earlier), or >2026-01-31 (from that day on)";
-      case RUN, WAIT -> "use >30s or <500ms";
-      case ATTEMPTS, RETRIES -> "use 1 or >1";
+      case RUN, WAIT -> "use >30s, <500ms or 1s..5s";
+      case ATTEMPTS, RETRIES -> "use 1, >1 or 2..5";
       case FINGERPRINT -> "use the 16 digits of an error";
       case TRACE -> "use the 32 digits of a trace";
       case ID, GROUP -> "use a UUID";
       case LABEL -> "use label:name or label.name:value";
       case ARGS -> "use args.0:7 or args.0.name:value";
       case KWARGS -> "use kwargs.name:value";
-      case STATE -> "use " + STATES + ", unfinished or finished";
+      case STATE -> "use " + words(TaskState.values()) + ", unfinished or finished";
       default -> "use a name; * matches any characters";
     };
   }
@@ -235,15 +225,29 @@ public final class TaskFilterReader {
   private @Nullable Value time(String text) {
     Matcher limit = LIMIT.matcher(text);
     if (!limit.matches()) {
+      return range(text, this::moment, TaskFilter.Time::new);
+    }
+    boolean isAge = duration(limit.group(2)) != null; // younger means later
+    Instant moment = moment(limit.group(2));
+    return moment == null ? null : new TaskFilter.Time(limit.group(1).equals(">") != isAge, moment);
+  }
+
+  private @Nullable Instant moment(String text) {
+    Duration age = duration(text);
+    return age == null ? timestamp(text) : now.minus(age);
+  }
+
+  /** Reads {@code a..b}, with the ends in any order. */
+  private static <T extends Comparable<T>> @Nullable Value range(
+      String text, Function<String, @Nullable T> end, BiFunction<Boolean, T, Value> above) {
+    Matcher range = RANGE.matcher(text);
+    T one = range.matches() ? end.apply(range.group(1)) : null;
+    T other = one == null ? null : end.apply(range.group(2));
+    if (one == null || other == null) {
       return null;
     }
-    boolean isAbove = limit.group(1).equals(">");
-    Duration age = duration(limit.group(2));
-    if (age != null) {
-      return new TaskFilter.Time(!isAbove, now.minus(age)); // younger means later
-    }
-    Instant timestamp = timestamp(limit.group(2));
-    return timestamp == null ? null : new TaskFilter.Time(isAbove, timestamp);
+    boolean rises = one.compareTo(other) <= 0;
+    return new TaskFilter.Both(above.apply(rises, one), above.apply(!rises, other));
   }
 
   private static @Nullable Instant timestamp(String text) {
@@ -259,7 +263,9 @@ public final class TaskFilterReader {
   private static @Nullable Value length(String text) {
     Matcher limit = LIMIT.matcher(text);
     Duration length = limit.matches() ? duration(limit.group(2)) : null;
-    return length == null ? null : new TaskFilter.Length(limit.group(1).equals(">"), length);
+    return length == null
+        ? range(text, TaskFilterReader::duration, TaskFilter.Length::new)
+        : new TaskFilter.Length(limit.group(1).equals(">"), length);
   }
 
   /** A duration such as {@code 500ms}, {@code 15m} or {@code 7d}; null if it has another form. */
@@ -277,15 +283,16 @@ public final class TaskFilterReader {
     if (!count.matches()) {
       return null;
     }
-    long number = Long.parseLong(count.group(2));
+    long number = Long.parseLong(count.group(3));
     return switch (count.group(1)) {
       case ">" -> new TaskFilter.Numbers(number + 1, Integer.MAX_VALUE);
       case "<" -> new TaskFilter.Numbers(0, number - 1);
-      default -> new TaskFilter.Numbers(number, number);
+      case "" -> new TaskFilter.Numbers(number, number);
+      default -> new TaskFilter.Numbers(Long.parseLong(count.group(2)), number);
     };
   }
 
-  private ProblemException wrong(String detail) {
-    return Parameters.invalid(detail).with("parameter", parameter);
+  private ProblemException wrong(String detail, int position) {
+    return Parameters.invalid(detail).with("parameter", parameter).with("position", position);
   }
 }

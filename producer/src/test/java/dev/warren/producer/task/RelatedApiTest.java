@@ -79,4 +79,12 @@ class RelatedApiTest {
     http.get("/api/v1/tasks/" + UUID.randomUUID() + "/related").isProblem(404, "task-not-found");
     http.get("/api/v1/suggest?field=args").isProblem(422, "invalid-parameter");
   }
+
+  @Test
+  void aWrongSearchIsRefusedWithThePositionOfItsTerm() throws Exception {
+    Http.Answer refused =
+        http.get("/api/v1/tasks?q=mail+run:fast").isProblem(422, "invalid-parameter");
+
+    assertThat(refused.json().path("position").asInt()).isEqualTo(5);
+  }
 }

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.warren.producer.store.TaskFilter;
 import dev.warren.producer.store.TaskFilter.Argument;
+import dev.warren.producer.store.TaskFilter.Both;
 import dev.warren.producer.store.TaskFilter.Condition;
 import dev.warren.producer.store.TaskFilter.Field;
 import dev.warren.producer.store.TaskFilter.Label;
+import dev.warren.producer.store.TaskFilter.Length;
 import dev.warren.producer.store.TaskFilter.Numbers;
 import dev.warren.producer.store.TaskFilter.Text;
 import dev.warren.producer.store.TaskFilter.Time;
@@ -94,6 +96,25 @@ class TaskFilterReaderTest {
   }
 
   @Test
+  void aBackslashEscapesBetweenQuotationMarks() {
+    assertThat(reader.read("label.a:\"say \\\"x, y\\\" \\\\\",b\\").conditions().get(0).values())
+        .containsExactly(new Label("a", "say \"x, y\" \\"), new Label("a", "b\\"));
+  }
+
+  @Test
+  void twoDotsMakeARange() {
+    assertThat(reader.read("attempts:2..5 run:1s..1m finished:1h..2026-12-01").conditions())
+        .flatMap(Condition::values)
+        .containsExactly(
+            new Numbers(2, 5),
+            new Both(
+                new Length(true, Duration.ofSeconds(1)), new Length(false, Duration.ofMinutes(1))),
+            new Both(
+                new Time(false, NOW.minusSeconds(3_600)),
+                new Time(true, Instant.parse("2026-12-01T00:00:00Z"))));
+  }
+
+  @Test
   void aDateIsItsFirstMoment() {
     assertThat(reader.read("submitted:<2026-12-01").conditions().get(0).values())
         .containsExactly(new Time(false, Instant.parse("2026-12-01T00:00:00Z")));
@@ -121,13 +142,16 @@ class TaskFilterReaderTest {
   }
 
   @Test
-  void anyTextIsReadOrRefusedInATimeThatItsLengthBounds() {
+  void anyTextIsReadOrRefused() {
     Random random = new Random(7);
-    String signs = "ab:,-\"*<> 1h\\%_";
+    String[] pieces =
+        "a|:|,|,|-|\"|\"\"|*|<|>| |1|1h|\\|%|..|2026-12-01|999999999d|task:| run:| due:| since:| attempts:| args.| label.| id:"
+            .split("\\|");
     for (int i = 0; i < 20_000; i++) {
       StringBuilder text = new StringBuilder();
-      for (int length = random.nextInt(60); length > 0; length--) {
-        text.append(signs.charAt(random.nextInt(signs.length())));
+      int kinds = 1 + random.nextInt(pieces.length);
+      while (text.length() < (i % 10 == 0 ? 1_014 : i % 40)) {
+        text.append(pieces[random.nextInt(kinds)]);
       }
       try {
         TaskFilter filter = reader.read(text.toString());

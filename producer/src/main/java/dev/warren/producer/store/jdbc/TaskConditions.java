@@ -4,6 +4,7 @@ import dev.warren.producer.store.TaskFilter;
 import dev.warren.producer.store.TaskFilter.Condition;
 import dev.warren.producer.store.TaskFilter.Field;
 import dev.warren.producer.store.TaskFilter.Value;
+import dev.warren.producer.store.TaskState;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
@@ -19,6 +20,7 @@ final class TaskConditions {
   private final Set<Field> missing;
   private final String indexed;
   private final String others;
+  private final boolean isOfTrace;
 
   TaskConditions(TaskFilter filter) {
     this(filter, Set.of());
@@ -31,6 +33,17 @@ final class TaskConditions {
     this.missing = missing;
     this.indexed = sql(filter, true);
     this.others = sql(filter, false);
+    this.isOfTrace =
+        filter.conditions().stream()
+            .anyMatch(one -> one.field() == Field.TRACE && !one.isNegated());
+  }
+
+  /**
+   * The condition on one state. H2 prefers the index of states to the range of a trace, and a cast
+   * hides that index. PostgreSQL sees through the cast.
+   */
+  String in(TaskState state) {
+    return (isOfTrace ? "cast(state as text)" : "state") + " = '" + state + "'";
   }
 
   /** Conditions that an index answers; begins with {@code and}, or empty. */
@@ -61,6 +74,9 @@ final class TaskConditions {
     return switch (condition.field()) {
       case SUBMITTED -> !condition.isNegated() && condition.values().size() == 1;
       case ID, GROUP, FINGERPRINT, TRACE, LABEL -> !condition.isNegated();
+      case SCHEDULE ->
+          !condition.isNegated()
+              && condition.values().stream().allMatch(TaskFilter.Exact.class::isInstance);
       default -> false;
     };
   }
@@ -112,6 +128,9 @@ final class TaskConditions {
   }
 
   private String sql(String column, Value value) {
+    if (value instanceof TaskFilter.Both both) {
+      return sql(column, both.one()) + " and " + sql(column, both.other());
+    }
     if (value instanceof TaskFilter.Text text) {
       return column + " like " + parameter(like(text.pattern())) + " escape '\\'";
     }

@@ -74,10 +74,7 @@ final class TaskWalk {
     boolean needsArguments = !missing.contains(Field.ARGS) && !filter.ofArguments().isEmpty();
     int most = needsArguments ? Math.max(limit, MOST_PARSED) : limit;
     List<StoredTask> found =
-        bound(
-                ofAll(states, columns, search.indexed() + conditions, " limit " + most, most),
-                search,
-                before)
+        bound(ofAll(states, columns, search, conditions, " limit " + most, most), search, before)
             .param("endTime", end == null ? null : SqlValues.time(end.submittedAt()))
             .param("end", end == null ? null : end.id())
             .query(mapper)
@@ -93,7 +90,7 @@ final class TaskWalk {
   /** The place up to which no state has more rows than a step may read; null if none has. */
   private @Nullable Place end(TaskConditions search, Set<TaskState> states, Place before) {
     String last = " limit 1 offset " + (MOST_ROWS - 1);
-    return bound(ofAll(states, "submitted_at, id", search.indexed(), last, 1), search, before)
+    return bound(ofAll(states, "submitted_at, id", search, "", last, 1), search, before)
         .query(
             (row, index) ->
                 new Place(
@@ -108,12 +105,18 @@ final class TaskWalk {
    * PostgreSQL would expect many rows and read a state in order although few rows match.
    */
   private String ofAll(
-      Set<TaskState> states, String selected, String conditions, String limit, int most) {
+      Set<TaskState> states,
+      String selected,
+      TaskConditions search,
+      String conditions,
+      String limit,
+      int most) {
     Function<TaskState, String> ofState =
         state ->
-            "(select %s from %s where state = '%s' and submitted_at <= :time"
-                    .formatted(selected, table, state)
+            "(select %s from %s where %s and submitted_at <= :time"
+                    .formatted(selected, table, search.in(state))
                 + " and (submitted_at < :time or id < :before)"
+                + search.indexed()
                 + conditions
                 + " order by state desc, "
                 + NEWEST_FIRST

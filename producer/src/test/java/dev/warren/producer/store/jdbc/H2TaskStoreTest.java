@@ -1,7 +1,12 @@
 package dev.warren.producer.store.jdbc;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.warren.producer.store.TaskState;
+import dev.warren.producer.task.TaskFilterReader;
 import java.util.UUID;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 class H2TaskStoreTest extends TaskStoreContract {
@@ -16,5 +21,25 @@ class H2TaskStoreTest extends TaskStoreContract {
   @Override
   protected void undoRelease(UUID group) {
     undoingRelease(group).forEach(new JdbcTemplate(source)::execute);
+  }
+
+  @Test
+  void aSearchForATraceDoesNotReadAllTasksOfAState() {
+    TaskConditions trace =
+        new TaskConditions(new TaskFilterReader("q", NOW).read("trace:" + "a".repeat(32)));
+
+    String plan =
+        new Database(source)
+            .sql(
+                "explain select * from task where "
+                    + trace.in(TaskState.FAILED)
+                    + " and submitted_at <= now()"
+                    + trace.indexed()
+                    + " order by state desc, submitted_at desc, id desc limit 50")
+            .params(trace.parameters())
+            .query(String.class)
+            .single();
+
+    assertThat(plan).contains("task_trace").doesNotContain("task_listed");
   }
 }
