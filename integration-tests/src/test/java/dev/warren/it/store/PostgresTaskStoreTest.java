@@ -1,12 +1,16 @@
 package dev.warren.it.store;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.zaxxer.hikari.HikariDataSource;
 import dev.warren.it.kit.TestPostgres;
+import dev.warren.producer.store.TaskState;
 import dev.warren.producer.store.jdbc.StoreFixture;
 import dev.warren.producer.store.jdbc.TaskStoreContract;
 import java.util.UUID;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /** The store's contract, with PostgreSQL. */
@@ -29,5 +33,20 @@ class PostgresTaskStoreTest extends TaskStoreContract {
   @AfterEach
   void close() {
     source.close();
+  }
+
+  @Test
+  void statisticsGiveTheCountsAboveTheLimit() {
+    new JdbcTemplate(source)
+        .execute(
+"""
+insert into task (id, task, queue, state, max_retries, attempts, retries, submitted_at, accepted, cancel_requested)
+select gen_random_uuid(), 't', 'q', 'FAILED', 0, 1, 0, now(), true, false from generate_series(1, 500);
+analyze task
+""");
+
+    assertThat(StoreFixture.on(source).counts(10))
+        .containsEntry(TaskState.FAILED, 500)
+        .containsEntry(TaskState.QUEUED, 0);
   }
 }

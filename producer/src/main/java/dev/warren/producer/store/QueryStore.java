@@ -22,7 +22,7 @@ public interface QueryStore {
    */
   FoundTasks list(TaskQuery query);
 
-  /** How many tasks are in each state; counts stop at a limit. */
+  /** How many tasks are in each state; from a limit on an estimate, which is at least the limit. */
   Map<TaskState, Integer> counts(int limit);
 
   /** The known attempts of a task, oldest first. */

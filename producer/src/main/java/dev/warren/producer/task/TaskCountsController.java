@@ -49,12 +49,12 @@ public final class TaskCountsController {
   /**
    * How many tasks there are.
    *
-   * @param exact false if there are more
+   * @param exact false above 10,000 tasks: the value is then an estimate, or 10,000
    */
   public record CountView(int value, boolean exact) {}
 
   @GetMapping("/counts")
-  @Operation(summary = "Count the tasks in each state, up to 10,000")
+  @Operation(summary = "Count the tasks in each state; above 10,000 an estimate")
   Map<TaskState, CountView> counts(
       @Parameter(description = TaskSource.DESCRIPTION) @RequestParam(required = false)
           @Nullable String source) {
@@ -70,7 +70,8 @@ public final class TaskCountsController {
       observed.counts(MOST + 1).forEach((state, n) -> counts.merge(state, n, Integer::sum));
     }
     Map<TaskState, CountView> views = new EnumMap<>(TaskState.class);
-    counts.forEach((state, n) -> views.put(state, new CountView(Math.min(n, MOST), n <= MOST)));
+    counts.forEach(
+        (state, n) -> views.put(state, new CountView(n == MOST + 1 ? MOST : n, n <= MOST)));
     return views;
   }
 }

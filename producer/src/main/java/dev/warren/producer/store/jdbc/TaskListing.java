@@ -14,6 +14,8 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.springframework.jdbc.core.RowMapper;
 
 /** Lists and counts the tasks of a table, which has an index of state, timestamp and id. */
@@ -24,6 +26,8 @@ final class TaskListing {
 
   /** or after this time. */
   private static final Duration LONGEST = Duration.ofSeconds(2);
+
+  private static final Pattern PLANNED_ROWS = Pattern.compile("rows=([0-9]{1,9})");
 
   private final Database database;
   private final String table;
@@ -109,7 +113,20 @@ final class TaskListing {
               .param("limit", limit)
               .query((row, index) -> row.getInt(1))
               .single());
+      counts.computeIfPresent(state, (any, n) -> n < limit ? n : Math.max(n, estimate(state)));
     }
     return counts;
+  }
+
+  /** The number of rows that the database's statistics expect; 0 on H2, whose plans have none. */
+  private int estimate(TaskState state) {
+    Matcher rows =
+        PLANNED_ROWS.matcher(
+            database
+                .sql("explain select 1 from %s where state = '%s'".formatted(table, state))
+                .query(String.class)
+                .list()
+                .toString());
+    return rows.find() ? Integer.parseInt(rows.group(1)) : 0;
   }
 }
