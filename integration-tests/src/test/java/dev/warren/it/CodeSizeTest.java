@@ -78,6 +78,7 @@ class CodeSizeTest {
           Map.entry("Step", 17),
           Map.entry("StoredTask", 16),
           Map.entry("TaskGroup", 10),
+          Map.entry("TaskListController#list", 9),
           Map.entry("TaskMessage", 21),
           Map.entry("TaskMessage#new", 21),
           Map.entry("TaskUpdate", 10),

@@ -11,15 +11,19 @@ import dev.warren.WarrenSettings;
 import dev.warren.WorkerPool;
 import dev.warren.it.kit.Celery;
 import dev.warren.it.kit.CeleryWorker;
+import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.CommandLine;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.ProducerProcess;
 import dev.warren.it.kit.Rest;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.WorkerProcess;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
@@ -33,6 +37,8 @@ class ObservedTasksTest {
   private static final String PYTHON_QUEUE = QUEUE + "-python";
   private static final String TASKS = "/api/v1/tasks";
   private static final String URI = TestBroker.shared().uri();
+  private static final ProducerProcess.Spec PRODUCER =
+      ProducerProcess.on(URI).queue(QUEUE).set("warren.producer.observe", "tasks");
 
   @AutoClose private static WorkerProcess java;
   @AutoClose private static CeleryWorker python;
@@ -45,8 +51,7 @@ class ObservedTasksTest {
   static void start() {
     java = WorkerProcess.on(URI).queue(QUEUE).startReady();
     python = CeleryWorker.startReady(URI, PYTHON_QUEUE, QUEUE, "python@observed", 1);
-    producer =
-        ProducerProcess.on(URI).queue(QUEUE).set("warren.producer.observe", "tasks").startReady();
+    producer = PRODUCER.startReady();
     rest = producer.rest();
     warren = Warren.connect(URI);
     pool = warren.pool(QUEUE);
@@ -119,6 +124,10 @@ class ObservedTasksTest {
       assertThat(task.path("worker").isNull()).isTrue();
       assertThat(rest.get(TASKS + "/" + id + "/arguments").json().path("args").asString())
           .isEqualTo("('it waits',)");
+      assertThat(list("source=all&args=true&q=" + id).at("/0/argsBrief").asString())
+          .isEqualTo("('it waits',)");
+      assertThat(rest.get(TASKS + "/" + id + "/why").json().findValuesAsString("code"))
+          .containsExactly("no-consumer", "position");
     }
   }
 
@@ -131,5 +140,22 @@ class ObservedTasksTest {
 
     assertThat(list("source=all&limit=1000").findValuesAsString("id")).containsOnlyOnce(id, later);
     assertThat(list("source=observed&limit=1000").toString()).doesNotContain(id);
+  }
+
+  @Test
+  @Tag(Ci.NIGHTLY)
+  void aKilledProducerLosesNoEvent() throws Exception {
+    producer.sigstop(); // it receives events, and neither stores nor acknowledges them
+    List<String> ids = new ArrayList<>();
+    for (int i = 0; i < 200; i++) {
+      AsyncResult<Double> task = pool.applyAsync(SLEEP, 0.01);
+      task.get(Deadline.TASK);
+      ids.add(task.id());
+    }
+    producer.kill9();
+
+    producer = PRODUCER.startReady();
+
+    ids.forEach(id -> await(id, "SUCCEEDED"));
   }
 }

@@ -101,7 +101,7 @@ public final class Observer {
     tasks.replaceAll((id, task) -> skipped.containsKey(id) ? skipped.get(id).merge(task) : task);
     List<ObservedTask> unwanted;
     try {
-      unwanted = store.add(tasks.values(), this::isWanted);
+      unwanted = store.add(tasks.values(), skipped, this::isWanted);
     } catch (StoreUnavailableException e) {
       throw e;
     } catch (RuntimeException e) { // would fail each time

@@ -10,7 +10,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Finds tasks that other programs have submitted. Blocks for the database. */
 @Component
-final class ObservedLookup {
+public final class ObservedLookup {
 
   private final ObservedTasks store;
   private final ReadLimiter readLimiter;
@@ -27,7 +27,7 @@ final class ObservedLookup {
    *
    * @throws ProblemException {@code task-not-found}, or {@code overloaded}
    */
-  StoredTask find(UUID id) {
+  public StoredTask find(UUID id) {
     return readLimiter.call(() -> store.find(id)).orElseThrow(() -> TaskLookup.unknown(id));
   }
 
@@ -40,5 +40,11 @@ final class ObservedLookup {
                 new ArgumentsView(
                     json.writeValueAsString(call.args()), json.writeValueAsString(call.kwargs())))
         .orElseThrow(() -> TaskLookup.unknown(id));
+  }
+
+  /** The tasks of the task's chain or chord. Throws as {@link #find} does. */
+  ObservedTasks.Workflow workflow(UUID id) {
+    find(id);
+    return readLimiter.call(() -> store.workflow(id));
   }
 }

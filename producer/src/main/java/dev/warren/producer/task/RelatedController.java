@@ -1,6 +1,7 @@
 package dev.warren.producer.task;
 
 import dev.warren.producer.store.StoredTask;
+import dev.warren.producer.store.jdbc.ObservedTasks.Workflow;
 import dev.warren.producer.store.jdbc.RelatedTasks;
 import dev.warren.producer.store.jdbc.RelatedTasks.Related;
 import dev.warren.producer.web.Parameters;
@@ -19,20 +20,25 @@ import org.springframework.web.bind.annotation.RestController;
 public final class RelatedController {
 
   private final RelatedTasks tasks;
+  private final ObservedLookup observed;
   private final ReadLimiter readLimiter;
 
-  RelatedController(RelatedTasks tasks, ReadLimiter readLimiter) {
+  RelatedController(RelatedTasks tasks, ObservedLookup observed, ReadLimiter readLimiter) {
     this.tasks = tasks;
+    this.observed = observed;
     this.readLimiter = readLimiter;
   }
 
-  /** Tasks that belong to a task. {@link Related} describes the members. */
+  /** Tasks that belong to a task. {@link Related} and {@link Workflow} describe the members. */
   public record RelatedView(
       @Nullable TaskView retryOf,
       List<TaskView> retries,
       List<TaskView> group,
       List<TaskView> schedule,
-      List<TaskView> trace) {
+      List<TaskView> trace,
+      @Nullable TaskView parent,
+      List<TaskView> children,
+      List<TaskView> root) {
 
     static RelatedView of(Related related) {
       return new RelatedView(
@@ -40,7 +46,22 @@ public final class RelatedController {
           views(related.retries()),
           views(related.group()),
           views(related.schedule()),
-          views(related.trace()));
+          views(related.trace()),
+          null,
+          List.of(),
+          List.of());
+    }
+
+    static RelatedView of(Workflow workflow) {
+      return new RelatedView(
+          null,
+          List.of(),
+          List.of(),
+          List.of(),
+          List.of(),
+          workflow.parent() == null ? null : TaskView.observed(workflow.parent()),
+          workflow.children().stream().map(TaskView::observed).toList(),
+          workflow.root().stream().map(TaskView::observed).toList());
     }
 
     private static List<TaskView> views(List<StoredTask> tasks) {
@@ -48,14 +69,16 @@ public final class RelatedController {
     }
   }
 
-  /** At most 20 tasks of each kind, without results. */
+  /** At most 100 tasks, without results. */
   @GetMapping(
       path = TaskController.PATH + "/{id}/related",
       produces = MediaType.APPLICATION_JSON_VALUE)
-  @Operation(summary = "List retries of a task, and tasks of its group, schedule and trace")
+  @Operation(summary = "List retries of a task, and tasks of its group, schedule, trace and chain")
   RelatedView related(@PathVariable String id) {
     UUID task = Parameters.id(id);
-    return RelatedView.of(
-        readLimiter.call(() -> tasks.of(task)).orElseThrow(() -> TaskLookup.unknown(task)));
+    return readLimiter
+        .call(() -> tasks.of(task))
+        .map(RelatedView::of)
+        .orElseGet(() -> RelatedView.of(observed.workflow(task)));
   }
 }

@@ -2,14 +2,18 @@ package dev.warren.producer.task;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.warren.producer.observe.Observer;
+import dev.warren.producer.security.Scope;
 import dev.warren.producer.store.FoundTasks;
 import dev.warren.producer.store.QueryStore;
+import dev.warren.producer.store.StoredTask;
 import dev.warren.producer.store.TaskQuery;
 import dev.warren.producer.store.TaskQuery.Place;
+import dev.warren.producer.store.jdbc.BriefArguments;
 import dev.warren.producer.store.jdbc.ObservedTasks;
 import dev.warren.producer.web.Cursor;
 import dev.warren.producer.web.Parameters;
 import dev.warren.producer.web.ReadLimiter;
+import dev.warren.producer.web.RequiredScope;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -19,6 +23,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -31,9 +36,12 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 public final class TaskListController {
 
+  private static final String STATES = "one or more, with commas between them, or several times";
+
   private final QueryStore store;
   private final ObservedTasks observed;
   private final Observer observer;
+  private final BriefArguments arguments;
   private final ReadLimiter readLimiter;
   private final Clock clock;
 
@@ -41,11 +49,13 @@ public final class TaskListController {
       QueryStore store,
       ObservedTasks observed,
       Observer observer,
+      BriefArguments arguments,
       ReadLimiter readLimiter,
       Clock clock) {
     this.store = store;
     this.observed = observed;
     this.observer = observer;
+    this.arguments = arguments;
     this.readLimiter = readLimiter;
     this.clock = clock;
   }
@@ -69,9 +79,7 @@ public final class TaskListController {
   @GetMapping(path = TaskController.PATH, produces = MediaType.APPLICATION_JSON_VALUE)
   @Operation(summary = "List tasks, the newest first, without their results")
   TaskListView list(
-      @Parameter(
-              description = "one or more, with commas between them, or several times",
-              schema = @Schema(type = "string"))
+      @Parameter(description = STATES, schema = @Schema(type = "string"))
           @RequestParam(required = false)
           String @Nullable [] state,
       @Parameter(description = "the task's name") @RequestParam(required = false)
@@ -92,7 +100,10 @@ public final class TaskListController {
       @Parameter(description = "'next' of the page before") @RequestParam(required = false)
           @Nullable String cursor,
       @Parameter(description = TaskSource.DESCRIPTION) @RequestParam(required = false)
-          @Nullable String source) {
+          @Nullable String source,
+      @Parameter(description = "true adds argsBrief; needs the scope read-args")
+          @RequestParam(defaultValue = "false")
+          boolean args) {
     int size = limit == null ? Parameters.PAGE : limit;
     TaskQuery query =
         new TaskQuery(
@@ -103,11 +114,14 @@ public final class TaskListController {
             new TaskFilterReader("q", clock.instant()).readForCaller(q),
             Cursor.read(cursor, TaskListController::place),
             size + 1); // an additional row shows that there is a next page
-    return page(TaskSource.of(source), query, size);
+    return page(TaskSource.of(source), query, size, args);
   }
 
-  private TaskListView page(TaskSource source, TaskQuery query, int size) {
-    Found found = readLimiter.call(() -> find(source, query));
+  private TaskListView page(TaskSource source, TaskQuery query, int size, boolean args) {
+    if (args) {
+      RequiredScope.require(Scope.READ_ARGS);
+    }
+    Found found = readLimiter.call(() -> find(source, query, args));
     Cursor.Page<TaskView> page =
         Cursor.pageByText(found.tasks(), size, last -> cursor(placeOf(last)));
     long dropped = source == TaskSource.REST ? 0 : observer.dropped();
@@ -126,7 +140,7 @@ public final class TaskListController {
    */
   private record Found(List<TaskView> tasks, @Nullable Place end) {}
 
-  private Found find(TaskSource source, TaskQuery query) {
+  private Found find(TaskSource source, TaskQuery query, boolean args) {
     FoundTasks none = new FoundTasks(List.of(), null);
     FoundTasks rest = source == TaskSource.OBSERVED ? none : store.list(query);
     FoundTasks others = source == TaskSource.REST ? none : observed.list(query);
@@ -135,10 +149,13 @@ public final class TaskListController {
             .flatMap(found -> Stream.ofNullable(found.next()))
             .max(Place.ORDER) // the other source may have tasks behind it that this one lacks
             .orElse(null);
+    List<UUID> ids =
+        Stream.concat(rest.tasks().stream(), others.tasks().stream()).map(StoredTask::id).toList();
+    Map<UUID, String> brief = args ? arguments.of(ids) : Map.of();
     List<TaskView> tasks =
         Stream.concat(
-                rest.tasks().stream().map(TaskView::brief),
-                others.tasks().stream().map(TaskView::observed))
+                rest.tasks().stream().map(task -> TaskView.brief(task, brief.get(task.id()))),
+                others.tasks().stream().map(task -> TaskView.observed(task, brief.get(task.id()))))
             .sorted(Comparator.comparing(TaskListController::placeOf, Place.ORDER).reversed())
             .filter(task -> end == null || Place.ORDER.compare(placeOf(task), end) >= 0)
             .limit(query.limit())

@@ -31,7 +31,7 @@ public final class TaskLookup {
   }
 
   /** As {@link #find}; empty if the task is unknown. */
-  Optional<StoredTask> known(UUID id) {
+  public Optional<StoredTask> known(UUID id) {
     return readLimiter.call(() -> store.find(id));
   }
 

@@ -24,6 +24,8 @@ import org.jspecify.annotations.Nullable;
  * A task as callers see it.
  *
  * @param source {@code observed} if another program has submitted the task; left out otherwise
+ * @param argsBrief the first 100 characters of the arguments; present in lists with {@code
+ *     args=true}
  * @param result the value as JSON text; present if the task has succeeded, except in lists and for
  *     parts of groups, whose results the group has
  * @param resultRemoved true if the result has been removed; left out otherwise
@@ -38,6 +40,7 @@ public record TaskView(
     String task,
     String queue,
     TaskState state,
+    @JsonInclude(Include.NON_NULL) @Nullable String argsBrief,
     @JsonRawValue @JsonInclude(Include.NON_NULL) @Nullable String result,
     @JsonInclude(Include.NON_NULL) @Nullable Boolean resultRemoved,
     @JsonInclude(Include.NON_NULL) @Nullable ErrorView error,
@@ -152,21 +155,32 @@ public record TaskView(
   public static TaskView of(StoredTask task) {
     boolean isRemoved =
         task.state() == TaskState.SUCCEEDED && task.part() == null && task.result() == null;
-    return of(task, null, isRemoved ? true : null);
+    return of(task, null, isRemoved ? true : null, null);
   }
 
   /** The view in a list, whose tasks are read without results. */
   public static TaskView brief(StoredTask task) {
-    return of(task, null, null);
+    return brief(task, null);
+  }
+
+  static TaskView brief(StoredTask task, @Nullable String argsBrief) {
+    return of(task, null, null, argsBrief);
   }
 
   /** The view of a task that another program has submitted. */
   static TaskView observed(StoredTask task) {
-    return of(task, TaskSource.OBSERVED.toString(), null);
+    return observed(task, null);
+  }
+
+  static TaskView observed(StoredTask task, @Nullable String argsBrief) {
+    return of(task, TaskSource.OBSERVED.toString(), null, argsBrief);
   }
 
   private static TaskView of(
-      StoredTask task, @Nullable String source, @Nullable Boolean resultRemoved) {
+      StoredTask task,
+      @Nullable String source,
+      @Nullable Boolean resultRemoved,
+      @Nullable String argsBrief) {
     TaskError error = task.error();
     return new TaskView(
         task.id(),
@@ -174,6 +188,7 @@ public record TaskView(
         task.task(),
         task.queue(),
         task.state(),
+        argsBrief,
         task.part() == null ? task.result() : null,
         resultRemoved,
         error == null ? null : new ErrorView(error.type(), error.message(), error.trace()),

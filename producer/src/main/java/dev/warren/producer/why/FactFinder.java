@@ -77,7 +77,7 @@ final class FactFinder {
 
   private @Nullable QueueStatus status(String queue) {
     try {
-      return broker.queueStatus(queue);
+      return queue.isEmpty() ? null : broker.queueStatus(queue); // events may not name the queue
     } catch (NoSuchQueueException e) {
       return null;
     }

@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * All that decides why a task waits.
  *
- * @param place where it waits; null if it has finished meanwhile
+ * @param place where it waits; null if it has finished meanwhile, or if another program has
+ *     submitted it
  * @param pause null if its queue is not paused
  * @param workers what the workers of its queue say
  */

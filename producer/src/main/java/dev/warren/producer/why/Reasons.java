@@ -53,7 +53,7 @@ final class Reasons {
         outbox(place);
       }
       workers();
-      if (place != null && place.isPublished()) {
+      if (place == null || place.isPublished()) {
         published(place);
       }
       if (reasons.isEmpty()) {
@@ -164,13 +164,13 @@ final class Reasons {
     }
   }
 
-  private void published(TaskPlace place) {
+  private void published(@Nullable TaskPlace place) {
     QueueStatus queue = facts.broker().queue();
     WorkerFacts workers = facts.workers();
     boolean isQueued = false;
     if (queue != null && queue.size() + queue.due() > 0 && workers.holder() == null) {
       isQueued = true;
-      position(queue, place);
+      position(queue, place == null ? 0 : place.behind());
     }
     if (workers.slots() > 0 && workers.busy() >= workers.slots()) {
       add("busy", "all slots of the queue are busy")
@@ -181,8 +181,8 @@ final class Reasons {
     if (workers.holder() != null) {
       add("prefetched", "a worker has the task, and begins it when a slot is free")
           .with("worker", workers.holder())
-          .with("since", place.since());
-    } else if (queue != null && !isQueued && !isDelayed()) {
+          .with("since", place == null ? null : place.since());
+    } else if (place != null && queue != null && !isQueued && !isDelayed()) {
       boolean isSearched = age(place.since()) >= seconds(SEARCHED);
       add(
           isSearched ? "searching" : "put-off",
@@ -192,8 +192,8 @@ final class Reasons {
     }
   }
 
-  private void position(QueueStatus queue, TaskPlace place) {
-    long ahead = Math.max(0, queue.size() + queue.due() - 1 - place.behind());
+  private void position(QueueStatus queue, long behind) {
+    long ahead = Math.max(0, queue.size() + queue.due() - 1 - behind);
     double perSecond = facts.workers().perSecond();
     add("position", "the task waits in the queue")
         .with("ahead", ahead)

@@ -2,6 +2,7 @@ package dev.warren.producer.why;
 
 import dev.warren.producer.store.StoredTask;
 import dev.warren.producer.store.TaskPlace;
+import dev.warren.producer.task.ObservedLookup;
 import dev.warren.producer.task.TaskLookup;
 import dev.warren.producer.web.Parameters;
 import dev.warren.producer.web.Problem;
@@ -33,6 +34,7 @@ public final class WhyController {
   private static final Duration FRESH = Duration.ofSeconds(2);
 
   private final TaskLookup tasks;
+  private final ObservedLookup observed;
   private final FactFinder facts;
   private final Semaphore calls = new Semaphore(MOST_CALLS);
 
@@ -49,8 +51,9 @@ public final class WhyController {
 
   private record Answer(WhyView view, Deadline stale) {}
 
-  WhyController(TaskLookup tasks, FactFinder facts) {
+  WhyController(TaskLookup tasks, ObservedLookup observed, FactFinder facts) {
     this.tasks = tasks;
+    this.observed = observed;
     this.facts = facts;
   }
 
@@ -79,7 +82,7 @@ public final class WhyController {
           .retryAfter(ProblemAdvice.SOON);
     }
     try {
-      WhyView view = view(tasks.find(task));
+      WhyView view = view(tasks.known(task).orElseGet(() -> observed.find(task)));
       synchronized (answers) {
         answers.remove(task); // to the end of the order
         answers.put(task, new Answer(view, Deadline.in(FRESH)));

@@ -13,6 +13,9 @@ import dev.warren.producer.store.TaskQuery;
 import dev.warren.producer.store.TaskState;
 import dev.warren.producer.store.jdbc.ObservedTasks;
 import dev.warren.producer.store.jdbc.StoreFixture;
+import dev.warren.producer.store.series.TaskCounts;
+import dev.warren.producer.store.series.TaskCounts.Count;
+import dev.warren.producer.store.series.TaskOutcome;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
@@ -42,6 +45,7 @@ public abstract class ObserverContract {
   private static final int BATCH = 2_000;
   private static final JsonMapper JSON = JsonMapper.shared();
 
+  private final TaskCounts counts = new TaskCounts();
   private DataSource source;
   private ObservedTasks store;
   private long nanos;
@@ -52,7 +56,7 @@ public abstract class ObserverContract {
   @BeforeEach
   void open() {
     source = emptyDatabase();
-    store = StoreFixture.observedTasksOn(source);
+    store = new ObservedTasks(source, counts);
   }
 
   private Observer observer(int rate) {
@@ -132,6 +136,44 @@ public abstract class ObserverContract {
     assertThat(Duration.between(task.submittedAt(), task.startedAt())).hasSeconds(1);
     assertThat(Duration.between(task.startedAt(), task.finishedAt())).hasSeconds(1);
     assertThat(store.arguments(id).orElseThrow().args()).isEqualTo("(2, 3)");
+  }
+
+  @Test
+  void chartsCountEachTaskOnceAlsoIfItIsNotStored() {
+    Observer observer = observer(1);
+    for (int i = 0; i < 3; i++) {
+      UUID id = UUID.randomUUID();
+      add(observer, List.of(received(id, 9), event(id, "started", 8, Map.of())));
+      add(observer, List.of(succeeded(id, 7)));
+      add(observer, List.of(received(id, 9), succeeded(id, 7)));
+    }
+
+    assertThat(list(TaskFilter.ALL)).hasSize(1);
+    assertThat(counts.take())
+        .containsExactlyInAnyOrder(
+            new Count("python", "p.add", "", TaskOutcome.SUBMITTED, 3, "", ""),
+            new Count("python", "p.add", "one@python", TaskOutcome.SUCCEEDED, 3, "20:3", ""));
+  }
+
+  @Test
+  void aTaskOfAChainKnowsItsParentItsChildAndAllSteps() {
+    UUID first = UUID.randomUUID();
+    UUID second = UUID.randomUUID();
+    UUID third = UUID.randomUUID();
+    add(
+        observer(10),
+        List.of(
+            received(first, 9),
+            received(UUID.randomUUID(), 9),
+            event(second, "received", 8, Map.of("name", "b", "root_id", first, "parent_id", first)),
+            event(
+                third, "received", 7, Map.of("name", "c", "root_id", first, "parent_id", second))));
+
+    ObservedTasks.Workflow chain = store.workflow(second);
+
+    assertThat(chain.parent()).extracting(StoredTask::id).isEqualTo(first);
+    assertThat(chain.children()).extracting(StoredTask::id).containsExactly(third);
+    assertThat(chain.root()).extracting(StoredTask::id).containsExactly(first, second, third);
   }
 
   @Test

@@ -315,5 +315,7 @@ class SessionApiTest {
         http.request(TASKS + "?q=args.0:7").header("X-API-Key", key("read"));
 
     http.send(request).isProblem(403, "forbidden");
+    http.send(http.request(TASKS + "?args=true").header("X-API-Key", key("read")))
+        .isProblem(403, "forbidden");
   }
 }

@@ -102,6 +102,7 @@ class ReasonsTest {
         row("prefetched", facts(queued, PUBLISHED, EMPTY, workers(true, "1@host", 2))),
         row("put-off", facts(queued, PUBLISHED, EMPTY, IDLE)),
         row("searching", facts(queued, silent, EMPTY, IDLE)),
+        row("busy prefetched", facts(queued, null, EMPTY, workers(true, "1@host", 4))),
         row("unknown", facts(queued, null, EMPTY, IDLE)));
   }
 

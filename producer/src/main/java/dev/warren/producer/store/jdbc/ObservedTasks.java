@@ -8,6 +8,8 @@ import dev.warren.producer.store.TaskFilter.Field;
 import dev.warren.producer.store.TaskId;
 import dev.warren.producer.store.TaskQuery;
 import dev.warren.producer.store.TaskState;
+import dev.warren.producer.store.series.CountedTask;
+import dev.warren.producer.store.series.TaskCounts;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -23,6 +25,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Predicate;
 import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DuplicateKeyException;
 
 /**
@@ -46,15 +49,10 @@ public final class ObservedTasks implements OldRows {
 
   private final Database database;
   private final TaskListing listing;
-  private final int most;
 
   /** Uses a database that has its tables. */
-  public ObservedTasks(DataSource source) {
-    this(source, MOST);
-  }
-
-  ObservedTasks(DataSource source, int most) {
-    this.database = new Database(source);
+  public ObservedTasks(DataSource source, TaskCounts counts) {
+    this.database = new Database(source, counts::add);
     this.listing =
         new TaskListing(
             database,
@@ -62,39 +60,47 @@ public final class ObservedTasks implements OldRows {
             ObservedRows.BRIEF,
             Set.of(Field.GROUP, Field.SCHEDULE, Field.LABEL, Field.TRACE, Field.ARGS, Field.KWARGS),
             ObservedRows::asStored);
-    this.most = most;
   }
 
   // --- events ------------------------------------------------------------------------------------
 
   /**
-   * Adds what new events say. Tasks that a producer has submitted are ignored.
+   * Adds what new events say, and counts the changes for the charts. Tasks that a producer has
+   * submitted are ignored.
    *
    * @param tasks each task once
+   * @param skipped what was known before about tasks that are not stored
    * @param isWanted whether to store a task that is not stored yet
    * @return the tasks that were not wanted
    */
-  public List<ObservedTask> add(Collection<ObservedTask> tasks, Predicate<ObservedTask> isWanted) {
+  public List<ObservedTask> add(
+      Collection<ObservedTask> tasks,
+      Map<UUID, ObservedTask> skipped,
+      Predicate<ObservedTask> isWanted) {
     List<ObservedTask> sorted =
         tasks.stream().sorted(Comparator.comparing(ObservedTask::id)).toList(); // no deadlocks
-    return database.write(() -> addSorted(sorted, isWanted));
+    return database.write(() -> addSorted(sorted, skipped, isWanted));
   }
 
-  private List<ObservedTask> addSorted(List<ObservedTask> tasks, Predicate<ObservedTask> isWanted) {
+  private List<ObservedTask> addSorted(
+      List<ObservedTask> tasks, Map<UUID, ObservedTask> skipped, Predicate<ObservedTask> isWanted) {
     Set<UUID> submitted = submittedHere(tasks);
     Map<UUID, ObservedTask> known = known(tasks);
     List<ObservedTask> fresh = new ArrayList<>();
     List<ObservedTask> changed = new ArrayList<>();
     List<ObservedTask> unwanted = new ArrayList<>();
+    List<CountedTask> counted = new ArrayList<>();
     for (ObservedTask task : tasks) {
       ObservedTask before = known.get(task.id());
       if (before != null) {
         ObservedTask merged = before.merge(task);
         if (!merged.equals(before)) {
           changed.add(merged);
+          counted.addAll(CountedTask.observed(before, merged));
         }
       } else if (!submitted.contains(TaskId.inStore(task.id()))) {
         (isWanted.test(task) ? fresh : unwanted).add(task);
+        counted.addAll(CountedTask.observed(skipped.get(task.id()), task));
       }
     }
     database.batch(ObservedRows.UPDATE, changed, ObservedRows::bind);
@@ -103,6 +109,7 @@ public final class ObservedTasks implements OldRows {
     } catch (DuplicateKeyException e) {
       throw Database.lostRace("another producer has stored the same task");
     }
+    database.count(counted);
     return unwanted;
   }
 
@@ -163,7 +170,40 @@ public final class ObservedTasks implements OldRows {
     return database.read(() -> listing.list(query));
   }
 
-  /** How many tasks are in each state; counts stop at a limit. */
+  /**
+   * The tasks around a task of a chain or chord, without results; oldest first.
+   *
+   * @param parent the task that has submitted it; null if that task is unknown
+   * @param children up to 20 tasks that it has submitted
+   * @param root up to 79 tasks with the same root, also the task itself
+   */
+  public record Workflow(
+      @Nullable StoredTask parent, List<StoredTask> children, List<StoredTask> root) {}
+
+  /** The workflow of a task; its lists are empty if the task is unknown. */
+  public Workflow workflow(UUID id) {
+    String sameRoot = "root_id = (select root_id from observed_task where id = :id)";
+    return database.read(
+        () ->
+            new Workflow(
+                where("id = (select parent_id from observed_task where id = :id)", id, 1).stream()
+                    .findFirst()
+                    .orElse(null),
+                where(sameRoot + " and parent_id = :id", id, 20),
+                where(sameRoot, id, 79)));
+  }
+
+  private List<StoredTask> where(String condition, UUID id, int limit) {
+    return database
+        .sql(
+            "select %s from observed_task where %s order by root_id, submitted_at limit %d"
+                .formatted(ObservedRows.BRIEF, condition, limit))
+        .param("id", id)
+        .query(ObservedRows::asStored)
+        .list();
+  }
+
+  /** How many tasks are in each state; from a limit on an estimate, which is at least the limit. */
   public Map<TaskState, Integer> counts(int limit) {
     return database.read(() -> listing.counts(limit));
   }
@@ -181,7 +221,7 @@ public final class ObservedTasks implements OldRows {
                     .sql(
                         "select submitted_at from observed_task order by submitted_at desc"
                             + " offset :most rows fetch first 1 rows only")
-                    .param("most", most)
+                    .param("most", MOST)
                     .query(
                         (row, index) -> TaskRows.present(TaskRows.timestamp(row, "submitted_at")))
                     .optional())

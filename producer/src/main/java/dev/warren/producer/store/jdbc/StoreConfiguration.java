@@ -59,8 +59,14 @@ class StoreConfiguration {
 
   @Bean
   @DependsOnDatabaseInitialization
-  ObservedTasks observedTasks(DataSource source) {
-    return new ObservedTasks(source);
+  BriefArguments briefArguments(DataSource source) {
+    return new BriefArguments(source);
+  }
+
+  @Bean
+  @DependsOnDatabaseInitialization
+  ObservedTasks observedTasks(DataSource source, TaskCounts counts) {
+    return new ObservedTasks(source, counts);
   }
 
   @Bean

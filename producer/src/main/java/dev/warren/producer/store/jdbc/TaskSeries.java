@@ -14,6 +14,9 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
@@ -24,23 +27,26 @@ import org.jspecify.annotations.Nullable;
  * <ol>
  *   <li><b>I1</b> Producers only add rows, and a query adds them up. So no producer waits for
  *       another one.
- *   <li><b>I2</b> Each count is in one row: a transaction that merges rows deletes them.
+ *   <li><b>I2</b> Housekeeping sums rows up into rows of the next longer step, and marks them in
+ *       the same transaction. So the rows of one step and the unmarked rows of all shorter steps
+ *       have each count once. A chart reads these rows, however long its range is.
  * </ol>
  */
 public final class TaskSeries implements OldRows {
 
-  /** The seconds of a new row, and of a merged one. */
+  /** The seconds of a new row, and the shortest step that outlives {@link #DETAILED}. */
   public static final int STEP = 5;
 
   public static final int MERGED_STEP = 300;
 
-  /** How long new rows stay as they are. */
+  /** How long rows of shorter steps stay. */
   public static final Duration DETAILED = Duration.ofHours(2);
 
-  /** How long merged rows stay. */
+  /** How long the other rows stay. */
   public static final Duration KEPT = Duration.ofDays(14);
 
-  private static final int FORGOTTEN_AT_ONCE = 3_600;
+  private static final List<Integer> STEPS = List.of(STEP, 30, MERGED_STEP, 3_600);
+  private static final int BUCKETS_FORGOTTEN_AT_ONCE = 60;
 
   /** The thread that tidies also counts unfinished tasks, every 5 s. */
   private static final Duration TIDY_FOR = Duration.ofSeconds(2);
@@ -54,19 +60,15 @@ public final class TaskSeries implements OldRows {
 
   private static final String POINTS =
       """
-      select point, name, sum(tasks) as tasks, string_agg(times, ' ') as times from (
-        select (bucket - :from) / :step as point, %s as name, tasks, %s as times
-        from task_series
-        where step in (5, 300) and bucket >= :from and bucket < :to and outcome = any(:outcomes)
-          %s %s
-      ) as counted group by point, name
+      select (bucket - %s) / %s as point, %s as name, sum(tasks) as tasks, string_agg(%s, ' ') as times
+      from task_series %s and outcome = any(:outcomes) %s group by point, name
       """;
 
   private static final String MERGED =
       """
       select queue, task, worker, outcome, sum(tasks) as tasks, count(*) as merged,
         string_agg(run_times, ' ') as run_times, string_agg(wait_times, ' ') as wait_times
-      from task_series where step = 5 and bucket >= :from and bucket < :to
+      from task_series %s
       group by queue, task, worker, outcome
       """;
 
@@ -103,28 +105,51 @@ public final class TaskSeries implements OldRows {
 
   // --- reading -----------------------------------------------------------------------------------
 
-  /** The points that have tasks, in no order. */
+  /**
+   * The points that have tasks, in no order. Several points with the same index and name add up.
+   */
   public List<Point> read(SeriesQuery query) {
     TaskConditions conditions = new TaskConditions(query.filter());
+    String chosen =
+        (query.by() == Dimension.WORKER ? "and worker <> ''" : "") + conditions.others();
     String sql =
-        POINTS.formatted(
-            name(query.by()),
-            times(query.metric()),
-            query.by() == Dimension.WORKER ? "and worker <> ''" : "",
-            conditions.others());
+        eachCountOnce(
+            query.step(),
+            query.from(),
+            query.to(),
+            rows ->
+                POINTS.formatted(
+                    query.from(),
+                    query.step(),
+                    name(query.by()),
+                    times(query.metric()),
+                    rows,
+                    chosen));
     return database.read(
         () ->
             database
                 .sql(sql)
-                .param("from", query.from())
-                .param("to", query.to())
-                .param("step", query.step())
                 .param(
                     "outcomes",
                     SqlValues.texts(query.outcomes().stream().map(TaskOutcome::name).toList()))
                 .params(conditions.parameters())
                 .query(TaskSeries::point)
                 .list());
+  }
+
+  /** Unites a query for each range of the index that I2 names. One statement sees one moment. */
+  private static String eachCountOnce(int step, long from, long to, UnaryOperator<String> query) {
+    List<Integer> fitting = STEPS.stream().filter(one -> step % one == 0).toList();
+    return Stream.concat(
+            fitting.stream().map(one -> buckets(one, false, from, to)),
+            Stream.of(buckets(fitting.get(fitting.size() - 1), true, from, to)))
+        .map(query)
+        .collect(Collectors.joining(" union all "));
+  }
+
+  private static String buckets(int step, boolean isSummed, long from, long to) {
+    return " where step = %s and summed = %s and bucket >= %s and bucket < %s"
+        .formatted(step, isSummed, from, to);
   }
 
   private static String name(Dimension by) {
@@ -147,29 +172,31 @@ public final class TaskSeries implements OldRows {
         Objects.requireNonNullElse(row.getString("times"), ""));
   }
 
-  /** How many tasks have failed since a timestamp. */
+  /** How many tasks have failed since a timestamp within {@link #DETAILED}, to 30 s. */
   public long failures(Instant since) {
-    return database.read(
-        () ->
-            database
-                .sql(
-                    "select coalesce(sum(tasks), 0) from task_series where step in (5, 300)"
-                        + " and bucket >= :since and outcome = 'FAILED'")
-                .param("since", since.getEpochSecond())
-                .query((row, index) -> row.getLong(1))
-                .single());
+    String sql =
+        eachCountOnce(
+            STEPS.get(1),
+            since.getEpochSecond(),
+            Long.MAX_VALUE,
+            rows -> "select sum(tasks) from task_series" + rows + " and outcome = 'FAILED'");
+    return database
+        .read(() -> database.sql(sql).query((row, index) -> row.getLong(1)).list())
+        .stream()
+        .mapToLong(Long::longValue)
+        .sum();
   }
 
   // --- retention ---------------------------------------------------------------------------------
 
-  /** The begin of the first row that is not merged yet, in seconds since 1970. */
+  /** The begin of the oldest rows of short steps, in seconds since 1970. */
   public static long detailedSince(Instant now) {
     return now.minus(DETAILED).getEpochSecond() / MERGED_STEP * MERGED_STEP;
   }
 
   /**
-   * Merges rows that are older than {@link #DETAILED}, and deletes those older than {@link #KEPT}.
-   * It ends after about {@link #TIDY_FOR}; the next call continues.
+   * Sums up complete buckets, and deletes rows after {@link #DETAILED} or {@link #KEPT}. It ends
+   * after about {@link #TIDY_FOR}; the next call continues.
    */
   @Override
   public void prune(Instant now) {
@@ -184,56 +211,59 @@ public final class TaskSeries implements OldRows {
     }
   }
 
-  /** Deletes or merges the oldest rows; returns false if there is nothing to do. */
+  /** Sums up or deletes the oldest rows of a step; returns false if there is nothing to do. */
   private boolean tidySome(Instant now) {
-    long kept = now.minus(KEPT).getEpochSecond();
-    Long old = oldest(MERGED_STEP, kept);
-    if (old != null) {
-      long to = Math.min(kept, old + FORGOTTEN_AT_ONCE);
-      database.write(() -> delete(MERGED_STEP, 0, to));
-      return true;
+    long written = now.getEpochSecond() - 2 * STEP; // a later row gets a sum of its own
+    for (int i = 0; i < STEPS.size(); i++) {
+      int step = STEPS.get(i);
+      boolean hasLonger = i + 1 < STEPS.size();
+      long kept = step < MERGED_STEP ? detailedSince(now) : now.minus(KEPT).getEpochSecond();
+      if (hasLonger && sumUp(step, STEPS.get(i + 1), written) || forget(step, hasLonger, kept)) {
+        return true;
+      }
     }
-    Long detailed = oldest(STEP, detailedSince(now));
-    if (detailed != null) {
-      merge(detailed / MERGED_STEP * MERGED_STEP);
-    }
-    return detailed != null;
+    return false;
   }
 
-  private @Nullable Long oldest(int step, long before) {
-    return database.read(
-        () ->
-            database
-                .sql(
-                    "select bucket from task_series where step = :step and bucket < :before"
-                        + " order by step, bucket limit 1")
-                .param("step", step)
-                .param("before", before)
-                .query(Long.class)
-                .optional()
-                .orElse(null));
+  private boolean forget(int step, boolean isSummed, long before) {
+    Long from = oldest(buckets(step, isSummed, 0, before));
+    if (from != null) {
+      String rows =
+          buckets(step, isSummed, from, Math.min(before, from + step * BUCKETS_FORGOTTEN_AT_ONCE));
+      database.write(() -> database.sql("delete from task_series" + rows).update());
+    }
+    return from != null;
   }
 
-  /** If another producer merges the same rows, one of both finds fewer to delete, and repeats. */
-  private void merge(long from) {
-    database.write(
-        () -> {
-          long[] merged = {0};
-          List<Count> counts = new ArrayList<>();
-          database
-              .sql(MERGED)
-              .param("from", from)
-              .param("to", from + MERGED_STEP)
-              .query(
-                  row -> {
-                    merged[0] += row.getLong("merged");
-                    counts.add(merged(row));
-                  });
-          if (delete(STEP, from, from + MERGED_STEP) != merged[0]) {
-            throw Database.lostRace("another producer has merged these rows");
-          }
-          insert(MERGED_STEP, from, counts);
-        });
+  private boolean sumUp(int step, int longer, long before) {
+    Long first = oldest(buckets(step, false, 0, before / longer * longer));
+    if (first != null) {
+      long from = first / longer * longer;
+      database.write(() -> insert(longer, from, take(buckets(step, false, from, from + longer))));
+    }
+    return first != null;
+  }
+
+  private @Nullable Long oldest(String rows) {
+    String sql = "select bucket from task_series" + rows + " order by step, summed, bucket limit 1";
+    return database.read(() -> database.sql(sql).query(Long.class).optional().orElse(null));
+  }
+
+  /** If another producer sums up the same rows, one of both marks fewer, and repeats. */
+  private List<Count> take(String rows) {
+    long[] merged = {0};
+    List<Count> counts = new ArrayList<>();
+    database
+        .sql(MERGED.formatted(rows))
+        .query(
+            row -> {
+              merged[0] += row.getLong("merged");
+              counts.add(merged(row));
+            });
+    if (database.sql("update task_series set summed = true" + rows).update() != merged[0]) {
+      throw Database.lostRace("another producer has summed up these rows");
+    }
+    return counts;
   }
 
   private static Count merged(ResultSet row) throws SQLException {
@@ -251,14 +281,5 @@ public final class TaskSeries implements OldRows {
     Durations all = new Durations();
     all.add(times);
     return all.toText();
-  }
-
-  private int delete(int step, long from, long to) {
-    return database
-        .sql("delete from task_series where step = :step and bucket >= :from and bucket < :to")
-        .param("step", step)
-        .param("from", from)
-        .param("to", to)
-        .update();
   }
 }

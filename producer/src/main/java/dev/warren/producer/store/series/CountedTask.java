@@ -1,8 +1,14 @@
 package dev.warren.producer.store.series;
 
+import dev.warren.producer.store.ObservedTask;
 import dev.warren.producer.store.StoredTask;
+import dev.warren.producer.store.TaskState;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +28,9 @@ public record CountedTask(
     @Nullable Duration ranFor,
     @Nullable Duration waitedFor) {
 
+  /** An event may claim any number. */
+  private static final int MOST_RETRIES = 100;
+
   /** A task without times. */
   public static CountedTask of(StoredTask task, TaskOutcome outcome) {
     return new CountedTask(task.queue(), task.task(), worker(task), outcome, null, null);
@@ -33,15 +42,7 @@ public record CountedTask(
    * @param endedAt when its attempt ended, by the clock of the worker that also knows the start
    */
   public static @Nullable CountedTask changed(StoredTask task, @Nullable Instant endedAt) {
-    TaskOutcome outcome =
-        switch (task.state()) {
-          case SCHEDULED, QUEUED, STARTED -> null;
-          case RETRYING -> TaskOutcome.RETRIED;
-          case SUCCEEDED -> TaskOutcome.SUCCEEDED;
-          case FAILED -> TaskOutcome.FAILED;
-          case REVOKED -> TaskOutcome.REVOKED;
-          case EXPIRED -> TaskOutcome.EXPIRED;
-        };
+    TaskOutcome outcome = outcome(task.state());
     Instant startedAt = task.startedAt();
     if (outcome == null) {
       return null;
@@ -59,6 +60,49 @@ public record CountedTask(
         task.attempts() > 1 || task.generation() > 0
             ? null
             : Duration.between(dueAt(task), startedAt));
+  }
+
+  private static @Nullable TaskOutcome outcome(TaskState state) {
+    return switch (state) {
+      case SCHEDULED, QUEUED, STARTED -> null;
+      case RETRYING -> TaskOutcome.RETRIED;
+      case SUCCEEDED -> TaskOutcome.SUCCEEDED;
+      case FAILED -> TaskOutcome.FAILED;
+      case REVOKED -> TaskOutcome.REVOKED;
+      case EXPIRED -> TaskOutcome.EXPIRED;
+    };
+  }
+
+  /**
+   * What has become of another program's task. A task counts as soon as an event names it. A
+   * repeated event changes nothing, and so counts nothing.
+   *
+   * @param before null if the task was unknown
+   */
+  public static List<CountedTask> observed(@Nullable ObservedTask before, ObservedTask after) {
+    String name = after.call().task();
+    if (name == null) {
+      return List.of();
+    }
+    ObservedTask known = before == null || before.call().task() == null ? null : before;
+    String queue = Objects.requireNonNullElse(after.call().queue(), TaskCounts.OTHER);
+    String worker = Objects.requireNonNullElse(after.step().worker(), "");
+    List<CountedTask> counted = new ArrayList<>();
+    if (known == null) {
+      counted.add(new CountedTask(queue, name, "", TaskOutcome.SUBMITTED, null, null));
+    }
+    int retries = Math.min(MOST_RETRIES, after.retries() - (known == null ? 0 : known.retries()));
+    counted.addAll(
+        Collections.nCopies(
+            retries, new CountedTask(queue, name, worker, TaskOutcome.RETRIED, null, null)));
+    TaskOutcome end = outcome(after.step().state());
+    if (end != null && end.isEnd() && (known == null || known.finishedAt() == null)) {
+      Instant start = end == TaskOutcome.REVOKED ? null : after.startedAt();
+      Duration ran = start == null ? null : Duration.between(start, after.step().at());
+      // The first event usually comes from a worker, so the time in the queue is unknown.
+      counted.add(new CountedTask(queue, name, worker, end, ran, null));
+    }
+    return counted;
   }
 
   private static Instant dueAt(StoredTask task) {

@@ -184,9 +184,11 @@ public abstract class SeriesContract {
     }
     series.add(NOW.minusSeconds(60), List.of(count("a", TaskOutcome.SUCCEEDED, 1)));
 
-    series.prune(NOW);
+    series.tidy(NOW, Duration.ofMinutes(1));
 
-    assertThat(rows()).isEqualTo(2);
+    assertThat(rows())
+        .as("5 min and 1 h of the old rows, 5 s and 30 s of the new one")
+        .isEqualTo(4);
     assertThat(read(Metric.RUN, TaskFilter.ALL, Duration.ofHours(3), 300))
         .contains(new Point(0, "a", 120, "4:120"));
 
@@ -197,15 +199,35 @@ public abstract class SeriesContract {
   }
 
   @Test
+  void everyStepHasEachCountOnceWhileRowsAreSummedUpAndArriveLate() {
+    for (int tasks = 1; tasks <= 12; tasks++) {
+      series.add(
+          NOW.minusSeconds(tasks % 4 * 2_000 + 5), List.of(count("a", TaskOutcome.FAILED, 1)));
+      series.tidy(NOW, Duration.ZERO);
+      series.tidy(NOW, Duration.ZERO);
+
+      for (int step : List.of(5, 30, 60, 300, 3_600)) {
+        assertThat(
+                read(Metric.RUN, TaskFilter.ALL, Duration.ofHours(2), step).stream()
+                    .mapToLong(Point::tasks)
+                    .sum())
+            .as("step %d", step)
+            .isEqualTo(tasks);
+      }
+      assertThat(series.failures(NOW.minus(Duration.ofHours(2)))).isEqualTo(tasks);
+    }
+  }
+
+  @Test
   void rowsWithoutTimesAreMergedWithOthers() {
     Instant old = NOW.minus(Duration.ofHours(3));
     for (String times : List.of("4:1", "", "4:1")) {
       series.add(old, List.of(new Count("a", "t", "w", TaskOutcome.REVOKED, 1, times, times)));
     }
 
-    series.prune(NOW);
+    series.tidy(NOW, Duration.ofMinutes(1));
 
-    assertThat(rows()).isEqualTo(1);
+    assertThat(rows()).as("5 min and 1 h").isEqualTo(2);
     assertThat(read(Metric.WAIT, TaskFilter.ALL, Duration.ofHours(3), 300))
         .containsExactly(new Point(0, "a", 3, "4:2"));
   }
@@ -220,13 +242,13 @@ public abstract class SeriesContract {
     series.tidy(NOW, Duration.ZERO);
     assertThat(detailedRows()).isEqualTo(2);
 
-    series.prune(NOW);
+    series.tidy(NOW, Duration.ofMinutes(1));
     assertThat(detailedRows()).isZero();
   }
 
   private long detailedRows() {
     return new JdbcTemplate(source)
-        .queryForList("select bucket from task_series where step = 5")
+        .queryForList("select bucket from task_series where step = 5 and not summed")
         .size();
   }
 

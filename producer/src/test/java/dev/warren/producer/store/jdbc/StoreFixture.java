@@ -46,11 +46,6 @@ public final class StoreFixture {
     return new BulkOperations(source, new TaskCounts());
   }
 
-  /** The observed tasks of a database that has its tables. */
-  public static ObservedTasks observedTasksOn(DataSource source) {
-    return new ObservedTasks(source);
-  }
-
   /** Connections as the producer has them. */
   public static HikariDataSource pool(String url, String user, String password) {
     HikariDataSource pool = new HikariDataSource();
@@ -94,7 +89,9 @@ public final class StoreFixture {
             new ClassPathResource("db/migration/V15__observed_tasks.sql"),
             new ClassPathResource("db/migration/V16__task_log.sql"),
             new ClassPathResource("db/migration/V17__console_session.sql"),
-            new ClassPathResource("db/migration/V18__producer_instance.sql")),
+            new ClassPathResource("db/migration/V18__producer_instance.sql"),
+            new ClassPathResource("db/migration/V19__observed_roots.sql"),
+            new ClassPathResource("db/migration/V20__series_sums.sql")),
         source);
     return source;
   }

@@ -84,6 +84,7 @@ public abstract class TaskStoreContract {
   private ErrorGroups errors;
   private RelatedTasks related;
   private KnownValues values;
+  private BriefArguments arguments;
   private ProducerInstances producers;
   private long millis = NOW.toEpochMilli();
 
@@ -98,6 +99,7 @@ public abstract class TaskStoreContract {
     errors = new ErrorGroups(source);
     related = new RelatedTasks(source);
     values = new KnownValues(source);
+    arguments = new BriefArguments(source);
     producers = new ProducerInstances(source);
     store = StoreFixture.on(source);
     other = StoreFixture.on(source);
@@ -902,6 +904,39 @@ public abstract class TaskStoreContract {
         .isEmpty();
     assertThat(found(new Condition(Field.ATTEMPTS, false, List.of(new Numbers(1, 9)))))
         .containsExactly(failed.id());
+  }
+
+  @Test
+  void aListHasTheBeginningOfTheArguments() {
+    StoredTask small = labelled();
+    StoredTask large = labelled();
+    store.add(
+        List.of(
+            new NewRow(small, "[1]", "{\"k\":2}", null, true, null),
+            new NewRow(large, "[" + "7".repeat(300) + "]", "{}", null, true, null)));
+
+    Map<UUID, String> brief = arguments.of(List.of(small.id(), large.id(), id()));
+
+    assertThat(brief).hasSize(2).containsEntry(small.id(), "[1] {\"k\":2}");
+    assertThat(brief.get(large.id())).startsWith("[777").hasSize(100);
+  }
+
+  @Test
+  void aRangeNeedsBothOfItsLimits() {
+    StoredTask task = add(LEASE_END);
+
+    assertThat(found(submittedWithinAMinuteFrom(NOW.minusSeconds(30)))).containsExactly(task.id());
+    assertThat(found(submittedWithinAMinuteFrom(NOW.minusSeconds(90)))).isEmpty();
+  }
+
+  private static Condition submittedWithinAMinuteFrom(Instant from) {
+    return new Condition(
+        Field.SUBMITTED,
+        false,
+        List.of(
+            new TaskFilter.Both(
+                new TaskFilter.Time(true, from),
+                new TaskFilter.Time(false, from.plusSeconds(60)))));
   }
 
   @Test
