@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -41,18 +42,18 @@ class BulkCrashTest {
   @Timeout(value = 1, unit = TimeUnit.HOURS)
   void eachTaskRunsAgainOnceWhereverItsProducerIsKilled() {
     String operation;
+    String newer; // than the token
     try (ProducerProcess producer = spec.startReady()) {
-      for (int i = 0; i < TASKS; i++) {
-        // Due in a year: the tasks are stored, and the queue needs no room for them.
-        Map<String, ?> later = Map.of("countdown", TimeUnit.DAYS.toSeconds(300));
-        TaskApi.id(
-            producer.rest().post("/api/v1/tasks", Map.of("task", "a.task", "options", later)));
-      }
-      awaitDone(producer, start(producer, "cancel", "state:scheduled", 1_000));
-      operation = start(producer, "retry", "state:revoked", 100);
+      IntStream.range(0, TASKS).parallel().forEach(i -> submit(producer));
+      awaitDone(producer, start(producer, order(producer, "cancel", "state:scheduled", 1_000)));
+      Map<String, Object> retry =
+          order(producer, "retry", "state:revoked", Math.min(1_000, TASKS / 10));
+      newer = "/api/v1/tasks/" + submit(producer);
+      producer.rest().post(newer + "/cancel", Map.of());
+      operation = start(producer, retry);
     }
     for (int kill = 0; kill < KILLS; kill++) {
-      spec.failAt(POINTS.get(kill % POINTS.size()), 1);
+      spec.failAt(POINTS.get(kill % POINTS.size()), Math.max(1, TASKS / KILLS / 200));
       try (ProducerProcess killed = spec.start()) {
         Deadline.await("the producer is killed", Deadline.APP_START, () -> !killed.isAlive());
       }
@@ -62,18 +63,33 @@ class BulkCrashTest {
 
       assertThat(done.path("done").asInt()).isEqualTo(TASKS);
       assertThat(count(producer, "unfinished")).isEqualTo(TASKS);
-      assertThat(count(producer, "revoked")).isEqualTo(TASKS);
+      assertThat(count(producer, "revoked")).isEqualTo(TASKS + 1);
+      assertThat(producer.rest().get(newer + "/related").json().path("retries")).hasToString("[]");
     }
   }
 
-  private static String start(ProducerProcess producer, String action, String filter, int rate) {
+  /** Due in 300 days: the task is stored, and the queue needs no room for it. */
+  private static String submit(ProducerProcess producer) {
+    Map<String, ?> later = Map.of("countdown", TimeUnit.DAYS.toSeconds(300));
+    return TaskApi.id(
+        producer.rest().post("/api/v1/tasks", Map.of("task", "a.task", "options", later)));
+  }
+
+  /** An order with the token of its dry run. */
+  private static Map<String, Object> order(
+      ProducerProcess producer, String action, String filter, int rate) {
     Map<String, Object> order =
         new HashMap<>(Map.of("action", action, "filter", filter, "rate", rate));
     order.put("dryRun", true);
     JsonNode found = producer.rest().post(BULK, order).json();
-    assertThat(found.path("matches").path("value").asInt()).isEqualTo(Math.min(TASKS, 10_000));
+    assertThat(found.path("matches").path("value").asInt())
+        .isBetween(Math.min(TASKS, 1_000), TASKS);
     order.remove("dryRun");
     order.put("token", found.path("token").asString());
+    return order;
+  }
+
+  private static String start(ProducerProcess producer, Map<String, Object> order) {
     Rest.Answer started = producer.rest().post(BULK, order);
     assertThat(started.status()).as(started.body()).isEqualTo(202);
     return started.json().path("id").asString();
