@@ -11,14 +11,20 @@ export class Problem extends Error {
   }
 }
 
-/** Keeps the digits of integers that JavaScript would round, such as 12345678901234567890. */
-function exact(_, value, context) {
-  const isRounded = typeof value === "number" && /^-?\d{16,}$/.test(context?.source);
-  return isRounded && JSON.rawJSON ? JSON.rawJSON(context.source) : value;
-}
+const TASK_DATA = new Set(["args", "kwargs", "result", "headers"]);
 
-/** Reads JSON text without rounding its integers. */
-export const parse = (text) => JSON.parse(text, exact);
+/** Reads JSON text. Each number stays as it is written: 12345678901234567890 keeps its digits, and 1.0 its point. */
+export const parse = (text) =>
+  JSON.parse(text, (_, value, context) => (typeof value === "number" && JSON.rawJSON ? JSON.rawJSON(context.source) : value));
+
+/** Makes numbers of the API's own figures. Data of tasks never becomes a number. */
+function figures(value) {
+  if (JSON.isRawJSON?.(value)) return Number(value.rawJSON);
+  if (value && typeof value === "object") {
+    for (const name of Object.keys(value)) if (!TASK_DATA.has(name)) value[name] = figures(value[name]);
+  }
+  return value;
+}
 
 async function call(method, path, { body, headers = {}, signal } = {}) {
   const all = { Accept: "application/json", ...headers };
@@ -39,7 +45,7 @@ async function call(method, path, { body, headers = {}, signal } = {}) {
   const text = await answer.text();
   let json = null;
   try {
-    json = text ? JSON.parse(text, exact) : null;
+    json = text ? figures(parse(text)) : null;
   } catch {
     json = { title: `The answer is not JSON (status ${answer.status}). Is a proxy in between?` };
     if (answer.ok) throw new Problem(answer.status, json);
@@ -56,6 +62,7 @@ export function path(parts, parameters = {}) {
   return [].concat(parts).map(encodeURIComponent).join("/") + (query ? `?${query}` : "");
 }
 
+export const url = (parts) => new URL(path(parts), ROOT).href;
 export const get = (parts, parameters, options) => call("GET", path(parts, parameters), options);
 export const post = (parts, body, { parameters, ...options } = {}) => call("POST", path(parts, parameters), { body, ...options });
 export const put = (parts, body, options) => call("PUT", path(parts), { body, ...options });
@@ -68,5 +75,17 @@ export async function optional(promise, fallback = null) {
   } catch (e) {
     if (e instanceof Problem && [403, 404, 410, 503].includes(e.status)) return fallback;
     throw e;
+  }
+}
+
+/** Gives each server-sent event to a listener, until the stream ends or the signal aborts it. */
+export async function events(parts, signal, listener) {
+  const answer = await fetch(url(parts), { headers: { Accept: "text/event-stream" }, signal });
+  const reader = answer.body.pipeThrough(new TextDecoderStream()).getReader();
+  let rest = "";
+  for (let read = await reader.read(); !read.done; read = await reader.read()) {
+    const lines = (rest + read.value).split("\n");
+    rest = lines.pop();
+    lines.filter((line) => line.startsWith("data:")).forEach((line) => listener(figures(parse(line.slice(5)))));
   }
 }

@@ -2,8 +2,8 @@
 import { html, nothing, render } from "./lib/lit-html.js";
 import { Problem, get, optional, post, remove } from "./api.js";
 import { attempt, isOpen, say } from "./parts/dialogs.js";
-import { listen } from "./parts/keys.js";
-import { settings } from "./parts/format.js";
+import { help, listen } from "./parts/keys.js";
+import { empty, settings } from "./parts/format.js";
 
 /** Fragment → module; the second one shows a single object. */
 const ROUTES = {
@@ -32,6 +32,7 @@ const NAVIGATION = {
   bulk: "Bulk operations",
   try: "Run a task",
 };
+const REFUSALS = { 403: "Your key does not permit this page", 404: "Not found" };
 const LONGEST_PAUSE = 30_000;
 /** Scopes whose changes a read-only producer refuses. */
 const CHANGING = ["cancel", "operate", "admin"];
@@ -42,8 +43,10 @@ const LOOPBACK = "loopback";
 const page = { path: [], query: new URLSearchParams(), state: {}, data: null, fault: null, module: null };
 let timer = 0;
 let visit = 0;
+let loads = 0;
 let faults = 0;
 let isPaused = false;
+let isMenuOpen = false; // only a narrow window has a menu
 let signInFault = null;
 
 page.update = draw;
@@ -51,18 +54,23 @@ page.refresh = () => page.module && load(visit); // the page of another visit ma
 /** Whether the caller has all these scopes, and the producer accepts such changes. */
 page.may = (...scopes) =>
   !page.me || scopes.every((scope) => page.me.scopes.includes(scope) && !(page.me.features?.readOnly && CHANGING.includes(scope)));
-/** Changes parameters of the fragment; empty ones are left out. */
-page.search = (changes) => {
+page.isSignedIn = () => Boolean(page.me) && page.me.caller !== LOOPBACK;
+/** Whether the page may change by itself now. */
+page.isLive = () => settings.every > 0 && !isPaused && !document.hidden && !isOpen();
+/** The fragment with other parameters; empty ones are left out. */
+page.link = (changes) => {
   const query = new URLSearchParams(page.query);
   for (const [name, value] of Object.entries(changes)) value ? query.set(name, value) : query.delete(name);
-  location.hash = link(page.path, query);
+  return link(page.path, query);
 };
+page.search = (changes) => (location.hash = page.link(changes));
 
 const link = (path, query) => `#/${path.map(encodeURIComponent).join("/")}${`${query}` ? `?${query}` : ""}`;
 
 async function open() {
   const mine = ++visit;
-  const [path, query] = location.hash.replace(/^#\/?/, "").split("?");
+  isMenuOpen = false;
+  const [path, query] = location.hash.replace(/^#\/?/, "").split(/\?(.*)/);
   const parts = path.split("/").filter(Boolean).map(decodeURIComponent);
   const modules = ROUTES[parts[0] ?? ""];
   const name = modules?.[Math.min(parts.length, 2) - 1] ?? (parts.length ? "missing" : "overview");
@@ -84,17 +92,19 @@ async function open() {
   if (!isSame) document.querySelector("main")?.focus({ preventScroll: true });
 }
 
-/** Loads the data of the page and draws it. A late answer of another visit is dropped. */
+/** Loads the data of the page and draws it. An answer is dropped if a later load has begun. */
 async function load(mine) {
   if (mine !== visit) return; // or it would end the refresh of the next page
   clearTimeout(timer);
+  const turn = ++loads;
+  const isLate = () => mine !== visit || turn !== loads;
   try {
     const data = (await page.module?.load?.(page)) ?? {};
-    if (mine !== visit) return;
+    if (isLate()) return;
     Object.assign(page, { data, fault: null });
     faults = 0;
   } catch (e) {
-    if (mine !== visit || e.name === "AbortError") return;
+    if (isLate() || e.name === "AbortError") return;
     if (!(e instanceof Problem)) console.error(e);
     page.fault = e;
     faults++;
@@ -108,7 +118,7 @@ function plan(mine) {
   clearTimeout(timer); // two loads may end one after the other
   if (!pause || isPaused || page.module?.once) return;
   timer = setTimeout(
-    () => (document.hidden || isOpen() || isPaused ? plan(mine) : load(mine)),
+    () => (page.isLive() ? load(mine) : plan(mine)),
     Math.min(pause * 2 ** Math.min(faults, 5), Math.max(pause, LONGEST_PAUSE)),
   );
 }
@@ -130,7 +140,7 @@ async function signIn(event) {
 }
 
 const signInForm = () => html`<main tabindex="-1">
-  <section class="card">
+  <section class="card narrow">
     <header><h2>Sign in</h2></header>
     <form class="body form" @submit=${signIn}>
       <p>${page.me ? "Your session has ended." : "This producer needs an API key or an access token."} You stay signed in for up to 12 hours.</p>
@@ -144,6 +154,9 @@ const signInForm = () => html`<main tabindex="-1">
 function content() {
   const { fault, data, module } = page;
   if (fault?.status === 401) return signInForm();
+  if (!data && fault?.status in REFUSALS) {
+    return html`<main tabindex="-1"><section class="card" role="alert">${empty(REFUSALS[fault.status], fault.message)}</section></main>`;
+  }
   return html`<main tabindex="-1">
     ${fault
       ? html`<div class="notice bad" role="alert">
@@ -158,10 +171,11 @@ function draw() {
   const here = page.path[0] ?? "";
   render(
     html`<div class="shell">
-      <div class="side">
+      <div class="side ${isMenuOpen ? "open" : ""}">
         <a class="brand" href="#/"><img src="icon.svg" alt="" />Warren</a>
+        <button class="toggle" aria-expanded=${isMenuOpen} @click=${() => ((isMenuOpen = !isMenuOpen), draw())}>Menu</button>
         <nav aria-label="Pages">
-          ${Object.entries(NAVIGATION).map(
+          ${Object.entries(NAVIGATION).filter(([route]) => route !== "try" || page.may("submit")).map(
             ([route, label]) =>
               html`<a href=${`#/${route}`} aria-current=${here === route ? "page" : nothing}>${label}</a>`,
           )}
@@ -171,8 +185,9 @@ function draw() {
           ${!page.me || page.me.scopes.includes("admin") ? html`<a href="#/audit">Audit</a>` : nothing}
           <a href="#/settings">Settings</a>
           <a href="../docs">REST API</a>
+          <button class="link" @click=${help}>Keys</button>
           ${page.me?.features?.readOnly ? html`<span class="muted">Read-only</span>` : nothing}
-          ${page.me && page.me.caller !== LOOPBACK ? html`<button @click=${signOut}>Sign out</button>` : nothing}
+          ${page.isSignedIn() ? html`<button @click=${signOut}>Sign out</button>` : nothing}
         </div>
       </div>
       ${content()}

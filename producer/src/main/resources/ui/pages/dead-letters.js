@@ -1,6 +1,6 @@
 // Messages that no worker could run: look, run again, drop.
 import { html, nothing } from "../lib/lit-html.js";
-import { get, parse, post, remove } from "../api.js";
+import { get, parse, post, remove, url } from "../api.js";
 import { ask, attempt, say } from "../parts/dialogs.js";
 import { bytes, code, count, empty, json, time } from "../parts/format.js";
 
@@ -97,12 +97,34 @@ async function edit(page, name, one) {
   (values) => post([...path, "requeue"], changes(before, values)), "requeued");
 }
 
+/** Lines of 16 bytes: offset, digits, and the characters of ASCII. */
+function hex({ body, bodyBase64 }) {
+  const all = body === undefined ? Uint8Array.from(atob(bodyBase64), (one) => one.charCodeAt(0)) : new TextEncoder().encode(body);
+  const digits = (value, length) => value.toString(16).padStart(length, "0");
+  return Array.from({ length: Math.ceil(all.length / 16) }, (_, line) => {
+    const some = [...all.subarray(line * 16, line * 16 + 16)];
+    const text = String.fromCharCode(...some).replace(/[^ -~]/g, ".");
+    return `${digits(line * 16, 4)}  ${some.map((one) => digits(one, 2)).join(" ").padEnd(47)}  ${text}`;
+  }).join("\n");
+}
+
+function body(page, name, one) {
+  const forms = (page.state.forms ??= {});
+  const possible = one.body === undefined ? ["Hex"] : ["Text", "Hex"];
+  const form = forms[one.key] ?? possible[0];
+  return html`<div class="tabs">${possible.map((label) =>
+      html`<button aria-pressed=${label === form} @click=${() => ((forms[one.key] = label), page.update())}>${label}</button>`)}
+      <a href=${url(["dead-letters", name, one.key])}>Whole message with headers</a></div>
+    <div class=${form.toLowerCase()}>${code(form === "Hex" ? hex(one) : one.body)}</div>
+    ${one.truncated ? html`<p class="muted">These are the first 4 kB.</p>` : nothing}`;
+}
+
 const message = (page, { queue: name, ...one }) => html`<details class="card">
-  <summary class="body"><b>${one.task ?? "not a task"}</b> <span class="chip bad">${one.reason}</span>
+  <summary class="body"><b>${one.task ?? "not a task"}</b> <span class="chip bad">${one.reason ?? "no reason"}</span>
     <span class="muted">${name} · ${time(one.time)} · ${bytes(one.size)}</span></summary>
   <div class="body grid">
     ${one.detail ? html`<p>${one.detail}</p>` : nothing}
-    ${one.redacted ? html`<p class="muted">Your key needs the scope read-args to show this message.</p>` : code(one.body ?? one.bodyBase64)}
+    ${one.redacted ? html`<p class="muted">Your key needs the scope read-args to show this message.</p>` : body(page, name, one)}
     <div class="head"><span class="muted">${one.worker ?? ""} <code>${one.id ?? ""}</code></span>${mayChange(page) ? html`<div class="actions">
       <button @click=${() => change(page, AGAIN, () => post(["dead-letters", name, one.key, "requeue"]), "requeued")}>Run again</button>
       ${page.may("submit") || page.may("admin") ? html`<button @click=${() => attempt(null, () => edit(page, name, one))}>Correct and run</button>` : nothing}

@@ -2,8 +2,10 @@
 import { html, nothing } from "../lib/lit-html.js";
 import { get, post } from "../api.js";
 import { ask, attempt } from "../parts/dialogs.js";
+import { start } from "../parts/bulk.js";
 import { bars } from "../parts/chart.js";
 import { chip, empty, exactTime, number, time } from "../parts/format.js";
+import { figure, table, unseen } from "../parts/table.js";
 
 export const title = () => "Errors";
 
@@ -15,7 +17,7 @@ export const load = (page) =>
   get("errors", { status: page.query.get("status") || "OPEN,REGRESSED", task: page.query.get("task"), queue: page.query.get("queue") });
 
 /** The failed tasks of a group. */
-export const tasksOf = (error) => `#/tasks?q=fingerprint:${error.fingerprint}`;
+export const tasksOf = (error) => `#/tasks?state=FAILED&q=fingerprint:${error.fingerprint}`;
 export const counted = (error) => `${number(error.count)}${error.count === MOST_COUNTED ? "+" : ""}`;
 
 const decide = (page, error, action, done) =>
@@ -31,20 +33,29 @@ const ignore = (page, error) =>
       post(["errors", error.fingerprint, "ignore"], days ? { until: new Date(Date.now() + days * DAY).toISOString() } : {}),
   }).then((done) => done && page.refresh());
 
-const row = (page, error) => html`<tr>
-  <td class="wide"><a href=${tasksOf(error)}>${error.type}</a> ${error.status === "OPEN" ? nothing : chip(error.status)}
-    <div class="anywhere">${error.message}</div>
-    <span class="sub">${error.tasks.join(", ")}${error.frames.length ? ` · ${error.frames[0]}` : ""}</span>
-    ${error.ignoredUntil ? html`<span class="sub">until ${exactTime(error.ignoredUntil)}</span>` : nothing}</td>
-  <td class="fit">${bars(error.hours, "Failures in the last 24 hours")}</td>
-  <td class="number">${counted(error)}</td>
-  <td class="fit muted">${time(error.firstSeen)}</td>
-  <td class="fit muted">${time(error.lastSeen)}</td>
-  <td class="fit">${["OPEN", "REGRESSED"].includes(error.status)
-    ? html`<button aria-label=${`Resolve ${error.type}`} @click=${() => decide(page, error, "resolve", "Resolved")}>Resolve</button>
-        <button aria-label=${`Ignore ${error.type}`} @click=${() => ignore(page, error)}>Ignore</button>`
-    : html`<button aria-label=${`Reopen ${error.type}`} @click=${() => decide(page, error, "reopen", "Open again")}>Reopen</button>`}</td>
-</tr>`;
+const description = (error) => html`<a href=${tasksOf(error)}>${error.type}</a> ${error.status === "OPEN" ? nothing : chip(error.status)}
+  <div class="anywhere">${error.message}</div>
+  <span class="sub">${[error.tasks.join(", "), error.frames[0], error.workers.join(", ")].filter(Boolean).join(" · ")}</span>
+  ${error.ignoredUntil ? html`<span class="sub">until ${exactTime(error.ignoredUntil)}</span>` : nothing}`;
+
+function buttons(page, error) {
+  const button = (label, action) => html`<button aria-label=${`${label}: ${error.type}`} @click=${action}>${label}</button> `;
+  return [
+    page.may("submit") && error.count ? button("Run all again", () => start("retry", `fingerprint:${error.fingerprint} state:failed`)) : nothing,
+    ["OPEN", "REGRESSED"].includes(error.status)
+      ? [button("Resolve", () => decide(page, error, "resolve", "Resolved")), button("Ignore", () => ignore(page, error))]
+      : button("Reopen", () => decide(page, error, "reopen", "Open again")),
+  ];
+}
+
+const columns = (page) => ({
+  error: { label: "Error", kind: "wide", cell: description },
+  hours: { label: "Last 24 h", kind: "fit", cell: (error) => bars(error.hours, "Failures in the last 24 hours") },
+  tasks: { ...figure("Tasks", (error) => error.count), cell: counted },
+  first: figure("First seen", (error) => error.firstSeen, time),
+  last: figure("Last seen", (error) => error.lastSeen, time),
+  ...(page.may("operate") && { actions: { label: unseen("Actions"), kind: "fit", cell: (error) => buttons(page, error) } }),
+});
 
 export function view(page, { errors }) {
   const status = page.query.get("status") ?? "";
@@ -54,9 +65,6 @@ export function view(page, { errors }) {
     <nav class="tabs" aria-label="Status">${Object.entries(TABS).map(([one, label]) =>
       html`<a href=${href(one)} aria-current=${status === one ? "true" : nothing}>${label}</a>`)}</nav>
     <section class="card">${errors.length
-      ? html`<div class="scroll"><table>
-          <thead><tr><th>Error</th><th>Last 24 h</th><th class="number">Tasks</th><th>First seen</th><th>Last seen</th>
-            <th><span class="hidden">Actions</span></th></tr></thead>
-          <tbody>${errors.map((error) => row(page, error))}</tbody></table></div>`
+      ? table(columns(page), errors, page)
       : empty(`No ${TABS[status] ?? "such"} errors`, "Tasks that fail for good appear here, equal failures as one error.")}</section>`;
 }

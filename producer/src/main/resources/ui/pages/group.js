@@ -2,14 +2,30 @@ import { html, nothing } from "../lib/lit-html.js";
 import { get, post } from "../api.js";
 import { ask } from "../parts/dialogs.js";
 import { brief, card, chip, facts, number, time, word } from "../parts/format.js";
+import { table } from "../parts/table.js";
+import { columns } from "../parts/task-columns.js";
 
 export const title = (page) => `Group ${page.path[1]}`;
+
+const FAILED_PARTS = 10;
+
+/** The failed items of some failed parts. A finished part never changes, so its items are read once. */
+async function failures(page, id) {
+  const known = (page.state.failures ??= {});
+  const { tasks, next } = await get("tasks", { group: id, state: "FAILED,EXPIRED", limit: FAILED_PARTS, cursor: page.query.get("failed") });
+  for (const { group: { first, items } } of tasks) {
+    known[first] ??= (await get(["groups", id, "results"], { from: first, limit: items })).filter((item) => item.state !== "SUCCEEDED");
+  }
+  return { items: tasks.flatMap((part) => known[part.group.first]).sort((one, other) => one.index - other.index), next };
+}
 
 export async function load(page) {
   const id = page.path[1];
   const from = Number(page.query.get("from") ?? 0);
-  const [group, results] = await Promise.all([get(["groups", id]), get(["groups", id, "results"], { from, limit: 100 })]);
-  return { group, results, from };
+  const [group, results, parts, failed] = await Promise.all([
+    get(["groups", id]), get(["groups", id, "results"], { from, limit: 100 }), get("tasks", { group: id, limit: 10 }), failures(page, id),
+  ]);
+  return { group, results, from, parts, failed };
 }
 
 const cancel = (page, group) =>
@@ -18,25 +34,34 @@ const cancel = (page, group) =>
 
 const outcome = (item) => (item.error ? `${item.error.type}: ${item.error.message}` : item.result === undefined ? "" : brief(item.result));
 
-export function view(page, { group, results, from }) {
+const ITEM = {
+  index: { label: "Index", kind: "number fit", cell: (item) => number(item.index) },
+  state: { label: "State", kind: "fit", cell: (item) => chip(item.state) },
+  outcome: { label: "Outcome", kind: "wide anywhere", cell: (item) => html`<code>${outcome(item)}</code>` },
+};
+const PART = {
+  ...columns(["worker", "run"]),
+  items: { label: "Items", kind: "number", cell: ({ group }) => `${number(group.first)} to ${number(group.first + group.items - 1)}` },
+};
+
+export function view(page, { group, results, from, parts, failed }) {
   const last = results.at(-1)?.index ?? from;
   return html`
     <div class="head">
       <div><p class="crumb"><a href="#/groups">Groups</a></p><h1>${group.task}</h1></div>
       ${chip(group.state)}
-      <div class="actions">${group.finishedAt || !page.may("cancel") ? nothing : html`<button @click=${() => cancel(page, group)}>Cancel</button>`}</div>
+      <div class="actions">${group.finishedAt || !page.may("cancel") ? nothing : html`<button aria-keyshortcuts="c" @click=${() => cancel(page, group)}>Cancel</button>`}</div>
     </div>
     <section class="card"><div class="body grid">
       <div><progress max="1" value=${group.fraction} aria-label="Progress"></progress> ${number(group.done)} of ${number(group.items)} items done${
         group.failed ? html`, <b>${number(group.failed)} failed</b>` : nothing}</div>
       ${facts([["Id", html`<code>${group.id}</code>`], ["Queue", group.queue], ["Submitted", time(group.submittedAt)],
         ["Finished", group.finishedAt ? time(group.finishedAt) : null],
-        ["Parts", html`${Object.entries(group.parts).map(([state, parts]) => `${number(parts)} ${word(state)}`).join(", ")} – <a href=${`#/tasks?group=${group.id}`}>show</a>`]])}
+        ["Parts", Object.entries(group.parts).map(([state, parts]) => `${number(parts)} ${word(state)}`).join(", ")]])}
     </div></section>
-    ${card("Items", html`<div class="scroll"><table>
-      <thead><tr><th class="number fit">Index</th><th>State</th><th>Outcome</th></tr></thead>
-      <tbody>${results.map((item) => html`<tr><td class="number">${number(item.index)}</td><td class="fit">${chip(item.state)}</td>
-        <td class="mono">${outcome(item)}</td></tr>`)}</tbody></table></div>`,
+    ${failed.items.length ? card("Failed items", table(ITEM, failed.items), failed.next ? html`<a href=${page.link({ failed: failed.next })}>More</a>` : nothing) : nothing}
+    ${card("Parts", table(PART, parts.tasks), html`<a href=${`#/tasks?group=${group.id}`}>All parts</a>`)}
+    ${card("Items", table(ITEM, results),
       html`<span>${from ? html`<button @click=${() => page.search({ from: `${Math.max(0, from - 100)}` })}>Earlier</button>` : nothing}
         ${last + 1 < group.items ? html`<button @click=${() => page.search({ from: `${last + 1}` })}>Later</button>` : nothing}</span>`)}`;
 }

@@ -13,7 +13,7 @@ export async function load(page) {
     get("overview"),
     series(page, Object.values(CHARTS)),
     optional(get("queues"), []),
-    get("tasks", { state: "FAILED", limit: 8 }),
+    get("tasks", { state: "FAILED", source: "all", limit: 8 }),
   ]);
   return { ...overview, charts, queues, failed: failed.tasks };
 }
@@ -33,7 +33,8 @@ export function view(page, { tiles, problems, charts, queues, failed }) {
   return html`
     <div class="head"><h1>Overview</h1><div class="actions">${ranges(page)}</div></div>
     ${problems.length ? html`<ul class="problems" aria-label="Problems">${problems.map(problem)}</ul>` : nothing}
-    <div class="tiles">
+    <div class="tiles" aria-live="polite">
+      ${tile(number(tiles.running), "running", "#/tasks?state=STARTED")}
       ${tile(html`${number(slots.busy)}<small> / ${number(slots.all)}</small>`, "slots busy", "#/workers", !slots.all)}
       ${tile(number(tiles.waiting), "waiting", "#/queues")}
       ${tile(short(tiles.oldestSeconds), "oldest waits", "#/tasks?state=QUEUED", tiles.oldestSeconds > 600)}

@@ -2,7 +2,7 @@
 import { html, nothing } from "../lib/lit-html.js";
 import { get, optional, post } from "../api.js";
 import { ask } from "../parts/dialogs.js";
-import { card, chip, duration, empty, exactTime, facts, number, time } from "../parts/format.js";
+import { card, chip, duration, empty, exactTime, facts, number, quoted, time } from "../parts/format.js";
 import { ranges, series, seriesCard } from "../parts/series.js";
 
 export const title = (page) => `Queue ${page.path[1]}`;
@@ -13,19 +13,24 @@ export async function load(page) {
     get(["queues", name]),
     optional(get(["queues", name, "load"])),
     optional(get("workers"), []),
-    series(page, [{ by: "outcome", q: `queue:"${name}"` }]),
+    series(page, [{ by: "outcome", q: `queue:${quoted(name)}` }]),
   ]);
   return { queue, load, chart, workers: workers.filter((one) => one.queues.some((share) => share.name === name)) };
 }
 
 const pause = (page, queue) =>
   ask({ title: `Pause ${queue.name}?`, text: "Running tasks finish. Others wait until you resume the queue, also across restarts.", confirm: "Pause",
-    fields: [{ name: "reason", label: "Reason (others see it)" }],
-    action: ({ reason }) => post(["queues", queue.name, "pause"], reason ? { reason } : {}) }).then((done) => done && page.refresh());
+    fields: [{ name: "reason", label: "Reason (others see it)" }, { name: "minutes", label: "Minutes", type: "number", hint: "Empty: until you resume it" }],
+    action: ({ reason, minutes }) => post(["queues", queue.name, "pause"],
+      { ...(reason && { reason }), ...(minutes && { until: new Date(Date.now() + minutes * 60_000) }) }) }).then((done) => done && page.refresh());
 
 const resume = (page, queue) =>
-  ask({ title: `Resume ${queue.name}?`, text: `${number(queue.size)} tasks wait.`, confirm: "Resume",
+  ask({ title: `Resume ${queue.name}?`, text: "Workers take its tasks again.", confirm: "Resume",
     action: () => post(["queues", queue.name, "resume"], {}) }).then((done) => done && page.refresh());
+
+export const pauseButton = (page, queue) => (!page.may("operate") ? nothing : queue.paused
+  ? html`<button class="primary" @click=${() => resume(page, queue)}>Resume</button>`
+  : html`<button @click=${() => pause(page, queue)}>Pause</button>`);
 
 const share = (worker, queue) => worker.queues.find((one) => one.name === queue.name);
 
@@ -36,8 +41,7 @@ export function view(page, { queue, load, chart, workers }) {
       ${queue.paused ? chip("PAUSED") : nothing} ${queue.full ? html`<span class="chip bad">full</span>` : nothing}
       <div class="actions">
         <a class="button" href=${`#/tasks?queue=${encodeURIComponent(queue.name)}`}>Tasks</a>
-        ${!page.may("operate") ? nothing : queue.paused ? html`<button class="primary" @click=${() => resume(page, queue)}>Resume</button>`
-          : html`<button @click=${() => pause(page, queue)}>Pause</button>`}
+        ${pauseButton(page, queue)}
       </div>
     </div>
     ${queue.paused ? html`<div class="notice"><span>Paused ${time(queue.paused.since)} by ${queue.paused.by ?? "an operator"}${

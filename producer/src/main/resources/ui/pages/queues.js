@@ -1,22 +1,36 @@
+// All queues: what waits, how fast it moves, who works.
 import { html, nothing } from "../lib/lit-html.js";
-import { get } from "../api.js";
-import { chip, empty, number } from "../parts/format.js";
+import { get, optional } from "../api.js";
+import { chip, empty, named, number, short } from "../parts/format.js";
+import { figure, table, unseen } from "../parts/table.js";
+import { pauseButton } from "./queue.js";
 
 export const title = () => "Queues";
-export const load = async () => ({ queues: await get("queues") });
+
+const withLoad = async (queue) => ({ ...queue, load: await optional(get(["queues", queue.name, "load"])) });
+export const load = async () => ({ queues: await Promise.all((await get("queues")).map(withLoad)) });
+
+const bound = (one) => (one.maxLength
+  ? html`<progress class=${one.full ? "full" : ""} max=${one.maxLength} value=${one.size} aria-label="How full it is"></progress> ${number(one.maxLength)}`
+  : html`<span class="muted">none</span>`);
+
+const columns = (page) => ({
+  name: { label: "Queue", kind: "name", by: (one) => one.name, cell: (one) => html`${named("queues", one.name)} ${one.paused ? chip("PAUSED") : nothing}` },
+  waiting: figure("Waiting", (one) => one.size + (one.load?.outbox ?? 0), number),
+  bound: { label: "Bound", kind: "fit", cell: bound },
+  oldest: figure("Oldest", (one) => one.load?.oldestSeconds, short),
+  in: figure("In/s", (one) => one.load?.rate?.in, number),
+  out: figure("Out/s", (one) => one.load?.rate?.out, number),
+  busy: { ...figure("Busy", (one) => one.load?.running), cell: ({ load }) => `${number(load?.running)} / ${number(load?.slots.all)}` },
+  due: figure("Due", (one) => one.due, number),
+  dead: { ...figure("Dead", (one) => one.dead), cell: (one) =>
+    (one.dead ? html`<a href=${`#/dead-letters?queue=${encodeURIComponent(one.name)}`}>${number(one.dead)}</a>` : "0") },
+  consumers: figure("Consumers", (one) => one.consumers, number),
+  actions: { label: unseen("Actions"), kind: "fit", cell: (one) => pauseButton(page, one) },
+});
 
 export const view = (page, { queues }) => html`
   <div class="head"><h1>Queues</h1></div>
   <section class="card">${queues.length
-    ? html`<div class="scroll"><table>
-        <thead><tr><th>Queue</th><th class="number">Waiting</th><th>Bound</th><th class="number">Due</th><th class="number">Dead</th><th class="number">Consumers</th></tr></thead>
-        <tbody>${queues.map((one) => html`<tr>
-          <td><a href=${`#/queues/${encodeURIComponent(one.name)}`}>${one.name}</a> ${one.paused ? chip("PAUSED") : nothing}</td>
-          <td class="number">${number(one.size)}</td>
-          <td class="fit">${one.maxLength
-            ? html`<progress class=${one.full ? "full" : ""} max=${one.maxLength} value=${one.size} aria-label="How full it is"></progress> ${number(one.maxLength)}`
-            : html`<span class="muted">none</span>`}</td>
-          <td class="number">${number(one.due)}</td>
-          <td class="number">${one.dead ? html`<a href=${`#/dead-letters?queue=${encodeURIComponent(one.name)}`}>${number(one.dead)}</a>` : "0"}</td>
-          <td class="number">${number(one.consumers)}</td></tr>`)}</tbody></table></div>`
+    ? table(columns(page), queues, page)
     : empty("No queues", "A producer knows the queues of its settings: warren.queues.<name>")}</section>`;

@@ -1,14 +1,34 @@
 // One task: what it got, what became of it, why it waits.
 import { html, nothing } from "../lib/lit-html.js";
-import { get, optional, post } from "../api.js";
+import { events, get, optional, post, url } from "../api.js";
+import { attemptsCard } from "../parts/attempts.js";
+import { showCode } from "../parts/copy.js";
 import { ask, attempt } from "../parts/dialogs.js";
-import { between, card, chip, code, duration, exactTime, facts, json, number, time } from "../parts/format.js";
+import { FINAL, card, chip, code, duration, exactTime, facts, json, named, number, time } from "../parts/format.js";
 import { logs, watchLog } from "../parts/log.js";
+import { table } from "../parts/table.js";
+import { columns, labels, ranFor } from "../parts/task-columns.js";
 import { counted, tasksOf } from "./errors.js";
 
 export const title = (page) => `Task ${page.path[1]}`;
 
-const FINAL = new Set(["SUCCEEDED", "FAILED", "REVOKED", "EXPIRED"]);
+let stream = null;
+
+// A browser has six connections to a host, so only a visible page keeps one.
+for (const event of ["hashchange", "visibilitychange"]) addEventListener(event, () => stream?.abort());
+
+/** Shows each change at once. If the stream breaks, the next refresh opens another one. */
+function follow(page, id) {
+  if (stream || !page.isLive() || page.path[1] !== id) return;
+  stream = new AbortController();
+  events(["tasks", id, "events"], stream.signal, (task) => {
+    const shown = page.data?.task;
+    if (shown?.id !== id || !page.isLive()) return;
+    if (shown.state !== task.state || shown.attempts !== task.attempts) page.refresh();
+    page.data.task = { ...task, args: shown.args, kwargs: shown.kwargs };
+    page.update();
+  }).catch(() => {}).finally(() => (stream = null));
+}
 
 export async function load(page) {
   const id = page.path[1];
@@ -18,14 +38,17 @@ export async function load(page) {
     throw e;
   });
   const [task, call] = await Promise.all([get(["tasks", id]), page.state.call]);
-  // The API answers 404 to the other questions about another program's task.
-  if (task.source === "observed") return { task: { ...task, ...call }, attempts: [] };
-  const { attempts } = await optional(get(["tasks", id, "attempts"]), { attempts: [] });
-  watchLog(page, task);
-  const why = FINAL.has(task.state) ? null : await optional(get(["tasks", id, "why"]));
-  const same = task.state === "FAILED" ? (await optional(get("errors", { of: id })))?.errors[0] : null;
-  page.state.related ??= await optional(get(["tasks", id, "related"])); // seldom changes
-  return { task: { ...task, ...call }, attempts, why, same };
+  const isOwn = task.source !== "observed";
+  const isFinal = FINAL.has(task.state);
+  if (isOwn && page.path[1] === id) watchLog(page, task);
+  const [all, why, errors, related] = await Promise.all([
+    isOwn ? optional(get(["tasks", id, "attempts"])) : null,
+    isFinal ? null : optional(get(["tasks", id, "why"])),
+    isOwn && task.state === "FAILED" ? optional(get("errors", { of: id })) : null,
+    optional(get(["tasks", id, "related"])),
+  ]);
+  if (isOwn && !isFinal) follow(page, id);
+  return { task: { ...task, ...call }, attempts: all?.attempts ?? [], why, same: errors?.errors[0], related };
 }
 
 async function runAgain(page, task) {
@@ -81,29 +104,28 @@ const REASONS = {
   outbox: (one) => `It waits in the database; ${number(one.ahead ?? 0)} older tasks go first.`,
   "no-consumer": () => "No worker takes tasks from its queue.",
   "task-unknown": () => "No worker of its queue knows a task with this name.",
-  position: (one) => `About ${number(one.ahead ?? 0)} tasks are ahead of it.`,
-  busy: (one) => `All ${one.slots ?? ""} slots of its queue are busy.`,
+  position: (one) => html`About ${number(one.ahead ?? 0)} tasks are ahead of it.${one.expectedStart ? html` It starts about ${time(one.expectedStart)}.` : nothing}`,
+  busy: (one) => html`All ${one.slots ?? ""} slots of its queue are busy.${(one.longest ?? []).map(({ id, task, seconds }) =>
+    html` <a href=${`#/tasks/${id}`}>${task}</a> runs for ${duration(seconds)}.`)}`,
   prefetched: (one) => `Worker ${one.worker ?? ""} holds it and starts it next.`,
   "put-off": () => "A limit or a delay of a worker holds it back.",
   searching: () => "It was not heard of for a while. The producer searches for it.",
 };
 
 const reasons = ({ reasons: all }) =>
-  card("Why it waits", html`<div class="body grid">${all.map((one) => html`<p>${REASONS[one.code]?.(one) ?? one.detail ?? one.code}</p>`)}</div>`);
-
-const call = (task) => ({ task: task.task, ...(task.args && { args: task.args, kwargs: task.kwargs }), queue: task.queue });
-const curl = (task) =>
-  `curl -s ${new URL("../api/v1/tasks", document.baseURI)} -H 'Content-Type: application/json' -d '${JSON.stringify(call(task)).replaceAll("'", "'\\''")}'`;
+  card(all[0].code === "running" ? "Where it runs" : "Why it waits", html`<div class="body grid">${all.map((one) => html`<p>${REASONS[one.code]?.(one) ?? one.detail ?? one.code}</p>`)}</div>`);
 
 /** Values of another program's task are texts, as Python writes them. */
 const text = (task, value) => (task.source === "observed" && value ? value : json(value));
 
-const attemptRow = (one) => html`<tr>
-  <td class="number">${one.number}</td>
-  <td>${one.worker ?? "–"}${one.error ? html`<span class="sub">${one.error.type}: ${one.error.message}</span>` : nothing}</td>
-  <td class="number">${duration(between(one.startedAt, one.endedAt))}</td>
-  <td class="fit muted">${time(one.startedAt)}</td>
-</tr>`;
+function call(page, task) {
+  if (!task.args) {
+    return html`<p class="muted">${page.may("read-args") ? "The producer does not have them." : "Your key needs the scope read-args to show arguments and logs."}</p>`;
+  }
+  const whole = url(["tasks", task.id, "arguments"]);
+  const kwargs = text(task, task.kwargs);
+  return html`${code(text(task, task.args), whole)}${task.kwargs && kwargs !== "{}" ? code(kwargs, whole) : nothing}`;
+}
 
 function outcome(task, same) {
   if (task.error) {
@@ -112,35 +134,30 @@ function outcome(task, same) {
       same ? html`<a href=${tasksOf(same)}>same error: ${counted(same)} ${same.count === 1 ? "task" : "tasks"}</a>` : nothing);
   }
   if (task.resultRemoved) return card("Result", html`<div class="body muted">The producer has removed it to save space.</div>`);
-  return task.state === "SUCCEEDED" && !task.group ? card("Result", html`<div class="body">${code(text(task, task.result ?? null))}</div>`) : nothing;
+  return task.state === "SUCCEEDED" && !task.group ? card("Result", html`<div class="body">${code(text(task, task.result ?? null), url(["tasks", task.id]))}</div>`) : nothing;
 }
 
-const KINDS = { retries: "run again as", group: "same group", schedule: "same schedule", trace: "same trace" };
+const KINDS = { retryOf: "original", retries: "run again as", group: "same group", schedule: "same schedule", trace: "same trace" };
 
-/** The tasks that belong to this one, each kind with its newest ones. */
-function related({ retryOf, ...lists }) {
-  const all = [["runs again", retryOf ? [retryOf] : []], ...Object.entries(KINDS).map(([kind, label]) => [label, lists[kind]])];
-  return all.some(([, tasks]) => tasks.length)
-    ? card("Related tasks", html`<div class="scroll"><table>
-        <thead><tr><th>State</th><th>Task</th><th>Relation</th><th>Submitted</th></tr></thead>
-        <tbody>${all.flatMap(([label, tasks]) => tasks.map((one) => html`<tr>
-          <td class="fit">${chip(one.state)}</td><td><a href=${`#/tasks/${one.id}`}>${one.task}</a></td>
-          <td class="fit muted">${label}</td><td class="fit muted">${time(one.submittedAt)}</td></tr>`))}</tbody></table></div>`)
-    : nothing;
+/** The tasks that belong to this one. A chain is the list of its root's tasks. */
+function relatedCard(task, related) {
+  const { root, parent, children } = related;
+  const step = ({ id }) => (id === task.id ? "this task" : id === parent?.id ? "parent" : children.some((one) => one.id === id) ? "child" : "same root");
+  const steps = [...new Map([...root, parent, ...children].filter(Boolean).map((one) => [one.id, one])).values()];
+  const isChain = steps.length > 1;
+  const rows = isChain
+    ? steps.map((one) => ({ ...one, relation: step(one) }))
+    : Object.entries(KINDS).flatMap(([kind, relation]) => [related[kind] ?? []].flat().map((one) => ({ ...one, relation })));
+  const shown = { ...columns(["run", "submitted"]), relation: { label: "Relation", kind: "fit muted", cell: (one) => one.relation } };
+  return rows.length ? card(isChain ? "Chain" : "Related tasks", table(shown, rows)) : nothing;
 }
-
-/** Each label leads to the tasks that have it, too. A search cannot name a quotation mark. */
-const labels = (all) => Object.entries(all).map(([name, value]) => {
-  const text = `${name}: ${value}`;
-  return html`${value.includes('"') ? text : html`<a href=${`#/tasks?q=${encodeURIComponent(`label.${name}:"${value}"`)}`}>${text}</a>`}<br />`;
-});
 
 function trace(page, id) {
-  const url = page.me?.features?.traceUrl;
-  return url ? html`<a href=${url.replaceAll("{traceId}", id)}><code>${id}</code></a>` : html`<code>${id}</code>`;
+  const place = page.me?.features?.traceUrl;
+  return place ? html`<a href=${place.replaceAll("{traceId}", id)}><code>${id}</code></a>` : html`<code>${id}</code>`;
 }
 
-export function view(page, { task, attempts, why, same }) {
+export function view(page, { task, attempts, why, same, related }) {
   const isFinal = FINAL.has(task.state);
   const isObserved = task.source === "observed"; // another program has submitted it
   const { progress } = task;
@@ -149,20 +166,20 @@ export function view(page, { task, attempts, why, same }) {
       <div><p class="crumb"><a href="#/tasks">Tasks</a></p><h1>${task.task || "unknown"}</h1></div>
       ${chip(task.state)}
       <div class="actions">
-        ${isObserved ? nothing : html`<button @click=${() => attempt("Copied", () => navigator.clipboard.writeText(curl(task)))}>Copy as curl</button>`}
+        ${isObserved || task.group || !task.args ? nothing : html`<button @click=${() => showCode(task, page.isSignedIn())}>Copy as code</button>`}
         ${task.state === "STARTED" && !isObserved && page.may("operate") ? html`<button @click=${() => showStack(page, task)}>Show stack</button>` : nothing}
-        ${isFinal || !page.may("cancel") ? nothing : html`<button @click=${() => cancel(page, task)}>Cancel</button>`}
-        ${isFinal && !task.group && !isObserved && page.may("submit") ? html`<button class="primary" @click=${() => runAgain(page, task)}>Run again</button>` : nothing}
+        ${isFinal || !page.may("cancel") ? nothing : html`<button aria-keyshortcuts="c" @click=${() => cancel(page, task)}>Cancel</button>`}
+        ${isFinal && !task.group && !isObserved && page.may("submit") ? html`<button class="primary" aria-keyshortcuts="r" @click=${() => runAgain(page, task)}>Run again</button>` : nothing}
       </div>
     </div>
     ${progress ? html`<div><progress max="1" value=${progress.fraction ?? 0} aria-label="Progress"></progress> ${number(progress.current)}${progress.total > 0 ? ` of ${number(progress.total)}` : ""}</div>` : nothing}
-    ${why?.reasons.length ? reasons(why) : nothing}
+    ${why?.state === task.state ? reasons(why) : nothing}
     ${page.state.stack && !isFinal ? stack(page.state.stack) : nothing}
     <div class="columns">
       ${card("Task", html`<div class="body">${facts([
         ["Id", html`<code>${task.id}</code>`],
         ["Submitted by", isObserved ? "another program" : null],
-        ["Queue", task.queue ? html`<a href=${`#/queues/${encodeURIComponent(task.queue)}`}>${task.queue}</a>` : null],
+        ["Queue", isObserved ? task.queue : named("queues", task.queue)],
         ["Group", task.group ? html`<a href=${`#/groups/${task.group.id}`}>${task.group.id}</a>` : null],
         ["Runs again", task.retryOf ? html`<a href=${`#/tasks/${task.retryOf}`}>${task.retryOf}</a>` : null],
         ["Schedule", task.schedule ? html`<a href=${`#/schedules/${encodeURIComponent(task.schedule)}`}>${task.schedule}</a>, ${exactTime(task.scheduledFor)}` : null],
@@ -170,19 +187,13 @@ export function view(page, { task, attempts, why, same }) {
         ["Due", task.dueAt ? time(task.dueAt) : null],
         ["Started", task.startedAt ? time(task.startedAt) : null],
         ["Finished", task.finishedAt ? time(task.finishedAt) : null],
-        ["Ran for", task.startedAt ? duration(between(task.startedAt, task.finishedAt ?? new Date())) : null],
-        ["Worker", task.worker],
+        ["Ran for", task.startedAt ? ranFor(task) : null],
+        ["Worker", named("workers", task.worker)],
         ["Trace", task.traceId ? trace(page, task.traceId) : null],
         ["Labels", task.options?.labels ? labels(task.options.labels) : null],
         ["Options", task.options ? html`<code>${JSON.stringify(task.options)}</code>` : null],
       ])}</div>`)}
-      ${task.args ? card("Arguments", html`<div class="body grid">${code(text(task, task.args))}
-        ${Object.keys(task.kwargs ?? {}).length && task.kwargs !== "{}" ? code(text(task, task.kwargs)) : nothing}</div>`) : nothing}
-      ${outcome(task, same)}
+      ${card("Arguments", html`<div class="body grid">${call(page, task)}</div>`)}
     </div>
-    ${logs(page, task, attempts)}
-    ${attempts.length ? card("Attempts", html`<div class="scroll"><table>
-      <thead><tr><th class="number">No.</th><th>Worker</th><th class="number">Took</th><th>Began</th></tr></thead>
-      <tbody>${attempts.map(attemptRow)}</tbody></table></div>`) : nothing}
-    ${page.state.related ? related(page.state.related) : nothing}`;
+    ${outcome(task, same)} ${attemptsCard(task, attempts)} ${logs(page, task, attempts)} ${related ? relatedCard(task, related) : nothing}`;
 }

@@ -8,19 +8,24 @@ export const title = (page) => `Worker ${page.path[1]}`;
 export const load = (page) => get(["workers", page.path[1]]);
 
 const number1 = { name: "n", label: "How many", value: "1", type: "number" };
+const taskName = { name: "task_name", label: "Task" };
+const seconds = (name, label) => ({ name, label, value: "0", type: "number", hint: "0: the worker's own limit" });
 const COMMANDS = {
   pool_grow: { label: "More slots", text: "It runs more tasks at a time, until it restarts.", fields: [number1] },
   pool_shrink: { label: "Fewer slots", text: "It runs fewer tasks at a time, until it restarts.", fields: [number1] },
   add_consumer: { label: "Add a queue", fields: [{ name: "queue", label: "Queue" }] },
   cancel_consumer: { label: "Leave a queue", fields: [{ name: "queue", label: "Queue" }] },
+  rate_limit: { label: "Limit a rate", fields: [taskName, { name: "rate_limit", label: "Rate", hint: "Such as 10/s or 100/m. 0 removes the limit" }] },
+  time_limit: { label: "Limit a time", fields: [taskName, seconds("soft", "Soft time limit in seconds"), seconds("hard", "Time limit in seconds")] },
   shutdown: { label: "Stop", text: "It finishes what runs, and stops. Whatever started it may start it again.", danger: true },
 };
 
 const send = (page, worker, command) => {
   const { label, text, fields = [], danger } = COMMANDS[command];
   return ask({ title: `${label}: ${worker.name}`, text, fields, danger, confirm: label,
-    action: async ({ n, ...others }) => {
-      const answer = await post(["workers", worker.name, "commands"], { command, arguments: n ? { n: Number(n) } : others });
+    action: async (values) => {
+      const typed = fields.map(({ name, type }) => [name, type === "number" ? Number(values[name]) : values[name]]);
+      const answer = await post(["workers", worker.name, "commands"], { command, arguments: Object.fromEntries(typed) });
       say(answer?.answer?.ok ?? "Done");
       return true;
     } }).then((done) => done && page.refresh());

@@ -1,20 +1,25 @@
 import { html } from "../lib/lit-html.js";
 import { get } from "../api.js";
-import { bytes, chip, duration, empty, number } from "../parts/format.js";
+import { bytes, chip, duration, empty, named, number } from "../parts/format.js";
+import { figure, table } from "../parts/table.js";
 
 export const title = () => "Workers";
 export const load = async () => ({ workers: await get("workers") });
 
+const COLUMNS = {
+  name: { label: "Worker", kind: "name", by: (one) => one.name, cell: (one) => html`${named("workers", one.name)}<span class="sub">${one.kind} ${one.version ?? ""}</span>` },
+  status: { label: "Status", kind: "fit", by: (one) => one.status, cell: (one) => chip(one.status) },
+  slots: { label: "Slots", kind: "fit", by: (one) => one.slots.busy, cell: ({ slots }) =>
+    html`<progress max=${slots.all || 1} value=${slots.busy} aria-label="Busy slots"></progress> ${slots.busy} / ${slots.all ?? "?"}` },
+  queues: { label: "Queues", cell: (one) => one.queues.map((queue) => queue.name).join(", ") },
+  tasks: figure("Tasks", (one) => one.process.processed, number),
+  load: figure("Load", (one) => one.process.load[0], number),
+  memory: figure("Memory", (one) => one.process.memoryBytes, bytes),
+  uptime: figure("Up for", (one) => one.process.uptimeSeconds, duration),
+};
+
 export const view = (page, { workers }) => html`
   <div class="head"><h1>Workers</h1></div>
   <section class="card">${workers.length
-    ? html`<div class="scroll"><table>
-        <thead><tr><th>Worker</th><th>Status</th><th>Slots</th><th>Queues</th><th class="number">Tasks</th><th class="number">Memory</th><th class="number">Up for</th></tr></thead>
-        <tbody>${workers.map((one) => html`<tr>
-          <td><a href=${`#/workers/${encodeURIComponent(one.name)}`}>${one.name}</a><span class="sub">${one.kind} ${one.version ?? ""}</span></td>
-          <td class="fit">${chip(one.status)}</td>
-          <td class="fit"><progress max=${one.slots.all || 1} value=${one.slots.busy} aria-label="Busy slots"></progress> ${one.slots.busy} / ${one.slots.all ?? "?"}</td>
-          <td>${one.queues.map((queue) => queue.name).join(", ")}</td>
-          <td class="number">${number(one.process.processed)}</td><td class="number">${bytes(one.process.memoryBytes)}</td>
-          <td class="number">${duration(one.process.uptimeSeconds)}</td></tr>`)}</tbody></table></div>`
+    ? table(COLUMNS, workers, page)
     : empty("No worker is connected", "Warren's and Celery's workers appear here seconds after their start.")}</section>`;

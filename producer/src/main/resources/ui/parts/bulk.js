@@ -2,7 +2,7 @@
 import { html, nothing } from "../lib/lit-html.js";
 import { post } from "../api.js";
 import { ask, attempt, say } from "./dialogs.js";
-import { count, duration } from "./format.js";
+import { count, duration, quoted } from "./format.js";
 
 const ACTIONS = {
   cancel: { label: "Cancel all", verb: "Cancel", after: "", text: "Tasks that run are interrupted. The others do not begin.", scopes: ["operate", "cancel"], danger: true },
@@ -15,23 +15,23 @@ export const title = ({ action, filter }) => `${ACTIONS[action].verb}${ACTIONS[a
 
 /** The filter of a list of tasks as one search. */
 export function search(query) {
-  const quoted = (name) => query.get(name) && `${name}:"${query.get(name)}"`;
+  const term = (name) => query.get(name) && `${name}:${quoted(query.get(name))}`;
   const state = query.get("state") && `state:${query.get("state").toLowerCase()}`;
-  return [state, quoted("task"), quoted("queue"), quoted("group"), query.get("q")].filter(Boolean).join(" ");
+  return [state, term("task"), term("queue"), term("group"), query.get("q")].filter(Boolean).join(" ");
 }
 
 /** Counts first, and begins only when the user has seen the number. */
-async function start(action, filter) {
+export async function start(action, filter) {
   const { label, verb, after, text, danger } = ACTIONS[action];
   const order = { action, filter };
   let found;
   if (!(await attempt(null, async () => { found = await post("bulk", { ...order, dryRun: true }); }))) return;
   const { value, exact } = found.matches;
-  if (!value && exact) return say(`${label}: no task matches`);
+  if (!value && exact) return say(`${label}: no task of the REST API matches${action === "retry" ? ", or all have run again" : ""}`);
   const tasks = value ? `${exact ? "" : "more than "}${count(value, "task")}` : "all tasks that a longer search finds";
   const operation = await ask({
     title: `${verb} ${tasks}${after}?`,
-    text: html`<span class="muted">Filter:</span> <code>${filter}</code><br />${text}
+    text: html`<span class="muted">Filter:</span> <code>${filter}</code><br />${text} Only tasks of the REST API count.
       ${value > 100 ? `This takes ${exact ? "about" : "more than"} ${duration(value / 100)}; you can stop it.` : nothing}`,
     confirm: `${verb} them${after}`,
     danger,

@@ -18,6 +18,9 @@ function path(values, x, y) {
   return values.map((value, i) => (value === null ? "" : `${before(i) === null ? `M${x(i)},${y(value)}` : ""}L${x(i)},${y(value)}`)).join("");
 }
 
+/** The values between two gaps. They need a wider stroke to be seen. */
+const alone = (values) => values.map((value, i) => ((values[i - 1] ?? values[i + 1] ?? null) === null ? value : null));
+
 function numbers({ title, lines, at, format }) {
   return html`<div class="scroll numbers" tabindex="0" role="region" aria-label=${`Numbers: ${title}`}><table>
     <thead><tr><th>Time</th>${lines.map(({ name }) => html`<th class="number">${name}</th>`)}</tr></thead>
@@ -49,7 +52,7 @@ export function chart({ title, lines, at, format = number, least = 0, state, upd
       <div class="y" aria-hidden="true">${[top, top / 2, 0].map((value) => html`<span>${format(value)}</span>`)}</div>
       <svg viewBox=${`0 0 ${WIDTH} ${HEIGHT}`} preserveAspectRatio="none" aria-hidden="true" @pointermove=${point} @pointerdown=${point} @pointerleave=${leave}>
         ${[1, HEIGHT / 2, HEIGHT - 1].map((at) => svg`<line class="grid" x1="0" x2=${WIDTH} y1=${at} y2=${at} />`)}
-        ${lines.map(({ colour, values }) => svg`<path class=${colour} d=${path(values, x, y)} />`)}
+        ${lines.map(({ colour, values }) => svg`<path class=${colour} d=${path(values, x, y)} /><path class="dots ${colour}" d=${path(alone(values), x, y)} />`)}
         ${chosen === null ? nothing : svg`<line class="pointer" x1=${x(chosen)} x2=${x(chosen)} y1="0" y2=${HEIGHT} />`}
       </svg>
       <div class="x" aria-hidden="true">${ticks.map((time) => html`<span>${clock(time, isLong)}</span>`)}</div>

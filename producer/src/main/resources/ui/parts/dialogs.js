@@ -6,7 +6,7 @@ const place = document.getElementById("dialogs");
 export const isOpen = () => Boolean(place.querySelector("dialog[open]"));
 
 /**
- * Asks before something changes. Fields are {name, label, value, rows, type}.
+ * Asks before something changes. Fields are {name, label, value, rows, type}. Without `confirm`, the dialog only informs.
  * Returns their values, or null if the user cancels. The action may refuse: then its words are shown.
  */
 export function ask({ title, text = "", fields = [], confirm, danger = false, action = async (values) => values }) {
@@ -47,11 +47,11 @@ export function ask({ title, text = "", fields = [], confirm, danger = false, ac
         html`<dialog aria-labelledby="question" @cancel=${(e) => { e.preventDefault(); close(null); }}>
           <form class="form" @submit=${submit}>
             <h2 id="question">${title}</h2>
-            ${text ? html`<p>${text}</p>` : nothing} ${fields.map(field)}
+            ${text ? html`<div class="anywhere">${text}</div>` : nothing} ${fields.map(field)}
             ${fault ? html`<p class="fault" role="alert">${fault}</p>` : nothing}
             <div class="buttons">
-              <button type="button" @click=${() => close(null)}>Cancel</button>
-              <button class=${danger ? "danger" : "primary"} ?disabled=${isBusy}>${confirm}</button>
+              <button type="button" @click=${() => close(null)}>${confirm ? "Cancel" : "Close"}</button>
+              ${confirm ? html`<button class=${danger ? "danger" : "primary"} ?disabled=${isBusy}>${confirm}</button>` : nothing}
             </div>
           </form>
         </dialog>`,
@@ -60,7 +60,7 @@ export function ask({ title, text = "", fields = [], confirm, danger = false, ac
     draw();
     const dialog = place.querySelector("dialog");
     dialog.showModal();
-    (dialog.querySelector("input, textarea") || dialog.querySelector("button")).focus();
+    (dialog.querySelector("input, textarea") || dialog.querySelector(".buttons button")).focus();
   });
 }
 

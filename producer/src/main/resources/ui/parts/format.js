@@ -17,6 +17,7 @@ export const settings = {
 const STATES = {
   SCHEDULED: ["", "scheduled"],
   QUEUED: ["", "queued"],
+  PENDING: ["", "waits"],
   STARTED: ["busy", "running"],
   RUNNING: ["busy", "running"],
   RETRYING: ["warn", "retrying"],
@@ -42,6 +43,8 @@ const STATES = {
   silent: ["bad", "silent"],
   offline: ["", "offline"],
 };
+
+export const FINAL = new Set(["SUCCEEDED", "FAILED", "REVOKED", "EXPIRED"]);
 
 export const word = (state) => (STATES[state] || ["", state])[1];
 export const tone = (state) => (STATES[state] || [""])[0];
@@ -104,7 +107,22 @@ export const brief = (value, length = 120) => {
   const text = JSON.stringify(value) ?? "";
   return text.length > length ? `${text.slice(0, length)}…` : text;
 };
-export const code = (value) => html`<pre class="code" tabindex="0">${typeof value === "string" ? value : json(value)}</pre>`;
+
+const LONGEST_CODE = 256 * 1024;
+
+/** A text or a value. A long one is cut; `whole` is the address of all of it. */
+export function code(value, whole) {
+  const text = typeof value === "string" ? value : json(value);
+  return html`<pre class="code" tabindex="0">${text.slice(0, LONGEST_CODE)}</pre>${text.length > LONGEST_CODE
+    ? html`<p class="muted">These are the first 256 kB. ${whole ? html`<a href=${whole}>Open the whole value</a>` : nothing}</p>`
+    : nothing}`;
+}
+
+/** A link to the page of a queue, worker or schedule. */
+export const named = (route, name) => (name ? html`<a href=${`#/${route}/${encodeURIComponent(name)}`}>${name}</a>` : null);
+
+/** A value as a search needs it. */
+export const quoted = (value) => (/[\s,"]/.test(value) ? `"${value.replace(/["\\]/g, "\\$&")}"` : value);
 
 export const facts = (pairs) =>
   html`<dl class="facts">${pairs.map(([name, value]) =>

@@ -1,22 +1,58 @@
 // Keyboard shortcuts. None works while the user types or holds a modifier.
-import { ask } from "./dialogs.js";
+import { html } from "../lib/lit-html.js";
+import { ask, isOpen } from "./dialogs.js";
+import { facts } from "./format.js";
 
 const PAGES = { o: "", t: "tasks", e: "errors", g: "groups", q: "queues", w: "workers", s: "schedules", d: "dead-letters", b: "bulk", r: "try" };
-const HELP = `g then o, t, e, g, q, w, s, d, b, r: overview, tasks, errors, groups, queues, workers, schedules, dead letters, bulk operations, run a task.
-/: search. p: pause or continue the refresh. ?: this list.`;
+const MEANINGS = {
+  g: html`then a page: ${Object.entries(PAGES).map(([key, name]) => html`<span class="nowrap"><kbd>${key}</kbd> ${name || "overview"}</span> `)}`,
+  "/": "search",
+  j: "next row",
+  k: "previous row",
+  Enter: "open the row",
+  x: "choose the row",
+  c: "cancel the task, or the chosen tasks",
+  r: "run the task again, or the chosen tasks",
+  p: "pause or continue the refresh",
+  Esc: "close a dialog; leave a field or a row",
+  "?": "this list",
+};
+
+export const help = () => ask({ title: "Keys", text: facts(Object.entries(MEANINGS).map(([key, text]) => [html`<kbd>${key}</kbd>`, text])) });
+
+const row = () => document.activeElement.closest("tr, details.card");
+const choose = () => row()?.querySelector("input[type=checkbox]")?.click();
+
+/** The focus marks the row, so Enter and screen readers need nothing more. */
+function move(by) {
+  const rows = [...document.querySelectorAll("main tbody tr:has(a), main details.card")];
+  rows[Math.max(0, rows.indexOf(row()) + by)]?.querySelector("a, summary").focus();
+}
+
+/** Presses the button that has this key. If no task of a list is chosen, the key means the task of the row. */
+function press(key) {
+  if (!document.querySelector("main td :checked")) choose();
+  document.querySelector(`main [aria-keyshortcuts="${key}"]`)?.click();
+}
+
+function leave() {
+  document.querySelector(".menu[open]")?.removeAttribute("open");
+  document.querySelector("main").focus({ preventScroll: true });
+}
 
 export function listen({ pause }) {
+  const search = () => document.querySelector("main form input")?.focus();
+  const actions = { "/": search, j: () => move(1), k: () => move(-1), x: choose, c: press, r: press, p: pause, "?": help };
   let isGo = false;
   addEventListener("keydown", (event) => {
-    const types = event.target.closest?.("input, textarea, select, dialog");
-    if (types || event.ctrlKey || event.metaKey || event.altKey) return;
-    const { key } = event;
+    const { key, target } = event;
+    if (isOpen() || event.ctrlKey || event.metaKey || event.altKey) return;
+    if (key === "Escape") leave();
+    if (target.closest?.("input:not([type=checkbox]), textarea, select")) return;
     if (isGo && key in PAGES) location.hash = `#/${PAGES[key]}`;
-    else if (key === "p") pause();
-    else if (key === "?") ask({ title: "Keys", text: HELP, confirm: "Close" });
-    else if (key === "/") {
-      event.preventDefault();
-      document.querySelector("main input")?.focus();
+    else if (key in actions) {
+      event.preventDefault(); // or a field that gets the focus would receive the key
+      actions[key](key);
     }
     isGo = !isGo && key === "g";
   });

@@ -23,11 +23,14 @@ async function read(page, id, number) {
   const fresh = next.lines.filter((line) => line.seq > last()); // another call may have read them
   logs[number] = { ...next, lines: [...(before?.lines ?? []), ...fresh].slice(-MOST_LINES), truncated: before?.truncated || next.truncated };
   if (page.state !== state) return; // the user is on another page
-  if (next.running && !next.unavailable) {
-    clearTimeout(state.logTimer);
-    state.logTimer = setTimeout(() => page.state === state && read(page, id, number), PAUSE);
-  }
+  if (next.running && !next.unavailable) readLater(page, id, number);
   page.update();
+}
+
+function readLater(page, id, number) {
+  const { state } = page;
+  clearTimeout(state.logTimer);
+  state.logTimer = setTimeout(() => page.state === state && (page.isLive() ? read : readLater)(page, id, number), PAUSE);
 }
 
 /** Reads the log of the latest attempt, unless that is done or under way. */

@@ -29,12 +29,8 @@ export async function series(page, questions) {
 
 /** Links that choose the time range of all charts of a page. */
 export const ranges = (page) => html`<nav class="tabs" aria-label="Time range">
-  ${Object.entries(RANGES).map(([name, label]) => {
-    const query = new URLSearchParams(page.query);
-    query.set("range", name);
-    const href = `#/${page.path.map(encodeURIComponent).join("/")}?${query}`;
-    return html`<a href=${href} aria-current=${name === range(page) ? "true" : nothing}>${label}</a>`;
-  })}
+  ${Object.entries(RANGES).map(([name, label]) =>
+    html`<a href=${page.link({ range: name })} aria-current=${name === range(page) ? "true" : nothing}>${label}</a>`)}
 </nav>`;
 
 const step = (seconds) => (seconds === 60 ? "minute" : seconds === 3600 ? "hour" : duration(seconds));

@@ -1,20 +1,19 @@
 // Suggestions for the last term of a search, in the browser's own list.
 import { html, render } from "../lib/lit-html.js";
 import { get, optional } from "../api.js";
+import { quoted } from "./format.js";
 
 const FIELDS = ["task", "queue", "worker", "error", "schedule", "label"];
 const PAUSE = 150;
 let timer = 0;
 let latest = 0;
 
-const quoted = (value) => (/[\s,]/.test(value) ? `"${value}"` : value);
-
 /** What could stand in place of a term: a value of its field, or the name of a task. */
 async function completions(term) {
   const [, minus, field, prefix] = /^(-?)(?:([a-z]+(?:\.[\w.-]+)?):)?"?(.*)$/.exec(term);
   const { values } = await optional(get("suggest", { field: field ?? "task", prefix }), { values: [] });
   const fields = field ? [] : FIELDS.filter((one) => one.startsWith(prefix)).map((one) => `${minus}${one}:`);
-  return [...fields, ...values.filter((value) => !value.includes('"')).map((value) => `${minus}${field ?? "task"}:${quoted(value)}`)];
+  return [...fields, ...values.map((value) => `${minus}${field ?? "task"}:${quoted(value)}`)];
 }
 
 /** Handles the input event of a search field that has a list. */

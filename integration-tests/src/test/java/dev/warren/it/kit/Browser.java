@@ -1,31 +1,33 @@
 package dev.warren.it.kit;
 
-import com.deque.html.axecore.results.Rule;
-import com.deque.html.axecore.selenium.AxeBuilder;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 import org.openqa.selenium.By;
-import org.openqa.selenium.Dimension;
 import org.openqa.selenium.ElementNotInteractableException;
-import org.openqa.selenium.NoSuchElementException;
 import org.openqa.selenium.OutputType;
 import org.openqa.selenium.StaleElementReferenceException;
 import org.openqa.selenium.WebElement;
 import org.openqa.selenium.chrome.ChromeDriver;
 import org.openqa.selenium.chrome.ChromeDriverService;
 import org.openqa.selenium.chrome.ChromeOptions;
+import org.openqa.selenium.interactions.Actions;
 import org.openqa.selenium.logging.LogEntry;
 import org.openqa.selenium.logging.LogType;
+import org.springframework.core.io.ClassPathResource;
 
 /** An installed Chromium that shows the producer's console. */
 public final class Browser implements AutoCloseable {
@@ -33,16 +35,22 @@ public final class Browser implements AutoCloseable {
   private static final List<String> WCAG =
       List.of("wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa");
 
+  private static final String CHECK =
+      """
+      return axe.run({runOnly: arguments[0], resultTypes: ['violations']}).then(found =>
+          found.violations.map(rule => rule.id + ': ' + rule.nodes[0].html).join('\\n'))
+      """;
+
   private final ChromeDriver driver;
-  private final String console;
+  private String console;
 
   private Browser(ChromeDriver driver, String console) {
     this.driver = driver;
     this.console = console;
   }
 
-  /** Opens the console of a producer. */
-  public static Browser on(ProducerProcess producer) {
+  /** Opens the console below an address, which may have a path. */
+  public static Browser on(String address) {
     ChromeOptions options = new ChromeOptions();
     options.setBinary(program("chromium", "google-chrome"));
     options.addArguments("--headless=new", "--no-sandbox", "--disable-dev-shm-usage");
@@ -52,7 +60,7 @@ public final class Browser implements AutoCloseable {
             .usingDriverExecutable(program("chromedriver"))
             .usingAnyFreePort()
             .build();
-    return new Browser(new ChromeDriver(service, options), producer.address() + "/ui/");
+    return new Browser(new ChromeDriver(service, options), address + "/ui/");
   }
 
   private static File program(String... names) {
@@ -77,6 +85,35 @@ public final class Browser implements AutoCloseable {
     driver.get(console + "#/" + page);
   }
 
+  /** Follows the redirect of another address, and uses the console that it leads to. */
+  public void moveTo(String address) {
+    driver.get(address + "/");
+    console = String.valueOf(driver.getCurrentUrl());
+  }
+
+  /** Loads the page anew. */
+  public void reload() {
+    driver.navigate().refresh();
+  }
+
+  /** Presses keys, wherever the focus is. */
+  public void press(CharSequence... keys) {
+    new Actions(driver).sendKeys(keys).perform();
+  }
+
+  /** The text of the element that has the focus. */
+  public String focused() {
+    return driver.switchTo().activeElement().getText();
+  }
+
+  /** Runs a script under the page's policy, and returns its value or its error. */
+  public String inject(String script) {
+    return String.valueOf(
+        driver.executeCdpCommand(
+            "Runtime.evaluate",
+            Map.of("expression", script, "allowUnsafeEvalBlockedByCSP", false)));
+  }
+
   /** The fragment of the page, as {@link #open} accepts it. */
   public String page() {
     return String.valueOf(driver.getCurrentUrl()).replaceFirst("^[^#]*#/", "");
@@ -93,12 +130,16 @@ public final class Browser implements AutoCloseable {
         driver.executeScript("return document.cookie + Object.values(sessionStorage).join()"));
   }
 
-  /**
-   * Clicks the first button or link with a text, as soon as it is there; an open dialog's first.
-   */
+  /** Clicks the first control with a text, as soon as it is there; an open dialog's first. */
   public void click(String text) {
     String named = "[normalize-space()=\"%s\"]".formatted(text);
-    act(foremost("button" + named, "a" + named), WebElement::click);
+    act(
+        foremost(
+            "button" + named,
+            "a" + named,
+            "summary/descendant-or-self::*" + named,
+            "label" + named),
+        WebElement::click);
   }
 
   /** Elements of the open dialog, which covers the page; of the page if there is no dialog. */
@@ -107,11 +148,6 @@ public final class Browser implements AutoCloseable {
         Stream.of("//dialog", "//*[not(//dialog)]")
             .flatMap(place -> Stream.of(elements).map(element -> place + "//" + element))
             .collect(Collectors.joining(" | ")));
-  }
-
-  /** Shows what is folded, such as the messages in a list. */
-  public void unfold() {
-    driver.executeScript("document.querySelectorAll('details').forEach(one => one.open = true)");
   }
 
   /** Replaces the text of the field with a name; an open dialog's first. */
@@ -130,11 +166,11 @@ public final class Browser implements AutoCloseable {
         Deadline.TASK,
         () -> {
           try {
-            action.accept(driver.findElement(place));
-            return true;
-          } catch (NoSuchElementException
-              | StaleElementReferenceException
-              | ElementNotInteractableException e) {
+            Optional<WebElement> shown =
+                driver.findElements(place).stream().filter(WebElement::isDisplayed).findFirst();
+            shown.ifPresent(action);
+            return shown.isPresent();
+          } catch (StaleElementReferenceException | ElementNotInteractableException e) {
             return false; // the page is drawn again with new data
           }
         });
@@ -142,12 +178,13 @@ public final class Browser implements AutoCloseable {
 
   /** Waits until the page shows a text. */
   public void awaitText(String text) {
-    Deadline.await("the page shows '" + text + "'", Deadline.TASK, () -> text().contains(text));
+    Deadline.awaitAsserted(
+        "the page shows '" + text + "'", Deadline.TASK, () -> assertThat(text()).contains(text));
   }
 
   /** What the page shows. */
   public String text() {
-    return driver.findElement(By.tagName("body")).getText();
+    return String.valueOf(driver.executeScript("return document.body?.innerText"));
   }
 
   /** How many elements of the page match a CSS selector. */
@@ -157,10 +194,19 @@ public final class Browser implements AutoCloseable {
 
   /** Sets the width of the window and the theme. */
   public void show(int width, String theme) {
-    driver.manage().window().setSize(new Dimension(width, 900));
+    // A window of Chromium is at least 500 px wide.
+    driver.executeCdpCommand(
+        "Emulation.setDeviceMetricsOverride",
+        Map.of("width", width, "height", 900, "deviceScaleFactor", 1, "mobile", false));
     driver.executeScript(
         "localStorage.setItem('warren.theme', arguments[0]); dispatchEvent(new Event('warren-settings'))",
         theme);
+  }
+
+  /** Whether the page is wider than the window. */
+  public boolean scrollsSideways() {
+    return Boolean.TRUE.equals(
+        driver.executeScript("return document.documentElement.scrollWidth > innerWidth"));
   }
 
   /** Writes what the window shows to {@code target/console/}. */
@@ -176,12 +222,15 @@ public final class Browser implements AutoCloseable {
 
   /** The faults that axe finds in the page: WCAG 2.2, levels A and AA. */
   public List<String> accessibilityFaults() {
-    return new AxeBuilder()
-        .withTags(WCAG).analyze(driver).getViolations().stream().map(Browser::described).toList();
-  }
-
-  private static String described(Rule rule) {
-    return rule.getId() + ": " + rule.getNodes().get(0).getHtml();
+    if (Boolean.TRUE.equals(driver.executeScript("return !window.axe"))) {
+      try { // once for a document: AxeBuilder would load it twice for each check, and open a window
+        driver.executeScript(
+            new ClassPathResource("axe.min.js").getContentAsString(StandardCharsets.UTF_8));
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+    return String.valueOf(driver.executeScript(CHECK, WCAG)).lines().toList();
   }
 
   /** What went wrong in the scripts of the pages since the last call. */

@@ -43,7 +43,8 @@ final class LoggedProcess {
     try {
       Path folder =
           Files.createDirectories(ProjectFiles.module("integration-tests/target/it-logs"));
-      Path log = folder.resolve("%d-%03d-%s.log".formatted(TESTS, COUNT.incrementAndGet(), name));
+      String file = name.replaceAll("[<>]", ""); // GitHub uploads no files with these signs
+      Path log = folder.resolve("%d-%03d-%s.log".formatted(TESTS, COUNT.incrementAndGet(), file));
       Process process = builder.redirectErrorStream(true).redirectOutput(log.toFile()).start();
       LiveProcesses.register(process);
       LoggedProcess started = new LoggedProcess(name, log, process);

@@ -1,107 +1,33 @@
 package dev.warren.it.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.openqa.selenium.Keys.ENTER;
+import static org.openqa.selenium.Keys.ESCAPE;
+import static org.openqa.selenium.Keys.TAB;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.TaskRef;
 import dev.warren.Warren;
-import dev.warren.it.kit.Browser;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.PlainAmqp;
-import dev.warren.it.kit.ProducerProcess;
 import dev.warren.it.kit.TestBroker;
-import dev.warren.it.kit.WorkerProcess;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** What an operator does in the console, in a real browser. */
-class ConsoleTest {
-
-  private static final String QUEUE = TestBroker.uniqueName("console");
-  private static final List<String> PAGES =
-      List.of(
-          "",
-          "tasks",
-          "errors",
-          "groups",
-          "queues",
-          "queues/" + QUEUE,
-          "workers",
-          "schedules",
-          "dead-letters",
-          "bulk",
-          "audit",
-          "try",
-          "settings",
-          "nowhere");
-
-  @AutoClose private static WorkerProcess worker;
-  @AutoClose private static ProducerProcess producer;
-  @AutoClose private static Browser browser;
-
-  @BeforeAll
-  static void start() {
-    String uri = TestBroker.shared().uri();
-    worker = WorkerProcess.on(uri).queue(QUEUE).start();
-    producer = Keys.open(uri).queue(QUEUE).set("warren.producer.observe", "tasks").startReady();
-    browser = Browser.on(producer);
-    worker.awaitReady();
-  }
-
-  @BeforeEach
-  void signIn() {
-    browser.open("");
-    browser.show(1280, "light");
-    Deadline.await(
-        "the page has data or asks for a key",
-        Deadline.TASK,
-        () -> browser.count(".tiles, input[name=key]") > 0);
-    if (browser.count("input[name=key]") > 0) {
-      browser.fill("key", Keys.ALL);
-      browser.click("Sign in");
-    }
-    browser.awaitText("slots busy");
-  }
-
-  @Test
-  void aWrongKeyOpensNothing() {
-    browser.click("Sign out");
-    browser.fill("key", "wrn_wrong");
-    browser.click("Sign in");
-
-    browser.awaitText("does not know this key");
-    assertThat(browser.text()).doesNotContain("slots busy");
-  }
-
-  @Test
-  void whoseSessionHasEndedSignsInAndSeesTheSamePage() {
-    browser.open("tasks?q=text.of_the_session");
-    browser.awaitText("Sign out");
-    assertThat(browser.secretsOfScripts()).isEmpty();
-
-    browser.forgetCookies();
-    browser.awaitText("Your session has ended");
-    browser.fill("key", Keys.ALL);
-    browser.click("Sign in");
-
-    Deadline.await("the search is back", Deadline.TASK, () -> browser.count("input[name=q]") == 1);
-    assertThat(browser.page()).isEqualTo("tasks?q=text.of_the_session");
-  }
+class ConsoleTest extends ConsolePages {
 
   @Test
   void aFailedTaskRunsAgainWithOtherArguments() {
     run("demo.sleep", "[\"soon\"]");
     browser.awaitText("cannot be a double");
-    browser.open("tasks?state=FAILED");
+    browser.open("tasks?state=FAILED&q=args.0:soon");
     browser.click("demo.sleep");
     browser.awaitText("cannot be a double");
 
-    browser.awaitText("same error: 1 task");
+    browser.awaitText("same error: ");
 
     browser.click("Run again");
     browser.fill("args", "[0]");
@@ -115,12 +41,17 @@ class ConsoleTest {
     run("demo.fail", "[]");
 
     browser.awaitText("DemoTasks: This task fails on purpose");
+    assertThat(browser.count("svg.span.bad")).as("bars of attempts").isEqualTo(1);
   }
 
   @Test
   void allTasksThatMatchRunAgain() {
     run("demo.sleep", "[\"all\"]");
     browser.awaitText("cannot be a double");
+    browser.open("errors?task=demo.sleep");
+    browser.click("Run all again");
+    browser.awaitText("Filter: fingerprint:");
+    browser.click("Cancel");
     browser.open("tasks?state=FAILED&q=demo.sleep");
 
     browser.click("Run all again");
@@ -151,8 +82,9 @@ class ConsoleTest {
       amqp.put(QUEUE, new BasicProperties(), "no {JSON".getBytes(StandardCharsets.UTF_8));
     }
     browser.open("dead-letters");
-    browser.awaitText("not a task");
-    browser.unfold();
+    browser.click("not a task");
+    browser.click("Hex");
+    browser.awaitText("6e 6f 20 7b 4a 53 4f 4e");
 
     browser.click("Correct and run");
     browser.fill("task", "text.word_count");
@@ -205,7 +137,7 @@ class ConsoleTest {
 
     browser.awaitText("another program");
     browser.awaitText("(0.125,)");
-    assertThat(browser.text()).doesNotContain("Run again", "Copy as curl");
+    assertThat(browser.text()).doesNotContain("Run again", "Copy as code");
   }
 
   private static void run(String task, String args) {
@@ -230,12 +162,7 @@ class ConsoleTest {
 
   @Test
   void aScheduleIsPausedAndResumed() {
-    browser.open("schedules");
-    browser.click("New schedule");
-    browser.fill("id", "nightly");
-    browser.click("Save");
-    browser.awaitText("report.daily");
-
+    browser.open("schedules/nightly");
     browser.click("Pause");
     browser.fill("note", "no paper");
     browser.click("Pause");
@@ -246,29 +173,75 @@ class ConsoleTest {
   }
 
   @Test
-  void markupInATaskIsText() {
-    String markup = "<img src=x onerror=alert(1)>";
-    run("text.word_count", "[\"%s\"]".formatted(markup));
+  void numbersKeepTheirDigitsOnThePageAndInCopiedCode() {
+    run("text.word_count", "[12345678901234567890, 1.0, true]");
+    browser.awaitText("12345678901234567890");
 
-    browser.awaitText(markup);
-    assertThat(browser.count("main img")).isZero();
+    browser.click("Copy as code");
+
+    assertThat(browser.text())
+        .contains(
+            "\"args\":[12345678901234567890,1.0,true]",
+            ".with(new BigDecimal(\"12345678901234567890\"), 1.0, true)",
+            "args=[12345678901234567890, 1.0, True]");
   }
 
   @Test
-  void everyPageIsAccessibleInBothThemesAndOnASmallScreen() {
-    for (String page : PAGES) {
-      browser.open(page);
-      Deadline.await(
-          page + " has its data", Deadline.TASK, () -> !browser.text().contains("Loading…"));
-      assertAccessible(page, 1280, "light"); // colours depend on the theme, the layout on the width
-      assertAccessible(page, 360, "dark");
-    }
-    assertThat(browser.errors()).isEmpty();
+  void chosenColumnsAndLiveModeOutliveAReload() {
+    String id = post("tasks", Map.of("task", "text.word_count", "args", List.of("in a column")));
+    browser.open("tasks?q=" + id);
+    browser.awaitText("[\"in a column\"]");
+
+    browser.click("Live");
+    browser.click("Columns");
+    browser.click("Id");
+    browser.reload();
+
+    browser.awaitText(id);
+    assertThat(browser.count("[role=switch]:checked")).isZero();
   }
 
-  private static void assertAccessible(String page, int width, String theme) {
-    browser.show(width, theme);
-    browser.photograph("%s-%d-%s".formatted(page.replaceAll("\\W+", "-"), width, theme));
-    assertThat(browser.accessibilityFaults()).as(page + ", " + width + ", " + theme).isEmpty();
+  @Test
+  void aWrongSearchKeepsItsForm() {
+    browser.open("tasks?q=run:fast");
+
+    browser.awaitText("use >30s");
+    assertThat(browser.count("input[name=q]")).isEqualTo(1);
+  }
+
+  @Test
+  void keysFindATaskCancelItAndOpenIt() {
+    String id = post("tasks", Map.of("task", "by.keys", "options", Map.of("countdown", 3_600)));
+    browser.press("gt");
+    browser.awaitText("Newest first");
+    browser.press("/by.keys", ENTER, ESCAPE);
+    Deadline.await("one row is left", Deadline.TASK, () -> browser.count("tbody tr") == 1);
+
+    browser.press("jxc");
+    browser.awaitText("Cancel 1 task?");
+    assertThat(browser.focused()).isEqualTo("Cancel");
+    browser.press(TAB, ENTER);
+    browser.awaitText("1 task cancelled");
+
+    browser.press(ESCAPE, "j", ENTER);
+    browser.awaitText(id);
+    browser.press("r");
+    browser.awaitText("Run this task again?");
+  }
+
+  @Test
+  void thePageOfATaskShowsAChangeWithoutARefresh() {
+    String id = post("tasks", Map.of("task", "by.events", "options", Map.of("countdown", 3_600)));
+    browser.inject("localStorage.setItem('warren.every', 3600)");
+    try {
+      browser.open("tasks/" + id);
+      browser.awaitText("It is scheduled");
+
+      post("tasks/" + id + "/cancel", Map.of());
+
+      browser.awaitText("Run again");
+    } finally {
+      browser.inject("localStorage.removeItem('warren.every')");
+    }
   }
 }

@@ -1,0 +1,310 @@
+package dev.warren.it.rest;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.openqa.selenium.Keys.ESCAPE;
+
+import com.rabbitmq.client.AMQP.BasicProperties;
+import dev.warren.it.kit.Browser;
+import dev.warren.it.kit.Ci;
+import dev.warren.it.kit.Deadline;
+import dev.warren.it.kit.PlainAmqp;
+import dev.warren.it.kit.ProducerProcess;
+import dev.warren.it.kit.Rest;
+import dev.warren.it.kit.TestBroker;
+import dev.warren.it.kit.WorkerProcess;
+import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * What holds for every page of the console. {@link ConsoleTest} runs these tests with its own, so
+ * that producer, worker and browser start once.
+ */
+abstract class ConsolePages {
+
+  /** Each name and value has it. */
+  private static final String MARKUP = "<img src=x onerror=alert(1)>";
+
+  static final String QUEUE = TestBroker.uniqueName("console");
+  private static final String MARKED_QUEUE = QUEUE + MARKUP;
+
+  @AutoClose static Browser browser;
+  @AutoClose private static WorkerProcess worker;
+  @AutoClose private static ProducerProcess producer;
+  private static String address;
+  private static Rest rest;
+
+  /** Each route, and a text that shows that the page has its data. */
+  private static final Map<String, String> PAGES = new LinkedHashMap<>();
+
+  @BeforeAll
+  static void start() {
+    String uri = TestBroker.shared().uri();
+    worker = WorkerProcess.on(uri).queue(QUEUE).named(MARKUP + "@" + QUEUE).start();
+    producer =
+        Keys.open(uri)
+            .queue(QUEUE)
+            .set("warren.producer.observe", "tasks")
+            .set(
+                "spring.application.json",
+                "{\"warren.queues[%s].max-length\": 9}".formatted(MARKED_QUEUE))
+            .set("server.servlet.context-path", "/warren")
+            .set("server.forward-headers-strategy", "framework")
+            .startReady();
+    address = producer.address() + "/warren";
+    rest = new Rest(address + "/api/v1/");
+    browser = Browser.on(address);
+    worker.awaitReady();
+    fillPages();
+  }
+
+  private static void fillPages() {
+    String failed = post("tasks", Map.of("task", "demo.fail", "args", List.of(MARKUP)));
+    // The items must be the last field.
+    String group =
+        post(
+            "groups",
+            new TreeMap<>(Map.of("task", "demo.fail", "items", List.of(MARKUP))).descendingMap());
+    UUID observed = UUID.randomUUID();
+    publishMarkup(observed);
+    post("queues/" + encoded(MARKED_QUEUE) + "/pause", Map.of("reason", MARKUP));
+    signInWith(Keys.ALL);
+    browser.open("schedules");
+    browser.click("New schedule");
+    browser.fill("id", "nightly");
+    browser.click("Save");
+    browser.awaitText("report.daily");
+    Stream.of(
+            "",
+            "tasks?q=demo.fail,img",
+            "tasks/" + observed,
+            "tasks/" + failed,
+            "errors",
+            "groups/" + group,
+            "queues",
+            "queues/" + encoded(MARKED_QUEUE),
+            "workers",
+            "workers/" + encoded(worker.name()),
+            "dead-letters",
+            "audit")
+        .forEach(page -> PAGES.put(page, "<img src=x"));
+    PAGES.putAll(
+        Map.of(
+            "groups",
+            "demo.fail",
+            "schedules",
+            "The next 7 days",
+            "schedules/nightly",
+            "Missed ticks",
+            "bulk",
+            "Bulk operations",
+            "try",
+            "Keyword arguments",
+            "settings",
+            "Theme",
+            "nowhere",
+            "no such page"));
+  }
+
+  /** Anyone who may publish can make a dead letter, or an event with any name and result. */
+  private static void publishMarkup(UUID observed) {
+    byte[] event =
+        JsonMapper.shared()
+            .writeValueAsBytes(
+                Map.of(
+                    "type",
+                    "task-succeeded",
+                    "uuid",
+                    observed,
+                    "timestamp",
+                    Instant.now().getEpochSecond(),
+                    "name",
+                    MARKUP,
+                    "result",
+                    MARKUP));
+    try (PlainAmqp amqp = PlainAmqp.to(TestBroker.shared().uri())) {
+      amqp.put(
+          QUEUE + ".dead",
+          new BasicProperties.Builder().headers(Map.of("task", MARKUP)).build(),
+          MARKUP.getBytes(StandardCharsets.UTF_8));
+      Deadline.await(
+          "the producer reads events",
+          Deadline.HEALED,
+          () -> {
+            amqp.publish("celeryev", "task.succeeded", new BasicProperties(), event);
+            return rest.post(
+                        "tasks/" + observed + "/cancel", Map.of("X-API-Key", Keys.ALL), Map.of())
+                    .status()
+                != 404;
+          });
+    }
+  }
+
+  private static String encoded(String name) {
+    return URLEncoder.encode(name, StandardCharsets.UTF_8).replace("+", "%20");
+  }
+
+  /** Returns the id in the answer. */
+  static String post(String path, Map<String, ?> body) {
+    Rest.Answer answer = rest.post(path, Map.of("X-API-Key", Keys.ALL), body);
+    assertThat(answer.status()).as(answer.body()).isLessThan(300);
+    return answer.json().path("id").asString("");
+  }
+
+  @BeforeEach
+  void signIn() {
+    browser.press(ESCAPE);
+    signInWith(Keys.ALL);
+  }
+
+  private static void signInWith(String key) {
+    browser.open("");
+    browser.show(1280, "light");
+    Deadline.await(
+        "the page has data or asks for a key",
+        Deadline.TASK,
+        () -> browser.count(".tiles, input[name=key]") > 0);
+    if (browser.count("input[name=key]") > 0) {
+      browser.fill("key", key);
+      browser.click("Sign in");
+    }
+    browser.awaitText("slots busy");
+  }
+
+  private static void signOut() {
+    browser.click("Sign out");
+    browser.awaitText("needs an API key");
+  }
+
+  @Test
+  void aWrongKeyOpensNothing() {
+    browser.click("Sign out");
+    browser.fill("key", "wrn_wrong");
+    browser.click("Sign in");
+
+    browser.awaitText("does not know this key");
+    assertThat(browser.text()).doesNotContain("slots busy");
+  }
+
+  @Test
+  void whoseSessionHasEndedSignsInAndSeesTheSamePage() {
+    browser.open("tasks?q=text.of_the_session");
+    browser.awaitText("Sign out");
+    assertThat(browser.secretsOfScripts()).isEmpty();
+
+    browser.forgetCookies();
+    browser.awaitText("Your session has ended");
+    browser.fill("key", Keys.ALL);
+    browser.click("Sign in");
+
+    Deadline.await("the search is back", Deadline.TASK, () -> browser.count("input[name=q]") == 1);
+    assertThat(browser.page()).isEqualTo("tasks?q=text.of_the_session");
+  }
+
+  @Test
+  void aReaderSeesNoArgumentsAndNoButtonsAndLearnsWhy() {
+    String task = post("tasks", Map.of("task", "text.word_count", "args", List.of("a secret")));
+    signOut();
+    signInWith(Keys.READER);
+    try {
+      browser.open("tasks/" + task);
+      browser.awaitText("needs the scope read-args");
+      assertThat(browser.text()).doesNotContain("a secret", "Run a task");
+      browser.open("errors");
+      browser.awaitText("Last seen");
+      assertThat(browser.count("main button")).isZero();
+      browser.open("audit");
+      browser.awaitText("does not permit this page");
+    } finally {
+      signOut();
+    }
+  }
+
+  @Test
+  void thePolicyBlocksInjectedScripts() {
+    assertThat(browser.errors()).isEmpty();
+
+    assertThat(browser.inject("eval('6 * 7')")).contains("EvalError");
+    browser.inject(
+        "const s = document.createElement('script'); s.append('window.ran = 1'); document.body.append(s)");
+
+    assertThat(browser.inject("window.ran")).contains("undefined");
+    assertThat(browser.errors()).isNotEmpty();
+  }
+
+  /** Colours depend on the theme, the layout on the width. */
+  @Test
+  void everyPageShowsMarkupAsTextAndIsAccessible() {
+    assertEveryPage("light", "dark");
+  }
+
+  @Test
+  @Tag(Ci.NIGHTLY)
+  void everyPageIsAccessibleInTheOtherThemes() {
+    assertEveryPage("dark", "light");
+  }
+
+  @Test
+  @Tag(Ci.NIGHTLY)
+  void everyDeepLinkOutlivesAReloadWithAContextPathAndBehindAPrefixProxy() throws IOException {
+    try (PrefixProxy proxy = new PrefixProxy(address)) {
+      for (String root : List.of(address, proxy.address())) {
+        browser.moveTo(root);
+        signInWith(Keys.ALL);
+        for (String page : PAGES.keySet()) {
+          browser.open(page);
+          browser.reload();
+          awaitData(page);
+        }
+        signOut(); // a change, which needs the right origin
+      }
+    } finally {
+      browser.moveTo(address);
+    }
+  }
+
+  private static void awaitData(String page) {
+    browser.awaitText(PAGES.getOrDefault(page, ""));
+    Deadline.await(
+        page + " has its data", Deadline.TASK, () -> !browser.text().contains("Loading…"));
+    assertThat(browser.count("main img")).as(page).isZero();
+  }
+
+  private static void assertEveryPage(String wideTheme, String narrowTheme) {
+    List<String> faults = new ArrayList<>();
+    for (String page : PAGES.keySet()) {
+      browser.open(page);
+      awaitData(page);
+      faults.addAll(faults(page, 1280, wideTheme));
+      faults.addAll(faults(page, 360, narrowTheme));
+    }
+    assertThat(faults).isEmpty();
+    assertThat(browser.errors()).isEmpty();
+  }
+
+  private static List<String> faults(String page, int width, String theme) {
+    String route = page.isEmpty() ? "overview" : page.replaceAll("s/.*|\\?.*", "");
+    String name = "%s-%d-%s".formatted(route, width, theme);
+    browser.show(width, theme);
+    browser.photograph(name);
+    List<String> faults = new ArrayList<>(browser.accessibilityFaults());
+    if (browser.scrollsSideways()) {
+      faults.add("wider than the window");
+    }
+    return faults.stream().map(fault -> name + ": " + fault).toList();
+  }
+}
