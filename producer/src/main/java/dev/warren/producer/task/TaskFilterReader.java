@@ -41,7 +41,7 @@ public final class TaskFilterReader {
   private static final String ARGS = "args.";
   private static final String KWARGS = "kwargs.";
 
-  private static final Pattern RANGE = Pattern.compile("(.+?)\\.\\.(.+)");
+  private static final Pattern RANGE = Pattern.compile("(?s)(.+?)\\.\\.(.+)");
   private static final Pattern LIMIT = Pattern.compile("([<>])(.+)");
   private static final Pattern LENGTH = Pattern.compile("([0-9]{1,9})(ms|s|m|h|d)");
   private static final Pattern COUNT = Pattern.compile("([<>]?|([0-9]{1,9})\\.\\.)([0-9]{1,9})");
@@ -116,9 +116,10 @@ public final class TaskFilterReader {
 
   private Condition condition(boolean isNegated, @Nullable String name, List<String> values) {
     if (name == null) {
-      return id(values.get(0)) != null
-          ? condition(isNegated, "id", values)
-          : condition(isNegated, "task", values.stream().map(word -> "*" + word + "*").toList());
+      List<String> parts =
+          values.stream().map(one -> one.isEmpty() ? "" : "*" + one + "*").toList();
+      boolean isId = id(values.get(0)) != null;
+      return condition(isNegated, isId ? "id" : "task", isId ? values : parts);
     }
     if (name.startsWith(LABEL)) {
       String label = name.substring(LABEL.length());
@@ -165,19 +166,19 @@ public final class TaskFilterReader {
         switch (field) {
           case SCHEDULE ->
               text.contains("*") ? new TaskFilter.Text(text) : new TaskFilter.Exact(text);
-          case TASK, QUEUE, WORKER, ERROR -> text.isEmpty() ? null : new TaskFilter.Text(text);
+          case TASK, QUEUE, WORKER, ERROR -> new TaskFilter.Text(text);
           case FINGERPRINT ->
               FINGERPRINT.matcher(text).matches() ? new TaskFilter.Exact(text) : null;
           case TRACE -> TRACE.matcher(text).matches() ? TaskFilter.TextRange.ofTrace(text) : null;
           case ID, GROUP -> id(text) == null ? null : new TaskFilter.Id(UUID.fromString(text));
           case STATE -> states(text.toUpperCase(Locale.ROOT));
           case SUBMITTED, STARTED, FINISHED, DUE -> time(text);
-          case LABEL -> text.isEmpty() ? null : new TaskFilter.Label(text, null);
+          case LABEL -> new TaskFilter.Label(text, null);
           case RUN, WAIT -> length(text);
           case ARGS, KWARGS -> null; // without a path
           case ATTEMPTS, RETRIES -> numbers(text);
         };
-    if (value == null) {
+    if (value == null || text.isEmpty()) {
       throw new IllegalArgumentException(
           "'%s' is no value of %s; %s".formatted(text, words(field), example(field)));
     }
@@ -221,7 +222,7 @@ public final class TaskFilterReader {
     return states.isEmpty() ? null : new TaskFilter.States(states);
   }
 
-  /** An age such as {@code <2h}, or a date or timestamp with its side. */
+  /** An age such as {@code <2h}, a date or timestamp with its side, or a range of these. */
   private @Nullable Value time(String text) {
     Matcher limit = LIMIT.matcher(text);
     if (!limit.matches()) {

@@ -133,6 +133,8 @@ class TaskFilterReaderTest {
         "fingerprint:mail*",
         "trace:7",
         "args:7",
+        "mail,",
+        "-schedule:",
         "task:\"\""
       })
   void aWrongTermIsNamedWithARemedy(String search) {
