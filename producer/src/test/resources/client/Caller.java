@@ -36,7 +36,7 @@ public final class Caller {
 
     TaskView found = tasks.getTasksById(posted.getId().toString(), "1ms");
     require(found.equals(posted), found);
-    TaskListView page = tasks.getTasks(null, null, null, null, null, 10, null, null);
+    TaskListView page = tasks.getTasks(null, null, null, null, null, 10, null, null, null);
     require(page.getTasks().contains(posted) && page.getNext() == null, page);
 
     try {

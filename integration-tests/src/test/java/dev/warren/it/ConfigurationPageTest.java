@@ -180,6 +180,7 @@ class ConfigurationPageTest {
     return switch (name) {
       case "Duration" -> "duration";
       case "Integer" -> "integer";
+      case "Double" -> "number";
       case "Boolean" -> "boolean";
       case "DataSize" -> "size";
       case "List" -> "list";

@@ -114,7 +114,7 @@ public final class WorkerProcess extends AppProcess {
 
     /** Starts the process and does not wait. */
     public WorkerProcess start() {
-      Path readyFile = LoggedProcess.folder().resolve(TestBroker.uniqueName(name) + ".ready");
+      Path readyFile = LoggedProcess.folder().resolve(TestBroker.uniqueName("worker") + ".ready");
       set("warren.worker.name", name);
       set("warren.worker.ready-file", readyFile);
       List<String> command = new ArrayList<>(jvmOptions);

@@ -191,31 +191,6 @@ abstract class ConsolePages {
   }
 
   @Test
-  void aWrongKeyOpensNothing() {
-    browser.click("Sign out");
-    browser.fill("key", "wrn_wrong");
-    browser.click("Sign in");
-
-    browser.awaitText("does not know this key");
-    assertThat(browser.text()).doesNotContain("slots busy");
-  }
-
-  @Test
-  void whoseSessionHasEndedSignsInAndSeesTheSamePage() {
-    browser.open("tasks?q=text.of_the_session");
-    browser.awaitText("Sign out");
-    assertThat(browser.secretsOfScripts()).isEmpty();
-
-    browser.forgetCookies();
-    browser.awaitText("Your session has ended");
-    browser.fill("key", Keys.ALL);
-    browser.click("Sign in");
-
-    Deadline.await("the search is back", Deadline.TASK, () -> browser.count("input[name=q]") == 1);
-    assertThat(browser.page()).isEqualTo("tasks?q=text.of_the_session");
-  }
-
-  @Test
   void aReaderSeesNoArgumentsAndNoButtonsAndLearnsWhy() {
     String task = post("tasks", Map.of("task", "text.word_count", "args", List.of("a secret")));
     signOut();

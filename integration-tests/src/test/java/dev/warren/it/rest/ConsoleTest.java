@@ -20,6 +20,31 @@ import org.junit.jupiter.api.Test;
 class ConsoleTest extends ConsolePages {
 
   @Test
+  void aWrongKeyOpensNothing() {
+    browser.click("Sign out");
+    browser.fill("key", "wrn_wrong");
+    browser.click("Sign in");
+
+    browser.awaitText("does not know this key");
+    assertThat(browser.text()).doesNotContain("slots busy");
+  }
+
+  @Test
+  void whoseSessionHasEndedSignsInAndSeesTheSamePage() {
+    browser.open("tasks?q=text.of_the_session");
+    browser.awaitText("Sign out");
+    assertThat(browser.secretsOfScripts()).isEmpty();
+
+    browser.forgetCookies();
+    browser.awaitText("Your session has ended");
+    browser.fill("key", Keys.ALL);
+    browser.click("Sign in");
+
+    Deadline.await("the search is back", Deadline.TASK, () -> browser.count("input[name=q]") == 1);
+    assertThat(browser.page()).isEqualTo("tasks?q=text.of_the_session");
+  }
+
+  @Test
   void aFailedTaskRunsAgainWithOtherArguments() {
     run("demo.sleep", "[\"soon\"]");
     browser.awaitText("cannot be a double");

@@ -20,7 +20,7 @@ public record OverviewView(TilesView tiles, List<ProblemView> problems) {
    * @param waiting tasks that could begin now
    * @param oldestSeconds since when the oldest waiting REST task is due; null if none waits
    * @param scheduled REST tasks that are due later
-   * @param failedLastHour REST tasks that have failed for good
+   * @param failedLastHour tasks that have failed for good, also observed ones
    * @param deadLetters messages in all dead-letter queues
    */
   public record TilesView(

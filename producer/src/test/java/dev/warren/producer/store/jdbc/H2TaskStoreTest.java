@@ -2,8 +2,11 @@ package dev.warren.producer.store.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.warren.producer.store.TaskFilter;
+import dev.warren.producer.store.TaskFilter.Condition;
+import dev.warren.producer.store.TaskFilter.Field;
 import dev.warren.producer.store.TaskState;
-import dev.warren.producer.task.TaskFilterReader;
+import java.util.List;
 import java.util.UUID;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
@@ -25,8 +28,10 @@ class H2TaskStoreTest extends TaskStoreContract {
 
   @Test
   void aSearchForATraceDoesNotReadAllTasksOfAState() {
+    TaskFilter.Value range = TaskFilter.TextRange.ofTrace("a".repeat(32));
     TaskConditions trace =
-        new TaskConditions(new TaskFilterReader("q", NOW).read("trace:" + "a".repeat(32)));
+        new TaskConditions(
+            new TaskFilter(List.of(new Condition(Field.TRACE, false, List.of(range)))));
 
     String plan =
         new Database(source)
