@@ -37,6 +37,7 @@ import org.springframework.web.bind.annotation.RestController;
 public final class TaskListController {
 
   private static final String STATES = "one or more, with commas between them, or several times";
+  private static final String ARGS = "true adds argsBrief; needs the scope read-args";
 
   private final QueryStore store;
   private final ObservedTasks observed;
@@ -101,9 +102,9 @@ public final class TaskListController {
           @Nullable String cursor,
       @Parameter(description = TaskSource.DESCRIPTION) @RequestParam(required = false)
           @Nullable String source,
-      @Parameter(description = "true adds argsBrief; needs the scope read-args")
-          @RequestParam(defaultValue = "false")
-          boolean args) {
+      @Parameter(description = ARGS, schema = @Schema(type = "boolean"))
+          @RequestParam(required = false)
+          @Nullable String args) {
     int size = limit == null ? Parameters.PAGE : limit;
     TaskQuery query =
         new TaskQuery(
@@ -114,13 +115,21 @@ public final class TaskListController {
             new TaskFilterReader("q", clock.instant()).readForCaller(q),
             Cursor.read(cursor, TaskListController::place),
             size + 1); // an additional row shows that there is a next page
-    return page(TaskSource.of(source), query, size, args);
+    return page(TaskSource.of(source), query, size, wantsArguments(args));
+  }
+
+  private static boolean wantsArguments(@Nullable String args) {
+    if (args == null || args.equals("false")) {
+      return false;
+    }
+    if (!args.equals("true")) {
+      throw Parameters.invalid("args", "must be true or false");
+    }
+    RequiredScope.require(Scope.READ_ARGS);
+    return true;
   }
 
   private TaskListView page(TaskSource source, TaskQuery query, int size, boolean args) {
-    if (args) {
-      RequiredScope.require(Scope.READ_ARGS);
-    }
     Found found = readLimiter.call(() -> find(source, query, args));
     Cursor.Page<TaskView> page =
         Cursor.pageByText(found.tasks(), size, last -> cursor(placeOf(last)));
