@@ -2,7 +2,9 @@ package dev.warren.it.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.warren.it.kit.CommandLine;
 import dev.warren.it.kit.Deadline;
+import dev.warren.it.kit.EmbeddedProducer;
 import dev.warren.it.kit.ProducerProcess;
 import dev.warren.it.kit.Rest;
 import dev.warren.it.kit.TaskApi;
@@ -12,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
@@ -23,7 +26,7 @@ class TaskLogTest {
 
   @AutoClose private static WorkerProcess threads;
   @AutoClose private static WorkerProcess processes;
-  @AutoClose private static ProducerProcess producer;
+  @AutoClose private static EmbeddedProducer producer;
 
   @BeforeAll
   static void start() {
@@ -33,7 +36,7 @@ class TaskLogTest {
         ProducerProcess.on(TestBroker.shared().uri())
             .set("warren.queues." + QUEUE + "-thread.max-length", 0)
             .set("warren.queues." + QUEUE + "-process.max-length", 0)
-            .startReady();
+            .startEmbedded();
     threads.awaitReady();
     processes.awaitReady();
   }
@@ -42,7 +45,7 @@ class TaskLogTest {
     return WorkerProcess.on(TestBroker.shared().uri())
         .queue(QUEUE + "-" + isolation)
         .set("warren.worker.isolation", isolation)
-        .set("warren.worker.control.allow", "revoke,log")
+        .set("warren.worker.control.allow", "revoke,log,stack")
         .start();
   }
 
@@ -88,5 +91,70 @@ class TaskLogTest {
     assertThat(log.path("running").asBoolean()).isTrue();
     assertThat(log.at("/lines/0/text").asString()).isEqualTo("Taking 1 steps in 600.0 s");
     producer.rest().post("/api/v1/tasks/" + id + "/cancel", Map.of());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"thread", "process"})
+  void aTaskNearItsTimeLimitLogsItsStackOnce(String isolation) {
+    Map<String, ?> call =
+        Map.of(
+            "task",
+            "demo.sleep",
+            "args",
+            List.of(600),
+            "queue",
+            QUEUE + "-" + isolation,
+            "options",
+            Map.of("softTimeLimit", 2));
+    String id = TaskApi.id(producer.rest().post("/api/v1/tasks", call));
+    producer.tasks().awaitDone(id, Deadline.TASK);
+
+    assertThat(log(id).toString())
+        .containsOnlyOnce("near its time limit after 1600 ms")
+        .contains("DemoTasks.sleep");
+    WorkerProcess worker = isolation.equals("thread") ? threads : processes;
+    Deadline.await(
+        "the worker's log has it",
+        Deadline.TASK,
+        () -> worker.log().contains(id + " is near its time limit"));
+  }
+
+  /** Without an answer within 2 s, the problem would be {@code worker-silent}. */
+  @Test
+  void aChildShowsItsStackAndItsWorkerAnswersForAStoppedOne() {
+    String task = "/api/v1/tasks/" + post("process", "demo.sleep", 600);
+    Deadline.await(
+        "the stack has the task's method",
+        Deadline.TASK,
+        () ->
+            producer
+                .rest()
+                .get(task + "/stack")
+                .json()
+                .at("/runs/0")
+                .toString()
+                .matches(".*\"process\".*DemoTasks.sleep.*"));
+
+    signalChildren("STOP");
+    try {
+      Deadline.await(
+          "the worker answers",
+          Deadline.TASK,
+          () -> producer.rest().get(task + "/stack").body().contains("process did not answer"));
+    } finally {
+      signalChildren("CONT");
+      producer.rest().post(task + "/cancel", Map.of());
+    }
+  }
+
+  private static void signalChildren(String signal) {
+    ProcessHandle.of(processes.pid())
+        .orElseThrow()
+        .descendants()
+        .forEach(
+            child ->
+                CommandLine.output(
+                    List.of("sh", "-c", "kill -%s %d || true".formatted(signal, child.pid())),
+                    Map.of()));
   }
 }
