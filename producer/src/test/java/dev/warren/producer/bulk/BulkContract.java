@@ -21,6 +21,7 @@ import dev.warren.producer.store.TaskState;
 import dev.warren.producer.store.TaskStore;
 import dev.warren.producer.store.jdbc.BulkOperations;
 import dev.warren.producer.store.jdbc.StoreFixture;
+import dev.warren.producer.submit.Resubmission;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -98,6 +99,25 @@ public abstract class BulkContract {
 
     assertThat(second.progress().done()).isEqualTo(1);
     assertThat(list(TaskState.QUEUED)).hasSize(3);
+  }
+
+  @Test
+  void anOperationLeavesOutATaskThatWasRetriedAlone() {
+    add(2, TaskState.FAILED, "mail.send");
+    StoredTask corrected = list(TaskState.FAILED).get(0);
+    NewRow retry =
+        Resubmission.row(
+            UUID.randomUUID(),
+            corrected,
+            tasks.content(corrected.id()).orElseThrow(),
+            clock.instant());
+    add(List.of(retry), TaskState.SUCCEEDED);
+
+    finish(start(Action.RETRY, "state:failed"));
+
+    assertThat(list(TaskState.QUEUED))
+        .hasSize(1)
+        .noneMatch(task -> corrected.id().equals(task.options().origin().retryOf()));
   }
 
   @Test

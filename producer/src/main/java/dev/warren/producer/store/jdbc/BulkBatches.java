@@ -40,8 +40,13 @@ final class BulkBatches {
   private static final String FINISHED = "finished";
   private static final String WITHOUT_ARGUMENTS = "arguments-removed";
 
-  /** Else the same failure would run again with each retry, also if the last one has succeeded. */
-  private static final String NOT_RETRIED = " and retried_as is null";
+  /**
+   * Else the same failure would run again, also if its retry has succeeded. An operation marks the
+   * tasks that it retries; the retry of a single task names that task.
+   */
+  private static final String NOT_RETRIED =
+      " and retried_as is null"
+          + " and not exists (select 1 from task later where later.retry_of = task.id)";
 
   private final Database database;
   private final TaskWalk walk;
