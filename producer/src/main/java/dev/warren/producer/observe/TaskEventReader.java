@@ -49,6 +49,12 @@ final class TaskEventReader {
   private static final double LATEST = 4e9;
 
   /** An exception as Python writes it: {@code ValueError('bad', 42)}; the end may be cut. */
+
+  /** Some versions of Celery report this wrapper of billiard's. The trace ends with the cause. */
+  private static final String WRAPPER = "ExceptionWithTraceback";
+
+  private static final Pattern RAISED =
+      Pattern.compile("\\n([\\w.]{1,300}+):? ?(.{0,1000}+)\\s*+\\z");
   private static final Pattern EXCEPTION = Pattern.compile("(?s)([\\w.]{1,300})\\((.*?),?\\)?");
 
   /** One text in quotation marks, without escapes. */
@@ -186,6 +192,12 @@ final class TaskEventReader {
       return null;
     }
     String trace = trace(event);
+    if (exception.contains(WRAPPER) && trace != null) {
+      Matcher raised = RAISED.matcher(trace);
+      if (raised.find()) {
+        return new TaskError(raised.group(1), raised.group(2), trace);
+      }
+    }
     Matcher parts = EXCEPTION.matcher(exception);
     if (!parts.matches()) {
       return new TaskError("Exception", exception, trace);

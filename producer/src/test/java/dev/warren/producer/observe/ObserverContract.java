@@ -16,6 +16,7 @@ import dev.warren.producer.store.jdbc.StoreFixture;
 import dev.warren.producer.store.series.TaskCounts;
 import dev.warren.producer.store.series.TaskCounts.Count;
 import dev.warren.producer.store.series.TaskOutcome;
+import dev.warren.wire.TaskError;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
@@ -115,6 +116,21 @@ public abstract class ObserverContract {
 
   private List<StoredTask> list(TaskFilter filter) {
     return store.list(new TaskQuery(Set.of(), null, null, null, filter, null, 1000)).tasks();
+  }
+
+  @Test
+  void aWrappedPythonErrorIsTakenFromItsTrace() {
+    UUID id = UUID.randomUUID();
+    String trace =
+        "Traceback (most recent call last):\n  File \"w.py\", line 9\nTypeError: no text\n";
+    Map<String, String> fields =
+        Map.of("exception", "ExceptionWithTraceback()", "traceback", trace);
+
+    add(observer(10), List.of(event(id, "failed", 1, fields)));
+
+    assertThat(store.find(id).orElseThrow().error())
+        .extracting(TaskError::type, TaskError::message)
+        .containsExactly("TypeError", "no text");
   }
 
   @Test
