@@ -3,7 +3,7 @@ import { html, nothing, render } from "./lib/lit-html.js";
 import { Problem, get, optional, post, remove } from "./api.js";
 import { attempt, isOpen, say } from "./parts/dialogs.js";
 import { help, listen } from "./parts/keys.js";
-import { empty, settings } from "./parts/format.js";
+import { LOOPBACK, empty, settings } from "./parts/format.js";
 
 /** Fragment → module; the second one shows a single object. */
 const ROUTES = {
@@ -36,8 +36,6 @@ const REFUSALS = { 403: "Your key does not permit this page", 404: "Not found" }
 const LONGEST_PAUSE = 30_000;
 /** Scopes whose changes a read-only producer refuses. */
 const CHANGING = ["cancel", "operate", "admin"];
-/** The caller of a producer without keys, where nobody signs in. */
-const LOOPBACK = "loopback";
 
 /** What a page gets: its place in the fragment, its data, and a folder for its own state. */
 const page = { path: [], query: new URLSearchParams(), state: {}, data: null, fault: null, module: null };
@@ -185,7 +183,7 @@ function draw() {
           ${!page.me || page.me.scopes.includes("admin") ? html`<a href="#/audit">Audit</a>` : nothing}
           <a href="#/settings">Settings</a>
           <a href="../docs">REST API</a>
-          <button class="link" @click=${help}>Keys</button>
+          <button class="link" @click=${help}>Shortcuts</button>
           ${page.me?.features?.readOnly ? html`<span class="muted">Read-only</span>` : nothing}
           ${page.isSignedIn() ? html`<button @click=${signOut}>Sign out</button>` : nothing}
         </div>

@@ -3,7 +3,7 @@ import { html, nothing } from "../lib/lit-html.js";
 import { get, post } from "../api.js";
 import { title as name } from "../parts/bulk.js";
 import { ask } from "../parts/dialogs.js";
-import { chip, count, empty, number, time } from "../parts/format.js";
+import { caller, chip, count, empty, number, time } from "../parts/format.js";
 
 export const title = () => "Bulk operations";
 export const load = (page) => get("bulk", { limit: 50, cursor: page.query.get("cursor") });
@@ -13,6 +13,8 @@ const REASONS = {
   "part-of-group": "parts of groups",
   "arguments-removed": "without arguments",
 };
+
+const DONE = { cancel: "cancelled", retry: "submitted again", delete: "deleted" };
 
 const stop = (page, operation) =>
   ask({ title: "Stop this operation?", text: `${count(operation.done, "task")} stay changed. The others stay as they are.`, confirm: "Stop it", danger: true,
@@ -28,10 +30,10 @@ function row(page, operation) {
   return html`<tr>
     <td class="fit">${chip(operation.state)}</td>
     <td><a href=${`#/tasks${operation.filter && `?q=${encodeURIComponent(operation.filter)}`}`}>${name(operation)}</a>
-      <span class="sub">by ${operation.caller || "a caller without a name"}${operation.error ? `: ${operation.error}` : ""}</span></td>
+      <span class="sub">by ${caller(operation.caller)}${operation.error ? `: ${operation.error}` : ""}</span></td>
     <td class="nowrap">${operation.state === "RUNNING" && exact
       ? html`<progress max=${Math.max(value, handled, 1)} value=${handled} aria-label="Progress"></progress> ` : nothing}${number(operation.done)} of
-      ${number(value)}${exact ? "" : "+"}${left ? html`<span class="sub">skipped: ${left}</span>` : nothing}</td>
+      ${number(value)}${exact ? "" : "+"} ${DONE[operation.action]}${left ? html`<span class="sub">skipped: ${left}</span>` : nothing}</td>
     <td class="fit muted">${time(operation.startedAt)}</td>
     <td class="fit">${operation.state === "RUNNING" && page.may("operate") ? html`<button @click=${() => stop(page, operation)}>Stop</button>` : nothing}</td>
   </tr>`;

@@ -66,5 +66,7 @@ export function view(page, { errors }) {
       html`<a href=${href(one)} aria-current=${status === one ? "true" : nothing}>${label}</a>`)}</nav>
     <section class="card">${errors.length
       ? table(columns(page), errors, page)
-      : empty(`No ${TABS[status] ?? "such"} errors`, "Tasks that fail for good appear here, equal failures as one error.")}</section>`;
+      : empty(`No ${TABS[status] ?? "such"} errors`, "Tasks that fail for good appear here, equal failures as one error.")}</section>
+    <p class="muted">A ? stands for a value that may differ between failures. These are errors of tasks that were submitted over REST;
+      <a href="#/tasks?state=FAILED">failed tasks</a> also lists those of other programs, if the producer observes them.</p>`;
 }

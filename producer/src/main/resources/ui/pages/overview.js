@@ -37,7 +37,7 @@ export function view(page, { tiles, problems, charts, queues, failed }) {
       ${tile(number(tiles.running), "running", "#/tasks?state=STARTED")}
       ${tile(html`${number(slots.busy)}<small> / ${number(slots.all)}</small>`, "slots busy", "#/workers", !slots.all)}
       ${tile(number(tiles.waiting), "waiting", "#/queues")}
-      ${tile(short(tiles.oldestSeconds), "oldest waits", "#/tasks?state=QUEUED", tiles.oldestSeconds > 600)}
+      ${tile(short(tiles.oldestSeconds), "longest wait", "#/tasks?state=QUEUED", tiles.oldestSeconds > 600)}
       ${tile(number(tiles.scheduled), "scheduled", "#/tasks?state=SCHEDULED")}
       ${tile(number(tiles.failedLastHour), "failed in 1 hour", "#/tasks?state=FAILED&q=finished:<1h", tiles.failedLastHour > 0)}
       ${tile(number(tiles.deadLetters), "dead letters", "#/dead-letters", tiles.deadLetters > 0)}

@@ -2,7 +2,7 @@
 import { html, nothing } from "../lib/lit-html.js";
 import { get, optional, post } from "../api.js";
 import { ask } from "../parts/dialogs.js";
-import { card, chip, duration, empty, exactTime, facts, number, quoted, time } from "../parts/format.js";
+import { caller, card, chip, duration, empty, exactTime, facts, number, quoted, time } from "../parts/format.js";
 import { ranges, series, seriesCard } from "../parts/series.js";
 
 export const title = (page) => `Queue ${page.path[1]}`;
@@ -19,7 +19,7 @@ export async function load(page) {
 }
 
 const pause = (page, queue) =>
-  ask({ title: `Pause ${queue.name}?`, text: "Running tasks finish. Others wait until you resume the queue, also across restarts.", confirm: "Pause",
+  ask({ title: `Pause the queue “${queue.name}”?`, text: "Running tasks finish. Others wait until you resume the queue, also across restarts.", confirm: "Pause",
     fields: [{ name: "reason", label: "Reason (others see it)" }, { name: "minutes", label: "Minutes", type: "number", hint: "Empty: until you resume it" }],
     action: ({ reason, minutes }) => post(["queues", queue.name, "pause"],
       { ...(reason && { reason }), ...(minutes && { until: new Date(Date.now() + minutes * 60_000) }) }) }).then((done) => done && page.refresh());
@@ -44,7 +44,7 @@ export function view(page, { queue, load, chart, workers }) {
         ${pauseButton(page, queue)}
       </div>
     </div>
-    ${queue.paused ? html`<div class="notice"><span>Paused ${time(queue.paused.since)} by ${queue.paused.by ?? "an operator"}${
+    ${queue.paused ? html`<div class="notice"><span>Paused ${time(queue.paused.since)} by ${caller(queue.paused.by)}${
       queue.paused.reason ? `: ${queue.paused.reason}` : ""}${queue.paused.until ? `, until ${exactTime(queue.paused.until)}` : ""}.</span></div>` : nothing}
     <div class="columns">
       ${card("Now", html`<div class="body">${facts([

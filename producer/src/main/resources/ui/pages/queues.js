@@ -17,7 +17,7 @@ const bound = (one) => (one.maxLength
 const columns = (page) => ({
   name: { label: "Queue", kind: "name", by: (one) => one.name, cell: (one) => html`${named("queues", one.name)} ${one.paused ? chip("PAUSED") : nothing}` },
   waiting: figure("Waiting", (one) => one.size + (one.load?.outbox ?? 0), number),
-  bound: { label: "Bound", kind: "fit", cell: bound },
+  bound: { label: "Max. length", kind: "fit", cell: bound },
   oldest: figure("Oldest", (one) => one.load?.oldestSeconds, short),
   in: figure("In/s", (one) => one.load?.rate?.in, number),
   out: figure("Out/s", (one) => one.load?.rate?.out, number),
@@ -33,4 +33,6 @@ export const view = (page, { queues }) => html`
   <div class="head"><h1>Queues</h1></div>
   <section class="card">${queues.length
     ? table(columns(page), queues, page)
-    : empty("No queues", "A producer knows the queues of its settings: warren.queues.<name>")}</section>`;
+    : empty("No queues", "The producer's settings name none.")}</section>
+  <p class="muted">To add a queue, such as that of a Python worker, set <code>warren.queues.&lt;name&gt;.max-length</code> in the producer.
+    Due tasks were delayed or retried, and go first. Each slot of a worker is a consumer.</p>`;

@@ -4,7 +4,7 @@ import { events, get, optional, post, url } from "../api.js";
 import { attemptsCard } from "../parts/attempts.js";
 import { showCode } from "../parts/copy.js";
 import { ask, attempt } from "../parts/dialogs.js";
-import { FINAL, card, chip, code, duration, exactTime, facts, json, named, number, time } from "../parts/format.js";
+import { caller, FINAL, card, chip, code, duration, exactTime, facts, json, named, number, time } from "../parts/format.js";
 import { logs, watchLog } from "../parts/log.js";
 import { table } from "../parts/table.js";
 import { columns, labels, ranFor } from "../parts/task-columns.js";
@@ -96,7 +96,7 @@ const REASONS = {
   running: (one) => `It runs on ${one.worker ?? "a worker"}${one.runningFor ? `, for ${duration(one.runningFor)}` : ""}.`,
   scheduled: (one) => html`It is scheduled: due ${time(one.dueAt)}.`,
   "retry-wait": (one) => html`It waits for its next attempt, ${time(one.dueAt)}.`,
-  paused: (one) => `Its queue is paused${one.by ? ` by ${one.by}` : ""}${one.reason ? `: ${one.reason}` : ""}.`,
+  paused: (one) => `Its queue is paused${one.by ? ` by ${caller(one.by)}` : ""}${one.reason ? `: ${one.reason}` : ""}.`,
   "broker-unavailable": () => "The producer cannot reach the broker.",
   "broker-blocked": () => "The broker is short of memory or disk.",
   "queue-missing": () => "Its queue does not exist on the broker.",
@@ -104,10 +104,10 @@ const REASONS = {
   outbox: (one) => `It waits in the database; ${number(one.ahead ?? 0)} older tasks go first.`,
   "no-consumer": () => "No worker takes tasks from its queue.",
   "task-unknown": () => "No worker of its queue knows a task with this name.",
-  position: (one) => html`About ${number(one.ahead ?? 0)} tasks are ahead of it.${one.expectedStart ? html` It starts about ${time(one.expectedStart)}.` : nothing}`,
+  position: (one) => html`About ${number(one.ahead ?? 0)} tasks are ahead of it.${one.expectedStart ? html` At the recent rate, it starts ${time(one.expectedStart)}.` : nothing}`,
   busy: (one) => html`All ${one.slots ?? ""} slots of its queue are busy.${(one.longest ?? []).map(({ id, task, seconds }) =>
-    html` <a href=${`#/tasks/${id}`}>${task}</a> runs for ${duration(seconds)}.`)}`,
-  prefetched: (one) => `Worker ${one.worker ?? ""} holds it and starts it next.`,
+    html` <a href=${`#/tasks/${id}`}>${task}</a> has been running for ${duration(seconds)}.`)}`,
+  prefetched: (one) => `Worker ${one.worker ?? ""} has received it.`,
   "put-off": () => "A limit or a delay of a worker holds it back.",
   searching: () => "It was not heard of for a while. The producer searches for it.",
 };
@@ -178,10 +178,10 @@ export function view(page, { task, attempts, why, same, related }) {
     <div class="columns">
       ${card("Task", html`<div class="body">${facts([
         ["Id", html`<code>${task.id}</code>`],
-        ["Submitted by", isObserved ? "another program" : null],
+        ["Submitted by", isObserved ? "another program; only that program can run it again" : null],
         ["Queue", isObserved ? task.queue : named("queues", task.queue)],
         ["Group", task.group ? html`<a href=${`#/groups/${task.group.id}`}>${task.group.id}</a>` : null],
-        ["Runs again", task.retryOf ? html`<a href=${`#/tasks/${task.retryOf}`}>${task.retryOf}</a>` : null],
+        ["Retry of", task.retryOf ? html`<a href=${`#/tasks/${task.retryOf}`}>${task.retryOf}</a>` : null],
         ["Schedule", task.schedule ? html`<a href=${`#/schedules/${encodeURIComponent(task.schedule)}`}>${task.schedule}</a>, ${exactTime(task.scheduledFor)}` : null],
         ["Submitted", time(task.submittedAt)],
         ["Due", task.dueAt ? time(task.dueAt) : null],

@@ -158,7 +158,7 @@ export function view(page, data) {
   return html`
     <div class="head"><h1>Tasks</h1></div>
     ${tabs(page, counts)} ${filters(page)}
-    ${wrong ? nothing : html`<div class="low">${seriesCard(page, observes(page) ? "Over time, of all programs" : "Over time", chart, ranges(page))}</div>`}
+    ${wrong ? nothing : html`<div class="low">${seriesCard(page, observes(page) ? "Tasks over time, from all sources" : "Tasks over time", chart, ranges(page))}</div>`}
     ${dropped ? html`<p class="muted">This producer has left out ${count(dropped, "task")} of other programs since its start.</p>` : nothing}
     ${card("Newest first", tasks.length ? table(shown, tasks) : none(page, data), tools(page, tasks))}
     <div class="head">

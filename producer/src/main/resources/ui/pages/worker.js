@@ -16,7 +16,7 @@ const COMMANDS = {
   add_consumer: { label: "Add a queue", fields: [{ name: "queue", label: "Queue" }] },
   cancel_consumer: { label: "Leave a queue", fields: [{ name: "queue", label: "Queue" }] },
   rate_limit: { label: "Limit a rate", fields: [taskName, { name: "rate_limit", label: "Rate", hint: "Such as 10/s or 100/m. 0 removes the limit" }] },
-  time_limit: { label: "Limit a time", fields: [taskName, seconds("soft", "Soft time limit in seconds"), seconds("hard", "Time limit in seconds")] },
+  time_limit: { label: "Set time limits", fields: [taskName, seconds("soft", "Soft time limit in seconds"), seconds("hard", "Time limit in seconds")] },
   shutdown: { label: "Stop", text: "It finishes what runs, and stops. Whatever started it may start it again.", danger: true },
 };
 

@@ -6,7 +6,7 @@ import { count, duration, quoted } from "./format.js";
 
 const ACTIONS = {
   cancel: { label: "Cancel all", verb: "Cancel", after: "", text: "Tasks that run are interrupted. The others do not begin.", scopes: ["operate", "cancel"], danger: true },
-  retry: { label: "Run all again", verb: "Run", after: " again", text: "Each one becomes a new task with the same arguments. The old ones stay.", scopes: ["operate", "submit"] },
+  retry: { label: "Run all again", verb: "Run", after: " again", text: "Each one becomes a new task with the same arguments. The old ones stay. Tasks that have already run again are left out.", scopes: ["operate", "submit"] },
   delete: { label: "Delete all", verb: "Delete", after: "", text: "Their arguments, results and errors are lost for good.", scopes: ["operate", "cancel"], danger: true },
 };
 const UNFINISHED = ["SCHEDULED", "QUEUED", "STARTED", "RETRYING"];
@@ -31,7 +31,7 @@ export async function start(action, filter) {
   const tasks = value ? `${exact ? "" : "more than "}${count(value, "task")}` : "all tasks that a longer search finds";
   const operation = await ask({
     title: `${verb} ${tasks}${after}?`,
-    text: html`<span class="muted">Filter:</span> <code>${filter}</code><br />${text} Only tasks of the REST API count.
+    text: html`<span class="muted">Filter:</span> <code>${filter}</code><br />${text} This applies only to tasks that were submitted over REST.
       ${value > 100 ? `This takes ${exact ? "about" : "more than"} ${duration(value / 100)}; you can stop it.` : nothing}`,
     confirm: `${verb} them${after}`,
     danger,

@@ -132,3 +132,7 @@ export const facts = (pairs) =>
 export const empty = (title, text) => html`<div class="empty"><b>${title}</b><span>${text}</span></div>`;
 export const card = (title, body, actions = nothing) =>
   html`<section class="card"><header><h2>${title}</h2>${actions}</header>${body}</section>`;
+
+/** The name of all callers of a producer that has no keys. */
+export const LOOPBACK = "loopback";
+export const caller = (name) => (name === LOOPBACK ? "a local user" : name || "a caller without a name");

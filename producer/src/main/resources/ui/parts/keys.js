@@ -18,7 +18,7 @@ const MEANINGS = {
   "?": "this list",
 };
 
-export const help = () => ask({ title: "Keys", text: facts(Object.entries(MEANINGS).map(([key, text]) => [html`<kbd>${key}</kbd>`, text])) });
+export const help = () => ask({ title: "Keyboard shortcuts", text: facts(Object.entries(MEANINGS).map(([key, text]) => [html`<kbd>${key}</kbd>`, text])) });
 
 const row = () => document.activeElement.closest("tr, details.card");
 const choose = () => row()?.querySelector("input[type=checkbox]")?.click();

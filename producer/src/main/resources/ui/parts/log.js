@@ -57,7 +57,7 @@ function content(log) {
     if (log.unavailable || log.fault) return hint(`The log is not available while the task runs: ${log.unavailable ?? log.fault}`);
     return log.running
       ? hint("It has logged nothing yet.")
-      : hint("There are no lines. Workers return those of failed attempts, from INFO on; warren.worker.capture-logs=all returns all.");
+      : hint("This attempt has no log. Workers keep INFO and above for failed attempts, and for all attempts with warren.worker.capture-logs=all.");
   }
   const time = clockTime();
   return html`${log.truncated ? hint("Older lines are missing.") : nothing}${log.fault ? hint(`New lines may be missing: ${log.fault}`) : nothing}

@@ -46,11 +46,11 @@ export function seriesCard(page, title, answer, actions = nothing) {
     name: LABELS[name] ?? name,
     colour: by === "outcome" ? COLOURS[name] : `c${i}`,
     values,
-    all: isCount ? number(tasks) : format(values.findLast((value) => value !== null)),
+    all: isCount ? number(tasks) : `latest ${format(values.findLast((value) => value !== null))}`,
   }));
   const at = (all[0]?.values ?? []).map((_, i) => Date.parse(answer.from) + i * stepSeconds * 1000);
   const charts = (page.state.charts ??= {});
-  const note = isCount ? `tasks per ${step(stepSeconds)}` : "95 % took at most";
+  const note = isCount ? `tasks per ${step(stepSeconds)}` : `95th percentile per ${step(stepSeconds)}, ±20 %`;
   return card(
     title,
     html`<div class="body">

@@ -77,7 +77,7 @@ final class DemoTasks {
    */
   @Task("demo.fail")
   public void fail(Optional<String> message) {
-    log.info("This task fails on purpose");
+    log.info("This task fails on purpose{}", message.map(": "::concat).orElse(""));
     throw new IllegalStateException(message.orElse("this task always fails"));
   }
 }

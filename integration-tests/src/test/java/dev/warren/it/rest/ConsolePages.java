@@ -37,7 +37,7 @@ import tools.jackson.databind.json.JsonMapper;
 abstract class ConsolePages {
 
   /** Each name and value has it. */
-  private static final String MARKUP = "<img src=x onerror=alert(1)>";
+  static final String MARKUP = "<img src=x onerror=alert(1)>";
 
   static final String QUEUE = TestBroker.uniqueName("console");
   private static final String MARKED_QUEUE = QUEUE + MARKUP;

@@ -62,10 +62,11 @@ class ConsoleTest extends ConsolePages {
   }
 
   @Test
-  void aFailedTaskShowsWhatItHasLogged() {
-    run("demo.fail", "[]");
+  void aFailedTaskShowsWhatItHasLoggedAsText() {
+    run("demo.fail", "[\"" + MARKUP + "\"]");
 
-    browser.awaitText("DemoTasks: This task fails on purpose");
+    browser.awaitText("DemoTasks: This task fails on purpose: " + MARKUP);
+    assertThat(browser.count("main img")).isZero();
     assertThat(browser.count("svg.span.bad")).as("bars of attempts").isEqualTo(1);
   }
 
