@@ -6,7 +6,6 @@ import com.rabbitmq.client.AMQP.BasicProperties;
 import com.rabbitmq.client.GetResponse;
 import dev.warren.it.journal.Journal;
 import dev.warren.it.journal.JournalWorker;
-import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.EmbeddedProducer;
 import dev.warren.it.kit.EmbeddedWorker;
@@ -18,13 +17,11 @@ import dev.warren.it.kit.WorkerProcess;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /** A task that no worker knows waits for one that does, for a while. */
-@Tag(Ci.SECOND_PASS)
 class UnknownTaskTest {
 
   private final String uri = TestBroker.shared().uri();

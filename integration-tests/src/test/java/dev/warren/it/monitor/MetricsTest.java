@@ -2,7 +2,6 @@ package dev.warren.it.monitor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.FreePort;
 import dev.warren.it.kit.ProducerProcess;
@@ -25,7 +24,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -33,7 +31,6 @@ import org.junit.jupiter.api.io.TempDir;
  * The dashboard, the alerts and the documentation name only metrics that exist. A real Prometheus
  * scrapes them, and fires the alerts.
  */
-@Tag(Ci.SECOND_PASS)
 class MetricsTest {
 
   private static final Pattern NAME = Pattern.compile("\\bwarren_[a-z_]+[a-z]");
