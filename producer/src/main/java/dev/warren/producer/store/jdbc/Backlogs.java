@@ -29,23 +29,24 @@ public final class Backlogs {
   private static final String IS_DUE =
       "(due_at is null or due_at <= :now) and publish_at <= :attempt";
 
-  private static final String COUNTS =
+  static final String COUNTS =
       """
       select queue,
         count(case when %s then 1 end) as due,
         count(case when due_at > :now and due_at <= :soon then 1 end) as soon,
         count(case when due_at > :now then 1 end) as later,
         min(case when %s then coalesce(due_at, submitted_at) end) as oldest
-      from task where publish_at is not null group by queue
+      from task where publish_at %s group by queue
       """
-          .formatted(IS_DUE, IS_DUE);
+          .formatted(IS_DUE, IS_DUE, SqlValues.IS_SET);
 
-  private static final String OLDEST =
+  static final String OLDEST =
       """
       select case when eta > submitted_at then eta else submitted_at end as due from task
-      where queue = :queue and publish_at is null and heard_at is not null and state = 'QUEUED'
-      order by heard_at limit 1
-      """;
+      where queue = :queue and publish_at is null and heard_at %s and state = 'QUEUED'
+      order by queue, heard_at limit 1
+      """
+          .formatted(SqlValues.IS_SET);
 
   private static final String EARLIER =
       "select count(*) from (select 1 from task where queue = :queue and publish_at < :than"

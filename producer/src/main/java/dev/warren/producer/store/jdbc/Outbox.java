@@ -50,6 +50,14 @@ final class Outbox {
       "select %s, args, kwargs from task join task_content on task_id = id where id = any(:ids)"
           .formatted(TaskRows.COLUMNS);
 
+  static final String SILENT =
+      """
+      select id, queue, heard_at, generation from task
+      where queue = :queue and heard_at %s and heard_at < :before and publish_at is null
+      order by queue, heard_at limit :limit
+      """
+          .formatted(SqlValues.IS_SET);
+
   private static final int MOST_SCANS = 1000;
 
   private final Database database;
@@ -206,9 +214,7 @@ final class Outbox {
 
   List<Silent> silent(String queue, Instant before, int limit) {
     return database
-        .sql(
-            "select id, queue, heard_at, generation from task where queue = :queue"
-                + " and heard_at < :before and publish_at is null order by heard_at limit :limit")
+        .sql(SILENT)
         .param("queue", queue)
         .param("before", SqlValues.time(before))
         .param("limit", limit)

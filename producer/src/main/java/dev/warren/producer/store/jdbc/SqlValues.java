@@ -11,6 +11,12 @@ import org.springframework.jdbc.support.SqlArrayValue;
 /** Values of named parameters, in the types that H2 and PostgreSQL both accept. */
 final class SqlValues {
 
+  /**
+   * Follows a column of timestamps, in place of {@code is not null}. Only with a lower bound does
+   * H2 skip the nulls in an index, and each finished task has left one there.
+   */
+  static final String IS_SET = ">= timestamp with time zone '1970-01-01 00:00:00+00'";
+
   private SqlValues() {}
 
   static OffsetDateTime time(Instant timestamp) {
