@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The task of a caller who submits it and waits for its end in one request. The watch begins before
- * the task can run, so no read of the database is needed. A waiting call holds no thread.
+ * the task can run, so no read of the database is needed.
  */
 final class AwaitedTask implements Watcher<StoredTask> {
 

@@ -29,7 +29,6 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
-import org.springframework.web.context.request.async.DeferredResult;
 
 /** Submits the call of a finished task again, as a new task. The finished task never changes. */
 @RestController
@@ -67,8 +66,7 @@ final class RetryController {
               mediaType = MediaType.APPLICATION_JSON_VALUE,
               schema = @Schema(ref = SchemaNames.CHANGED_TASK)))
   @SubmitsWork
-  DeferredResult<ResponseEntity<TaskView>> retry(
-      @PathVariable String id, HttpServletRequest request) {
+  @Nullable ResponseEntity<TaskView> retry(@PathVariable String id, HttpServletRequest request) {
     UUID task = Parameters.id(id);
     InflightBytes.Share memory = inflight.open();
     try {
@@ -80,7 +78,7 @@ final class RetryController {
           changed == null ? again(earlier, idempotency) : submissions.submit(changed, idempotency);
       submitted.whenComplete((done, failure) -> memory.close());
       String queue = changed == null ? earlier.queue() : changed.queue();
-      return answers.to(request, queue, submitted, Duration.ZERO);
+      return answers.to(request, queue, submitted, Duration.ZERO, () -> {});
     } catch (RuntimeException | Error e) {
       memory.close();
       throw e;

@@ -14,50 +14,102 @@ import jakarta.servlet.http.HttpServletRequest;
 import java.net.URI;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
 import org.springframework.stereotype.Component;
 import org.springframework.web.context.request.async.DeferredResult;
+import org.springframework.web.context.request.async.WebAsyncUtils;
+import org.springframework.web.method.support.ModelAndViewContainer;
 
-/** Answers to callers who submit a task. Thread-safe. */
+/**
+ * Answers to callers who submit a task. Thread-safe.
+ *
+ * <p>An asynchronous answer passes through all filters and Spring MVC a second time. So up to
+ * {@value #MOST_HELD} requests keep their threads for {@link #HOLD}, in which most outcomes arrive.
+ * All other requests wait without a thread.
+ */
 @Component
 final class SubmitAnswers {
 
   /** {@link Submissions} answers in time; this limit only applies if it fails to. */
   private static final Duration LIMIT = Duration.ofSeconds(30);
 
+  private static final Duration HOLD = Duration.ofMillis(250);
+  private static final int MOST_HELD = 64;
+
+  private final Semaphore held = new Semaphore(MOST_HELD);
   private final WarrenSettings settings;
 
   SubmitAnswers(WarrenSettings settings) {
     this.settings = settings;
   }
 
-  /** Answers when the outcome is known, without holding a thread. */
-  DeferredResult<ResponseEntity<TaskView>> to(
+  /**
+   * Answers when the outcome is known.
+   *
+   * @param whenOver runs at the end of a request that continues without its thread
+   * @return null if the request continues without its thread
+   */
+  @Nullable ResponseEntity<TaskView> to(
       HttpServletRequest request,
       String queue,
       CompletableFuture<Submitted> submitted,
-      Duration wait) {
+      Duration wait,
+      Runnable whenOver) {
     String tasks = request.getContextPath() + TaskController.PATH;
+    Submitted prompt = awaitBriefly(queue, submitted);
+    if (prompt != null) {
+      return answer(prompt, wait, tasks);
+    }
     DeferredResult<ResponseEntity<TaskView>> answer =
         new DeferredResult<>(LIMIT.plus(wait).toMillis());
     answer.onTimeout(() -> answer.setErrorResult(ProblemAdvice.outcomeUnknown()));
+    answer.onCompletion(whenOver);
     submitted.whenComplete(
         (done, failure) -> {
           if (done == null) {
             answer.setErrorResult(problem(queue, failure));
           } else {
-            boolean isFinal = !wait.isZero() && done.task().state().isFinished();
-            answer.setResult(answer(isFinal ? HttpStatus.OK : HttpStatus.ACCEPTED, done, tasks));
+            answer.setResult(answer(done, wait, tasks));
           }
         });
-    return answer;
+    try {
+      WebAsyncUtils.getAsyncManager(request)
+          .startDeferredResultProcessing(answer, new ModelAndViewContainer());
+    } catch (Exception e) {
+      throw ProblemAdvice.internal(e);
+    }
+    return null;
   }
 
-  private static ResponseEntity<TaskView> answer(
-      HttpStatus status, Submitted submitted, String tasks) {
+  /** The accepted task; null if its outcome is still open. */
+  private @Nullable Submitted awaitBriefly(String queue, CompletableFuture<Submitted> submitted) {
+    if (!held.tryAcquire()) {
+      return null;
+    }
+    try {
+      return submitted.get(HOLD.toMillis(), TimeUnit.MILLISECONDS);
+    } catch (ExecutionException e) {
+      throw problem(queue, e.getCause());
+    } catch (TimeoutException e) {
+      return null;
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return null;
+    } finally {
+      held.release();
+    }
+  }
+
+  private static ResponseEntity<TaskView> answer(Submitted submitted, Duration wait, String tasks) {
     StoredTask task = submitted.task();
+    HttpStatus status =
+        !wait.isZero() && task.state().isFinished() ? HttpStatus.OK : HttpStatus.ACCEPTED;
     ResponseEntity.BodyBuilder answer =
         ResponseEntity.status(status).location(URI.create(tasks + "/" + task.id()));
     if (submitted.repeated()) {

@@ -27,9 +27,8 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
-import org.springframework.web.context.request.async.DeferredResult;
 
-/** Accepts tasks. No call holds a thread while it waits for database and broker. */
+/** Accepts tasks. {@link SubmitAnswers} decides how a call waits for database and broker. */
 @RestController
 @RequestMapping(path = TaskController.PATH, produces = MediaType.APPLICATION_JSON_VALUE)
 final class SubmitController {
@@ -72,7 +71,7 @@ final class SubmitController {
               mediaType = MediaType.APPLICATION_JSON_VALUE,
               schema = @Schema(ref = SchemaNames.NEW_TASK)))
   @SubmitsWork
-  DeferredResult<ResponseEntity<TaskView>> submit(
+  @Nullable ResponseEntity<TaskView> submit(
       @Parameter(description = "how long to wait for the task's end: as 10, 10s or 500ms")
           @RequestParam(required = false)
           @Nullable String wait,
@@ -87,10 +86,7 @@ final class SubmitController {
       CompletableFuture<Submitted> submitted =
           submissions.submit(task, idempotency, awaited::watch);
       submitted.whenComplete((done, failure) -> memory.close());
-      DeferredResult<ResponseEntity<TaskView>> answer =
-          answers.to(request, task.queue(), awaited.finished(submitted), limit);
-      answer.onCompletion(awaited::cancel);
-      return answer;
+      return answers.to(request, task.queue(), awaited.finished(submitted), limit, awaited::cancel);
     } catch (RuntimeException | Error e) {
       memory.close();
       throw e;

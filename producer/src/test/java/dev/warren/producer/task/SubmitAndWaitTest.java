@@ -2,6 +2,7 @@ package dev.warren.producer.task;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.warren.producer.capacity.NotAcceptedException;
 import dev.warren.producer.capacity.NotAcceptedException.Reason;
 import dev.warren.producer.result.TaskWatch;
 import dev.warren.producer.store.StoredTask;
@@ -113,6 +114,28 @@ class SubmitAndWaitTest {
   @Test
   void aRefusalDoesNotWait() throws Exception {
     dispatch.refuses(Reason.QUEUE_FULL);
+
+    post("?wait=30s").isProblem(429, "queue-full");
+  }
+
+  @Test
+  void aCallerWhoWaitsLongerThanItsThreadIsHeldGetsTheSameAnswer() throws Exception {
+    Answer answer = post("?wait=600ms");
+
+    assertThat(answer.status()).isEqualTo(202);
+    assertThat(answer.json().path("state").asString()).isEqualTo("QUEUED");
+    assertThat(answer.header("Cache-Control")).isEqualTo("no-store");
+  }
+
+  @Test
+  void aLateRefusalIsAProblemToo() throws Exception {
+    dispatch
+        .answersLater()
+        .completeAsync(
+            () -> {
+              throw new NotAcceptedException(Reason.QUEUE_FULL, "full");
+            },
+            CompletableFuture.delayedExecutor(600, TimeUnit.MILLISECONDS));
 
     post("?wait=30s").isProblem(429, "queue-full");
   }
