@@ -5,12 +5,14 @@ import dev.warren.wire.codec.Decoded.Reason;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
 import tools.jackson.core.exc.StreamConstraintsException;
 import tools.jackson.core.json.JsonFactory;
 import tools.jackson.core.json.JsonReadFeature;
@@ -27,6 +29,7 @@ import tools.jackson.databind.ValueSerializer;
 import tools.jackson.databind.cfg.JsonNodeFeature;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.module.SimpleModule;
+import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.ser.ValueSerializerModifier;
 
@@ -171,8 +174,19 @@ public final class Json {
       case VALUE_NULL -> NODES.nullNode();
       case VALUE_TRUE -> NODES.booleanNode(true);
       case VALUE_FALSE -> NODES.booleanNode(false);
+      case START_ARRAY -> array(parser);
       default -> values.readValue(parser);
     };
+  }
+
+  private JsonNode array(JsonParser parser) {
+    parser.nextToken();
+    List<JsonNode> elements =
+        IntegerNodes.isAtInteger(parser) ? new IntegerNodes(parser) : new ArrayList<>();
+    for (; parser.currentToken() != JsonToken.END_ARRAY; parser.nextToken()) {
+      elements.add(value(parser));
+    }
+    return new ArrayNode(NODES, elements);
   }
 
   /** Returns the JSON in a message, or the reason why there is none. */

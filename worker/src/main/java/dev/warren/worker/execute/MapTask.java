@@ -21,6 +21,11 @@ final class MapTask implements TaskHandler {
   static final String MAP = "celery.map";
   static final String STARMAP = "celery.starmap";
 
+  /**
+   * A large chunk reports its progress in so many steps: a report costs as much as a small item.
+   */
+  private static final int MOST_REPORTS = 1000;
+
   private final TaskRegistry registry;
   private final boolean star;
 
@@ -71,6 +76,8 @@ final class MapTask implements TaskHandler {
     List<@Nullable Object> results = new ArrayList<>(items.size());
     TaskHandler handler = registry.handler(task);
     ThreadState clean = ThreadState.now();
+    int step = 1 + (items.size() - 1) / MOST_REPORTS;
+    int nextReport = step;
     for (JsonNode item : items) {
       if (itemsContext.takeInterrupt()) { // ignores an interrupt that an item left behind
         throw new ChunkFailedException(new InterruptedException(), results);
@@ -84,7 +91,10 @@ final class MapTask implements TaskHandler {
       } finally {
         clean.restore();
       }
-      context.progress(results.size(), items.size());
+      if (results.size() == nextReport) {
+        context.progress(results.size(), items.size());
+        nextReport = Math.min(nextReport + step, items.size());
+      }
     }
     return results;
   }

@@ -12,6 +12,7 @@ import dev.warren.worker.TaskContext;
 import dev.warren.worker.execute.Outcome.Kind;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -254,6 +255,19 @@ class ThreadExecutorTest {
     Map<String, Object> unknown = Map.of("task", Map.of("task", "nope"), "it", List.of(1));
 
     assertThat(run("celery.map", List.of(), unknown).kind()).isEqualTo(Kind.UNKNOWN_TASK);
+  }
+
+  @Test
+  void aLargeMapReportsItsProgressInAtMostAThousandSteps() {
+    run(
+        "celery.map",
+        List.of(),
+        Map.of("task", Map.of("task", "positive"), "it", Collections.nCopies(1001, 1)));
+
+    assertThat(reports)
+        .hasSize(501)
+        .startsWith(new Progress(2, 1001))
+        .endsWith(new Progress(1001, 1001));
   }
 
   @Test
