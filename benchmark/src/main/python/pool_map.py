@@ -8,6 +8,8 @@ import multiprocessing
 import sys
 import time
 
+from rounds import result_line
+
 
 def same(item):
     return item
@@ -22,9 +24,7 @@ def measure(pool, items, seconds):
         then = time.perf_counter()
         taken.append(then - now)
         now = then
-    taken.sort()
-    micros = [round(1e6 * taken[int(share * len(taken))]) for share in (0.5, 0.99)]
-    return f"result {len(taken) * len(items)} {now - began:.6f} {micros[0]} {micros[1]} 0"
+    return result_line(len(taken) * len(items), now - began, taken)
 
 
 def main():

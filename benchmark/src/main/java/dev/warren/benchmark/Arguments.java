@@ -46,7 +46,12 @@ record Arguments(Map<String, String> values) {
 
   /** The broker's process, if it is on this machine and known. */
   @Nullable ProcessHandle brokerProcess() {
-    String pid = values.get("broker-pid");
+    return process("broker-pid");
+  }
+
+  /** The process whose id an argument has, if it is on this machine. */
+  @Nullable ProcessHandle process(String name) {
+    String pid = values.get(name);
     return pid == null ? null : ProcessHandle.of(Long.parseLong(pid)).orElse(null);
   }
 
@@ -57,6 +62,23 @@ record Arguments(Map<String, String> values) {
       throw new IllegalArgumentException(BROKER + " is not set; see benchmark/run");
     }
     return value;
+  }
+
+  /** The build of the project. */
+  Build build() {
+    return new Build(root(), false);
+  }
+
+  /** The build that {@code --before} names, if any, and the build of the project. */
+  List<Build> builds() {
+    String before = text("before");
+    return before == null ? List.of(build()) : List.of(new Build(Path.of(before), true), build());
+  }
+
+  /** The command that runs one of the benchmark's Python scripts. */
+  List<String> python(String script, String argument) {
+    Path file = root().resolve("benchmark/src/main/python").resolve(script);
+    return List.of(text("python", "python3"), "-B", file.toString(), argument);
   }
 
   /** Where the project is. */

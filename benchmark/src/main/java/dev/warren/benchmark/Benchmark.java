@@ -26,8 +26,8 @@ import org.springframework.boot.SpringApplication;
  * {@code benchmark/run} starts a broker and a PostgreSQL and runs this. Arguments, each {@code
  * --name=value}: {@code broker} (an AMQP URI; required), {@code postgres} (a JDBC URL with user and
  * password; left out if absent), {@code connections} (32), {@code rounds} (5), {@code seconds} of a
- * round (5), {@code items} of the group (100000; 0: no groups), {@code root} (where the project is;
- * the working directory).
+ * round (5), {@code warm-up} in seconds (10), {@code before} (another checkout), {@code items} of
+ * the group (100000; 0: no groups), {@code root} (where the project is; the working directory).
  *
  * <p>With {@code throughput}, {@code items}, {@code map}, {@code isolation}, {@code scale}, {@code
  * backlog} or {@code footprint} as the first argument: {@link ThroughputBenchmark}, {@link
@@ -41,7 +41,7 @@ public final class Benchmark {
   private static final String POSTS = "POST /api/v1/tasks";
   private static final String H2 = "Warren, H2";
   private static final String POSTGRES = "Warren, PostgreSQL";
-  private static final Duration WARM_UP = Duration.ofSeconds(10);
+
   private static final String TASK =
       "{\"task\":\"text.word_count\",\"args\":[\"the quick brown fox jumps over the lazy dog\"]}";
 
@@ -86,6 +86,7 @@ public final class Benchmark {
               arguments.text("queue", "raw"),
               arguments.text("type", "classic"),
               RawRelay.Pace.valueOf(arguments.text("pace", "TUNED")));
+      case DatabaseJobs.ROLE -> DatabaseJobs.work(arguments);
       case "throughput" -> new ThroughputBenchmark(arguments).run();
       case "items" -> new ItemsBenchmark(arguments).run();
       case "map" -> new MapBenchmark(arguments).run();
@@ -126,25 +127,26 @@ public final class Benchmark {
                 "spring.rabbitmq.publisher-confirm-type", "correlated",
                 "spring.rabbitmq.publisher-returns", "true",
                 "spring.rabbitmq.cache.channel.size", "64")));
-    servers.put(
-        H2, producer("h2", Map.of("warren.producer.data", folder.resolve("h2").toString())));
     String url = arguments.text("postgres");
-    if (url != null) {
-      servers.put(POSTGRES, producer("pg", Map.of("spring.datasource.url", url)));
+    for (Build build : arguments.builds()) {
+      String data = folder.resolve(build.name("h2")).toString();
+      servers.put(build.title(H2), producer(build, "h2", Map.of("warren.producer.data", data)));
+      if (url != null) {
+        servers.put(build.title(POSTGRES), producer(build, "pg", build.postgres(url)));
+      }
     }
     for (Server server : servers.values()) {
       server.awaitAnswer("/api/v1/queues");
     }
   }
 
-  private Server producer(String name, Map<String, String> database) throws IOException {
+  private Server producer(Build build, String kind, Map<String, String> database)
+      throws IOException {
+    String name = build.name(kind);
     Map<String, String> settings = new LinkedHashMap<>(database);
     settings.put("warren.default-queue", "bench-" + name);
     settings.put("warren.queues." + groupQueue(name) + ".type", "classic");
-    return start(
-        name,
-        List.of("-jar", root.resolve("producer/target/warren-producer-app.jar").toString()),
-        settings);
+    return start(name, build.producer(), settings);
   }
 
   private static String groupQueue(String name) {
@@ -165,7 +167,7 @@ public final class Benchmark {
     Duration time = Duration.ofSeconds(arguments.number("seconds", 5));
     Hammer hammer = new Hammer(connections, TASK);
     for (Server server : servers.values()) {
-      hammer.hit(server.address(), WARM_UP);
+      hammer.hit(server.address(), Duration.ofSeconds(arguments.number("warm-up", 10)));
     }
     Map<String, List<Latencies>> measured = new LinkedHashMap<>();
     for (int round = 0; round < arguments.number("rounds", 5); round++) {

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * Measures the other ways to have tasks run, in turns with the tuned relay with 1,000 tasks in
@@ -17,20 +18,30 @@ import java.util.Map;
  * <p>Arguments: {@code broker}, {@code broker-pid}, {@code types}, {@code rounds}, {@code seconds},
  * {@code warm-up}, {@code slots}, {@code json} as {@link ThroughputBenchmark}'s; {@code items} of a
  * map (100000) and of a group ({@code group-items}, 10000), {@code callers} over REST (32), {@code
- * postgres} (a JDBC URL for the producer; without it H2), {@code root}.
+ * postgres} (a JDBC URL for the producer; without it H2), {@code root}, {@code before} (another
+ * checkout), {@code sides} (map,imap,rest-task,rest-wait,rest-group).
  */
 final class ItemsBenchmark {
 
   private static final int WINDOW = 1_000;
+
+  /** Enough for the relay, while a producer needs a minute. */
+  private static final Duration RELAY_WARM_UP = Duration.ofSeconds(8);
 
   private final Arguments arguments;
   private final Path folder;
   private final Workers workers;
   private final Report report = new Report("items");
   private final List<RemoteClient> clients = new ArrayList<>();
+  private final Map<Build, Server> producers = new LinkedHashMap<>();
 
   /** A side, and how many items it sends at a time. */
   private record Sized(SideRounds side, int size) {}
+
+  /**
+   * A way to have tasks run: its kind of client and worker, and the items that it sends at a time.
+   */
+  private record Way(String title, String client, Workers.Kind worker, int size) {}
 
   ItemsBenchmark(Arguments arguments) throws IOException {
     this.arguments = arguments;
@@ -42,25 +53,26 @@ final class ItemsBenchmark {
     System.out.println("Logs and data: " + folder);
     try (workers) {
       List<String> types = arguments.list("types", "classic,quorum");
-      try (Server producer = producer(types)) {
-        producer.awaitAnswer("/api/v1/queues");
-        for (String type : types) {
-          measure(type, producer);
-        }
-        producer.mustBeAlive();
+      for (Build build : arguments.builds()) {
+        producers.put(build, producer(build, types).awaitAnswer("/api/v1/queues"));
       }
+      for (String type : types) {
+        measure(type);
+      }
+      producers.values().forEach(Server::mustBeAlive);
     } finally {
       clients.forEach(RemoteClient::close);
+      producers.values().forEach(Server::close);
     }
     report.write(arguments);
   }
 
-  private void measure(String type, Server producer) throws Exception {
-    List<Sized> sides = sides(type, producer);
+  private void measure(String type) throws Exception {
+    List<Sized> sides = sides(type);
     workers.awaitAll();
     Duration warmUp = Duration.ofSeconds(arguments.number("warm-up", 10));
     for (Sized one : sides) {
-      one.side.warmUp(one.size, warmUp);
+      one.side.warmUp(one.size, one == sides.get(0) ? RELAY_WARM_UP : warmUp);
     }
     int rounds = arguments.number("rounds", 5);
     Duration time = Duration.ofSeconds(arguments.number("seconds", 5));
@@ -83,75 +95,69 @@ final class ItemsBenchmark {
     }
   }
 
-  private List<Sized> sides(String type, Server producer) throws IOException {
-    List<Sized> sides = new ArrayList<>();
-    sides.add(new Sized(side(RawRelay.TITLE, "tuned", type, Workers.Kind.TUNED), WINDOW));
+  private List<Way> ways() {
     int items = arguments.number("items", 100_000);
-    sides.add(
-        new Sized(
-            side("`map` of %,d items".formatted(items), "map", type, Workers.Kind.THREAD), items));
-    sides.add(new Sized(side("`imapUnordered`", "imap", type, Workers.Kind.THREAD), 1));
-    sides.add(
-        new Sized(side("`imapUnordered`, chunks of 100", "imap", type, Workers.Kind.THREAD), 100));
     int callers = arguments.number("callers", 32);
     int group = arguments.number("group-items", 10_000);
     String single = "REST, single tasks, %d callers that wait".formatted(callers);
-    sides.add(new Sized(rest(single, "rest-task", type, producer), callers));
-    sides.add(
-        new Sized(rest(single + " in the same request", "rest-wait", type, producer), callers));
     String groups = "REST, groups of %,d items".formatted(group);
-    sides.add(new Sized(rest(groups, "rest-group", type, producer), group));
+    return List.of(
+        new Way("`map` of %,d items".formatted(items), "map", Workers.Kind.THREAD, items),
+        new Way("`imapUnordered`", "imap", Workers.Kind.THREAD, 1),
+        new Way("`imapUnordered`, chunks of 100", "imap", Workers.Kind.THREAD, 100),
+        new Way(single, "rest-task", Workers.Kind.PACKAGED, callers),
+        new Way(single + " in the same request", "rest-wait", Workers.Kind.PACKAGED, callers),
+        new Way(groups, "rest-group", Workers.Kind.PACKAGED, group));
+  }
+
+  private List<Sized> sides(String type) throws IOException {
+    List<Sized> sides = new ArrayList<>();
+    sides.add(
+        side(
+            new Way(RawRelay.TITLE, "tuned", Workers.Kind.TUNED, WINDOW), arguments.build(), type));
+    for (Way way : ways()) {
+      if (arguments.list("sides", way.client).contains(way.client)) {
+        for (Build build : arguments.builds()) {
+          sides.add(side(way, build, type));
+        }
+      }
+    }
     return sides;
   }
 
-  private SideRounds side(
-      String title, String client, String type, Workers.Kind kind, String... more)
-      throws IOException {
-    return side(title, client, type, kind, List.of(), more);
+  private Sized side(Way way, Build build, String type) throws IOException {
+    Server producer = Objects.requireNonNull(producers.get(build));
+    Server worker = workers.start(build, way.worker, type);
+    List<Server> servers =
+        way.worker == Workers.Kind.PACKAGED ? List.of(producer, worker) : List.of(worker);
+    Path log = folder.resolve("client-%s-%d.log".formatted(way.client, clients.size()));
+    RemoteClient client =
+        RemoteClient.java(build, log, way.client, "--address=" + producer.address());
+    clients.add(client);
+    String queue = workers.queue(build, way.worker, type);
+    return new Sized(
+        new SideRounds(build.title(way.title), client, queue, arguments.brokerProcess(), servers),
+        way.size);
   }
 
-  private SideRounds rest(String title, String client, String type, Server producer)
-      throws IOException {
-    String address = "--address=" + producer.address();
-    return side(title, client, type, Workers.Kind.PACKAGED, List.of(producer), address);
-  }
-
-  private SideRounds side(
-      String title,
-      String client,
-      String type,
-      Workers.Kind kind,
-      List<Server> others,
-      String... more)
-      throws IOException {
-    List<Server> servers = new ArrayList<>(others);
-    servers.add(workers.start(kind, type));
-    Path log = folder.resolve("client-%s-%d.log".formatted(client, clients.size()));
-    RemoteClient process = RemoteClient.java(log, client, Workers.JVM, more);
-    clients.add(process);
-    return new SideRounds(
-        title, process, workers.queue(kind, type), arguments.brokerProcess(), servers);
-  }
-
-  private Server producer(List<String> types) throws IOException {
+  private Server producer(Build build, List<String> types) throws IOException {
     Map<String, String> settings = new LinkedHashMap<>();
     settings.put("spring.rabbitmq.addresses", arguments.broker());
     for (String type : types) {
-      String queue = workers.queue(Workers.Kind.PACKAGED, type);
+      String queue = workers.queue(build, Workers.Kind.PACKAGED, type);
       settings.put("warren.default-queue", queue);
       settings.put("warren.queues." + queue + ".type", type);
     }
     String url = arguments.text("postgres");
     if (url == null) {
-      settings.put("warren.producer.data", folder.resolve("h2").toString());
+      settings.put("warren.producer.data", folder.resolve(build.name("h2")).toString());
     } else {
-      settings.put("spring.datasource.url", url);
+      settings.putAll(build.postgres(url));
     }
     return Server.start(
-        folder.resolve("producer.log"),
+        folder.resolve(build.name("producer") + ".log"),
         Server.java(Path.of(System.getProperty("java.home")), Workers.JVM),
-        List.of(
-            "-jar", arguments.root().resolve("producer/target/warren-producer-app.jar").toString()),
+        build.producer(),
         settings);
   }
 }

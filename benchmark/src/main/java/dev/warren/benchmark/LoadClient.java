@@ -38,6 +38,7 @@ final class LoadClient {
       case "rest-task" -> new RestTaskLoad(arguments.text("address", ""), false);
       case "rest-wait" -> new RestTaskLoad(arguments.text("address", ""), true);
       case "rest-group" -> new RestGroupLoad(arguments.text("address", ""));
+      case "JOBRUNR", "DB_SCHEDULER" -> new CallLoad(new DatabaseCaller(kind, arguments));
       case "raw" -> new CallLoad(new RawRelay.Client(broker, RawRelay.Pace.ONE_BY_ONE));
       case "tuned" -> new CallLoad(new RawRelay.Client(broker, RawRelay.Pace.TUNED));
       case "warren-plain" -> new CallLoad(new WarrenCaller(broker, false));

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -18,11 +19,10 @@ import java.util.List;
  */
 final class MapBenchmark {
 
-  private static final String SCRIPT = "benchmark/src/main/python/pool_map.py";
-
   private final Arguments arguments;
   private final Path folder;
   private final Report report = new Report("map");
+  private final List<RemoteClient> clients = new ArrayList<>();
 
   MapBenchmark(Arguments arguments) throws IOException {
     this.arguments = arguments;
@@ -33,24 +33,19 @@ final class MapBenchmark {
     System.out.println("Logs: " + folder);
     String type = arguments.text("type", "classic");
     try (Workers workers = new Workers(arguments, folder, "bench-map");
-        RemoteClient python = python();
-        RemoteClient threads = client("client-thread");
-        RemoteClient processes = client("client-process")) {
-      SideRounds limit =
-          new SideRounds("CPython's `multiprocessing.Pool`", python, "-", null, List.of());
-      List<SideRounds> sides =
-          List.of(
-              limit,
-              side("`WorkerPool.map`", threads, workers, Workers.Kind.THREAD, type),
-              side(
-                  "`WorkerPool.map`, process mode",
-                  processes,
-                  workers,
-                  Workers.Kind.PROCESS,
-                  type));
+        RemoteClient python = python()) {
+      List<SideRounds> sides = new ArrayList<>();
+      sides.add(new SideRounds("CPython's `multiprocessing.Pool`", python, "-", null, List.of()));
+      for (Build build : arguments.builds()) {
+        sides.add(side("`WorkerPool.map`", build, workers, Workers.Kind.THREAD, type));
+        sides.add(
+            side("`WorkerPool.map`, process mode", build, workers, Workers.Kind.PROCESS, type));
+      }
       workers.awaitAll();
       measure(sides);
       workers.mustBeAlive();
+    } finally {
+      clients.forEach(RemoteClient::close);
     }
     report.write(arguments);
   }
@@ -83,23 +78,20 @@ final class MapBenchmark {
   }
 
   private SideRounds side(
-      String title, RemoteClient client, Workers workers, Workers.Kind kind, String type)
+      String title, Build build, Workers workers, Workers.Kind kind, String type)
       throws IOException {
-    Server worker = workers.start(kind, type);
+    Server worker = workers.start(build, kind, type);
+    String queue = workers.queue(build, kind, type);
+    RemoteClient client =
+        RemoteClient.java(build, folder.resolve("client-" + queue + ".log"), "map");
+    clients.add(client);
     return new SideRounds(
-        title, client, workers.queue(kind, type), arguments.brokerProcess(), List.of(worker));
-  }
-
-  private RemoteClient client(String name) throws IOException {
-    return RemoteClient.java(folder.resolve(name + ".log"), "map", Workers.JVM);
+        build.title(title), client, queue, arguments.brokerProcess(), List.of(worker));
   }
 
   private RemoteClient python() throws IOException {
     return new RemoteClient(
         folder.resolve("python.log"),
-        List.of(
-            arguments.text("python", "python3"),
-            arguments.root().resolve(SCRIPT).toString(),
-            arguments.text("slots", "2")));
+        arguments.python("pool_map.py", arguments.text("slots", "2")));
   }
 }

@@ -49,11 +49,11 @@ final class RemoteClient implements AutoCloseable {
    *
    * @param more arguments behind its kind
    */
-  static RemoteClient java(Path log, String kind, List<String> jvm, String... more)
-      throws IOException {
+  static RemoteClient java(Build build, Path log, String kind, String... more) throws IOException {
     List<String> command =
-        new ArrayList<>(Server.java(Path.of(System.getProperty("java.home")), jvm));
-    command.addAll(List.of("-jar", Server.OWN_JAR, LoadClient.ROLE, kind));
+        new ArrayList<>(Server.java(Path.of(System.getProperty("java.home")), Workers.JVM));
+    command.addAll(build.benchmark(LoadClient.ROLE));
+    command.add(kind);
     command.addAll(List.of(more));
     return new RemoteClient(log, command);
   }

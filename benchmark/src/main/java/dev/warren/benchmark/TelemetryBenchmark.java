@@ -65,14 +65,14 @@ final class TelemetryBenchmark {
       Workers workers, Workers.Kind kind, String client, String title, List<RemoteClient> clients)
       throws Exception {
     RemoteClient load =
-        RemoteClient.java(folder.resolve("client-" + kind + ".log"), client, Workers.JVM);
+        RemoteClient.java(arguments.build(), folder.resolve("client-" + kind + ".log"), client);
     clients.add(load);
     return new SideRounds(
         title,
         load,
-        workers.queue(kind, "classic"),
+        workers.queue(arguments.build(), kind, "classic"),
         arguments.brokerProcess(),
-        List.of(workers.start(kind, "classic")));
+        List.of(workers.start(arguments.build(), kind, "classic")));
   }
 
   private void print(int window, List<SideRounds> sides) {

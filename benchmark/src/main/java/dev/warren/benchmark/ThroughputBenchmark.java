@@ -12,14 +12,15 @@ import java.util.stream.Stream;
 
 /**
  * Measures round trips of tasks that do nothing, in turns: of a tuned relay, which is the limit, of
- * Warren, and of what Spring users write. Client and worker of each side are processes of their
- * own, with the same heap and collector; each side has queues of its own.
+ * Warren, of what Spring users write, and of other job systems. Client and worker of each side are
+ * processes of their own, with the same heap and collector; each side has queues of its own.
  *
  * <p>Arguments: {@code broker} (an AMQP URI; required), {@code broker-pid} (to tell its processor
  * time), {@code types} (classic,quorum), {@code windows} of tasks without an answer
  * (1,100,1000,10000), {@code rounds} (5), {@code seconds} of a round (5), {@code warm-up} in
  * seconds (10) for each side and type, {@code slots} of Warren's workers (2), {@code sides} (all),
- * {@code json} (a file).
+ * {@code json} (a file), {@code before} (another checkout), {@code python} with Celery (python3),
+ * {@code postgres} (a JDBC URL; without it no JobRunr and db-scheduler), {@code postgres-pid}.
  */
 final class ThroughputBenchmark {
 
@@ -32,7 +33,10 @@ final class ThroughputBenchmark {
     PROCESS("Warren, process mode", "warren-coalesced", Workers.Kind.PROCESS),
     SPRING("AsyncRabbitTemplate", "UNCONFIRMED", Workers.Kind.SPRING),
     SPRING_CONFIRMED("AsyncRabbitTemplate with confirms", "CONFIRMED", Workers.Kind.SPRING),
-    SPRING_DIRECT("AsyncRabbitTemplate, direct reply-to", "DIRECT_REPLY_TO", Workers.Kind.SPRING);
+    SPRING_DIRECT("AsyncRabbitTemplate, direct reply-to", "DIRECT_REPLY_TO", Workers.Kind.SPRING),
+    CELERY("Celery", "client", Workers.Kind.CELERY),
+    JOBRUNR("JobRunr", "JOBRUNR", Workers.Kind.JOBRUNR),
+    DB_SCHEDULER("db-scheduler", "DB_SCHEDULER", Workers.Kind.DB_SCHEDULER);
 
     private final String title;
     private final String client;
@@ -43,13 +47,20 @@ final class ThroughputBenchmark {
       this.client = client;
       this.worker = worker;
     }
+
+    boolean isWarren() {
+      return worker == Workers.Kind.THREAD || worker == Workers.Kind.PROCESS;
+    }
   }
+
+  /** A side as one build has it. */
+  private record Entrant(Side side, Build build) {}
 
   private final Arguments arguments;
   private final Path folder;
   private final Workers workers;
   private final Report report = new Report("throughput");
-  private final Map<Side, RemoteClient> clients = new LinkedHashMap<>();
+  private final Map<Entrant, RemoteClient> clients = new LinkedHashMap<>();
 
   ThroughputBenchmark(Arguments arguments) throws IOException {
     this.arguments = arguments;
@@ -62,9 +73,7 @@ final class ThroughputBenchmark {
     try (workers) {
       String all = String.join(",", Stream.of(Side.values()).map(Enum::name).toList());
       for (String name : arguments.list("sides", all)) {
-        Side side = Side.valueOf(name.toUpperCase(Locale.ROOT));
-        Path log = folder.resolve("client-" + side + ".log");
-        clients.put(side, RemoteClient.java(log, side.client, Workers.JVM));
+        startClients(Side.valueOf(name.toUpperCase(Locale.ROOT)));
       }
       for (String type : arguments.list("types", "classic,quorum")) {
         measure(type);
@@ -75,9 +84,25 @@ final class ThroughputBenchmark {
     report.write(arguments);
   }
 
+  private void startClients(Side side) throws IOException {
+    String postgres = arguments.text("postgres", "");
+    if (side.worker.usesDatabase() && postgres.isEmpty()) {
+      System.out.println(side.title + " is left out: it needs --postgres, or a Docker engine");
+      return;
+    }
+    for (Build build : side.isWarren() ? arguments.builds() : List.of(arguments.build())) {
+      Path log = folder.resolve(build.name("client-" + side) + ".log");
+      clients.put(
+          new Entrant(side, build),
+          side == Side.CELERY
+              ? new RemoteClient(log, arguments.python(Workers.CELERY_SCRIPT, side.client))
+              : RemoteClient.java(build, log, side.client, "--postgres=" + postgres));
+    }
+  }
+
   private void measure(String type) throws Exception {
-    for (Side side : clients.keySet()) {
-      workers.start(side.worker, type);
+    for (Entrant one : clients.keySet()) {
+      workers.start(one.build, one.side.worker, type);
     }
     workers.awaitAll();
     Duration warmUp = Duration.ofSeconds(arguments.number("warm-up", 10));
@@ -100,7 +125,7 @@ final class ThroughputBenchmark {
 
   private void measure(String type, int window) throws Exception {
     Duration time = Duration.ofSeconds(arguments.number("seconds", 5));
-    Map<Side, SideRounds> sides = sides(type);
+    Map<Entrant, SideRounds> sides = sides(type);
     for (int round = 0; round < arguments.number("rounds", 5); round++) {
       for (SideRounds side : sides.values()) {
         side.measure(window, time);
@@ -108,25 +133,29 @@ final class ThroughputBenchmark {
     }
     workers.mustBeAlive();
     Report.Turns turns = new Report.Turns();
+    SideRounds limit = sides.get(new Entrant(Side.TUNED, arguments.build()));
     String what = type + ", window " + window;
     for (SideRounds side : sides.values()) {
-      side.print(report, turns, what, "tasks/s", "| " + window + " ", sides.get(Side.TUNED));
+      side.print(report, turns, what, "tasks/s", "| " + window + " ", limit);
     }
   }
 
   /** All sides, without a round. */
-  private Map<Side, SideRounds> sides(String type) throws IOException {
-    Map<Side, SideRounds> sides = new LinkedHashMap<>();
-    for (Map.Entry<Side, RemoteClient> one : clients.entrySet()) {
-      Side side = one.getKey();
+  private Map<Entrant, SideRounds> sides(String type) throws IOException {
+    Map<Entrant, SideRounds> sides = new LinkedHashMap<>();
+    for (Map.Entry<Entrant, RemoteClient> one : clients.entrySet()) {
+      Side side = one.getKey().side;
+      Build build = one.getKey().build;
       sides.put(
-          side,
+          one.getKey(),
           new SideRounds(
-              side.title,
+              build.title(side.title),
               one.getValue(),
-              workers.queue(side.worker, type),
-              arguments.brokerProcess(),
-              List.of(workers.start(side.worker, type))));
+              workers.queue(build, side.worker, type),
+              side.worker.usesDatabase()
+                  ? arguments.process("postgres-pid")
+                  : arguments.brokerProcess(),
+              List.of(workers.start(build, side.worker, type))));
     }
     return sides;
   }

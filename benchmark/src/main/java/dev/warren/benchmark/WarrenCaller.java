@@ -11,7 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 final class WarrenCaller implements Caller {
 
   /** With what is around it, a body of 256 bytes. */
-  private static final String ARGUMENT = "x".repeat(186);
+  static final String ARGUMENT = "x".repeat(186);
 
   private final Warren warren;
   private final Map<String, WorkerPool> pools = new ConcurrentHashMap<>();

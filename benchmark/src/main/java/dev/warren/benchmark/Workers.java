@@ -2,6 +2,7 @@ package dev.warren.benchmark;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -15,10 +16,14 @@ final class Workers implements AutoCloseable {
   /** The same heap and collector for all, workers and clients. */
   static final List<String> JVM = List.of("-Xmx512m", "-XX:+UseSerialGC");
 
+  /** Celery's worker and client. */
+  static final String CELERY_SCRIPT = "celery_side.py";
+
   private final Arguments arguments;
   private final Path folder;
   private final String prefix;
   private final Map<String, Server> all = new LinkedHashMap<>();
+  private final List<String> onBroker = new ArrayList<>();
 
   /**
    * None yet.
@@ -50,27 +55,42 @@ final class Workers implements AutoCloseable {
     /** Warren's, with tasks in processes. */
     PROCESS,
     /** The demo worker. */
-    PACKAGED
+    PACKAGED,
+    /** Celery's, with its default pool of processes. Its queue is always a classic one. */
+    CELERY,
+    /** {@link JobRunrJobs}. */
+    JOBRUNR,
+    /** {@link DbSchedulerJobs}. */
+    DB_SCHEDULER;
+
+    /** Whether PostgreSQL takes the place of the broker. */
+    boolean usesDatabase() {
+      return this == JOBRUNR || this == DB_SCHEDULER;
+    }
   }
 
-  String queue(Kind kind, String type) {
-    return prefix + "-" + kind.name().toLowerCase(Locale.ROOT) + "-" + type;
+  String queue(Build build, Kind kind, String type) {
+    String name = prefix + "-" + kind.name().toLowerCase(Locale.ROOT);
+    return build.name(kind.usesDatabase() ? name : name + "-" + type);
   }
 
   /** A worker, which is started if there was none; it may not be ready. */
-  Server start(Kind kind, String type) throws IOException {
-    String queue = queue(kind, type);
+  Server start(Build build, Kind kind, String type) throws IOException {
+    String queue = queue(build, kind, type);
     Server worker = all.get(queue);
     if (worker == null) {
-      worker = started(kind, type, queue);
+      worker = started(build, kind, type, queue);
       all.put(queue, worker);
+      if (!kind.usesDatabase()) {
+        onBroker.add(queue);
+      }
     }
     return worker;
   }
 
-  /** Waits until all of them take tasks. */
+  /** Waits until the workers on the broker take tasks. */
   void awaitAll() throws Exception {
-    for (String queue : all.keySet()) {
+    for (String queue : onBroker) {
       RawRelay.awaitConsumer(arguments.broker(), queue);
     }
   }
@@ -79,7 +99,7 @@ final class Workers implements AutoCloseable {
     all.values().forEach(Server::mustBeAlive);
   }
 
-  private Server started(Kind kind, String type, String queue) throws IOException {
+  private Server started(Build build, Kind kind, String type, String queue) throws IOException {
     Map<String, String> settings = new LinkedHashMap<>();
     settings.put("spring.rabbitmq.addresses", arguments.broker());
     settings.put("spring.main.web-application-type", "none");
@@ -87,6 +107,9 @@ final class Workers implements AutoCloseable {
       settings.clear();
       RawRelay.Pace pace = kind == Kind.RAW ? RawRelay.Pace.ONE_BY_ONE : RawRelay.Pace.TUNED;
       settings.putAll(Map.of("queue", queue, "type", type, "pace", pace.name()));
+    } else if (kind == Kind.CELERY || kind.usesDatabase()) {
+      settings.putAll(Map.of("queue", queue, "slots", arguments.text("slots", "2")));
+      settings.putAll(Map.of("system", kind.name(), "postgres", arguments.text("postgres", "")));
     } else if (kind == Kind.SPRING) {
       settings.putAll(
           Map.of("warren.worker.enabled", "false", "bench.queue", queue, "bench.type", type));
@@ -100,8 +123,10 @@ final class Workers implements AutoCloseable {
     }
     return Server.start(
         folder.resolve("worker-" + queue + ".log"),
-        Server.java(Path.of(System.getProperty("java.home")), JVM),
-        program(kind),
+        kind == Kind.CELERY
+            ? List.of()
+            : Server.java(Path.of(System.getProperty("java.home")), JVM),
+        program(build, kind),
         settings);
   }
 
@@ -116,13 +141,14 @@ final class Workers implements AutoCloseable {
     };
   }
 
-  private List<String> program(Kind kind) {
+  private List<String> program(Build build, Kind kind) {
     return switch (kind) {
-      case RAW, TUNED -> List.of("-jar", Server.OWN_JAR, RawRelay.ROLE);
-      case SPRING -> List.of("-jar", Server.OWN_JAR, SpringRelay.ROLE);
-      case THREAD, METERED, HEADED, TRACED, PROCESS ->
-          List.of("-jar", Server.OWN_JAR, NothingWorker.ROLE);
-      case PACKAGED -> Server.demoWorker(arguments.root());
+      case RAW, TUNED -> build.benchmark(RawRelay.ROLE);
+      case SPRING -> build.benchmark(SpringRelay.ROLE);
+      case THREAD, METERED, HEADED, TRACED, PROCESS -> build.benchmark(NothingWorker.ROLE);
+      case PACKAGED -> Server.demoWorker(build.root());
+      case CELERY -> arguments.python(CELERY_SCRIPT, "worker");
+      case JOBRUNR, DB_SCHEDULER -> build.benchmark(DatabaseJobs.ROLE);
     };
   }
 
