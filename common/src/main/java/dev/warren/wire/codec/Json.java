@@ -2,7 +2,6 @@ package dev.warren.wire.codec;
 
 import dev.warren.WarrenException.EncodingException;
 import dev.warren.wire.codec.Decoded.Reason;
-import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -242,7 +241,7 @@ public final class Json {
    */
   public byte[] write(String what, Consumer<JsonGenerator> content) {
     try (ByteArrayBuilder bytes = new ByteArrayBuilder(256);
-        Bounded bounded = new Bounded(bytes, maxBytes)) {
+        BoundedOutput bounded = new BoundedOutput(bytes, maxBytes)) {
       try (JsonGenerator json = mapper.createGenerator(bounded)) {
         content.accept(json);
       } catch (RuntimeException | Error e) { // a value's own getters may throw anything
@@ -261,49 +260,5 @@ public final class Json {
   private static EncodingException unwritable(String what, Throwable why) {
     String reason = why instanceof JacksonException e ? e.getOriginalMessage() : why.toString();
     return new EncodingException(what + " cannot be written as JSON: " + reason, why);
-  }
-
-  /**
-   * Stops writing as soon as the size limit is exceeded, so that an oversized body never fills the
-   * memory.
-   */
-  private static final class Bounded extends OutputStream {
-    private final ByteArrayBuilder to;
-    private int room;
-    private boolean exceeded;
-
-    Bounded(ByteArrayBuilder to, int room) {
-      this.to = to;
-      this.room = room;
-    }
-
-    boolean isExceeded() {
-      return exceeded;
-    }
-
-    @Override
-    public void write(int one) {
-      take(1);
-      to.write(one);
-    }
-
-    @Override
-    public void write(byte[] some, int from, int count) {
-      take(count);
-      to.write(some, from, count);
-    }
-
-    private void take(int count) {
-      exceeded |= count > room;
-      if (exceeded) {
-        throw new IllegalStateException("more than may be written"); // seen by write() only
-      }
-      room -= count;
-    }
-
-    @Override
-    public void close() {
-      // nothing to close
-    }
   }
 }
