@@ -162,12 +162,13 @@ final class FootprintBenchmark {
     settings.put("spring.rabbitmq.addresses", arguments.broker());
     settings.put("warren.default-queue", QUEUE);
     settings.put("warren.worker.concurrency", "2");
-    String jar = application + "/target/warren-" + application + "-app.jar";
     String options = arguments.text("options", "");
     return Server.start(
         folder.resolve(name + ".log"),
         Server.java(home, options.isEmpty() ? List.of() : List.of(options.split(","))),
-        List.of("-jar", arguments.root().resolve(jar).toString()),
+        application.equals("worker")
+            ? Server.demoWorker(arguments.root())
+            : arguments.build().producer(),
         settings);
   }
 
