@@ -2,15 +2,16 @@ package dev.warren.wire.codec;
 
 import dev.warren.WarrenException.EncodingException;
 import dev.warren.wire.codec.Decoded.Reason;
-import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
 import tools.jackson.core.exc.StreamConstraintsException;
 import tools.jackson.core.json.JsonFactory;
 import tools.jackson.core.json.JsonReadFeature;
@@ -27,6 +28,7 @@ import tools.jackson.databind.ValueSerializer;
 import tools.jackson.databind.cfg.JsonNodeFeature;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.module.SimpleModule;
+import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.ser.ValueSerializerModifier;
 
@@ -171,8 +173,19 @@ public final class Json {
       case VALUE_NULL -> NODES.nullNode();
       case VALUE_TRUE -> NODES.booleanNode(true);
       case VALUE_FALSE -> NODES.booleanNode(false);
+      case START_ARRAY -> array(parser);
       default -> values.readValue(parser);
     };
+  }
+
+  private JsonNode array(JsonParser parser) {
+    parser.nextToken();
+    List<JsonNode> elements =
+        IntegerNodes.isAtInteger(parser) ? new IntegerNodes(parser) : new ArrayList<>();
+    for (; parser.currentToken() != JsonToken.END_ARRAY; parser.nextToken()) {
+      elements.add(value(parser));
+    }
+    return new ArrayNode(NODES, elements);
   }
 
   /** Returns the JSON in a message, or the reason why there is none. */
@@ -228,7 +241,7 @@ public final class Json {
    */
   public byte[] write(String what, Consumer<JsonGenerator> content) {
     try (ByteArrayBuilder bytes = new ByteArrayBuilder(256);
-        Bounded bounded = new Bounded(bytes, maxBytes)) {
+        BoundedOutput bounded = new BoundedOutput(bytes, maxBytes)) {
       try (JsonGenerator json = mapper.createGenerator(bounded)) {
         content.accept(json);
       } catch (RuntimeException | Error e) { // a value's own getters may throw anything
@@ -247,49 +260,5 @@ public final class Json {
   private static EncodingException unwritable(String what, Throwable why) {
     String reason = why instanceof JacksonException e ? e.getOriginalMessage() : why.toString();
     return new EncodingException(what + " cannot be written as JSON: " + reason, why);
-  }
-
-  /**
-   * Stops writing as soon as the size limit is exceeded, so that an oversized body never fills the
-   * memory.
-   */
-  private static final class Bounded extends OutputStream {
-    private final ByteArrayBuilder to;
-    private int room;
-    private boolean exceeded;
-
-    Bounded(ByteArrayBuilder to, int room) {
-      this.to = to;
-      this.room = room;
-    }
-
-    boolean isExceeded() {
-      return exceeded;
-    }
-
-    @Override
-    public void write(int one) {
-      take(1);
-      to.write(one);
-    }
-
-    @Override
-    public void write(byte[] some, int from, int count) {
-      take(count);
-      to.write(some, from, count);
-    }
-
-    private void take(int count) {
-      exceeded |= count > room;
-      if (exceeded) {
-        throw new IllegalStateException("more than may be written"); // seen by write() only
-      }
-      room -= count;
-    }
-
-    @Override
-    public void close() {
-      // nothing to close
-    }
   }
 }
