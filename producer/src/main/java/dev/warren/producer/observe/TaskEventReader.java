@@ -48,13 +48,13 @@ final class TaskEventReader {
   /** No clock is that wrong, and each database has these timestamps. */
   private static final double LATEST = 4e9;
 
-  /** An exception as Python writes it: {@code ValueError('bad', 42)}; the end may be cut. */
-
   /** Some versions of Celery report this wrapper of billiard's. The trace ends with the cause. */
   private static final String WRAPPER = "ExceptionWithTraceback";
 
   private static final Pattern RAISED =
       Pattern.compile("\\n([\\w.]{1,300}+):? ?(.{0,1000}+)\\s*+\\z");
+
+  /** An exception as Python writes it: {@code ValueError('bad', 42)}; the end may be cut. */
   private static final Pattern EXCEPTION = Pattern.compile("(?s)([\\w.]{1,300})\\((.*?),?\\)?");
 
   /** One text in quotation marks, without escapes. */
