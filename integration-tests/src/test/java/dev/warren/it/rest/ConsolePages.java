@@ -245,6 +245,7 @@ abstract class ConsolePages {
           browser.reload();
           awaitData(page);
         }
+        browser.open(""); // some pages, such as the settings, need no key
         signOut(); // a change, which needs the right origin
       }
     } finally {
