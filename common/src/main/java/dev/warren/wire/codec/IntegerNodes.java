@@ -26,11 +26,18 @@ final class IntegerNodes extends AbstractList<JsonNode> implements RandomAccess 
   /** Reads integers from the parser's current token on, and stops at the first other token. */
   IntegerNodes(JsonParser parser) {
     for (; isAtInteger(parser); parser.nextToken()) {
-      if (count == integers.length) {
-        integers = Arrays.copyOf(integers, 2 * count);
+      append(parser.getIntValue());
+      if (parser instanceof IntegerRunParser fast) {
+        fast.readRun(this::append);
       }
-      integers[count++] = parser.getIntValue();
     }
+  }
+
+  private void append(int value) {
+    if (count == integers.length) {
+      integers = Arrays.copyOf(integers, 2 * count);
+    }
+    integers[count++] = value;
   }
 
   static boolean isAtInteger(JsonParser parser) {

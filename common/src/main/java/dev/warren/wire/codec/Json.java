@@ -64,7 +64,7 @@ public final class Json {
             .enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS) // Python writes NaN and Infinity
             .build();
     this.mapper =
-        JsonMapper.builder(new JsonOutput(settings))
+        JsonMapper.builder(new BodyJsonFactory(settings))
             .nodeFactory(JsonLimits.NODES)
             .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
             .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT) // 2.5 must not silently become 2
@@ -174,7 +174,10 @@ public final class Json {
       case VALUE_TRUE -> NODES.booleanNode(true);
       case VALUE_FALSE -> NODES.booleanNode(false);
       case START_ARRAY -> array(parser);
-      default -> values.readValue(parser);
+      default ->
+          IntegerNodes.isAtInteger(parser)
+              ? NODES.numberNode(parser.getIntValue())
+              : values.readValue(parser);
     };
   }
 

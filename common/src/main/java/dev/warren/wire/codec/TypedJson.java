@@ -21,7 +21,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class TypedJson {
 
-  private static final byte[] MARK = "\"__type__\"".getBytes(StandardCharsets.US_ASCII);
+  private static final String MARK = "\"__type__\"";
   private static final JsonNodeFactory NODES = JsonLimits.NODES;
   private static final int HEX_DIGITS = 32;
 
@@ -34,22 +34,8 @@ final class TypedJson {
 
   /** Returns whether a document may contain typed values. */
   static boolean isIn(byte[] text) {
-    int last = text.length - MARK.length;
-    for (int at = 0; at <= last; at++) {
-      if (text[at] == MARK[0] && isAt(text, at, MARK)) {
-        return true;
-      }
-    }
-    return false;
-  }
-
-  private static boolean isAt(byte[] text, int at, byte[] part) {
-    for (int i = 1; i < part.length; i++) {
-      if (text[at + i] != part[i]) {
-        return false;
-      }
-    }
-    return true;
+    // The JVM searches a string with vector instructions, which outweighs the copy.
+    return new String(text, StandardCharsets.ISO_8859_1).contains(MARK);
   }
 
   private static JsonNode plain(JsonNode node) {

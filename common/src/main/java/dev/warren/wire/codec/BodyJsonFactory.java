@@ -4,6 +4,8 @@ import java.io.OutputStream;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.ObjectWriteContext;
 import tools.jackson.core.exc.StreamWriteException;
 import tools.jackson.core.io.IOContext;
@@ -11,24 +13,41 @@ import tools.jackson.core.json.JsonFactory;
 import tools.jackson.core.json.UTF8JsonGenerator;
 
 /**
- * Creates generators for message bodies. They refuse values that no reader could read ({@link
- * JsonLimits}).
+ * Creates parsers and generators for message bodies. Generators refuse values that no reader could
+ * read ({@link JsonLimits}).
  *
  * <p>Like Python's {@code json}, they write non-finite numbers as {@code NaN}, {@code Infinity} and
  * {@code -Infinity}. Everything else is Jackson's own behaviour.
  */
-final class JsonOutput extends JsonFactory {
+final class BodyJsonFactory extends JsonFactory {
 
   private static final long serialVersionUID = 1L;
 
   /** Creates a factory with the settings of another one. */
-  JsonOutput(JsonFactory settings) {
+  BodyJsonFactory(JsonFactory settings) {
     super(settings);
   }
 
   @Override
   public JsonFactory copy() {
-    return new JsonOutput(this);
+    return new BodyJsonFactory(this);
+  }
+
+  /** Leaves a body to Jackson's own parser, unless its first bytes show UTF-8 without a mark. */
+  @Override
+  protected JsonParser _createParser(
+      ObjectReadContext context, IOContext io, byte[] body, int offset, int length) {
+    boolean isWhole = offset == 0 && length == body.length;
+    if (!isWhole || length < 2 || body[0] <= 0 || body[1] == 0) {
+      return super._createParser(context, io, body, offset, length);
+    }
+    return new IntegerRunParser(
+        context,
+        io,
+        context.getStreamReadFeatures(_streamReadFeatures),
+        context.getFormatReadFeatures(_formatReadFeatures),
+        _byteSymbolCanonicalizer.makeChild(_factoryFeatures),
+        body);
   }
 
   @Override
