@@ -36,7 +36,6 @@ public final class TaskFormat {
 
   private final Json json;
   private final ZoneId zone;
-  private final String origin = "warren@" + ProcessHandle.current().pid();
 
   /**
    * @param zone the time zone of timestamps without an offset
@@ -53,7 +52,6 @@ public final class TaskFormat {
     headers.put("id", task.id());
     Canvas canvas = task.canvas();
     headers.put("root_id", canvas.rootId() == null ? task.id() : canvas.rootId());
-    headers.put("origin", origin);
     putUnlessNull(headers, "parent_id", canvas.parentId());
     putUnlessNull(headers, "group", canvas.group());
     putUnlessNull(headers, "group_index", canvas.groupIndex());

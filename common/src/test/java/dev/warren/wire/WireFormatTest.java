@@ -328,7 +328,7 @@ class WireFormatTest {
   void whatIsSoWithoutAHeaderHasNone() {
     WireMessage message = wire.writeTask(TaskMessage.of("i", "t", List.of(), Map.of()));
 
-    assertThat(message.headers()).containsOnlyKeys("lang", "task", "id", "root_id", "origin");
+    assertThat(message.headers()).containsOnlyKeys("lang", "task", "id", "root_id");
     assertThat(message.priority()).isNull();
     assertThat(task(message).timeLimit()).isNull();
     assertThat(task(message).softTimeLimit()).isNull();

@@ -103,9 +103,9 @@ final class TaskFrames {
                 all,
                 body,
                 (Integer) all.get(PRIORITY)));
-    return read.value() != null && all.get(DELIVERY) instanceof Map<?, ?> how
-        ? Decoded.of(read.value().deliveredAs(wire.mapper().convertValue(how, HEADERS)))
-        : read;
+    @SuppressWarnings("unchecked") // a JSON object
+    Map<String, @Nullable Object> how = (Map<String, @Nullable Object>) all.get(DELIVERY);
+    return read.value() == null || how == null ? read : Decoded.of(read.value().deliveredAs(how));
   }
 
   /** The answer to a task that cannot be decoded. */

@@ -4,7 +4,6 @@ import dev.warren.worker.ConsumedQueue;
 import dev.warren.worker.settle.Delivery;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -102,11 +101,14 @@ final class FairQueue {
 
   /** Removes and returns the next delivery; null if none waits. */
   synchronized @Nullable Delivery next() {
-    return lines.values().stream()
-        .filter(line -> line.gate == Gate.OPEN && !line.waiting.isEmpty())
-        .min(Comparator.comparingDouble(line -> line.pass))
-        .map(this::next)
-        .orElse(null);
+    Line first = null;
+    for (Line line : lines.values()) {
+      boolean isReady = line.gate == Gate.OPEN && !line.waiting.isEmpty();
+      if (isReady && (first == null || line.pass < first.pass)) {
+        first = line;
+      }
+    }
+    return first == null ? null : next(first);
   }
 
   private Delivery next(Line line) {
