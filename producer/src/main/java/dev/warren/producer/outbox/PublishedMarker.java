@@ -28,7 +28,10 @@ public final class PublishedMarker implements AutoCloseable {
 
   private static final int MOST = 200_000;
   private static final int MOST_AT_ONCE = 1000;
-  private static final Duration GATHER = Duration.ofMillis(20);
+
+  /** A short task has replied by then, so that its mark changes no row. */
+  private static final Duration GATHER = Duration.ofMillis(100);
+
   private static final Duration PAUSE = Duration.ofSeconds(1);
   private static final int IDLE_MILLIS = 200;
   private static final Duration CLOSE_LIMIT = Duration.ofSeconds(5);
