@@ -19,6 +19,7 @@ import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
 import jakarta.servlet.http.HttpServletRequest;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.MediaType;
@@ -72,11 +73,13 @@ final class SubmitController {
               schema = @Schema(ref = SchemaNames.NEW_TASK)))
   @SubmitsWork
   @Nullable ResponseEntity<TaskView> submit(
-      @Parameter(description = "how long to wait for the task's end: as 10, 10s or 500ms")
+      @Parameter(
+              description =
+                  "how long to wait for the task's end: as 10, 10s or 500ms; or send Prefer: wait=10")
           @RequestParam(required = false)
           @Nullable String wait,
       HttpServletRequest request) {
-    Duration limit = Parameters.wait(wait, maxWait);
+    Duration limit = wait == null ? preferredWait(request) : Parameters.wait(wait, maxWait);
     AwaitedTask awaited = new AwaitedTask(taskWatch, limit);
     InflightBytes.Share memory = inflight.open();
     try {
@@ -91,5 +94,10 @@ final class SubmitController {
       memory.close();
       throw e;
     }
+  }
+
+  private Duration preferredWait(HttpServletRequest request) {
+    return Parameters.preferredWait(
+        String.join(",", Collections.list(request.getHeaders("Prefer"))), maxWait);
   }
 }

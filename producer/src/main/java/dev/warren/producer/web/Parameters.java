@@ -26,6 +26,8 @@ import tools.jackson.databind.JsonNode;
 public final class Parameters {
 
   private static final Pattern DURATION = Pattern.compile("([0-9]{1,9})(ms|s|m)?");
+  private static final Pattern PREFERRED_WAIT =
+      Pattern.compile("(?i)(?:^|,)\\s*+wait\\s*+=\\s*+\"?([0-9]{1,18})\"?\\s*+(?:$|[,;])");
   private static final Pattern NAME = Pattern.compile("[^\\p{Cntrl}\\p{Cs}]{1,255}");
 
   /** How many entries a page has, unless the caller says otherwise, and how many at most. */
@@ -127,6 +129,18 @@ public final class Parameters {
       return Duration.ZERO;
     }
     return duration("wait", text, Duration.ZERO, limit);
+  }
+
+  /**
+   * The wait in a header such as {@code Prefer: wait=10}, cut to the limit. A preference is never
+   * an error: without a valid one, the wait is zero.
+   *
+   * @see <a href="https://www.rfc-editor.org/rfc/rfc7240#section-4.3">RFC 7240</a>
+   */
+  public static Duration preferredWait(String prefer, Duration limit) {
+    Matcher matcher = PREFERRED_WAIT.matcher(prefer);
+    Duration wait = Duration.ofSeconds(matcher.find() ? Long.parseLong(matcher.group(1)) : 0);
+    return wait.compareTo(limit) > 0 ? limit : wait;
   }
 
   /**

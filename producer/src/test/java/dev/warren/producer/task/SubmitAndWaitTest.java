@@ -16,6 +16,7 @@ import dev.warren.producer.web.MapTaskStore;
 import dev.warren.producer.web.ScriptedDispatch;
 import dev.warren.producer.web.Tasks;
 import java.io.IOException;
+import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
@@ -73,6 +74,16 @@ class SubmitAndWaitTest {
     assertThat(answer.status()).isEqualTo(200);
     assertThat(answer.json().path("result").asInt()).isEqualTo(4);
     assertThat(answer.header("Location")).endsWith("/api/v1/tasks/" + task.id());
+  }
+
+  @Test
+  void theHeaderPreferAsksForAWaitToo() throws Exception {
+    var request = request("").header("Prefer", "wait=30");
+    Future<Answer> waiting = callers.submit(() -> http.send(request));
+
+    taskWatch.changed(Tasks.succeeded(submitted(), "4"));
+
+    assertThat(waiting.get(10, TimeUnit.SECONDS).status()).isEqualTo(200);
   }
 
   @Test
@@ -147,9 +158,12 @@ class SubmitAndWaitTest {
   }
 
   private Answer post(String query) throws IOException, InterruptedException {
-    return http.send(
-        http.request("/api/v1/tasks" + query)
-            .header("Content-Type", "application/json")
-            .POST(BodyPublishers.ofString("{\"task\":\"demo.sleep\"}")));
+    return http.send(request(query));
+  }
+
+  private HttpRequest.Builder request(String query) {
+    return http.request("/api/v1/tasks" + query)
+        .header("Content-Type", "application/json")
+        .POST(BodyPublishers.ofString("{\"task\":\"demo.sleep\"}"));
   }
 }

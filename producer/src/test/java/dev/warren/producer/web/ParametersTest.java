@@ -16,6 +16,20 @@ class ParametersTest {
   private static final Duration LIMIT = Duration.ofSeconds(60);
 
   @ParameterizedTest
+  @CsvSource({
+    "wait=10, 10",
+    "'respond-async, Wait = \"5\"; a=b, wait=9', 5",
+    "wait=99999999999, 60",
+    "wait=-1, 0",
+    "wait=5m, 0",
+    "await=5, 0",
+    "'', 0"
+  })
+  void aPreferredWaitIsCutToTheLimitAndIgnoredIfInvalid(String prefer, long seconds) {
+    assertThat(Parameters.preferredWait(prefer, LIMIT)).isEqualTo(Duration.ofSeconds(seconds));
+  }
+
+  @ParameterizedTest
   @CsvSource({"10, 10000", "10s, 10000", "0, 0", "250ms, 250", "1m, 60000", "60, 60000"})
   void aWaitIsSecondsOrHasAUnit(String text, long millis) {
     assertThat(Parameters.wait(text, LIMIT)).isEqualTo(Duration.ofMillis(millis));
