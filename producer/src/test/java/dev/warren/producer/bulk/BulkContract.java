@@ -102,22 +102,35 @@ public abstract class BulkContract {
   }
 
   @Test
-  void anOperationLeavesOutATaskThatWasRetriedAlone() {
+  void anOperationLeavesOutATaskThatWasRetriedAloneEvenIfThatRetryIsDeleted() {
     add(2, TaskState.FAILED, "mail.send");
     StoredTask corrected = list(TaskState.FAILED).get(0);
-    NewRow retry =
-        Resubmission.row(
-            UUID.randomUUID(),
-            corrected,
-            tasks.content(corrected.id()).orElseThrow(),
-            clock.instant());
-    add(List.of(retry), TaskState.SUCCEEDED);
+    add(List.of(retryOf(corrected)), TaskState.SUCCEEDED);
+    finish(start(Action.DELETE, "state:succeeded"));
+    assertThat(list(TaskState.SUCCEEDED)).isEmpty();
 
     finish(start(Action.RETRY, "state:failed"));
 
     assertThat(list(TaskState.QUEUED))
         .hasSize(1)
         .noneMatch(task -> corrected.id().equals(task.options().origin().retryOf()));
+  }
+
+  @Test
+  void aRetryThatTheBrokerRefusedDoesNotCount() {
+    add(1, TaskState.FAILED, "mail.send");
+    NewRow retry = retryOf(list(TaskState.FAILED).get(0));
+    tasks.add(List.of(new NewRow(retry.task(), "[]", "{}", retry.publishAt(), false, null)));
+    assertThat(tasks.withdraw(List.of(retry.task().id()))).hasSize(1);
+
+    finish(start(Action.RETRY, "state:failed"));
+
+    assertThat(list(TaskState.QUEUED)).hasSize(1);
+  }
+
+  private NewRow retryOf(StoredTask task) {
+    return Resubmission.row(
+        UUID.randomUUID(), task, tasks.content(task.id()).orElseThrow(), clock.instant());
   }
 
   @Test

@@ -16,7 +16,6 @@ import dev.warren.producer.store.jdbc.BulkOperations.Batch;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,13 +39,8 @@ final class BulkBatches {
   private static final String FINISHED = "finished";
   private static final String WITHOUT_ARGUMENTS = "arguments-removed";
 
-  /**
-   * Else the same failure would run again, also if its retry has succeeded. An operation marks the
-   * tasks that it retries; the retry of a single task names that task.
-   */
-  private static final String NOT_RETRIED =
-      " and retried_as is null"
-          + " and not exists (select 1 from task later where later.retry_of = task.id)";
+  /** Else the same failure would run again, also if its retry has succeeded. */
+  private static final String NOT_RETRIED = " and retried_as is null";
 
   private final Database database;
   private final TaskWalk walk;
@@ -169,7 +163,7 @@ final class BulkBatches {
 
   private Effect retry(List<StoredTask> tasks, BiFunction<StoredTask, Content, NewRow> again) {
     Effect effect = new Effect();
-    Map<UUID, NewRow> retried = new LinkedHashMap<>(); // by the id of the earlier task
+    List<NewRow> retried = new ArrayList<>();
     int characters = 0;
     for (StoredTask task : tasks) {
       if (task.part() != null) {
@@ -181,18 +175,14 @@ final class BulkBatches {
         effect.skip(WITHOUT_ARGUMENTS);
         continue;
       }
-      retried.put(task.id(), again.apply(task, content.get()));
+      retried.add(again.apply(task, content.get()));
       characters += content.get().args().length() + content.get().kwargs().length();
       if (characters > MOST_CHARACTERS) {
         effect.last = task;
         break;
       }
     }
-    effect.added = inserts.addMissing(List.copyOf(retried.values())).size();
-    database.batch(
-        "update task set retried_as = ? where id = ?",
-        List.copyOf(retried.entrySet()),
-        (to, one) -> to.id(one.getValue().task().id()).id(one.getKey()));
+    effect.added = inserts.addMissing(retried).size();
     effect.done = retried.size();
     return effect;
   }

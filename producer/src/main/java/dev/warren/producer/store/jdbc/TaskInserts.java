@@ -43,6 +43,14 @@ final class TaskInserts {
       "select k.request_key, k.fingerprint, k.task_id, t.accepted from idempotency k"
           + " left join task t on t.id = k.task_id where k.request_key = any(:keys)";
 
+  private static final String MARK_RETRIED =
+      "update task set retried_as = ? where id = ? and retried_as is null";
+
+  /** A withdrawn retry does not count, but another retry of the same task does. */
+  private static final String UNMARK_RETRIED =
+      "update task set retried_as = (select later.id from task later where later.retry_of = task.id limit 1)"
+          + " where id = any(:earlier) and retried_as = any(:ids)";
+
   private final Database database;
   private final TaskReads reads;
 
@@ -95,11 +103,19 @@ final class TaskInserts {
     database.batch(TaskRows.INSERT, added, TaskRows::bindInsert);
     database.batch(TaskRows.INSERT_CONTENT, added, TaskRows::bindContent);
     insertLabels(added);
+    database.batch(
+        MARK_RETRIED,
+        added.stream().map(NewRow::task).filter(task -> retryOf(task) != null).toList(),
+        (to, task) -> to.id(task.id()).id(retryOf(task)));
     database.count(
         added.stream()
             .filter(row -> row.accepted() && row.publishAt() != null)
             .map(row -> CountedTask.of(row.task(), TaskOutcome.SUBMITTED))
             .toList());
+  }
+
+  private static @Nullable UUID retryOf(StoredTask task) {
+    return task.options().origin().retryOf();
   }
 
   /** Tasks without labels need no statement. */
@@ -232,6 +248,12 @@ final class TaskInserts {
     return database.write(
         () -> {
           List<UUID> sorted = ids.stream().distinct().sorted().toList();
+          List<UUID> earlier =
+              database
+                  .sql("select retry_of from task where id = any(:ids) and retry_of is not null")
+                  .param("ids", SqlValues.ids(sorted))
+                  .query(UUID.class)
+                  .list();
           List<UUID> removed =
               database.changed(
                   "delete from task where id = ? and accepted = false",
@@ -240,6 +262,13 @@ final class TaskInserts {
           for (String table : List.of("task_content", "idempotency")) {
             database
                 .sql("delete from " + table + " where task_id = any(:ids)")
+                .param("ids", SqlValues.ids(removed))
+                .update();
+          }
+          if (!earlier.isEmpty()) {
+            database
+                .sql(UNMARK_RETRIED)
+                .param("earlier", SqlValues.ids(earlier))
                 .param("ids", SqlValues.ids(removed))
                 .update();
           }
