@@ -20,6 +20,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
+import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.stereotype.Component;
 import org.springframework.web.context.request.async.DeferredResult;
@@ -111,7 +112,9 @@ final class SubmitAnswers {
     HttpStatus status =
         !wait.isZero() && task.state().isFinished() ? HttpStatus.OK : HttpStatus.ACCEPTED;
     ResponseEntity.BodyBuilder answer =
-        ResponseEntity.status(status).location(URI.create(tasks + "/" + task.id()));
+        ResponseEntity.status(status)
+            .contentType(MediaType.APPLICATION_JSON) // saves a second content negotiation
+            .location(URI.create(tasks + "/" + task.id()));
     if (submitted.repeated()) {
       answer.header(IdempotencyKey.REPLAYED, "true");
     }

@@ -69,6 +69,7 @@ class GeneratedClientTest {
     Process generator =
         new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
                 "-jar",
                 GENERATOR.toString(),
                 "generate",
