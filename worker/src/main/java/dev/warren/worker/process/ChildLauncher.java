@@ -119,6 +119,8 @@ final class ChildLauncher implements AutoCloseable {
     // The default is a 64th of the machine's memory, which a start would fill with short-lived
     // objects.
     all.add("-XX:InitialRAMPercentage=0.1");
+    // Otherwise, half of a start's processor time compiles code that never runs again.
+    all.add("-XX:CompileThresholdScaling=10");
     all.add("-XX:-CreateCoredumpOnCrash");
     all.add("-XX:+DisableAttachMechanism");
     all.add("-XX:-UsePerfData");

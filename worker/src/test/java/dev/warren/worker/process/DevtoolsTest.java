@@ -58,7 +58,8 @@ class DevtoolsTest {
 
   @Test
   void aProcessThatAPoolOwnsStartsWithDevtoolsOnTheClassPath() throws Exception {
-    JvmCommand command = JvmCommand.of("dev.warren.worker.pool.PoolWorker", List.of());
+    JvmCommand command =
+        JvmCommand.of("dev.warren.worker.pool.PoolWorker", List.of("-XX:TieredStopAtLevel=1"));
     Process process = new ProcessBuilder(command.words()).redirectErrorStream(true).start();
     try {
       OutputStream input = process.getOutputStream();
