@@ -132,6 +132,7 @@ final class Applications {
   private StackProcess start(String name, ExtractedJar code, List<String> arguments) {
     List<String> command = new ArrayList<>(List.of(Machine.java(), "-XX:+ExitOnOutOfMemoryError"));
     command.addAll(code.jvmOptions());
+    command.addAll(options.jvmOptions());
     command.addAll(
         List.of(
             "-jar",

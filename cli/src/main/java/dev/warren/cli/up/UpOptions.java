@@ -2,6 +2,7 @@ package dev.warren.cli.up;
 
 import dev.warren.cli.exit.CliException;
 import dev.warren.cli.exit.ExitCode;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -73,6 +74,15 @@ final class UpOptions {
               + " which other users of this machine cannot read")
   @Nullable String broker;
 
+  @Option(
+      names = "--jvm-options",
+      paramLabel = "OPTIONS",
+      defaultValue = "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms32m",
+      description =
+          "For producer and workers. The default starts fast; with '' the JVM optimises for long"
+              + " runs instead. Default: ${DEFAULT-VALUE}")
+  private String jvmOptions = "";
+
   /** The bound of the queue; null takes the queue as it is. */
   @Nullable Integer maxLength;
 
@@ -95,6 +105,11 @@ final class UpOptions {
     String length =
         givenLength == null ? System.getenv("WARREN_QUEUES_TASKS_MAXLENGTH") : givenLength;
     maxLength = AS_IS.equals(length) ? null : number(length == null ? "10000" : length);
+  }
+
+  /** The options of the applications' JVMs. */
+  List<String> jvmOptions() {
+    return jvmOptions.isBlank() ? List.of() : List.of(jvmOptions.strip().split("\\s+"));
   }
 
   private static int number(String text) {

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.warren.cli.Main;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
@@ -30,6 +32,17 @@ class UpOptionsTest {
 
     assertThat(exitCode).isEqualTo(2);
     assertThat(errors.toString()).contains(message);
+  }
+
+  @Test
+  void givenJvmOptionsReplaceThoseForAFastStart() {
+    assertThat(jvmOptions()).contains("-XX:TieredStopAtLevel=1");
+    assertThat(jvmOptions("--jvm-options", "-Xmx1g  -Da=b")).containsExactly("-Xmx1g", "-Da=b");
+    assertThat(jvmOptions("--jvm-options=")).isEmpty();
+  }
+
+  private static List<String> jvmOptions(String... arguments) {
+    return CommandLine.populateCommand(new UpOptions(), arguments).jvmOptions();
   }
 
   @ParameterizedTest
