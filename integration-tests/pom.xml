@@ -121,6 +121,8 @@
             <include>**/*Test.java</include>
           </includes>
           <groups>${it.groups}</groups>
+          <!-- Unit tests, tutorials and the compose stack verify the same classes. -->
+          <argLine>${argLine} -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</argLine>
           <systemPropertyVariables>
             <!-- Applications in the JVM of the tests leave its logging as it is. -->
             <org.springframework.boot.logging.LoggingSystem>none</org.springframework.boot.logging.LoggingSystem>

@@ -7,8 +7,8 @@ import dev.warren.BoundedQueue;
 import dev.warren.JoinableQueue;
 import dev.warren.Warren;
 import dev.warren.WarrenException.AccessRefusedException;
+import dev.warren.it.kit.ClientProcess;
 import dev.warren.it.kit.Deadline;
-import dev.warren.it.kit.MainProcess;
 import dev.warren.it.kit.PlainAmqp;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.queue.QueueProgram;
@@ -35,7 +35,7 @@ class QueueProcessesTest {
   @AutoClose private static PlainAmqp amqp;
 
   private final String name = TestBroker.uniqueName("shared");
-  private final List<MainProcess> started = new ArrayList<>();
+  private final List<ClientProcess> started = new ArrayList<>();
 
   @BeforeAll
   static void start() {
@@ -45,25 +45,31 @@ class QueueProcessesTest {
 
   @AfterEach
   void end() {
-    started.forEach(MainProcess::close);
+    started.forEach(ClientProcess::close);
     amqp.delete(name);
     amqp.delete(name + ".held");
   }
 
-  private MainProcess start(String role, int maxSize, String... more) {
+  private ClientProcess startUntil(String role, String line) {
+    ClientProcess process = start(role, 0);
+    process.awaitLine(line);
+    return process;
+  }
+
+  private ClientProcess start(String role, int maxSize, String... more) {
     List<String> args =
         new ArrayList<>(List.of(role, TestBroker.shared().uri(), name, String.valueOf(maxSize)));
     args.addAll(List.of(more));
-    MainProcess process =
-        MainProcess.start("queue-" + role, QueueProgram.class, args.toArray(String[]::new));
+    ClientProcess process =
+        ClientProcess.startPackaged(QueueProgram.class, args.toArray(String[]::new));
     started.add(process);
     return process;
   }
 
   @Test
   void q9_manyProducersAndConsumersLoseNothingAndKeepEachProducersOrder() throws Exception {
-    List<MainProcess> consumers = new ArrayList<>();
-    List<MainProcess> producers = new ArrayList<>();
+    List<ClientProcess> consumers = new ArrayList<>();
+    List<ClientProcess> producers = new ArrayList<>();
     for (int i = 0; i < PROCESSES; i++) {
       consumers.add(start("consume", 50));
       producers.add(start("produce", 50, "p" + i, String.valueOf(ITEMS_OF_EACH)));
@@ -77,7 +83,7 @@ class QueueProcessesTest {
     consumers.forEach(consumer -> assertThat(consumer.awaitExit(Deadline.HEALED)).isZero());
 
     List<String> all = new ArrayList<>();
-    for (MainProcess consumer : consumers) {
+    for (ClientProcess consumer : consumers) {
       List<String> taken = consumer.lines("took");
       assertThat(taken).isNotEmpty();
       assertOrderOfEachProducer(taken);
@@ -100,9 +106,9 @@ class QueueProcessesTest {
   @Test
   void q14_joinReturnsWhenFourProcessesHaveDoneTenItems() throws Exception {
     JoinableQueue<String> queue = warren.joinableQueue(name, 0, String.class);
-    List<MainProcess> workers = new ArrayList<>();
+    List<ClientProcess> workers = new ArrayList<>();
     for (int i = 0; i < PROCESSES; i++) {
-      workers.add(start("work", 0).awaitLine("ready"));
+      workers.add(startUntil("work", "ready"));
     }
 
     for (int i = 0; i < 10; i++) {
@@ -123,9 +129,9 @@ class QueueProcessesTest {
   @Test
   void q14_joinIsNotFooledByItemsThatLeadToItems() throws Exception {
     JoinableQueue<String> queue = warren.joinableQueue(name, 0, String.class);
-    List<MainProcess> workers = new ArrayList<>();
+    List<ClientProcess> workers = new ArrayList<>();
     for (int i = 0; i < 2; i++) {
-      workers.add(start("branch", 0).awaitLine("ready"));
+      workers.add(startUntil("branch", "ready"));
     }
 
     for (int round = 1; round <= 20; round++) {
@@ -141,7 +147,7 @@ class QueueProcessesTest {
   void q14_aConsumerThatIsKilledGivesItsItemBack() throws Exception {
     JoinableQueue<String> queue = warren.joinableQueue(name, 0, String.class);
     queue.put("precious");
-    MainProcess holder = start("hold", 0).awaitLine("holds");
+    ClientProcess holder = startUntil("hold", "holds");
     assertThat(queue.size()).isZero();
     assertThat(queue.join(SHORT)).isFalse();
 
@@ -159,7 +165,7 @@ class QueueProcessesTest {
     JoinableQueue<String> queue = warren.joinableQueue(name, 0, String.class);
     for (int i = 0; i < 3; i++) {
       queue.put("precious");
-      MainProcess holder = start("hold", 0).awaitLine("holds");
+      ClientProcess holder = startUntil("hold", "holds");
       Thread killer = new Thread(holder::kill9);
       killer.start();
       assertThat(queue.join(SHORT.multipliedBy(2))).isFalse();
@@ -174,7 +180,7 @@ class QueueProcessesTest {
   @Test
   void q17_aQueueIsReachedOverTheNetworkWithUserAndPassword() throws Exception {
     BoundedQueue<String> queue = warren.queue(name, 0, String.class);
-    MainProcess remote = start("produce", 0, "remote", "1");
+    ClientProcess remote = start("produce", 0, "remote", "1");
 
     assertThat(queue.take(Deadline.APP_START)).isEqualTo("remote:0");
     assertThat(remote.awaitExit()).isZero();

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** A main class of these tests as a program of its own, on the class path of these tests. */
 public final class ClientProcess extends AppProcess {
@@ -37,17 +38,30 @@ public final class ClientProcess extends AppProcess {
     return new ClientProcess(main.getSimpleName(), program);
   }
 
+  /** The lines of its output so far that begin with a word; without the word. */
+  public List<String> lines(String word) {
+    return linesAfter(word + " ").toList();
+  }
+
   /** Waits until it prints a line that begins like that; returns the rest of it. */
   public String awaitLine(String beginning) {
     return Deadline.awaitValue(
         "a line '" + beginning + "'",
         Deadline.APP_START,
-        () ->
-            log()
-                .lines()
-                .filter(line -> line.startsWith(beginning))
-                .findFirst()
-                .map(line -> line.substring(beginning.length()))
-                .orElse(null));
+        () -> {
+          boolean wasAlive = isAlive(); // first, because it may print the line and then end
+          String rest = linesAfter(beginning).findFirst().orElse(null);
+          if (rest == null && !wasAlive) {
+            mustBeAlive();
+          }
+          return rest;
+        });
+  }
+
+  private Stream<String> linesAfter(String beginning) {
+    return log()
+        .lines()
+        .filter(line -> line.startsWith(beginning))
+        .map(line -> line.substring(beginning.length()));
   }
 }

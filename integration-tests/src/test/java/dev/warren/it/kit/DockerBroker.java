@@ -4,6 +4,7 @@ import com.github.dockerjava.api.DockerClient;
 import java.io.IOException;
 import java.util.List;
 import org.testcontainers.containers.Container.ExecResult;
+import org.testcontainers.images.builder.Transferable;
 import org.testcontainers.rabbitmq.RabbitMQContainer;
 import org.testcontainers.utility.DockerImageName;
 
@@ -24,6 +25,9 @@ final class DockerBroker implements TestBroker {
   DockerBroker(RabbitMQContainer container) {
     this.container = container.withAdminUser(USER).withAdminPassword(PASSWORD);
     container.withStartupTimeout(Deadline.BROKER_START);
+    container.withEnv("RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS", ERLANG_OPTIONS);
+    container.withEnv("RABBITMQ_CTL_ERL_ARGS", ERLANG_OPTIONS);
+    container.withCopyToContainer(Transferable.of("[]."), "/etc/rabbitmq/enabled_plugins");
     this.docker = container.getDockerClient();
     container.setPortBindings(List.of("127.0.0.1:" + port + ":" + AMQP));
   }

@@ -165,9 +165,8 @@ final class LocalBroker implements TestBroker {
         .forEach((name, file) -> environment.put(name, base.resolve(file).toString()));
     String loopback = "-kernel inet_dist_use_interface {127,0,0,1}";
     environment.put(
-        "RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS",
-        loopback + " -start_epmd false +sbwt none +sbwtdcpu none +sbwtdio none");
-    environment.put("RABBITMQ_CTL_ERL_ARGS", loopback);
+        "RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS", loopback + " -start_epmd false " + ERLANG_OPTIONS);
+    environment.put("RABBITMQ_CTL_ERL_ARGS", loopback + " " + ERLANG_OPTIONS);
     return builder;
   }
 

@@ -19,6 +19,12 @@ public interface TestBroker extends TestServer {
   String PASSWORD = "warren-test";
 
   /**
+   * Erlang's options for one of many nodes on a small machine. By default, every node binds its
+   * first scheduler to the same processor.
+   */
+  String ERLANG_OPTIONS = "+stbt u +P 65536 +sbwt none +sbwtdcpu none +sbwtdio none";
+
+  /**
    * The broker that all test classes of this JVM share: use queues of your own, and break nothing.
    */
   static TestBroker shared() {

@@ -51,6 +51,11 @@ public final class WorkerProcess extends AppProcess {
   /** What to start a worker with. */
   public static final class Spec extends AppProcess.Spec<Spec> {
 
+    /** These take a seventh of a start, and no test can read them without a management port. */
+    private static final String METERS =
+        "org.springframework.boot.micrometer.metrics.autoconfigure.MetricsAutoConfiguration,"
+            + "org.springframework.boot.micrometer.metrics.autoconfigure.CompositeMeterRegistryAutoConfiguration";
+
     private String name = "worker-" + COUNT.incrementAndGet();
     private String tasks = "dev.warren.demo";
     private Supplier<List<String>> program = () -> AppProcess.jar(AppJar.WORKER);
@@ -128,6 +133,9 @@ public final class WorkerProcess extends AppProcess {
       Path readyFile = LoggedProcess.folder().resolve(TestBroker.uniqueName("worker") + ".ready");
       set("warren.worker.name", name);
       set("warren.worker.ready-file", readyFile);
+      if (settings.keySet().stream().noneMatch(setting -> setting.contains("management."))) {
+        set("spring.autoconfigure.exclude", METERS);
+      }
       List<String> command = new ArrayList<>(jvmOptions);
       command.addAll(program.get());
       return new WorkerProcess(name, readyFile, command, this);

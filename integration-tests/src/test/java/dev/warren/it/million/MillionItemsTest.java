@@ -3,7 +3,7 @@ package dev.warren.it.million;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.it.kit.Ci;
-import dev.warren.it.kit.MainProcess;
+import dev.warren.it.kit.ClientProcess;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.WorkerProcess;
 import java.time.Duration;
@@ -33,9 +33,9 @@ class MillionItemsTest {
     String uri = TestBroker.shared().uri();
     String queue = TestBroker.uniqueName("million");
     try (WorkerProcess worker = WorkerProcess.on(uri).queue(queue).startReady();
-        MainProcess client =
-            MainProcess.start(
-                "million", MillionClient.class, uri, queue, way, String.valueOf(ITEMS))) {
+        ClientProcess client =
+            ClientProcess.startPackaged(
+                MillionClient.class, uri, queue, way, String.valueOf(ITEMS))) {
 
       assertThat(client.awaitExit(LIMIT)).as(client.log()).isZero();
 
