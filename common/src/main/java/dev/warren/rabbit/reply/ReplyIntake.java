@@ -11,7 +11,6 @@ import dev.warren.rabbit.connection.BackgroundLoop;
 import dev.warren.rabbit.connection.Backoff;
 import dev.warren.rabbit.connection.BrokerLink;
 import dev.warren.rabbit.connection.Channels;
-import dev.warren.rabbit.connection.Linger;
 import dev.warren.rabbit.connection.Threads;
 import dev.warren.rabbit.connection.Topology;
 import dev.warren.rabbit.consume.ConsumerLifecycle;
@@ -73,7 +72,6 @@ final class ReplyIntake {
   private final ReplyBatches.Handler handler;
   private final AtomicLong dropped;
   private final BlockingQueue<Arrived> arrived = new LinkedBlockingQueue<>();
-  private final Linger linger = new Linger();
   private final AtomicInteger unhandled = new AtomicInteger();
   private final BackgroundLoop loop = new BackgroundLoop("warren-replies", this::handleNext);
 
@@ -185,7 +183,6 @@ final class ReplyIntake {
     List<Arrived> batch = new ArrayList<>();
     Arrived next = arrived.take();
     batch.add(next);
-    linger.awaitMore();
     long bytes = next.bytes();
     int replies = next.replies().size();
     while (next.bytes() >= 0 && replies < MOST && batch.size() < MOST && bytes < MOST_BYTES) {
@@ -207,7 +204,6 @@ final class ReplyIntake {
         dropped.addAndGet(batch.stream().mapToInt(Arrived::dropped).sum());
         source.ackUpTo(batch.get(batch.size() - 1).tag());
       }
-      linger.done(replies.size());
     } finally {
       unhandled.addAndGet(-batch.size());
     }

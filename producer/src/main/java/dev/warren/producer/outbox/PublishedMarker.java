@@ -77,7 +77,7 @@ public final class PublishedMarker implements AutoCloseable {
             batch.isEmpty() ? waiting.poll(closed ? 0 : IDLE_MILLIS, TimeUnit.MILLISECONDS) : null;
         if (first != null) {
           batch.add(first);
-          if (!closed) {
+          if (!closed && waiting.size() < MOST_AT_ONCE) { // a backlog must not outlast its leases
             TimeUnit.NANOSECONDS.sleep(GATHER.toNanos());
           }
           waiting.drainTo(batch, MOST_AT_ONCE - 1);

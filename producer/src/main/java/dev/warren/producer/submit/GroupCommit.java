@@ -1,7 +1,6 @@
 package dev.warren.producer.submit;
 
 import dev.warren.producer.store.StoreUnavailableException;
-import dev.warren.rabbit.connection.Linger;
 import dev.warren.rabbit.connection.Threads;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -29,7 +28,6 @@ final class GroupCommit<T, R> implements AutoCloseable {
   private final int most;
   private final Function<List<T>, List<R>> work;
   private final BlockingQueue<Entry<T, R>> waiting = new ArrayBlockingQueue<>(MOST_WAITING);
-  private final Linger linger = new Linger();
   private final Thread thread;
   private volatile boolean closed;
   private volatile boolean ended; // written by the thread, at its end
@@ -91,10 +89,8 @@ final class GroupCommit<T, R> implements AutoCloseable {
         Entry<T, R> first = waiting.poll(IDLE_MILLIS, TimeUnit.MILLISECONDS);
         if (first != null) {
           batch.add(first);
-          linger.awaitMore();
           waiting.drainTo(batch, most - 1);
           perform(batch);
-          linger.done(batch.size());
         }
       } catch (InterruptedException e) {
         closed = true; // waiting requests are still performed
