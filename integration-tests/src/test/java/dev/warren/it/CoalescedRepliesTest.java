@@ -59,6 +59,16 @@ class CoalescedRepliesTest {
   }
 
   @Test
+  void theStartsOfAProducersTasksComeTogetherToo() {
+    List<WireMessage> messages =
+        repliesTo(Map.of("warren_bundled_replies", true, "warren_track_started", true));
+
+    assertThat(messages)
+        .filteredOn(CoalescedReplies::is)
+        .anyMatch(one -> new String(one.body(), StandardCharsets.UTF_8).contains("STARTED"));
+  }
+
+  @Test
   void whoDoesNotAskForThatGetsAMessageForEach() {
     List<WireMessage> messages = repliesTo(Map.of());
 

@@ -202,7 +202,9 @@ public final class Replies {
   public void announce(Delivery delivery, TaskMessage task, TaskReport report) {
     String replyTo = listener(task);
     if (replyTo != null && !ways.unavailable().contains(replyTo)) {
-      ways.lanes().publish(replyTo, message(delivery, task, report, null), false);
+      // A later reply may overtake it. Only producers track starts, and they accept any order.
+      boolean withOthers = task.bundledReplies() && task.trackStarted();
+      ways.lanes().publish(replyTo, message(delivery, task, report, null), withOthers);
     }
   }
 
