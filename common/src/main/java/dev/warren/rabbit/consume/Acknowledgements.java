@@ -68,7 +68,8 @@ public final class Acknowledgements implements AutoCloseable {
     this(name, MAX_DELAY);
   }
 
-  Acknowledgements(String name, Duration maxDelay) {
+  /** As above, with another delay than {@link #MAX_DELAY}. */
+  public Acknowledgements(String name, Duration maxDelay) {
     this.maxDelay = maxDelay;
     this.writer = new BackgroundLoop(name, this::writeNext, this::writeRest);
     writer.start();

@@ -67,13 +67,16 @@ public final class ReplyListener implements AutoCloseable {
   /** How often an unavailable queue is checked. */
   private static final Duration LOOK = Duration.ofSeconds(10);
 
+  /** Longer than for tasks, because a redelivered reply does no harm. */
+  private static final Duration ACK_DELAY = Duration.ofMillis(20);
+
   /** The largest number of unavailable queues. Beyond it the oldest one is given up. */
   private static final int MOST_UNAVAILABLE = 10;
 
   private final BrokerLink link;
   private final ReplyReader reader;
   private final Handler handler;
-  private final Acknowledgements acks = new Acknowledgements("warren-reply-acks");
+  private final Acknowledgements acks = new Acknowledgements("warren-reply-acks", ACK_DELAY);
   private final ScheduledExecutorService looking = Threads.scheduler("warren-reply-looks");
 
   /** The queue for new tasks. */
