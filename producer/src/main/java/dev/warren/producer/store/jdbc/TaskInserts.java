@@ -18,6 +18,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -43,8 +44,7 @@ final class TaskInserts {
       "select k.request_key, k.fingerprint, k.task_id, t.accepted from idempotency k"
           + " left join task t on t.id = k.task_id where k.request_key = any(:keys)";
 
-  private static final String MARK_RETRIED =
-      "update task set retried_as = ? where id = ? and retried_as is null";
+  private static final String MARK_RETRIED = "update task set retried_as = ? where id = ?";
 
   /** A withdrawn retry does not count, but another retry of the same task does. */
   private static final String UNMARK_RETRIED =
@@ -103,10 +103,7 @@ final class TaskInserts {
     database.batch(TaskRows.INSERT, added, TaskRows::bindInsert);
     database.batch(TaskRows.INSERT_CONTENT, added, TaskRows::bindContent);
     insertLabels(added);
-    database.batch(
-        MARK_RETRIED,
-        added.stream().map(NewRow::task).filter(task -> retryOf(task) != null).toList(),
-        (to, task) -> to.id(task.id()).id(retryOf(task)));
+    markRetried(added);
     database.count(
         added.stream()
             .filter(row -> row.accepted() && row.publishAt() != null)
@@ -114,8 +111,18 @@ final class TaskInserts {
             .toList());
   }
 
-  private static @Nullable UUID retryOf(StoredTask task) {
-    return task.options().origin().retryOf();
+  private void markRetried(List<NewRow> added) {
+    Map<UUID, UUID> retries = new TreeMap<>(); // sorted, which prevents deadlocks
+    for (NewRow row : added) {
+      UUID earlier = row.task().options().origin().retryOf();
+      if (earlier != null) {
+        retries.put(earlier, row.task().id());
+      }
+    }
+    database.batch(
+        MARK_RETRIED,
+        List.copyOf(retries.entrySet()),
+        (to, one) -> to.id(one.getValue()).id(one.getKey()));
   }
 
   /** Tasks without labels need no statement. */
