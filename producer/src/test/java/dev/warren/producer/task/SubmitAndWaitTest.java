@@ -24,7 +24,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
@@ -49,12 +48,6 @@ class SubmitAndWaitTest {
     this.dispatch = dispatch;
     this.store = store;
     this.taskWatch = taskWatch;
-  }
-
-  @BeforeEach
-  void reset() {
-    dispatch.reset();
-    store.reset();
   }
 
   @AfterEach

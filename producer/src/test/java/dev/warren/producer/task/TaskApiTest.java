@@ -32,7 +32,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -64,12 +63,6 @@ class TaskApiTest {
     this.dispatch = dispatch;
     this.store = store;
     this.taskWatch = taskWatch;
-  }
-
-  @BeforeEach
-  void reset() {
-    dispatch.reset();
-    store.reset();
   }
 
   @AfterEach

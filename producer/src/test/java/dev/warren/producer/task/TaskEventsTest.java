@@ -20,7 +20,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
@@ -43,11 +42,6 @@ class TaskEventsTest {
     this.http = new Http(port);
     this.store = store;
     this.taskWatch = taskWatch;
-  }
-
-  @BeforeEach
-  void reset() {
-    store.reset();
   }
 
   @AfterEach

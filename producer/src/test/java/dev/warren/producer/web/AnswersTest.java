@@ -8,7 +8,6 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -25,20 +24,10 @@ import tools.jackson.databind.json.JsonMapper;
 class AnswersTest {
 
   private final Http http;
-  private final ScriptedDispatch dispatch;
-  private final MapTaskStore store;
 
   @Autowired
-  AnswersTest(@LocalServerPort int port, ScriptedDispatch dispatch, MapTaskStore store) {
+  AnswersTest(@LocalServerPort int port) {
     this.http = new Http(port);
-    this.dispatch = dispatch;
-    this.store = store;
-  }
-
-  @BeforeEach
-  void reset() {
-    dispatch.reset();
-    store.reset();
   }
 
   static Stream<Arguments> answers() throws IOException {

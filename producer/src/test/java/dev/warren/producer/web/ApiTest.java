@@ -5,9 +5,14 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.BeforeEachCallback;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.ExtensionContext;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Import;
+import org.springframework.test.context.junit.jupiter.SpringExtension;
 
 /**
  * A test of the API over real connections, of which only what is behind it is scripted; the
@@ -31,4 +36,17 @@ import org.springframework.context.annotation.Import;
     })
 @Import(ScriptedDispatch.Configuration.class)
 @Timeout(60)
-public @interface ApiTest {}
+@ExtendWith(ApiTest.Reset.class)
+public @interface ApiTest {
+
+  /** Undoes what earlier tests have scripted, because classes run in any order. */
+  final class Reset implements BeforeEachCallback {
+
+    @Override
+    public void beforeEach(ExtensionContext test) {
+      ApplicationContext producer = SpringExtension.getApplicationContext(test);
+      producer.getBean(ScriptedDispatch.class).reset();
+      producer.getBean(MapTaskStore.class).reset();
+    }
+  }
+}

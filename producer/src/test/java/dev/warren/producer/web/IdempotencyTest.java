@@ -12,7 +12,6 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.security.Principal;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -35,12 +34,6 @@ class IdempotencyTest {
     this.http = new Http(port);
     this.dispatch = dispatch;
     this.store = store;
-  }
-
-  @BeforeEach
-  void reset() {
-    dispatch.reset();
-    store.reset();
   }
 
   @Test

@@ -27,7 +27,6 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -49,26 +48,14 @@ class RestApiTest {
 
   private final Http http;
   private final ScriptedDispatch dispatch;
-  private final MapTaskStore store;
   private final InflightBytes inflight;
   private final ExecutorService callers = Executors.newCachedThreadPool();
 
   @Autowired
-  RestApiTest(
-      @LocalServerPort int port,
-      ScriptedDispatch dispatch,
-      MapTaskStore store,
-      InflightBytes inflight) {
+  RestApiTest(@LocalServerPort int port, ScriptedDispatch dispatch, InflightBytes inflight) {
     this.http = new Http(port);
     this.dispatch = dispatch;
-    this.store = store;
     this.inflight = inflight;
-  }
-
-  @BeforeEach
-  void reset() {
-    dispatch.reset();
-    store.reset();
   }
 
   @AfterEach

@@ -7,7 +7,6 @@ import dev.warren.producer.web.ApiTest;
 import dev.warren.producer.web.Http;
 import dev.warren.producer.web.MapTaskStore;
 import dev.warren.producer.web.Tasks;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
@@ -30,11 +29,6 @@ class LogApiTest {
   LogApiTest(@LocalServerPort int port, MapTaskStore store) {
     this.http = new Http(port);
     this.store = store;
-  }
-
-  @BeforeEach
-  void forgetAll() {
-    store.reset();
   }
 
   private String pathOf(StoredTask task) {

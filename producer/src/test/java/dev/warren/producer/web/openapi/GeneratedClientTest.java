@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.producer.web.ApiTest;
 import dev.warren.producer.web.Http;
-import dev.warren.producer.web.MapTaskStore;
-import dev.warren.producer.web.ScriptedDispatch;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -39,11 +37,9 @@ class GeneratedClientTest {
   @TempDir private Path folder;
 
   @Autowired
-  GeneratedClientTest(@LocalServerPort int port, ScriptedDispatch dispatch, MapTaskStore store) {
+  GeneratedClientTest(@LocalServerPort int port) {
     this.port = port;
     this.http = new Http(port);
-    dispatch.reset();
-    store.reset();
   }
 
   @Test
