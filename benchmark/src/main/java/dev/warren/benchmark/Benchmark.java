@@ -30,9 +30,9 @@ import org.springframework.boot.SpringApplication;
  * the group (100000; 0: no groups), {@code root} (where the project is; the working directory).
  *
  * <p>With {@code throughput}, {@code items}, {@code map}, {@code isolation}, {@code scale}, {@code
- * backlog} or {@code footprint} as the first argument: {@link ThroughputBenchmark}, {@link
- * ItemsBenchmark}, {@link MapBenchmark}, {@link IsolationBenchmark}, {@link ScaleBenchmark}, {@link
- * BacklogBenchmark}, {@link FootprintBenchmark}.
+ * backlog}, {@code growth} or {@code footprint} as the first argument: {@link ThroughputBenchmark},
+ * {@link ItemsBenchmark}, {@link MapBenchmark}, {@link IsolationBenchmark}, {@link ScaleBenchmark},
+ * {@link BacklogBenchmark}, {@link GrowthBenchmark}, {@link FootprintBenchmark}.
  */
 public final class Benchmark {
 
@@ -91,6 +91,7 @@ public final class Benchmark {
       case "items" -> new ItemsBenchmark(arguments).run();
       case "map" -> new MapBenchmark(arguments).run();
       case "scale" -> new ScaleBenchmark(arguments).run();
+      case "growth" -> new GrowthBenchmark(arguments).run();
       case "backlog" -> new BacklogBenchmark(arguments).run();
       case "telemetry" -> new TelemetryBenchmark(arguments).run();
       case "footprint" -> new FootprintBenchmark(arguments).run();

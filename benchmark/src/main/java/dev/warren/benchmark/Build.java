@@ -34,7 +34,10 @@ record Build(Path root, boolean isEarlier) {
 
   /** The producer's settings for a schema of its own in PostgreSQL. */
   Map<String, String> postgres(String url) {
-    String schema = name("warren");
+    return postgres(url, name("warren"));
+  }
+
+  static Map<String, String> postgres(String url, String schema) {
     return Map.of(
         "spring.datasource.url",
         url,

@@ -30,7 +30,7 @@ import org.springframework.boot.logging.LoggingSystem;
  * Arguments: {@code broker} (an AMQP URI; required), {@code java} (homes of JDKs, with commas; the
  * one this runs on), {@code rounds} (5), {@code starts} of children in a round (3), {@code options}
  * of the JVM for worker and producer, {@code child-options}, both separated by commas, {@code
- * parts} ({@code worker,producer,child}), {@code root}, {@code json} (a file).
+ * parts} ({@code worker,producer,child}), {@code root}, {@code before}, {@code json} (a file).
  */
 final class FootprintBenchmark {
 
@@ -60,7 +60,9 @@ final class FootprintBenchmark {
       WorkerPool pool = warren.pool(QUEUE);
       for (int round = 0; round <= rounds; round++) {
         for (Path home : homes()) {
-          round(pool, home);
+          for (Build build : arguments.builds()) {
+            round(pool, new Side(home, build));
+          }
         }
         if (round == 0) { // it fills the file system's cache, declares, and makes archives
           measured.clear();
@@ -85,32 +87,39 @@ final class FootprintBenchmark {
         .toList();
   }
 
-  private void round(WorkerPool pool, Path home) throws Exception {
-    String jdk = home.getFileName().toString();
-    if (parts.contains("worker")) {
-      worker(pool, home, jdk);
-    }
-    if (parts.contains("producer")) {
-      producer(home, jdk);
-    }
-    if (parts.contains("child")) {
-      child(pool, home, jdk);
+  /** A build on a JDK. */
+  private record Side(Path home, Build build) {
+
+    String name() {
+      return build.name(home.getFileName().toString());
     }
   }
 
-  private void add(String jdk, String what, double value) {
-    measured.computeIfAbsent(jdk + ": " + what, name -> new ArrayList<>()).add(value);
+  private void round(WorkerPool pool, Side side) throws Exception {
+    if (parts.contains("worker")) {
+      worker(pool, side);
+    }
+    if (parts.contains("producer")) {
+      producer(side);
+    }
+    if (parts.contains("child")) {
+      child(pool, side);
+    }
+  }
+
+  private void add(Side side, String what, double value) {
+    measured.computeIfAbsent(side.name() + ": " + what, name -> new ArrayList<>()).add(value);
   }
 
   // --- worker ------------------------------------------------------------------------------------
 
-  private void worker(WorkerPool pool, Path home, String jdk) throws Exception {
+  private void worker(WorkerPool pool, Side side) throws Exception {
     long began = System.nanoTime();
     AsyncResult<Integer> first = pool.applyAsync(COUNT, "waits for a worker");
-    try (Server worker = start("worker", home, "worker", Map.of())) {
+    try (Server worker = start("worker", side, "worker", Map.of())) {
       first.get(LONGEST);
-      add(jdk, "worker: first task, ms", millisSince(began));
-      add(jdk, "worker: MB after the first task", Memory.megabytes(worker.process()));
+      add(side, "worker: first task, ms", millisSince(began));
+      add(side, "worker: MB after the first task", Memory.megabytes(worker.process()));
       List<AsyncResult<Integer>> all = new ArrayList<>();
       for (int i = 0; i < TASKS; i++) {
         all.add(pool.applyAsync(COUNT, "one of many"));
@@ -118,45 +127,45 @@ final class FootprintBenchmark {
       for (AsyncResult<Integer> one : all) {
         one.get(LONGEST);
       }
-      add(jdk, "worker: MB after 1,000 tasks", Memory.megabytes(worker.process()));
+      add(side, "worker: MB after 1,000 tasks", Memory.megabytes(worker.process()));
     }
   }
 
   // --- producer ----------------------------------------------------------------------------------
 
-  private void producer(Path home, String jdk) throws Exception {
+  private void producer(Side side) throws Exception {
     long began = System.nanoTime();
     Map<String, String> own =
-        Map.of("warren.producer.data", folder.resolve("data-" + jdk).toString());
-    try (Server producer = start("producer", home, "producer", own)) {
+        Map.of("warren.producer.data", folder.resolve("data-" + side.name()).toString());
+    try (Server producer = start("producer", side, "producer", own)) {
       producer.awaitAnswer("/api/v1/queues");
-      add(jdk, "producer: answers, ms", millisSince(began));
-      add(jdk, "producer: MB then", Memory.megabytes(producer.process()));
+      add(side, "producer: answers, ms", millisSince(began));
+      add(side, "producer: MB then", Memory.megabytes(producer.process()));
     }
   }
 
   // --- child -------------------------------------------------------------------------------------
 
-  private void child(WorkerPool pool, Path home, String jdk) throws Exception {
+  private void child(WorkerPool pool, Side side) throws Exception {
     Map<String, String> own = new LinkedHashMap<>();
     own.put("warren.worker.isolation", "process");
-    Path cache = folder.resolve("cache-" + jdk);
+    Path cache = folder.resolve("cache-" + side.name());
     own.put("warren.worker.child.cache", cache.toString());
     own.put("warren.worker.child.jvm-args", arguments.text("child-options", ""));
     AsyncResult<Integer> first = pool.applyAsync(COUNT, "starts the first child");
-    try (Server worker = start("children", home, "worker", own)) {
+    try (Server worker = start("children", side, "worker", own)) {
       first.get(LONGEST);
       ChildStarts starts = new ChildStarts(folder.resolve("children.log"));
       starts.awaitArchive(cache);
       for (ChildStarts.Start start : starts.measure(arguments.number("starts", 3))) {
-        add(jdk, "child: takes tasks, ms", start.millis());
-        add(jdk, "child: MB then", start.megabytes());
+        add(side, "child: takes tasks, ms", start.millis());
+        add(side, "child: MB then", start.megabytes());
       }
       worker.mustBeAlive();
     }
   }
 
-  private Server start(String name, Path home, String application, Map<String, String> own)
+  private Server start(String name, Side side, String application, Map<String, String> own)
       throws IOException {
     Map<String, String> settings = new LinkedHashMap<>(own);
     settings.put("spring.rabbitmq.addresses", arguments.broker());
@@ -165,10 +174,8 @@ final class FootprintBenchmark {
     String options = arguments.text("options", "");
     return Server.start(
         folder.resolve(name + ".log"),
-        Server.java(home, options.isEmpty() ? List.of() : List.of(options.split(","))),
-        application.equals("worker")
-            ? Server.demoWorker(arguments.root())
-            : arguments.build().producer(),
+        Server.java(side.home, options.isEmpty() ? List.of() : List.of(options.split(","))),
+        application.equals("worker") ? Server.demoWorker(side.build.root()) : side.build.producer(),
         settings);
   }
 

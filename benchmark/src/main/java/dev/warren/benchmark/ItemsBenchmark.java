@@ -1,5 +1,6 @@
 package dev.warren.benchmark;
 
+import dev.warren.benchmark.SideTable.Sized;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +20,8 @@ import java.util.Objects;
  * {@code warm-up}, {@code slots}, {@code json} as {@link ThroughputBenchmark}'s; {@code items} of a
  * map (100000) and of a group ({@code group-items}, 10000), {@code callers} over REST (32), {@code
  * postgres} (a JDBC URL for the producer; without it H2), {@code root}, {@code before} (another
- * checkout), {@code sides} (map,imap,rest-task,rest-wait,rest-group).
+ * checkout), {@code sides} (map,imap,rest-task,rest-wait,rest-group), {@code sides-before} (those
+ * of the other checkout, if they differ).
  */
 final class ItemsBenchmark {
 
@@ -34,9 +36,6 @@ final class ItemsBenchmark {
   private final Report report = new Report("items");
   private final List<RemoteClient> clients = new ArrayList<>();
   private final Map<Build, Server> producers = new LinkedHashMap<>();
-
-  /** A side, and how many items it sends at a time. */
-  private record Sized(SideRounds side, int size) {}
 
   /**
    * A way to have tasks run: its kind of client and worker, and the items that it sends at a time.
@@ -72,27 +71,10 @@ final class ItemsBenchmark {
     workers.awaitAll();
     Duration warmUp = Duration.ofSeconds(arguments.number("warm-up", 10));
     for (Sized one : sides) {
-      one.side.warmUp(one.size, one == sides.get(0) ? RELAY_WARM_UP : warmUp);
+      one.warmUp(one == sides.get(0) ? RELAY_WARM_UP : warmUp);
     }
-    int rounds = arguments.number("rounds", 5);
-    Duration time = Duration.ofSeconds(arguments.number("seconds", 5));
-    for (int round = 0; round < rounds; round++) {
-      for (Sized one : sides) {
-        one.side.measure(one.size, time);
-      }
-    }
+    SideTable.measure(arguments, report, type + " queues", "items/s", sides);
     workers.mustBeAlive();
-    System.out.printf(
-        "%n%s queues, median (lowest - highest) of %d rounds of %d s, in turns%n%n| | %s%n"
-            + "| --- | --- | --- | --- | --- | --- | --- |%n",
-        type,
-        rounds,
-        time.toSeconds(),
-        SideRounds.COLUMNS.formatted("items/s", RawRelay.TITLE, RawRelay.TITLE));
-    Report.Turns turns = new Report.Turns();
-    for (Sized one : sides) {
-      one.side.print(report, turns, type, "items/s", "", sides.get(0).side);
-    }
   }
 
   private List<Way> ways() {
@@ -116,8 +98,10 @@ final class ItemsBenchmark {
         side(
             new Way(RawRelay.TITLE, "tuned", Workers.Kind.TUNED, WINDOW), arguments.build(), type));
     for (Way way : ways()) {
-      if (arguments.list("sides", way.client).contains(way.client)) {
-        for (Build build : arguments.builds()) {
+      String wanted = arguments.text("sides", way.client);
+      for (Build build : arguments.builds()) {
+        String option = build.isEarlier() ? "sides-before" : "sides";
+        if (arguments.list(option, wanted).contains(way.client)) {
           sides.add(side(way, build, type));
         }
       }

@@ -43,6 +43,8 @@ final class LoadClient {
       case "tuned" -> new CallLoad(new RawRelay.Client(broker, RawRelay.Pace.TUNED));
       case "warren-plain" -> new CallLoad(new WarrenCaller(broker, false));
       case "warren-coalesced" -> new CallLoad(new WarrenCaller(broker, true));
+      case "warren-spread" ->
+          new CallLoad(new SpreadCaller(broker, arguments.number("pending", 0)));
       case "warren-header" -> new CallLoad(new WarrenCaller(broker, Unsampled.header()));
       case "warren-traced" -> new CallLoad(new WarrenCaller(broker, Unsampled.telemetry()));
       default -> new CallLoad(new SpringRelay.Client(broker, SpringRelay.Kind.valueOf(kind)));

@@ -1,5 +1,6 @@
 package dev.warren.benchmark;
 
+import dev.warren.benchmark.SideTable.Sized;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,29 +53,13 @@ final class MapBenchmark {
 
   private void measure(List<SideRounds> sides) throws Exception {
     int items = arguments.number("items", 1_000_000);
-    int rounds = arguments.number("rounds", 5);
-    Duration time = Duration.ofSeconds(arguments.number("seconds", 5));
-    Duration warmUp = Duration.ofSeconds(arguments.number("warm-up", 10));
-    for (SideRounds side : sides) {
-      side.warmUp(items, warmUp);
+    List<Sized> sized = sides.stream().map(side -> new Sized(side, items)).toList();
+    for (Sized one : sized) {
+      one.warmUp(Duration.ofSeconds(arguments.number("warm-up", 10)));
     }
-    for (int round = 0; round < rounds; round++) {
-      for (SideRounds side : sides) {
-        side.measure(items, time);
-      }
-    }
-    System.out.printf(
-        "%nA map of %,d integers on %s slots, median (lowest - highest) of %d rounds of %d s, in"
-            + " turns%n%n| | %s%n| --- | --- | --- | --- | --- | --- | --- |%n",
-        items,
-        arguments.text("slots", "2"),
-        rounds,
-        time.toSeconds(),
-        SideRounds.COLUMNS.formatted("items/s", "first", "first"));
-    Report.Turns turns = new Report.Turns();
-    for (SideRounds side : sides) {
-      side.print(report, turns, "map of " + items, "items/s", "", sides.get(0));
-    }
+    String what =
+        "A map of %,d integers on %s slots".formatted(items, arguments.text("slots", "2"));
+    SideTable.measure(arguments, report, what, "items/s", sized);
   }
 
   private SideRounds side(

@@ -13,11 +13,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class SideRounds {
 
-  /** The columns of {@link #print}, behind those of the caller. */
-  static final String COLUMNS =
-      "%s | of the %s | p50 ms | of the %s | p99 ms"
-          + " | processor time of one, µs: broker + worker + client |";
-
   private final String title;
   private final RemoteClient client;
   private final String queue;
@@ -50,6 +45,20 @@ final class SideRounds {
             broker == null ? List.of() : List.of(broker),
             servers.stream().map(Server::process).toList(),
             List.of(client.process()));
+  }
+
+  /**
+   * The head of a table with lines of {@link #print}.
+   *
+   * @param begin the caller's columns
+   * @param limit names the side that the others are compared with
+   */
+  static String head(String begin, String unit, String limit) {
+    String names =
+        ("%1$s| | %2$s | of the %3$s | p50 ms | of the %3$s | p99 ms"
+                + " | processor time of one, µs: broker + worker + client | %3$s ÷ side |")
+            .formatted(begin, unit, limit);
+    return names + System.lineSeparator() + names.replaceAll("[^|]+", " --- ");
   }
 
   /** A round that is not counted. */
@@ -116,7 +125,7 @@ final class SideRounds {
       cpu.append(i == 0 ? "" : " + ").append(number("%.1f", one.median()));
     }
     System.out.printf(
-        "%s| %s | %s | %s | %s | %s | %s | %s |%n",
+        "%s| %s | %s | %s | %s | %s | %s | %s | %s |%n",
         begin,
         lost == 0 ? title : "%s: %.0f CALLS HAD NO ANSWER".formatted(title, lost),
         rate.text("%.0f"),
@@ -124,7 +133,11 @@ final class SideRounds {
         Double.isNaN(median.median()) ? "-" : median.text("%.2f"),
         ratio(ratios),
         number("%.1f", high.median()),
-        cpu);
+        cpu,
+        ratio(
+            limit == null
+                ? null
+                : turns.figures(limit.allMicros()).of(turns.figures(allMicros()))));
   }
 
   private static String number(String format, double value) {

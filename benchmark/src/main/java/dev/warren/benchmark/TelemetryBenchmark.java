@@ -77,7 +77,7 @@ final class TelemetryBenchmark {
 
   private void print(int window, List<SideRounds> sides) {
     Report.Turns turns = new Report.Turns();
-    System.out.printf("%n| | | %s%n", SideRounds.COLUMNS.formatted("tasks/s", "first", "first"));
+    System.out.printf("%n%s%n", SideRounds.head("| ", "tasks/s", "first"));
     for (SideRounds side : sides) {
       side.print(report, turns, "window " + window, "tasks/s", "| ", sides.get(0));
     }

@@ -112,12 +112,11 @@ final class ThroughputBenchmark {
       }
     }
     System.out.printf(
-        "%n%s queues, median (lowest - highest) of %d rounds of %d s, in turns%n%n| window | | %s%n"
-            + "| --- | --- | --- | --- | --- | --- | --- | --- |%n",
+        "%n%s queues, median (lowest - highest) of %d rounds of %d s, in turns%n%n%s%n",
         type,
         arguments.number("rounds", 5),
         arguments.number("seconds", 5),
-        SideRounds.COLUMNS.formatted("tasks/s", RawRelay.TITLE, RawRelay.TITLE));
+        SideRounds.head("| window ", "tasks/s", RawRelay.TITLE));
     for (String window : arguments.list("windows", "1,100,1000,10000")) {
       measure(type, Integer.parseInt(window));
     }

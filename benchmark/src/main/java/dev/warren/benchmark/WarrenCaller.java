@@ -26,11 +26,15 @@ final class WarrenCaller implements Caller {
 
   @Override
   public void call(String queue, Done done) {
-    pools
-        .computeIfAbsent(queue, warren::pool)
+    pool(queue)
         .applyAsync(NothingWorker.IGNORE, ARGUMENT)
         .toCompletableFuture()
         .whenComplete((value, failure) -> done.end(failure));
+  }
+
+  /** The pool of a queue; the first call declares the queue. */
+  WorkerPool pool(String queue) {
+    return pools.computeIfAbsent(queue, warren::pool);
   }
 
   @Override
