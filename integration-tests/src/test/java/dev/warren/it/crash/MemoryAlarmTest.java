@@ -26,7 +26,7 @@ class MemoryAlarmTest {
 
   private static final Duration ALARM =
       Duration.ofSeconds(Integer.getInteger("warren.alarm.seconds", Ci.count(4, 10)));
-  private static final int BEFORE = 300;
+  private static final int BEFORE = Ci.count(100, 300);
   private static final int MAX_LENGTH = 200;
   private static final Duration ANSWER = Duration.ofSeconds(10);
 

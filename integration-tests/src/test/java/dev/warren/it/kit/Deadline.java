@@ -27,7 +27,8 @@ public final class Deadline {
   /** For everything to go on after a fault is over. */
   public static final Duration HEALED = Duration.ofSeconds(120);
 
-  private static final Duration POLL = Duration.ofMillis(50);
+  private static final long POLL_STEP_MILLIS = 20;
+  private static final long SLOWEST_POLL_MILLIS = 300;
 
   private Deadline() {}
 
@@ -48,6 +49,14 @@ public final class Deadline {
   }
 
   private static ConditionFactory named(String what, Duration limit) {
-    return Awaitility.await(what).atMost(limit).pollDelay(Duration.ZERO).pollInterval(POLL);
+    return Awaitility.await(what)
+        .atMost(limit)
+        .pollDelay(Duration.ZERO)
+        .pollInterval(Deadline::pause);
+  }
+
+  /** Polls slow down, because they take processor time from the process that they wait for. */
+  private static Duration pause(int polls, Duration previous) {
+    return Duration.ofMillis(Math.min(polls * POLL_STEP_MILLIS, SLOWEST_POLL_MILLIS));
   }
 }

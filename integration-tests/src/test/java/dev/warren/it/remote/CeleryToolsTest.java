@@ -37,7 +37,7 @@ class CeleryToolsTest {
         Remote remote = Remote.to(uri);
         EmbeddedWorker worker =
             WorkerProcess.on(uri).queue(queue).named("jvm@" + queue).startEmbedded()) {
-      remote.awaitEvent(python, "worker-online");
+      remote.awaitPong(python); // Celery is online before it listens for commands
       assertThat(celery.isAlive()).isTrue();
 
       JsonNode seen;

@@ -82,6 +82,17 @@ final class Remote implements AutoCloseable {
     return ask(worker, method, Map.of());
   }
 
+  /** Pings a worker until it answers. */
+  void awaitPong(String worker) {
+    Deadline.await(
+        worker + " answers",
+        Deadline.APP_START,
+        () -> {
+          send("ping", Map.of(), Map.of("destination", List.of(worker)), 0);
+          return answers.stream().anyMatch(one -> one.has(worker));
+        });
+  }
+
   private Stream<JsonNode> answersSince(int before) {
     return List.copyOf(answers).stream().skip(before); // more may come meanwhile
   }
