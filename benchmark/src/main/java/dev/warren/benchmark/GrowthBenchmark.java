@@ -19,9 +19,10 @@ import java.util.Map;
  * Measures the cost of a task in a small installation, in turns with installations that are large
  * in one respect. It leaves thousands of queues behind: give it a broker of its own.
  *
- * <p>Arguments: {@code handles} that are pending (100000), {@code queues} for tasks, each with
- * three queues beside it (2500), {@code workers} on one queue (1000), {@code rows} in the store
- * (1000000), {@code parts} (store,broker); the others as {@link ThroughputBenchmark}'s.
+ * <p>Arguments: {@code handles} that are pending beside the window (99000, which reaches
+ * warren.max-pending), {@code queues} for tasks, each with three queues beside it (2500), {@code
+ * workers} on one queue (1000), {@code rows} in the store (1000000), {@code parts} (store,broker);
+ * the others as {@link ThroughputBenchmark}'s.
  */
 final class GrowthBenchmark {
 
@@ -110,7 +111,7 @@ final class GrowthBenchmark {
   }
 
   private void broker() throws Exception {
-    int handles = arguments.number("handles", 100_000);
+    int handles = arguments.number("handles", 99_000);
     int queues = arguments.number("queues", 2_500);
     int workers = arguments.number("workers", 1_000);
     try (Warren warren = Warren.connect(arguments.broker());
