@@ -26,12 +26,13 @@ class SmallFramesTest {
   private static final String QUEUE = TestBroker.uniqueName("frames");
   private static final TaskRef<Integer> WORD_COUNT = TaskRef.of("text.word_count", Integer.class);
 
-  @AutoClose private static final TestBroker broker = TestBroker.own();
+  @AutoClose private static TestBroker broker;
   @AutoClose private static EmbeddedWorker worker;
   @AutoClose private static PlainAmqp amqp;
 
   @BeforeAll
   static void start() {
+    broker = TestBroker.own();
     broker.ctl("eval", "application:set_env(rabbit, frame_max, " + FRAME_MAX + ").");
     worker = WorkerProcess.on(broker.uri()).queue(QUEUE).startEmbedded();
     amqp = PlainAmqp.to(broker.uri());

@@ -38,7 +38,7 @@ class IdempotencyRaceTest {
   @AutoClose private static EmbeddedProducer producer;
 
   @AutoClose("shutdownNow")
-  private static final ExecutorService CALLER = Executors.newFixedThreadPool(CALLERS);
+  private final ExecutorService callers = Executors.newFixedThreadPool(CALLERS);
 
   @TempDir private static Path folder;
 
@@ -66,14 +66,14 @@ class IdempotencyRaceTest {
   }
 
   /** All at once; who is told that another one is at it asks again, as the answer says. */
-  private static Set<String> race(String key, String body)
+  private Set<String> race(String key, String body)
       throws InterruptedException, ExecutionException {
     CountDownLatch start = new CountDownLatch(1);
     List<Future<String>> answers = new ArrayList<>();
     for (int i = 0; i < CALLERS; i++) {
       ProducerClient client = new ProducerClient(List.of(producer.address()));
       answers.add(
-          CALLER.submit(
+          callers.submit(
               () -> {
                 start.await();
                 return accepted(client, key, body);

@@ -60,7 +60,7 @@ class TracesTest {
   private static final String CELERY = FIRST + "-celery";
 
   private static final int METRICS = FreePort.next();
-  private static final SpanCollector spans = new SpanCollector();
+  private static SpanCollector spans;
   private static ProducerProcess producer;
   private static WorkerProcess first;
   private static WorkerProcess second;
@@ -72,6 +72,7 @@ class TracesTest {
 
   @BeforeAll
   static void start() {
+    spans = new SpanCollector();
     String uri = TestBroker.shared().uri();
     ProducerProcess.Spec service = ProducerProcess.on(uri).queue(FIRST);
     spans.settings().forEach(service::set);
@@ -178,13 +179,23 @@ class TracesTest {
     Called<Integer> called = call(() -> pool.apply(FLAKY));
 
     Span send = spans.await(called.trace(), "send " + FIRST);
-    List<Span> attempts = spans.await(2, "attempts", span -> span.parent().equals(send.id()));
-    Span failed = attempts.get(0);
-    Span again = attempts.get(1);
+    Span failed = attempt(send, "1");
+    Span again = attempt(send, "2");
     assertThat(failed.attributes()).containsEntry("error.type", "IllegalStateException");
     assertThat(failed.links()).isEmpty();
     assertThat(again.links()).containsExactly(failed.id());
-    assertThat(again.attributes()).containsEntry("warren.attempt", "2");
+  }
+
+  /** Spans arrive when they end, and an attempt may end after its retry. */
+  private static Span attempt(Span send, String number) {
+    return spans
+        .await(
+            1,
+            "attempt " + number,
+            span ->
+                span.parent().equals(send.id())
+                    && number.equals(span.attributes().get("warren.attempt")))
+        .get(0);
   }
 
   @Test
