@@ -9,8 +9,6 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.concurrent.ExecutionException;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.SpringApplication;
 
@@ -38,12 +36,10 @@ public final class Benchmark {
 
   private static final String BARE = "bare";
   private static final String BARE_TITLE = "bare Spring MVC endpoint";
-  private static final String POSTS = "POST /api/v1/tasks";
+  private static final String POSTS =
+      "POST /api/v1/tasks, with PostgreSQL as \"broker\" and the server as \"worker\"";
   private static final String H2 = "Warren, H2";
   private static final String POSTGRES = "Warren, PostgreSQL";
-
-  private static final String TASK =
-      "{\"task\":\"text.word_count\",\"args\":[\"the quick brown fox jumps over the lazy dog\"]}";
 
   private final Arguments arguments;
   private final Path root;
@@ -163,54 +159,22 @@ public final class Benchmark {
 
   // --- posts -------------------------------------------------------------------------------------
 
-  private void posts() throws InterruptedException, ExecutionException {
+  private void posts() throws Exception {
     int connections = arguments.number("connections", 32);
-    Duration time = Duration.ofSeconds(arguments.number("seconds", 5));
-    Hammer hammer = new Hammer(connections, TASK);
-    for (Server server : servers.values()) {
-      hammer.hit(server.address(), Duration.ofSeconds(arguments.number("warm-up", 10)));
-    }
-    Map<String, List<Latencies>> measured = new LinkedHashMap<>();
-    for (int round = 0; round < arguments.number("rounds", 5); round++) {
-      for (Map.Entry<String, Server> server : servers.entrySet()) {
-        Latencies latencies = hammer.hit(server.getValue().address(), time);
-        measured.computeIfAbsent(server.getKey(), name -> new ArrayList<>()).add(latencies);
-        System.out.printf(
-            "round %d, %s: %.0f/s%n", round + 1, server.getKey(), latencies.perSecond());
+    try (RemoteClient client =
+        RemoteClient.java(arguments.build(), folder.resolve("callers.log"), "rest-post")) {
+      List<SideTable.Sized> sides = new ArrayList<>();
+      for (Map.Entry<String, Server> one : servers.entrySet()) {
+        Server server = one.getValue();
+        ProcessHandle database =
+            one.getKey().startsWith(POSTGRES) ? arguments.process("postgres-pid") : null;
+        SideRounds side =
+            new SideRounds(one.getKey(), client, server.address(), database, List.of(server));
+        side.warmUp(connections, Duration.ofSeconds(arguments.number("warm-up", 10)));
+        sides.add(new SideTable.Sized(side, connections));
       }
+      SideTable.measure(arguments, report, POSTS, "requests/s", sides);
     }
-    System.out.printf(
-        "%nPOST /api/v1/tasks, %d connections, median of %d rounds of %d s, in turns%n%n"
-            + "| | requests/s (lowest - highest round) | p50 ms | p99 ms"
-            + " | of the bare endpoint, round by round |%n"
-            + "| --- | --- | --- | --- | --- |%n",
-        connections, arguments.number("rounds", 5), time.toSeconds());
-    Report.Turns turns = new Report.Turns();
-    Report.Figures limit = rates(turns, Objects.requireNonNull(measured.get(BARE_TITLE)));
-    for (Map.Entry<String, List<Latencies>> one : measured.entrySet()) {
-      Report.Figures rates = rates(turns, one.getValue());
-      Report.Figures p50 = percentiles(turns, one.getValue(), 0.5);
-      Report.Figures p99 = percentiles(turns, one.getValue(), 0.99);
-      report.add(POSTS, one.getKey(), "requests/s", rates, rates.of(limit));
-      report.add(POSTS, one.getKey(), "p50 ms", p50, null);
-      report.add(POSTS, one.getKey(), "p99 ms", p99, null);
-      System.out.printf(
-          "| %s | %s | %.1f | %.1f | %s |%n",
-          one.getKey(),
-          rates.text("%.0f"),
-          p50.median(),
-          p99.median(),
-          Report.spread("%.2f", rates.of(limit)));
-    }
-  }
-
-  private static Report.Figures rates(Report.Turns turns, List<Latencies> rounds) {
-    return turns.figures(rounds.stream().map(Latencies::perSecond).toList());
-  }
-
-  private static Report.Figures percentiles(
-      Report.Turns turns, List<Latencies> rounds, double share) {
-    return turns.figures(rounds.stream().map(round -> round.percentile(share)).toList());
   }
 
   // --- groups ------------------------------------------------------------------------------------

@@ -123,10 +123,12 @@ final class GrowthBenchmark {
               new Size(handles, 1, 1),
               new Size(0, queues, 1),
               new Size(0, 1, workers))) {
-        String name = "bench-growth-%d*%d".formatted(sides.size(), size.queues);
-        SpreadCaller.queues(name).forEach(warren::pool);
-        simulated.add(size.workers, SpreadCaller.queues(name));
-        RemoteClient client = client("warren-spread", "--pending=" + size.handles);
+        String name = "bench-growth-" + sides.size();
+        List<String> names = SpreadCaller.queues(name, size.queues);
+        names.forEach(warren::pool);
+        simulated.add(size.workers, names);
+        RemoteClient client =
+            client("warren-spread", "--queues=" + size.queues, "--pending=" + size.handles);
         sides.add(
             new Sized(
                 new SideRounds(size.title(), client, name, arguments.brokerProcess(), List.of()),

@@ -35,8 +35,9 @@ final class LoadClient {
     return switch (kind) {
       case "map" -> new PoolLoad(broker, PoolLoad::map);
       case "imap" -> new PoolLoad(broker, PoolLoad::imapUnordered);
-      case "rest-task" -> new RestTaskLoad(arguments.text("address", ""), false);
-      case "rest-wait" -> new RestTaskLoad(arguments.text("address", ""), true);
+      case "rest-post" -> RestTaskLoad.posting();
+      case "rest-task" -> RestTaskLoad.polling(arguments.text("address", ""));
+      case "rest-wait" -> RestTaskLoad.waiting(arguments.text("address", ""));
       case "rest-group" -> new RestGroupLoad(arguments.text("address", ""));
       case "JOBRUNR", "DB_SCHEDULER" -> new CallLoad(new DatabaseCaller(kind, arguments));
       case "raw" -> new CallLoad(new RawRelay.Client(broker, RawRelay.Pace.ONE_BY_ONE));
@@ -44,7 +45,9 @@ final class LoadClient {
       case "warren-plain" -> new CallLoad(new WarrenCaller(broker, false));
       case "warren-coalesced" -> new CallLoad(new WarrenCaller(broker, true));
       case "warren-spread" ->
-          new CallLoad(new SpreadCaller(broker, arguments.number("pending", 0)));
+          new CallLoad(
+              new SpreadCaller(
+                  broker, arguments.number("queues", 1), arguments.number("pending", 0)));
       case "warren-header" -> new CallLoad(new WarrenCaller(broker, Unsampled.header()));
       case "warren-traced" -> new CallLoad(new WarrenCaller(broker, Unsampled.telemetry()));
       default -> new CallLoad(new SpringRelay.Client(broker, SpringRelay.Kind.valueOf(kind)));

@@ -13,12 +13,11 @@ import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.LongStream;
 
-/**
- * Single tasks over REST, by so many callers. Each posts one and waits for its result, with one
- * request or with two.
- */
+/** Single tasks over REST, by so many callers. Each caller sends one after the other. */
 final class RestTaskLoad implements Load {
 
   private static final String TASKS = "/api/v1/tasks";
@@ -26,25 +25,59 @@ final class RestTaskLoad implements Load {
 
   private final HttpClient http =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-  private final String address;
-  private final boolean inOneRequest;
+  private final Function<String, HttpRequest> posts;
+  private final Call call;
 
-  RestTaskLoad(String address, boolean inOneRequest) {
-    this.address = address;
-    this.inOneRequest = inOneRequest;
+  /** What a caller does for one task. Fails at an unexpected answer. */
+  private interface Call {
+    void make(HttpClient http, HttpRequest post) throws IOException, InterruptedException;
+  }
+
+  private RestTaskLoad(Function<String, HttpRequest> posts, Call call) {
+    this.posts = posts;
+    this.call = call;
+  }
+
+  /**
+   * Callers only post. The target of a round is a server's address, so all servers share one
+   * client.
+   */
+  static RestTaskLoad posting() {
+    return new RestTaskLoad(address -> post(address + TASKS, ""), RestTaskLoad::submit);
+  }
+
+  /** Callers post, and wait for the result with a second request. */
+  static RestTaskLoad polling(String address) {
+    return new RestTaskLoad(
+        queue -> post(address + TASKS, field(queue)),
+        (http, post) -> {
+          String task = submit(http, post).headers().firstValue("Location").orElseThrow();
+          awaitResult(http, HttpRequest.newBuilder(post.uri().resolve(task + WAIT)).build());
+        });
+  }
+
+  /** Callers post and wait in one request. */
+  static RestTaskLoad waiting(String address) {
+    return new RestTaskLoad(
+        queue -> post(address + TASKS + WAIT, field(queue)), RestTaskLoad::awaitResult);
+  }
+
+  private static String field(String queue) {
+    return ",\"queue\":\"" + queue + "\"";
+  }
+
+  private static HttpRequest post(String uri, String moreFields) {
+    return HttpRequest.newBuilder(URI.create(uri))
+        .header("Content-Type", "application/json")
+        .POST(
+            BodyPublishers.ofString(
+                "{\"task\":\"text.word_count\",\"args\":[\"one two three\"]" + moreFields + "}"))
+        .build();
   }
 
   @Override
-  public RemoteClient.Round round(String queue, int callers, Duration time) throws Exception {
-    HttpRequest post =
-        HttpRequest.newBuilder(URI.create(address + TASKS + (inOneRequest ? WAIT : "")))
-            .header("Content-Type", "application/json")
-            .POST(
-                BodyPublishers.ofString(
-                    "{\"task\":\"text.word_count\",\"queue\":\""
-                        + queue
-                        + "\",\"args\":[\"one two three\"]}"))
-            .build();
+  public RemoteClient.Round round(String target, int callers, Duration time) throws Exception {
+    HttpRequest post = posts.apply(target);
     ExecutorService threads = Executors.newFixedThreadPool(callers);
     try {
       long began = System.nanoTime();
@@ -67,7 +100,7 @@ final class RestTaskLoad implements Load {
   private long[] callUntil(long end, HttpRequest post) throws IOException, InterruptedException {
     LongStream.Builder nanos = LongStream.builder();
     for (long now = System.nanoTime(); now - end < 0; ) {
-      call(post);
+      call.make(http, post);
       long then = System.nanoTime();
       nanos.add(then - now);
       now = then;
@@ -75,16 +108,24 @@ final class RestTaskLoad implements Load {
     return nanos.build().toArray();
   }
 
-  private void call(HttpRequest post) throws IOException, InterruptedException {
-    HttpResponse<String> answer = http.send(post, BodyHandlers.ofString());
-    if (!inOneRequest && answer.statusCode() == 202) {
-      String task = answer.headers().firstValue("Location").orElseThrow();
-      HttpRequest wait = HttpRequest.newBuilder(URI.create(address).resolve(task + WAIT)).build();
-      answer = http.send(wait, BodyHandlers.ofString());
-    }
-    if (!answer.body().contains("\"result\":3")) {
+  private static HttpResponse<String> submit(HttpClient http, HttpRequest post)
+      throws IOException, InterruptedException {
+    return send(http, post, answer -> answer.statusCode() == 202);
+  }
+
+  private static void awaitResult(HttpClient http, HttpRequest request)
+      throws IOException, InterruptedException {
+    send(http, request, answer -> answer.body().contains("\"result\":3"));
+  }
+
+  private static HttpResponse<String> send(
+      HttpClient http, HttpRequest request, Predicate<HttpResponse<String>> isExpected)
+      throws IOException, InterruptedException {
+    HttpResponse<String> answer = http.send(request, BodyHandlers.ofString());
+    if (!isExpected.test(answer)) {
       throw new IllegalStateException(answer.statusCode() + " " + answer.body());
     }
+    return answer;
   }
 
   @Override

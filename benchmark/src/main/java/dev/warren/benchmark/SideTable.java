@@ -17,19 +17,26 @@ final class SideTable {
   private SideTable() {}
 
   /** Runs as many rounds as the arguments {@code rounds} and {@code seconds} say. */
-  static void measure(
-      Arguments arguments, Report report, String what, String unit, List<Sized> sides)
-      throws Exception {
-    int rounds = arguments.number("rounds", 5);
+  static void takeTurns(Arguments arguments, List<Sized> sides) throws Exception {
     Duration time = Duration.ofSeconds(arguments.number("seconds", 5));
-    for (int round = 0; round < rounds; round++) {
+    for (int round = 0; round < arguments.number("rounds", 5); round++) {
       for (Sized one : sides) {
         one.side.measure(one.size, time);
       }
     }
+  }
+
+  /** Lets the sides take turns, and prints their table. */
+  static void measure(
+      Arguments arguments, Report report, String what, String unit, List<Sized> sides)
+      throws Exception {
+    takeTurns(arguments, sides);
     System.out.printf(
         "%n%s, median (lowest - highest) of %d rounds of %d s, in turns%n%n%s%n",
-        what, rounds, time.toSeconds(), SideRounds.head("", unit, "first"));
+        what,
+        arguments.number("rounds", 5),
+        arguments.number("seconds", 5),
+        SideRounds.head("", unit, "first"));
     Report.Turns turns = new Report.Turns();
     for (Sized one : sides) {
       one.side.print(report, turns, what, unit, "", sides.get(0).side);

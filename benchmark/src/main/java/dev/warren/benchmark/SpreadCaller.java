@@ -1,22 +1,23 @@
 package dev.warren.benchmark;
 
 import dev.warren.AsyncResult;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.IntStream;
 
-/** Calls many queues in turn. The name {@code q*3} stands for the queues q-0, q-1 and q-2. */
+/** Calls many queues in turn. The name {@code q} stands for the queues q-0, q-1 and so on. */
 final class SpreadCaller implements Caller {
 
   private final WarrenCaller caller;
-  private final Map<String, List<String>> known = new HashMap<>();
+  private final int count;
+  private List<String> queues = List.of();
   private int calls;
 
   /**
+   * @param count the number of queues
    * @param pending how many more handles wait all the time, for a queue without workers
    */
-  SpreadCaller(String broker, int pending) {
+  SpreadCaller(String broker, int count, int pending) {
+    this.count = count;
     this.caller = new WarrenCaller(broker, false);
     for (int i = 1; i <= pending; i++) {
       AsyncResult<?> handle =
@@ -27,24 +28,17 @@ final class SpreadCaller implements Caller {
     }
   }
 
-  static List<String> queues(String name) {
-    String[] parts = name.split("\\*");
-    return IntStream.range(0, Integer.parseInt(parts[1]))
-        .mapToObj(i -> parts[0] + "-" + i)
-        .toList();
+  static List<String> queues(String name, int count) {
+    return IntStream.range(0, count).mapToObj(i -> name + "-" + i).toList();
   }
 
   @Override
   public void call(String name, Done done) {
-    List<String> queues = known.computeIfAbsent(name, this::declared);
-    caller.call(queues.get(calls++ % queues.size()), done);
-  }
-
-  /** The first call declares all queues, so that no later round pays for that. */
-  private List<String> declared(String name) {
-    List<String> queues = queues(name);
-    queues.forEach(caller::pool);
-    return queues;
+    if (queues.isEmpty()) { // declares all queues, so that no later round pays for that
+      queues = queues(name, count);
+      queues.forEach(caller::pool);
+    }
+    caller.call(queues.get(calls++ % count), done);
   }
 
   @Override

@@ -123,13 +123,9 @@ final class ThroughputBenchmark {
   }
 
   private void measure(String type, int window) throws Exception {
-    Duration time = Duration.ofSeconds(arguments.number("seconds", 5));
     Map<Entrant, SideRounds> sides = sides(type);
-    for (int round = 0; round < arguments.number("rounds", 5); round++) {
-      for (SideRounds side : sides.values()) {
-        side.measure(window, time);
-      }
-    }
+    SideTable.takeTurns(
+        arguments, sides.values().stream().map(side -> new SideTable.Sized(side, window)).toList());
     workers.mustBeAlive();
     Report.Turns turns = new Report.Turns();
     SideRounds limit = sides.get(new Entrant(Side.TUNED, arguments.build()));
