@@ -51,7 +51,6 @@ class CodeSizeTest {
           Map.entry("Delivery", 400),
           Map.entry("LostTaskDetector", 360),
           Map.entry("RabbitWorkerPool", 325),
-          Map.entry("Replies", 322),
           Map.entry("Settlement", 405),
           Map.entry("SlotConsumer", 480),
           Map.entry("TaskFormat", 305));

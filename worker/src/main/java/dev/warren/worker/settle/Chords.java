@@ -200,8 +200,7 @@ public final class Chords {
     if (found.ready() > 0) {
       Map<String, Integer> progress =
           Map.of("current", found.ready(), "total", chord.parts().size());
-      replies.announce(
-          delivery, task, new Replies.TaskReport(TaskStatus.PROGRESS, progress, null, null));
+      replies.announce(delivery, task, new TaskReport(TaskStatus.PROGRESS, progress, null, null));
     }
     wait(delivery);
     return null;

@@ -90,7 +90,7 @@ public final class Continuations {
   }
 
   /** Ends a task. Completes when the broker has confirmed the follow-up tasks and the reply. */
-  CompletableFuture<Void> end(Delivery delivery, TaskMessage task, Replies.TaskReport report) {
+  CompletableFuture<Void> end(Delivery delivery, TaskMessage task, TaskReport report) {
     if (!task.canvas().isFollowed()) {
       return replies.end(delivery, task, report);
     }
@@ -100,7 +100,7 @@ public final class Continuations {
   }
 
   private CompletableFuture<Void> succeeded(
-      Delivery delivery, TaskMessage task, Replies.TaskReport report) {
+      Delivery delivery, TaskMessage task, TaskReport report) {
     CompletableFuture<Void> sent;
     try {
       sent =
@@ -109,15 +109,13 @@ public final class Continuations {
     } catch (EncodingException e) {
       TaskError error = new TaskError("ResultNotEncodable", String.valueOf(e.getMessage()), null);
       return failed(
-          delivery,
-          task,
-          new Replies.TaskReport(TaskStatus.FAILURE, null, error, report.startedAt()));
+          delivery, task, new TaskReport(TaskStatus.FAILURE, null, error, report.startedAt()));
     }
     return sent.thenCompose(done -> endItself(delivery, task, report));
   }
 
   private CompletableFuture<Void> endItself(
-      Delivery delivery, TaskMessage task, Replies.TaskReport report) {
+      Delivery delivery, TaskMessage task, TaskReport report) {
     String chord = CeleryChordQueues.of(task);
     CompletableFuture<Void> counted =
         chord == null
@@ -159,12 +157,11 @@ public final class Continuations {
     } catch (EncodingException e) {
       TaskError error =
           new TaskError("ArgumentsNotEncodable", String.valueOf(e.getMessage()), null);
-      return end(delivery, task, new Replies.TaskReport(TaskStatus.FAILURE, null, error, null));
+      return end(delivery, task, new TaskReport(TaskStatus.FAILURE, null, error, null));
     }
   }
 
-  private CompletableFuture<Void> failed(
-      Delivery delivery, TaskMessage task, Replies.TaskReport report) {
+  private CompletableFuture<Void> failed(Delivery delivery, TaskMessage task, TaskReport report) {
     Continuation continuation = continuation(delivery, task);
     List<CompletableFuture<Void>> sent = new ArrayList<>();
     if (report.status() == TaskStatus.FAILURE) {
@@ -178,7 +175,7 @@ public final class Continuations {
    * last, so that its caller has all earlier ones by then.
    */
   private CompletableFuture<Void> endAll(
-      Delivery delivery, TaskMessage task, List<Step> neverRun, Replies.TaskReport report) {
+      Delivery delivery, TaskMessage task, List<Step> neverRun, TaskReport report) {
     List<CompletableFuture<Void>> sent = new ArrayList<>();
     sent.add(endItself(delivery, task, report));
     for (Step step : neverRun) {
@@ -258,9 +255,7 @@ public final class Continuations {
                 TaskError full =
                     new TaskError("QueueFull", "'" + message.target() + "' is full", null);
                 replies.announce(
-                    delivery,
-                    task,
-                    new Replies.TaskReport(TaskStatus.RETRY, null, full, null).dueAt(next));
+                    delivery, task, new TaskReport(TaskStatus.RETRY, null, full, null).dueAt(next));
               }
             });
   }
@@ -289,7 +284,7 @@ public final class Continuations {
   /** Ends a task whose queue was full for too long. */
   CompletableFuture<Void> foundNoRoom(Delivery delivery, TaskMessage task, String detail) {
     TaskError error = new TaskError("OperationalError", detail, null);
-    return failed(delivery, task, new Replies.TaskReport(TaskStatus.FAILURE, null, error, null));
+    return failed(delivery, task, new TaskReport(TaskStatus.FAILURE, null, error, null));
   }
 
   /**

@@ -6,7 +6,6 @@ import dev.warren.rabbit.connection.Threads;
 import dev.warren.rabbit.connection.Topology;
 import dev.warren.rabbit.publish.PublishOutcome;
 import dev.warren.rabbit.reply.ChordReplies;
-import dev.warren.wire.ReplyExtras;
 import dev.warren.wire.ReplyMessage;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.TaskMessage;
@@ -15,7 +14,6 @@ import dev.warren.wire.UnsentTask;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.codec.OneLine;
 import dev.warren.wire.codec.WireMessage;
-import dev.warren.worker.execute.Outcome;
 import dev.warren.worker.execute.ProgressReports;
 import java.time.Clock;
 import java.time.Duration;
@@ -113,35 +111,6 @@ public final class Replies {
   /** The ids among these of tasks that have ended, but whose replies wait for their queues. */
   public Set<String> deferredOf(Set<String> ids) {
     return ways.deferred().heldOf(ids);
-  }
-
-  /** The part of a reply that depends on the state of the task. */
-  public record TaskReport(
-      TaskStatus status,
-      @Nullable Object result,
-      @Nullable TaskError error,
-      @Nullable Instant startedAt,
-      ReplyExtras extras) {
-
-    public TaskReport(
-        TaskStatus status,
-        @Nullable Object result,
-        @Nullable TaskError error,
-        @Nullable Instant startedAt) {
-      this(status, result, error, startedAt, ReplyExtras.NONE);
-    }
-
-    /** The report of an attempt that has ended. */
-    static TaskReport of(TaskStatus status, Outcome outcome, @Nullable Instant startedAt) {
-      ReplyExtras extras = new ReplyExtras(null, outcome.log());
-      return new TaskReport(status, outcome.value(), outcome.error(), startedAt, extras);
-    }
-
-    /** A copy for a task that runs again at the given time. */
-    TaskReport dueAt(Instant timestamp) {
-      return new TaskReport(
-          status, result, error, startedAt, new ReplyExtras(timestamp, extras.log()));
-    }
   }
 
   /**

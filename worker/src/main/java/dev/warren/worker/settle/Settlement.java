@@ -221,7 +221,7 @@ public final class Settlement {
     String detail = oneLine(outcome.error());
     log.warn("dead-lettering task {} {}: {}", task.task(), task.id(), detail);
     events.ended(delivery.queue(), task, outcome, startedAt);
-    Replies.TaskReport report = Replies.TaskReport.of(TaskStatus.FAILURE, outcome, startedAt);
+    TaskReport report = TaskReport.of(TaskStatus.FAILURE, outcome, startedAt);
     ackAfter(
         delivery,
         keepDead(delivery, code, detail, headers)
@@ -256,7 +256,7 @@ public final class Settlement {
       CompletableFuture<Void> first,
       TaskMessage header,
       List<? extends @Nullable Object> results) {
-    Replies.TaskReport report = new Replies.TaskReport(TaskStatus.SUCCESS, results, null, null);
+    TaskReport report = new TaskReport(TaskStatus.SUCCESS, results, null, null);
     ackAfter(delivery, first.thenCompose(done -> continuations.end(delivery, header, report)));
   }
 
@@ -293,8 +293,7 @@ public final class Settlement {
     }
     log.info("task {} {} failed, and runs again at {}: {}", task.task(), task.id(), eta, error);
     events.ended(delivery.queue(), task, outcome, startedAt);
-    Replies.TaskReport report =
-        Replies.TaskReport.of(TaskStatus.RETRY, outcome, startedAt).dueAt(eta);
+    TaskReport report = TaskReport.of(TaskStatus.RETRY, outcome, startedAt).dueAt(eta);
     delivery.willComeAgain();
     ackAfter(
         delivery,
@@ -373,8 +372,7 @@ public final class Settlement {
       @Nullable Instant startedAt) {
     events.ended(delivery.queue(), task, outcome, startedAt);
     ackAfter(
-        delivery,
-        continuations.end(delivery, task, Replies.TaskReport.of(status, outcome, startedAt)));
+        delivery, continuations.end(delivery, task, TaskReport.of(status, outcome, startedAt)));
   }
 
   /** Defers an unknown task: another worker may know it, now or during a rolling deployment. */
@@ -390,7 +388,7 @@ public final class Settlement {
     if (wait.isNews()) {
       log.warn("task {} {} waits for a worker that knows it: {}", task.task(), task.id(), why);
       replies.announce(
-          delivery, task, new Replies.TaskReport(TaskStatus.RETRY, null, outcome.error(), null));
+          delivery, task, new TaskReport(TaskStatus.RETRY, null, outcome.error(), null));
     }
     goRound(delivery, wait.pause(), wait.headers());
   }

@@ -12,6 +12,7 @@ import dev.warren.worker.execute.ProgressReports;
 import dev.warren.worker.execute.TaskExecutor;
 import dev.warren.worker.settle.Delivery;
 import dev.warren.worker.settle.Replies;
+import dev.warren.worker.settle.TaskReport;
 import dev.warren.worker.telemetry.OutcomeWord;
 import dev.warren.worker.telemetry.WaitTime;
 import java.time.Instant;
@@ -69,8 +70,7 @@ public final class TaskReports {
       return;
     }
     if (task.trackStarted()) {
-      replies.announce(
-          delivery, task, new Replies.TaskReport(TaskStatus.STARTED, null, null, startedAt));
+      replies.announce(delivery, task, new TaskReport(TaskStatus.STARTED, null, null, startedAt));
     }
     boolean isFirst = !delivery.isRedelivered() && delivery.lostAttempts() == 0;
     events.started(
