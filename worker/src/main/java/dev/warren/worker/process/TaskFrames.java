@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.type.TypeReference;
+import tools.jackson.databind.ObjectReader;
 import tools.jackson.databind.util.RawValue;
 
 /**
@@ -52,6 +53,7 @@ final class TaskFrames {
   private static final String REPLY_TO = "warren_reply_to";
 
   private final WireFormat wire;
+  private final ObjectReader headerReader;
 
   /**
    * Has no size limit: the worker has already checked the task, and numbers may get more digits
@@ -61,6 +63,7 @@ final class TaskFrames {
 
   TaskFrames(WireFormat wire) {
     this.wire = wire;
+    this.headerReader = wire.mapper().readerFor(HEADERS);
     this.tasks = wire.ofAnySize();
   }
 
@@ -92,7 +95,7 @@ final class TaskFrames {
     content.get(headers);
     byte[] body = new byte[content.remaining()];
     content.get(body);
-    Map<String, @Nullable Object> all = wire.mapper().readValue(headers, HEADERS);
+    Map<String, @Nullable Object> all = headerReader.readValue(headers);
     Decoded<TaskMessage> read =
         tasks.readTask(
             new WireMessage(
