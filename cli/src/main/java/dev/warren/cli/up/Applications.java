@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class Applications {
 
   private static final String REFUSAL = "Warren does not start: ";
+  private static final String UNREACHABLE = "the broker cannot be reached";
 
   /** Spring reports a failed start before the application's own, clearer line. */
   private static final Pattern QUIET =
@@ -34,6 +35,7 @@ final class Applications {
   private final Path run;
   private final int managementPort;
   private volatile @Nullable String refusal;
+  private volatile boolean isBrokerStarting = true;
 
   Applications(UpOptions options, Broker broker, Checkout checkout, Ports ports, Log log)
       throws IOException, InterruptedException {
@@ -82,6 +84,11 @@ final class Applications {
     } catch (InterruptedException e) {
       // the stack stops
     }
+  }
+
+  /** Shows warnings about an unreachable broker from now on. During its start, they are no news. */
+  void brokerHasStarted() {
+    isBrokerStarting = false;
   }
 
   int managementPort() {
@@ -147,7 +154,8 @@ final class Applications {
     if (line.startsWith(REFUSAL)) {
       refusal = line;
     }
-    if (!QUIET.matcher(line).find()) {
+    boolean isExpected = isBrokerStarting && line.contains(UNREACHABLE);
+    if (!isExpected && !QUIET.matcher(line).find()) {
       log.line(name, line);
     }
   }

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** A running stack: broker, producer and workers, started in this order and stopped in reverse. */
+/** A running stack: broker, producer and workers. They stop in the reverse of this order. */
 final class Stack {
 
   private static final int BROKER_LIMIT = 120;
@@ -68,16 +68,32 @@ final class Stack {
             : GivenBroker.at(options.broker, log);
     broker = chosen;
     new Build(checkout, log).ifStale();
-    for (Service service : chosen.prepare()) {
-      brokerServices.add(service);
-      startAndAwait(service, BROKER_LIMIT);
-    }
-    checkout.write("broker.uri", chosen.uri());
-    describeQueue();
+    startServices(chosen);
+  }
+
+  /**
+   * The producer starts beside the broker, and connects when it can. Only an application that
+   * starts after the broker refuses a queue with other settings. So without workers, the producer
+   * waits for the broker.
+   */
+  private void startServices(Broker chosen) throws IOException, InterruptedException {
+    List<Service> parts = chosen.prepare();
     Applications started = new Applications(options, chosen, checkout, ports, log);
     applications = started;
     producer = started.producer();
-    producer.start(seconds());
+    if (options.workers > 0) {
+      producer.start(seconds());
+    }
+    for (Service service : parts) {
+      brokerServices.add(service);
+      startAndAwait(service, BROKER_LIMIT);
+    }
+    started.brokerHasStarted();
+    checkout.write("broker.uri", chosen.uri());
+    describeQueue();
+    if (options.workers == 0) {
+      producer.start(seconds());
+    }
     for (int i = 1; i <= options.workers; i++) {
       Service worker = started.worker(i);
       workers.add(worker);
@@ -127,6 +143,7 @@ final class Stack {
   private void awaitReady(Service service, int limitSeconds) throws InterruptedException {
     long deadline = seconds() + limitSeconds;
     while (service.state() != Service.State.READY) {
+      Thread.sleep(POLL_MILLIS);
       for (Service each : all()) {
         StackProcess process = each.process();
         String end = process == null ? null : process.end();
@@ -142,7 +159,6 @@ final class Stack {
         throw new CliException(
             ExitCode.FAILED, service.name() + " was not ready after " + limitSeconds + " s");
       }
-      Thread.sleep(POLL_MILLIS);
     }
   }
 

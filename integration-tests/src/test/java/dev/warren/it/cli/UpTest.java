@@ -33,6 +33,8 @@ class UpTest {
     try (StackLauncher stack =
         StackLauncher.start(checkout, "--workers=1", "--http-port=" + port)) {
       stack.awaitLine("Warren is up");
+      assertThat(stack.log())
+          .containsSubsequence("producer is starting", "broker is ready", "worker-1 is starting");
       TaskApi tasks = new TaskApi(new Rest("http://127.0.0.1:" + port));
       assertThat(result(tasks, "one two")).isEqualTo(2);
 
