@@ -1,5 +1,6 @@
 package dev.warren.it.kit;
 
+import dev.warren.rabbit.connection.Backoff;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.Callable;
@@ -27,8 +28,8 @@ public final class Deadline {
   /** For everything to go on after a fault is over. */
   public static final Duration HEALED = Duration.ofSeconds(120);
 
-  private static final long POLL_STEP_MILLIS = 20;
-  private static final long SLOWEST_POLL_MILLIS = 300;
+  /** Polls slow down, because they take processor time from the process that they wait for. */
+  private static final Backoff POLLS = new Backoff(Duration.ofMillis(20), Duration.ofMillis(250));
 
   private Deadline() {}
 
@@ -52,11 +53,6 @@ public final class Deadline {
     return Awaitility.await(what)
         .atMost(limit)
         .pollDelay(Duration.ZERO)
-        .pollInterval(Deadline::pause);
-  }
-
-  /** Polls slow down, because they take processor time from the process that they wait for. */
-  private static Duration pause(int polls, Duration previous) {
-    return Duration.ofMillis(Math.min(polls * POLL_STEP_MILLIS, SLOWEST_POLL_MILLIS));
+        .pollInterval((polls, previous) -> POLLS.after(polls));
   }
 }
