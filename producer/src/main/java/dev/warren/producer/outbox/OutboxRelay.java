@@ -7,7 +7,7 @@ import dev.warren.producer.store.OutboxStore;
 import dev.warren.producer.store.StoreUnavailableException;
 import dev.warren.producer.store.StoredTask;
 import dev.warren.rabbit.Broker;
-import dev.warren.rabbit.connection.Threads;
+import dev.warren.rabbit.connection.BackgroundLoop;
 import dev.warren.rabbit.publish.PublishOutcome;
 import dev.warren.wire.TaskError;
 import java.time.Clock;
@@ -71,8 +71,7 @@ public final class OutboxRelay implements AutoCloseable {
   private final Map<String, Integer> offers = new ConcurrentHashMap<>();
 
   private final Semaphore wake = new Semaphore(0);
-  private final Thread thread;
-  private volatile boolean closed;
+  private final BackgroundLoop loop = new BackgroundLoop("warren-relay", this::round);
   private boolean databaseAway; // the thread's
 
   public OutboxRelay(
@@ -92,12 +91,11 @@ public final class OutboxRelay implements AutoCloseable {
     this.store = store;
     this.ends = ends;
     this.clock = clock;
-    this.thread = Threads.named("warren-relay").newThread(this::run);
   }
 
   /** Starts the thread. */
   public void start() {
-    thread.start();
+    loop.start();
   }
 
   /** Wakes the thread, because a task is due. Never blocks. */
@@ -111,10 +109,10 @@ public final class OutboxRelay implements AutoCloseable {
    */
   @Override
   public void close() {
-    closed = true; // no interrupt: in the middle of a write it would close H2's file
+    loop.stop();
     wake();
+    loop.join(CLOSE_LIMIT);
     try {
-      thread.join(CLOSE_LIMIT.toMillis());
       if (room.tryAcquire(MOST_IN_FLIGHT_KB, CLOSE_LIMIT.toMillis(), TimeUnit.MILLISECONDS)) {
         log.debug("All published tasks are confirmed or refused");
       }
@@ -123,23 +121,16 @@ public final class OutboxRelay implements AutoCloseable {
     }
   }
 
-  private void run() {
-    while (!closed) {
-      try {
-        boolean more = broker.get() == Broker.State.UP && publishDue();
-        databaseAway = false;
-        if (!more) {
-          wake.tryAcquire(PAUSE.toMillis(), TimeUnit.MILLISECONDS);
-          wake.drainPermits();
-        }
-      } catch (InterruptedException e) {
-        return;
-      } catch (StoreUnavailableException e) {
-        waitForDatabase(e);
-      } catch (Throwable e) {
-        log.error("The relay failed; retrying", e);
-        pause();
+  private void round() throws InterruptedException {
+    try {
+      boolean more = broker.get() == Broker.State.UP && publishDue();
+      databaseAway = false;
+      if (!more) {
+        wake.tryAcquire(PAUSE.toMillis(), TimeUnit.MILLISECONDS);
+        wake.drainPermits();
       }
+    } catch (StoreUnavailableException e) {
+      waitForDatabase(e);
     }
   }
 
@@ -250,19 +241,11 @@ public final class OutboxRelay implements AutoCloseable {
     return clock.instant().plus(FULL_PAUSE);
   }
 
-  private void waitForDatabase(StoreUnavailableException e) {
+  private void waitForDatabase(StoreUnavailableException e) throws InterruptedException {
     if (!databaseAway) {
       log.warn("the database is away; the relay waits for it: {}", e.getMessage());
       databaseAway = true;
     }
-    pause();
-  }
-
-  private void pause() {
-    try {
-      TimeUnit.NANOSECONDS.sleep(TRY_AGAIN.toNanos());
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+    Thread.sleep(TRY_AGAIN.toMillis());
   }
 }

@@ -3,12 +3,12 @@ package dev.warren.producer.outbox;
 import dev.warren.producer.FailPoint;
 import dev.warren.producer.store.Claim.Lease;
 import dev.warren.producer.store.OutboxStore;
-import dev.warren.rabbit.connection.Threads;
+import dev.warren.producer.store.StoreUnavailableException;
+import dev.warren.rabbit.connection.BackgroundLoop;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -42,14 +42,14 @@ public final class PublishedMarker implements AutoCloseable {
   private final OutboxStore store;
   private final Clock clock;
   private final LinkedBlockingQueue<Mark> waiting = new LinkedBlockingQueue<>(MOST);
-  private final Thread thread;
-  private volatile boolean closed;
+  private final List<Mark> batch = new ArrayList<>(); // the loop's; kept until it is written
+  private final BackgroundLoop loop =
+      new BackgroundLoop("warren-marks", this::writeNext, this::writeRest);
 
   public PublishedMarker(OutboxStore store, Clock clock) {
     this.store = store;
     this.clock = clock;
-    this.thread = Threads.named("warren-marks").newThread(this::run);
-    thread.start();
+    loop.start();
   }
 
   /** The broker has the task. */
@@ -69,36 +69,44 @@ public final class PublishedMarker implements AutoCloseable {
     }
   }
 
-  private void run() {
-    List<Mark> batch = new ArrayList<>();
-    while (!closed || !waiting.isEmpty() || !batch.isEmpty()) {
-      try {
-        Mark first =
-            batch.isEmpty() ? waiting.poll(closed ? 0 : IDLE_MILLIS, TimeUnit.MILLISECONDS) : null;
-        if (first != null) {
-          batch.add(first);
-          if (!closed && waiting.size() < MOST_AT_ONCE) { // a backlog must not outlast its leases
-            TimeUnit.NANOSECONDS.sleep(GATHER.toNanos());
-          }
-          waiting.drainTo(batch, MOST_AT_ONCE - 1);
-        }
-        if (!batch.isEmpty()) {
-          write(batch);
-          batch.clear();
-        }
-      } catch (InterruptedException e) {
-        closed = true;
-      } catch (Throwable e) {
-        if (closed) {
-          return; // the leases end, and other producers take over
-        }
-        log.debug("Failed to record published tasks; retrying", e);
-        pause();
+  private void writeNext() throws InterruptedException {
+    if (batch.isEmpty()) {
+      Mark first = waiting.poll(IDLE_MILLIS, TimeUnit.MILLISECONDS);
+      if (first == null) {
+        return;
+      }
+      batch.add(first);
+      if (waiting.size() < MOST_AT_ONCE) { // a backlog must not outlast its leases
+        Thread.sleep(GATHER.toMillis());
+      }
+    }
+    if (!writeBatch() && !loop.isStopping()) {
+      Thread.sleep(PAUSE.toMillis());
+    }
+  }
+
+  private void writeRest() {
+    while (!batch.isEmpty() || !waiting.isEmpty()) {
+      if (!writeBatch()) {
+        return; // the leases end, and other producers take over
       }
     }
   }
 
-  private void write(Collection<Mark> batch) {
+  /** Fills the batch and writes it. Returns false if the database is unavailable. */
+  private boolean writeBatch() {
+    waiting.drainTo(batch, MOST_AT_ONCE - batch.size());
+    try {
+      write();
+      batch.clear();
+      return true;
+    } catch (StoreUnavailableException e) {
+      log.debug("Failed to record published tasks", e);
+      return false;
+    }
+  }
+
+  private void write() {
     List<Lease> sent = batch.stream().filter(Mark::sent).map(Mark::lease).toList();
     if (!sent.isEmpty()) {
       store.sent(sent, clock.instant());
@@ -111,18 +119,9 @@ public final class PublishedMarker implements AutoCloseable {
     }
   }
 
-  private void pause() {
-    try {
-      TimeUnit.NANOSECONDS.sleep(PAUSE.toNanos());
-    } catch (InterruptedException e) {
-      closed = true;
-    }
-  }
-
   /** Writes the waiting marks and stops. Waits for that for a few seconds. */
   @Override
   public void close() {
-    closed = true; // no interrupt: in the middle of a write it would close H2's file
-    Threads.join(thread, CLOSE_LIMIT);
+    loop.finish(CLOSE_LIMIT);
   }
 }

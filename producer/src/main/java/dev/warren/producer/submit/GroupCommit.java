@@ -1,7 +1,7 @@
 package dev.warren.producer.submit;
 
 import dev.warren.producer.store.StoreUnavailableException;
-import dev.warren.rabbit.connection.Threads;
+import dev.warren.rabbit.connection.BackgroundLoop;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,8 +28,7 @@ final class GroupCommit<T, R> implements AutoCloseable {
   private final int most;
   private final Function<List<T>, List<R>> work;
   private final BlockingQueue<Entry<T, R>> waiting = new ArrayBlockingQueue<>(MOST_WAITING);
-  private final Thread thread;
-  private volatile boolean closed;
+  private final BackgroundLoop loop;
   private volatile boolean ended; // written by the thread, at its end
 
   private record Entry<T, R>(T item, CompletableFuture<R> outcome) {}
@@ -42,14 +41,14 @@ final class GroupCommit<T, R> implements AutoCloseable {
     this.name = name;
     this.most = most;
     this.work = work;
-    this.thread = Threads.named(name).newThread(this::run);
-    thread.start();
+    this.loop = new BackgroundLoop(name, this::performNext, this::performRest);
+    loop.start();
   }
 
   /** Adds a request. The future completes on this class's thread, which must not be blocked. */
   CompletableFuture<R> add(T item) {
     Entry<T, R> entry = new Entry<>(item, new CompletableFuture<>());
-    if (closed || !waiting.offer(entry)) {
+    if (loop.isStopping() || !waiting.offer(entry)) {
       refuse(entry);
     }
     if (ended) { // meanwhile, so that the thread will not take the entry
@@ -61,7 +60,9 @@ final class GroupCommit<T, R> implements AutoCloseable {
   private void refuse(Entry<T, R> entry) {
     entry.outcome.completeExceptionally(
         new StoreUnavailableException(
-            closed ? name + " has ended" : MOST_WAITING + " requests wait for the database",
+            loop.isStopping() || ended
+                ? name + " has ended"
+                : MOST_WAITING + " requests wait for the database",
             null,
             true));
   }
@@ -72,35 +73,27 @@ final class GroupCommit<T, R> implements AutoCloseable {
     }
   }
 
-  private void run() {
+  private void performNext() throws InterruptedException {
+    Entry<T, R> first = waiting.poll(IDLE_MILLIS, TimeUnit.MILLISECONDS);
+    if (first != null) {
+      performFrom(first);
+    }
+  }
+
+  private void performRest() {
     try {
-      workUntilClosed();
+      while (!waiting.isEmpty()) {
+        performFrom(waiting.remove());
+      }
     } finally {
-      closed = true;
       ended = true; // first: a later add sees it, an earlier one is refused here
       refuseWaiting();
     }
   }
 
-  private void workUntilClosed() {
-    List<Entry<T, R>> batch = new ArrayList<>(most);
-    while (!closed || !waiting.isEmpty()) {
-      try {
-        Entry<T, R> first = waiting.poll(IDLE_MILLIS, TimeUnit.MILLISECONDS);
-        if (first != null) {
-          batch.add(first);
-          waiting.drainTo(batch, most - 1);
-          perform(batch);
-        }
-      } catch (InterruptedException e) {
-        closed = true; // waiting requests are still performed
-      } finally {
-        batch.clear();
-      }
-    }
-  }
-
-  private void perform(List<Entry<T, R>> batch) {
+  private void performFrom(Entry<T, R> first) {
+    List<Entry<T, R>> batch = new ArrayList<>(List.of(first));
+    waiting.drainTo(batch, most - 1);
     List<R> outcomes;
     try {
       outcomes = work.apply(batch.stream().map(Entry::item).toList());
@@ -116,7 +109,6 @@ final class GroupCommit<T, R> implements AutoCloseable {
   /** Performs the waiting requests and stops. Waits for that for a few seconds. */
   @Override
   public void close() {
-    closed = true; // no interrupt: in the middle of a write it would close H2's file
-    Threads.join(thread, CLOSE_LIMIT);
+    loop.finish(CLOSE_LIMIT);
   }
 }
