@@ -126,6 +126,8 @@
           <systemPropertyVariables>
             <!-- Applications in the JVM of the tests leave its logging as it is. -->
             <org.springframework.boot.logging.LoggingSystem>none</org.springframework.boot.logging.LoggingSystem>
+            <!-- Under Logback's standard name, every worker and child of a test would parse it, too. -->
+            <logback.configurationFile>quiet-logback.xml</logback.configurationFile>
           </systemPropertyVariables>
           <forkedProcessTimeoutInSeconds>${it.timeout}</forkedProcessTimeoutInSeconds>
         </configuration>

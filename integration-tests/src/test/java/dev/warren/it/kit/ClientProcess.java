@@ -10,8 +10,10 @@ import java.util.stream.Stream;
 /** A main class of these tests as a program of its own, on the class path of these tests. */
 public final class ClientProcess extends AppProcess {
 
+  private static final String QUIET = "-Dlogback.configurationFile=quiet-logback.xml";
+
   private ClientProcess(String name, List<String> program) {
-    super(name, program, Map.of());
+    super(name, Stream.concat(Stream.of(QUIET), program.stream()).toList(), Map.of());
   }
 
   /** Starts a program. */

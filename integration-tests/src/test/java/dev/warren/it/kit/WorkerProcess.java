@@ -103,7 +103,7 @@ public final class WorkerProcess extends AppProcess {
     public Spec running(Class<?> application) {
       this.program = () -> AppProcess.main(application);
       this.tasks = application.getPackageName();
-      return set("logging.level.root", "INFO"); // the tests' own logback-test.xml says less
+      return this;
     }
 
     /** As {@link #running(Class)}, with the libraries that trace, and an address for the spans. */

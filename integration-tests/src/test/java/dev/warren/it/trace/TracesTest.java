@@ -90,7 +90,6 @@ class TracesTest {
     return WorkerProcess.on(uri)
         .queue(queue)
         .runningTraced(TracedWorker.class, spans)
-        .set("logging.config", "classpath:structured-logback.xml")
         .set("logging.structured.format.console", "logstash");
   }
 
