@@ -70,6 +70,7 @@ public final class OutboxRelay implements AutoCloseable {
   /** How many tasks each queue that was full recently may receive next. */
   private final Map<String, Integer> offers = new ConcurrentHashMap<>();
 
+  // Not the loop's unpark: a wait for the database or for room would consume that permit.
   private final Semaphore wake = new Semaphore(0);
   private final BackgroundLoop loop = new BackgroundLoop("warren-relay", this::round);
   private boolean databaseAway; // the thread's

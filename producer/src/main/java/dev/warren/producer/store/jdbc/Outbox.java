@@ -119,6 +119,9 @@ final class Outbox {
                       .param("limit", limit)
                       .query(Outbox::due)
                       .list();
+              if (due.isEmpty()) {
+                return new Claimed(List.of(), now);
+              }
               List<Due> fitting = fitting(due);
               boolean isAll = due.size() < limit && fitting.size() == due.size();
               return new Claimed(
