@@ -59,7 +59,7 @@
   <properties>
     <java.version>17</java.version>
     <!-- Tests run for seconds: the second compiler costs more than it gives. -->
-    <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=128m -XX:+UseSerialGC ${test.pages}</argLine>
+    <argLine>-XX:TieredStopAtLevel=1 -XX:-UseDynamicNumberOfCompilerThreads -XX:ReservedCodeCacheSize=128m -XX:+UseSerialGC ${test.pages}</argLine>
     <test.pages/>
     <module.name>dev.warren.application</module.name>
     <surefire.skip>${skipTests}</surefire.skip>

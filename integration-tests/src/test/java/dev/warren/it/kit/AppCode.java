@@ -1,29 +1,46 @@
 package dev.warren.it.kit;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.warren.TaskRef;
+import dev.warren.Warren;
 import dev.warren.cli.up.ExtractedJar;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.Set;
 
-/** The packaged applications as {@code ./warren up} starts them, with half the processor time. */
+/**
+ * The packaged applications, extracted and with an archive of their classes. The archive comes from
+ * a run with a broker and a task, so it has more classes than that of {@code ./warren up}.
+ */
 final class AppCode {
+
+  private static final String WRITE_ARCHIVE =
+      Runtime.version().feature() >= 25 ? "-XX:AOTCacheOutput=" : "-XX:ArchiveClassesAtExit=";
+  private static final String TASK = "text.word_count";
+  private static final Set<Integer> EXIT_CODES_OF_SIGTERM = Set.of(0, 143);
 
   private static final Map<AppJar, ExtractedJar> KNOWN = new EnumMap<>(AppJar.class);
 
   private AppCode() {}
 
-  /** The code of an application; the first caller of a build waits some seconds. */
+  /** The code of the worker or the producer; the first caller of a build waits some seconds. */
   static synchronized ExtractedJar of(AppJar app) {
-    return KNOWN.computeIfAbsent(app, AppCode::prepared);
+    if (!KNOWN.containsKey(app)) {
+      prepare(app);
+    }
+    return KNOWN.get(app);
   }
 
   /** Several JVMs run tests: the first one prepares, the others wait for its file lock. */
-  private static ExtractedJar prepared(AppJar app) {
+  private static void prepare(AppJar app) {
     Path apps = ProjectFiles.module("integration-tests/target/apps");
     try (FileChannel lock =
         FileChannel.open(
@@ -32,13 +49,37 @@ final class AppCode {
             StandardOpenOption.WRITE)) {
       lock.lock();
       ExtractedJar code = ExtractedJar.of(app.file(), apps.resolve(app.name()));
-      code.archiveClasses();
-      return code;
+      KNOWN.put(app, code); // the training run asks for it
+      if (!Files.exists(code.archive())) {
+        train(app, code.archive());
+      }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IllegalStateException(e);
     }
+  }
+
+  /** Runs the application in a virtual host of its own, where no test can notice it. */
+  private static void train(AppJar app, Path archive) throws IOException, InterruptedException {
+    String uri = TestBroker.shared().newVirtualHost();
+    Path fresh = archive.resolveSibling(TestBroker.uniqueName("classes"));
+    AppProcess.Spec<?> spec =
+        app == AppJar.PRODUCER ? ProducerProcess.on(uri) : WorkerProcess.on(uri);
+    try (AppProcess process = spec.jvm(WRITE_ARCHIVE + fresh).start()) {
+      if (process instanceof ProducerProcess producer) {
+        TaskApi tasks = producer.awaitReady().tasks();
+        tasks.get(tasks.accepted(TASK, "word"));
+      } else if (process instanceof WorkerProcess worker) {
+        worker.awaitReady();
+        try (Warren warren = Warren.connect(uri)) {
+          warren.pool().apply(TaskRef.of(TASK, Integer.class), "word");
+        }
+      }
+      process.sigterm();
+      assertThat(process.awaitExit(Deadline.APP_START)).isIn(EXIT_CODES_OF_SIGTERM);
+    }
+    Files.move(fresh, archive, StandardCopyOption.ATOMIC_MOVE);
   }
 }

@@ -135,6 +135,7 @@ public abstract class AppProcess implements AutoCloseable {
   public abstract static class Spec<S extends Spec<S>> {
 
     final Map<String, String> settings = new LinkedHashMap<>();
+    final List<String> jvmOptions = new ArrayList<>();
 
     Spec(String uri) {
       set("spring.rabbitmq.addresses", uri);
@@ -143,6 +144,12 @@ public abstract class AppProcess implements AutoCloseable {
     /** Sets one of the application's properties. */
     public S set(String property, Object value) {
       settings.put(property, String.valueOf(value));
+      return self();
+    }
+
+    /** Starts its JVM with these options as well. */
+    public S jvm(String... options) {
+      jvmOptions.addAll(List.of(options));
       return self();
     }
 

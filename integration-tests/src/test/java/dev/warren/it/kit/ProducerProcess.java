@@ -93,7 +93,8 @@ public final class ProducerProcess extends AppProcess implements TestProducer {
     }
 
     private List<String> program() {
-      List<String> program = new ArrayList<>(List.of("-Dwarren.fail-at=" + failAt));
+      List<String> program = new ArrayList<>(jvmOptions);
+      program.add("-Dwarren.fail-at=" + failAt);
       program.addAll(AppProcess.jar(AppJar.PRODUCER));
       return program;
     }

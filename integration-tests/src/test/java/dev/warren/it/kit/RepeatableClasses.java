@@ -7,6 +7,7 @@ import java.lang.reflect.Modifier;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.platform.commons.support.ReflectionSupport;
 
 /**
  * Refuses a test class that cannot run twice in one JVM, as it does in CI after a failure.
@@ -29,6 +30,8 @@ public final class RepeatableClasses implements BeforeAllCallback {
   private static boolean getsClosed(Field field) {
     return field.isAnnotationPresent(AutoClose.class)
         || AutoCloseable.class.isAssignableFrom(field.getType())
-            && field.getType() != TestBroker.class;
+            && !TestServers.BROKERS.isShared(
+                ReflectionSupport.tryToReadFieldValue(field, null)
+                    .getOrThrow(IllegalStateException::new));
   }
 }

@@ -23,6 +23,8 @@ public final class ShortLivedJvm {
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
                 "-XX:CompileThresholdScaling=4",
+                "-XX:-UseDynamicNumberOfCompilerThreads", // reads the free memory again and again
+                "-XX:-UsePerfData",
                 "-XX:InitialRAMPercentage=0.2",
                 "-Djavax.net.ssl.trustStore=NONE", // Spring AMQP reads it even without TLS
                 "-XX:+UnlockDiagnosticVMOptions",

@@ -91,6 +91,10 @@ final class TestServers<T extends TestServers.Closable> {
     return server;
   }
 
+  synchronized boolean isShared(@Nullable Object server) {
+    return server == shared;
+  }
+
   T own() {
     return switch (kind()) {
       case DOCKER -> inDocker.get();

@@ -59,7 +59,6 @@ public final class WorkerProcess extends AppProcess {
     private String name = "worker-" + COUNT.incrementAndGet();
     private String tasks = "dev.warren.demo";
     private Supplier<List<String>> program = () -> AppProcess.jar(AppJar.WORKER);
-    private final List<String> jvmOptions = new ArrayList<>();
 
     private Spec(String uri) {
       super(uri);
@@ -76,12 +75,6 @@ public final class WorkerProcess extends AppProcess {
     /** Sets how many tasks run at once. */
     public Spec concurrency(int slots) {
       return set("warren.worker.concurrency", slots);
-    }
-
-    /** Starts its JVM with these options as well. */
-    public Spec jvm(String... options) {
-      jvmOptions.addAll(List.of(options));
-      return this;
     }
 
     /** Starts the JVMs of its children with these options, beside those of all tests. */
