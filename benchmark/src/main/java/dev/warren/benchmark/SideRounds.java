@@ -15,7 +15,7 @@ final class SideRounds {
 
   private final String title;
   private final RemoteClient client;
-  private final String queue;
+  private final String target;
   private final List<List<ProcessHandle>> processes; // broker, workers, client
   private final List<Double> rates = new ArrayList<>();
   private final List<Double> medians = new ArrayList<>();
@@ -27,19 +27,19 @@ final class SideRounds {
   /**
    * A side.
    *
-   * @param queue the queue that the client uses
+   * @param target the queue or the address that the client uses
    * @param broker whose processor time is not known if null
    * @param servers what is neither broker nor client
    */
   SideRounds(
       String title,
       RemoteClient client,
-      String queue,
+      String target,
       @Nullable ProcessHandle broker,
       List<Server> servers) {
     this.title = title;
     this.client = client;
-    this.queue = queue;
+    this.target = target;
     this.processes =
         List.of(
             broker == null ? List.of() : List.of(broker),
@@ -63,13 +63,13 @@ final class SideRounds {
 
   /** A round that is not counted. */
   void warmUp(int size, Duration time) throws Exception {
-    client.round(queue, size, time);
+    client.round(target, size, time);
   }
 
   /** A round. */
   void measure(int size, Duration time) throws Exception {
     double[] before = processorMicros();
-    RemoteClient.Round done = client.round(queue, size, time);
+    RemoteClient.Round done = client.round(target, size, time);
     double[] after = processorMicros();
     for (int i = 0; i < before.length; i++) {
       micros.get(i).add((after[i] - before[i]) / done.tasks());
