@@ -19,6 +19,7 @@
     <maven.install.skip>true</maven.install.skip>
     <!-- Tags of the tests to run, and of those to leave out: -Dit.groups=each-pass -->
     <it.groups/>
+    <it.forks>5</it.forks><!-- classes at a time; they often wait for what must not happen -->
     <it.timeout>2400</it.timeout><!-- seconds for all classes of a JVM -->
     <it.excludedGroups>none</it.excludedGroups>
   </properties>
@@ -136,8 +137,7 @@
             <id>default</id><!-- the parent's, which verifies the results of both as well -->
             <configuration>
               <excludedGroups>campaign,${it.excludedGroups}</excludedGroups>
-              <!-- Much of the time is spent waiting for what must not happen. -->
-              <forkCount>5</forkCount>
+              <forkCount>${it.forks}</forkCount>
             </configuration>
           </execution>
           <execution>
