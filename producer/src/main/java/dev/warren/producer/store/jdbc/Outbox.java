@@ -13,7 +13,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -39,12 +38,9 @@ final class Outbox {
   private static final long MOST_CLAIMED_BYTES = 4_000_000;
 
   private static final String DUE =
-      "select id, publish_at from task where publish_at > :from and publish_at <= :now%s"
+      "select id, publish_at, content_bytes from task"
+          + " where publish_at > :from and publish_at <= :now%s"
           + " order by publish_at limit :limit for update skip locked";
-
-  private static final String SIZES =
-      "select task_id, octet_length(args) + octet_length(kwargs) as size from task_content"
-          + " where task_id = any(:ids)";
 
   private static final String CLAIMED =
       "select %s, args, kwargs from task join task_content on task_id = id where id = any(:ids)"
@@ -66,7 +62,7 @@ final class Outbox {
   private final Map<Object, DueScan> scans = new ConcurrentHashMap<>();
 
   /** A task that can be claimed. */
-  private record Due(UUID id, Instant publishAt) {}
+  private record Due(UUID id, Instant publishAt, long bytes) {}
 
   /** Claimed tasks. No other due task has an earlier {@code publish_at} than {@code reached}. */
   private record Claimed(List<Claim> claims, Instant reached) {}
@@ -134,7 +130,9 @@ final class Outbox {
 
   private static Due due(ResultSet row, int index) throws SQLException {
     return new Due(
-        TaskRows.uuid(row, "id"), TaskRows.present(TaskRows.timestamp(row, "publish_at")));
+        TaskRows.uuid(row, "id"),
+        TaskRows.present(TaskRows.timestamp(row, "publish_at")),
+        row.getLong("content_bytes"));
   }
 
   private List<Claim> leased(List<UUID> due, Instant until) {
@@ -154,19 +152,11 @@ final class Outbox {
   }
 
   /** The first tasks whose arguments fit into memory; at least one. */
-  private List<Due> fitting(List<Due> due) {
-    Map<UUID, Long> sizes = new HashMap<>();
-    database
-        .sql(SIZES)
-        .param("ids", SqlValues.ids(due.stream().map(Due::id).toList()))
-        .query(
-            row -> {
-              sizes.put(TaskRows.uuid(row, "task_id"), row.getLong("size"));
-            });
+  private static List<Due> fitting(List<Due> due) {
     List<Due> fitting = new ArrayList<>();
     long size = 0;
     for (Due one : due) {
-      size += sizes.getOrDefault(one.id(), 0L);
+      size += one.bytes();
       if (size > MOST_CLAIMED_BYTES && !fitting.isEmpty()) {
         break;
       }

@@ -405,6 +405,19 @@ public abstract class TaskStoreContract {
   }
 
   @Test
+  void aClaimHasAtMostFourMegabytesOfArgumentsUnlessOneTaskHasMore() {
+    Instant due = NOW.minusSeconds(10);
+    for (int euros : List.of(500_000, 500_000, 1_400_000)) { // three bytes each
+      due = due.plusSeconds(1);
+      store.add(
+          List.of(new NewRow(task(), "[\"" + "€".repeat(euros) + "\"]", "{}", due, true, null)));
+    }
+
+    assertThat(store.claimDue(NOW, LEASE_END, 10, Set.of())).hasSize(2);
+    assertThat(store.claimDue(NOW, LEASE_END, 10, Set.of())).hasSize(1);
+  }
+
+  @Test
   void whatIsNotKnownIsEmpty() {
     assertThat(store.find(id())).isEmpty();
     assertThat(store.content(id())).isEmpty();
