@@ -34,7 +34,6 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
-import org.springframework.web.context.request.async.DeferredResult;
 
 /** Answers with the state of groups, and cancels them. */
 @RestController
@@ -94,12 +93,13 @@ public final class GroupController {
   /** The group as it is; with {@code wait}, as soon as it has finished or the time is over. */
   @GetMapping("/{id}")
   @Operation(summary = "Ask for a group, at once or when it has finished")
-  DeferredResult<ResponseEntity<GroupView>> get(
+  @Nullable GroupView get(
+      HttpServletRequest request,
       @PathVariable String id,
       @Parameter(description = "how long to wait for its end: as 10, 10s or 500ms")
           @RequestParam(required = false)
           @Nullable String wait) {
-    return polls.get(Parameters.id(id), Parameters.wait(wait, maxWait));
+    return polls.get(request, Parameters.id(id), Parameters.wait(wait, maxWait));
   }
 
   /** As {@link #cancel}. */

@@ -19,12 +19,12 @@ import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
 import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
 import java.time.Duration;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.MediaType;
-import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
@@ -66,7 +66,8 @@ final class RetryController {
               mediaType = MediaType.APPLICATION_JSON_VALUE,
               schema = @Schema(ref = SchemaNames.CHANGED_TASK)))
   @SubmitsWork
-  @Nullable ResponseEntity<TaskView> retry(@PathVariable String id, HttpServletRequest request) {
+  @Nullable TaskView retry(
+      @PathVariable String id, HttpServletRequest request, HttpServletResponse response) {
     UUID task = Parameters.id(id);
     InflightBytes.Share memory = inflight.open();
     try {
@@ -78,7 +79,7 @@ final class RetryController {
           changed == null ? again(earlier, idempotency) : submissions.submit(changed, idempotency);
       submitted.whenComplete((done, failure) -> memory.close());
       String queue = changed == null ? earlier.queue() : changed.queue();
-      return answers.to(request, queue, submitted, Duration.ZERO, () -> {});
+      return answers.to(request, response, queue, submitted, Duration.ZERO, () -> {});
     } catch (RuntimeException | Error e) {
       memory.close();
       throw e;

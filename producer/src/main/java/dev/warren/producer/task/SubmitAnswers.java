@@ -7,10 +7,12 @@ import dev.warren.producer.store.StoreUnavailableException;
 import dev.warren.producer.store.StoredTask;
 import dev.warren.producer.submit.Submissions;
 import dev.warren.producer.submit.Submitted;
+import dev.warren.producer.web.DeferredAnswers;
 import dev.warren.producer.web.IdempotencyKey;
 import dev.warren.producer.web.ProblemAdvice;
 import dev.warren.producer.web.ProblemException;
 import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
 import java.net.URI;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -24,8 +26,6 @@ import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.stereotype.Component;
 import org.springframework.web.context.request.async.DeferredResult;
-import org.springframework.web.context.request.async.WebAsyncUtils;
-import org.springframework.web.method.support.ModelAndViewContainer;
 
 /**
  * Answers to callers who submit a task. Thread-safe.
@@ -56,8 +56,9 @@ final class SubmitAnswers {
    * @param whenOver runs at the end of a request that continues without its thread
    * @return null if the request continues without its thread
    */
-  @Nullable ResponseEntity<TaskView> to(
+  @Nullable TaskView to(
       HttpServletRequest request,
+      HttpServletResponse response,
       String queue,
       CompletableFuture<Submitted> submitted,
       Duration wait,
@@ -65,7 +66,7 @@ final class SubmitAnswers {
     String tasks = request.getContextPath() + TaskController.PATH;
     Submitted prompt = awaitBriefly(queue, submitted);
     if (prompt != null) {
-      return answer(prompt, wait, tasks);
+      return unwrap(answer(prompt, wait, tasks), response);
     }
     DeferredResult<ResponseEntity<TaskView>> answer =
         new DeferredResult<>(LIMIT.plus(wait).toMillis());
@@ -79,13 +80,16 @@ final class SubmitAnswers {
             answer.setResult(answer(done, wait, tasks));
           }
         });
-    try {
-      WebAsyncUtils.getAsyncManager(request)
-          .startDeferredResultProcessing(answer, new ModelAndViewContainer());
-    } catch (Exception e) {
-      throw ProblemAdvice.internal(e);
-    }
+    DeferredAnswers.start(request, answer);
     return null;
+  }
+
+  /** Spring flushes an entity, which then takes two packets. A small plain body takes one. */
+  private static @Nullable TaskView unwrap(
+      ResponseEntity<TaskView> answer, HttpServletResponse response) {
+    response.setStatus(answer.getStatusCode().value());
+    answer.getHeaders().toSingleValueMap().forEach(response::setHeader);
+    return answer.getBody();
   }
 
   /** The accepted task; null if its outcome is still open. */

@@ -18,12 +18,12 @@ import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
 import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.MediaType;
-import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
@@ -72,13 +72,14 @@ final class SubmitController {
               mediaType = MediaType.APPLICATION_JSON_VALUE,
               schema = @Schema(ref = SchemaNames.NEW_TASK)))
   @SubmitsWork
-  @Nullable ResponseEntity<TaskView> submit(
+  @Nullable TaskView submit(
       @Parameter(
               description =
                   "how long to wait for the task's end: as 10, 10s or 500ms; or send Prefer: wait=10")
           @RequestParam(required = false)
           @Nullable String wait,
-      HttpServletRequest request) {
+      HttpServletRequest request,
+      HttpServletResponse response) {
     Duration limit = wait == null ? preferredWait(request) : Parameters.wait(wait, maxWait);
     AwaitedTask awaited = new AwaitedTask(taskWatch, limit);
     InflightBytes.Share memory = inflight.open();
@@ -89,7 +90,8 @@ final class SubmitController {
       CompletableFuture<Submitted> submitted =
           submissions.submit(task, idempotency, awaited::watch);
       submitted.whenComplete((done, failure) -> memory.close());
-      return answers.to(request, task.queue(), awaited.finished(submitted), limit, awaited::cancel);
+      return answers.to(
+          request, response, task.queue(), awaited.finished(submitted), limit, awaited::cancel);
     } catch (RuntimeException | Error e) {
       memory.close();
       throw e;

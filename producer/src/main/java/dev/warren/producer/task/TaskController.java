@@ -11,6 +11,7 @@ import dev.warren.producer.web.ProblemException;
 import dev.warren.producer.web.ReadLimiter;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
+import jakarta.servlet.http.HttpServletRequest;
 import java.time.Duration;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +22,6 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
-import org.springframework.web.context.request.async.DeferredResult;
 
 /** Answers with the state of tasks. */
 @RestController
@@ -61,7 +61,8 @@ final class TaskController {
    */
   @GetMapping("/{id}")
   @Operation(summary = "Ask for a task, at once or when it has finished")
-  DeferredResult<ResponseEntity<TaskView>> get(
+  @Nullable TaskView get(
+      HttpServletRequest request,
       @PathVariable String id,
       @Parameter(description = "how long to wait for its end: as 10, 10s or 500ms")
           @RequestParam(required = false)
@@ -69,14 +70,12 @@ final class TaskController {
     UUID task = Parameters.id(id);
     Duration limit = Parameters.wait(wait, maxWait);
     try {
-      return polls.get(task, limit);
+      return polls.get(request, task, limit);
     } catch (ProblemException e) {
       if (!TaskLookup.isUnknown(e)) {
         throw e;
       }
-      DeferredResult<ResponseEntity<TaskView>> answer = new DeferredResult<>();
-      answer.setResult(ResponseEntity.ok(TaskView.observed(observed.find(task))));
-      return answer;
+      return TaskView.observed(observed.find(task));
     }
   }
 

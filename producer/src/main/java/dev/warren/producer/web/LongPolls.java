@@ -4,6 +4,7 @@ import dev.warren.producer.FailPoint;
 import dev.warren.producer.result.TooManyWaitersException;
 import dev.warren.producer.result.Watch;
 import dev.warren.producer.result.Watcher;
+import jakarta.servlet.http.HttpServletRequest;
 import java.time.Duration;
 import java.util.UUID;
 import java.util.function.Function;
@@ -40,20 +41,21 @@ public final class LongPolls<V, A> {
    * The answer to a call.
    *
    * @param wait how long the value may take to finish; zero answers at once
+   * @return null if the request continues without its thread
    * @throws TooManyWaitersException if the value is not finished and no more callers may wait
    */
-  public DeferredResult<ResponseEntity<A>> get(UUID id, Duration wait) {
-    DeferredResult<ResponseEntity<A>> answer = new DeferredResult<>(wait.plus(GRACE).toMillis());
-    if (wait.isZero()) {
-      answer.setResult(ok(find.apply(id)));
-    } else {
-      await(id, wait, answer);
-    }
-    return answer;
+  public @Nullable A get(HttpServletRequest request, UUID id, Duration wait) {
+    V prompt = wait.isZero() ? find.apply(id) : await(request, id, wait);
+    return prompt == null ? null : view.apply(prompt);
   }
 
-  /** Registers before it reads, so that no change between the two is missed. */
-  private void await(UUID id, Duration wait, DeferredResult<ResponseEntity<A>> answer) {
+  /**
+   * Registers before it reads, so that no change between the two is missed.
+   *
+   * @return the value if it has finished already
+   */
+  private @Nullable V await(HttpServletRequest request, UUID id, Duration wait) {
+    DeferredResult<ResponseEntity<A>> answer = new DeferredResult<>(wait.plus(GRACE).toMillis());
     Poll poll = new Poll(answer);
     Watch<V>.Registration registration;
     try {
@@ -63,13 +65,20 @@ public final class LongPolls<V, A> {
       if (!watch.isFinished(found)) {
         throw e;
       }
-      answer.setResult(ok(found));
-      return;
+      return found;
     }
     answer.onTimeout(poll::onEnd);
     answer.onCompletion(registration::cancel);
     try {
-      poll.onRead(find.apply(id));
+      V found = find.apply(id);
+      if (watch.isFinished(found)) {
+        registration.cancel();
+        FailPoint.S14_ANSWERING.hit();
+        return found;
+      }
+      poll.onRead(found);
+      DeferredAnswers.start(request, answer);
+      return null;
     } catch (RuntimeException | Error e) {
       registration.cancel();
       throw e;
@@ -91,10 +100,10 @@ public final class LongPolls<V, A> {
       this.answer = answer;
     }
 
-    /** The value that was read after registering; ignored if a newer one has arrived. */
+    /** The unfinished value that was read after registering; ignored if a newer one has arrived. */
     synchronized void onRead(V value) {
       if (latest == null) {
-        onChange(value, watch.isFinished(value));
+        onChange(value, false);
       }
     }
 

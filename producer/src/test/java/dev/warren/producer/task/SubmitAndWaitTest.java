@@ -116,6 +116,11 @@ class SubmitAndWaitTest {
   }
 
   @Test
+  void aPromptAnswerIsNotSentInChunks() throws Exception {
+    assertThat(post("").header("Content-Length")).isNotEmpty();
+  }
+
+  @Test
   void aRefusalDoesNotWait() throws Exception {
     dispatch.refuses(Reason.QUEUE_FULL);
 

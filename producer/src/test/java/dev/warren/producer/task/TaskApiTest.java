@@ -86,6 +86,14 @@ class TaskApiTest {
     assertThat(raw).contains("\"result\":{\"n\":12345678901234567890.10}");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"", "?wait=30s"})
+  void aFinishedTaskIsNotSentInChunks(String query) throws Exception {
+    StoredTask task = stored(Tasks.succeeded(Tasks.queued(), "4"));
+
+    assertThat(http.get(path(task) + query).header("Content-Length")).isNotEmpty();
+  }
+
   @Test
   void theResultNullIsThere() throws Exception {
     StoredTask task = stored(Tasks.succeeded(Tasks.queued(), "null"));
