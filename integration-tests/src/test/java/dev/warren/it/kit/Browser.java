@@ -54,6 +54,7 @@ public final class Browser implements AutoCloseable {
     ChromeOptions options = new ChromeOptions();
     options.setBinary(program("chromium", "google-chrome"));
     options.addArguments("--headless=new", "--no-sandbox", "--disable-dev-shm-usage");
+    options.addArguments("--disable-gpu"); // an emulated one takes more processor time
     options.addArguments("--force-prefers-reduced-motion"); // no colours between two themes
     ChromeDriverService service =
         new ChromeDriverService.Builder()
