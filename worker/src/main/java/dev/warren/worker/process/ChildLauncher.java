@@ -55,13 +55,6 @@ final class ChildLauncher implements AutoCloseable {
           + "(trap '' HUP INT TERM; read nothing <&3; kill -KILL 0) >/dev/null 2>&1 & "
           + "exec \"$@\" 3<&-";
 
-  /** Ten times the JVM's defaults, so that a start does not optimise code that never runs again. */
-  private static final List<String> OPTIMISE_LATER =
-      List.of(
-          "-XX:Tier4InvocationThreshold=50000",
-          "-XX:Tier4MinInvocationThreshold=6000",
-          "-XX:Tier4CompileThreshold=150000");
-
   private static final List<Path> PROGRAMS = List.of(Path.of("/usr/bin"), Path.of("/bin"));
 
   private final ChildSettings settings;
@@ -126,7 +119,6 @@ final class ChildLauncher implements AutoCloseable {
     // The default is a 64th of the machine's memory, which a start would fill with short-lived
     // objects.
     all.add("-XX:InitialRAMPercentage=0.1");
-    all.addAll(OPTIMISE_LATER);
     all.add("-XX:-CreateCoredumpOnCrash");
     all.add("-XX:+DisableAttachMechanism");
     all.add("-XX:-UsePerfData");
