@@ -55,6 +55,13 @@ final class ChildLauncher implements AutoCloseable {
           + "(trap '' HUP INT TERM; read nothing <&3; kill -KILL 0) >/dev/null 2>&1 & "
           + "exec \"$@\" 3<&-";
 
+  /** Three times the defaults, so that a start optimises less code that never runs again. */
+  private static final List<String> OPTIMISE_LATER =
+      List.of(
+          "-XX:Tier4InvocationThreshold=15000",
+          "-XX:Tier4MinInvocationThreshold=1800",
+          "-XX:Tier4CompileThreshold=45000");
+
   private static final List<Path> PROGRAMS = List.of(Path.of("/usr/bin"), Path.of("/bin"));
 
   private final ChildSettings settings;
@@ -119,6 +126,7 @@ final class ChildLauncher implements AutoCloseable {
     // The default is a 64th of the machine's memory, which a start would fill with short-lived
     // objects.
     all.add("-XX:InitialRAMPercentage=0.1");
+    all.addAll(OPTIMISE_LATER);
     all.add("-XX:-CreateCoredumpOnCrash");
     all.add("-XX:+DisableAttachMechanism");
     all.add("-XX:-UsePerfData");
