@@ -43,22 +43,17 @@ class CodeSizeTest {
           Map.entry("Broker", 340),
           Map.entry("Child", 440),
           Map.entry("ChildPool", 420),
-          Map.entry("Chords", 340),
           Map.entry("Consumers", 465),
-          Map.entry("Continuations", 320),
           Map.entry("DelayQueues", 320),
           Map.entry("DelayedMessages", 330),
-          Map.entry("Delivery", 400),
           Map.entry("LostTaskDetector", 360),
           Map.entry("RabbitWorkerPool", 325),
-          Map.entry("Settlement", 405),
           Map.entry("SlotConsumer", 480),
           Map.entry("TaskFormat", 305));
 
   /** Longer methods: assembly, and tables of fields. */
   private static final Map<String, Integer> METHODS =
       Map.ofEntries(
-          Map.entry("Chords#call", 45),
           Map.entry("ControlParts#assemble", 51),
           Map.entry("DelayedMessages#published", 45),
           Map.entry("GroupResultsController#results", 45),
@@ -73,7 +68,6 @@ class CodeSizeTest {
           Map.entry("GroupView", 12),
           Map.entry("DeadLetterView", 14),
           Map.entry("ReplyMessage", 9),
-          Map.entry("Settlement#new", 9),
           Map.entry("Step", 17),
           Map.entry("StoredTask", 16),
           Map.entry("TaskGroup", 10),

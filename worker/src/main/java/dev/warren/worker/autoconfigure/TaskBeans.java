@@ -2,7 +2,7 @@ package dev.warren.worker.autoconfigure;
 
 import dev.warren.WarrenException.ConfigurationException;
 import dev.warren.worker.Task;
-import dev.warren.worker.execute.RetryRules;
+import dev.warren.worker.execute.RetryPolicy;
 import dev.warren.worker.execute.TaskRateLimit;
 import dev.warren.worker.execute.TaskRegistry;
 import dev.warren.worker.execute.TaskRules;
@@ -67,9 +67,9 @@ final class TaskBeans {
     }
   }
 
-  private static RetryRules retries(Task task) {
+  private static RetryPolicy retries(Task task) {
     if (task.maxRetries() == 0) {
-      return RetryRules.NONE;
+      return RetryPolicy.NONE;
     }
     Duration backoff = duration(task, "backoff", task.backoff());
     Duration maxBackoff = duration(task, "maxBackoff", task.maxBackoff());
@@ -81,7 +81,7 @@ final class TaskBeans {
               + " maxBackoff be there",
           null);
     }
-    return new RetryRules(
+    return new RetryPolicy(
         task.maxRetries(),
         backoff,
         maxBackoff,

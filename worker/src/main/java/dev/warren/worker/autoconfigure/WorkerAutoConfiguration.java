@@ -12,7 +12,7 @@ import dev.warren.worker.WorkerProperties.ChildProperties;
 import dev.warren.worker.execute.DeclaredSchedules;
 import dev.warren.worker.execute.Initializer;
 import dev.warren.worker.execute.IsolationRouter;
-import dev.warren.worker.execute.RetryRules;
+import dev.warren.worker.execute.RetryPolicy;
 import dev.warren.worker.execute.TaskExecutor;
 import dev.warren.worker.execute.TaskLogs;
 import dev.warren.worker.execute.TaskRegistry;
@@ -144,7 +144,7 @@ public class WorkerAutoConfiguration {
               properties.isolation(),
               properties.softTimeLimit(),
               properties.timeLimit(),
-              RetryRules.NONE,
+              RetryPolicy.NONE,
               null);
       return new IsolationRouter(
           registry,

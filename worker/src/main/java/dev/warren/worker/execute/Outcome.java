@@ -53,7 +53,7 @@ public record Outcome(
    * @param thrown the exception that the rules check otherwise
    * @param retries how often the task was retried already
    */
-  Outcome retried(RetryRules rules, Throwable thrown, int retries) {
+  Outcome retried(RetryPolicy rules, Throwable thrown, int retries) {
     if (kind != Kind.FAILED || !rules.exist()) {
       return this;
     }

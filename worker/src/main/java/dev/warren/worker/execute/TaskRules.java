@@ -20,12 +20,12 @@ public record TaskRules(
     Isolation isolation,
     @Nullable Duration softTimeLimit,
     @Nullable Duration timeLimit,
-    RetryRules retries,
+    RetryPolicy retries,
     @Nullable TaskRateLimit quota) {
 
   /** No rules. */
   public static final TaskRules NONE =
-      new TaskRules(Isolation.DEFAULT, null, null, RetryRules.NONE, null);
+      new TaskRules(Isolation.DEFAULT, null, null, RetryPolicy.NONE, null);
 
   /** These rules, with the others as defaults. */
   TaskRules or(TaskRules others) {
@@ -39,7 +39,7 @@ public record TaskRules(
 
   /** These rules for a chunk, which is never retried as a whole. */
   TaskRules withoutRetries() {
-    return new TaskRules(isolation, softTimeLimit, timeLimit, RetryRules.NONE, quota);
+    return new TaskRules(isolation, softTimeLimit, timeLimit, RetryPolicy.NONE, quota);
   }
 
   /** These rules with other time limits. */

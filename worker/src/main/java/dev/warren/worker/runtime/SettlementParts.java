@@ -51,9 +51,7 @@ record SettlementParts(
             republisher,
             replies,
             continuations,
-            context.worker(),
-            context.properties().unknownTaskTtl(),
-            context.properties().maxLostAttempts(),
+            context.properties(),
             context.clock(),
             events);
     Chords chords =

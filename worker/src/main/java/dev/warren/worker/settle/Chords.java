@@ -5,21 +5,16 @@ import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.connection.Threads;
 import dev.warren.rabbit.reply.ChordReplies;
 import dev.warren.wire.ChordMessage;
-import dev.warren.wire.PythonError;
-import dev.warren.wire.ReplyMessage;
-import dev.warren.wire.TaskError;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.TaskStatus;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.celery.Canvas;
-import dev.warren.wire.celery.PythonText;
 import dev.warren.wire.codec.Decoded;
 import dev.warren.worker.execute.Outcome;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -28,8 +23,6 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.NullNode;
 
 /**
  * Runs the callbacks of chords. Each callback waits in the broker's delay levels, and workers check
@@ -48,12 +41,12 @@ public final class Chords {
   private static final Logger log = LoggerFactory.getLogger(Chords.class);
 
   /** Header that counts how often workers have checked the callback. */
-  private static final String LOOKS = "warren_chord_looks";
+  private static final String CHECKS = "warren_chord_looks";
 
   /** Header that counts how often the queue with the results was missing. */
   private static final String MISSED = "warren_chord_missed";
 
-  private static final int LOOKS_BEFORE_GONE = 2;
+  private static final int CHECKS_BEFORE_GONE = 2;
 
   private static final Duration FIRST_PAUSE = Duration.ofMillis(250);
 
@@ -62,9 +55,6 @@ public final class Chords {
    * UnsettledDeliveries}.
    */
   private static final Duration LONGEST_PAUSE = Duration.ofSeconds(3);
-
-  private static final int MOST_NAMED = 3;
-  private static final int LONGEST = 1_000;
 
   private final Broker broker;
   private final WireFormat wire;
@@ -112,7 +102,8 @@ public final class Chords {
       }
       return resolve(delivery, task, chord);
     } catch (IOException | TimeoutException | RuntimeException e) {
-      log.info("the results of chord {} cannot be looked at yet: {}", task.id(), e.toString());
+      log.info(
+          "Failed to check the results of chord {}; trying again: {}", task.id(), e.toString());
       wait(delivery);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -126,7 +117,7 @@ public final class Chords {
    * queue until one of its tasks has ended.
    */
   private static boolean isNewFromCelery(Delivery delivery) {
-    return count(delivery, LOOKS) == 0
+    return count(delivery, CHECKS) == 0
         && !ChordMessage.TASK.equals(delivery.message().headers().get("task"));
   }
 
@@ -167,7 +158,7 @@ public final class Chords {
    */
   private @Nullable TaskMessage gone(Delivery delivery, TaskMessage task, ChordMessage chord) {
     int times = count(delivery, MISSED);
-    if (times < LOOKS_BEFORE_GONE) {
+    if (times < CHECKS_BEFORE_GONE) {
       settlement.delayChord(delivery, LONGEST_PAUSE, Map.of(MISSED, times + 1));
       return null;
     }
@@ -179,10 +170,8 @@ public final class Chords {
     return null;
   }
 
-  private static int count(Delivery delivery, String header) { // which any sender can write
-    return delivery.message().headers().get(header) instanceof Number number
-        ? Math.max(0, Math.min(30, number.intValue()))
-        : 0;
+  private static int count(Delivery delivery, String header) {
+    return Math.min(30, delivery.history().count(header));
   }
 
   private @Nullable TaskMessage await(
@@ -207,42 +196,22 @@ public final class Chords {
   }
 
   private void wait(Delivery delivery) {
-    int looks = count(delivery, LOOKS);
-    Duration longer = FIRST_PAUSE.multipliedBy(1L + looks / 2);
+    int checks = count(delivery, CHECKS);
+    Duration longer = FIRST_PAUSE.multipliedBy(1L + checks / 2);
     settlement.delayChord(
         delivery,
         longer.compareTo(LONGEST_PAUSE) < 0 ? longer : LONGEST_PAUSE,
-        Map.of(LOOKS, looks + 1, MISSED, 0));
+        Map.of(CHECKS, checks + 1, MISSED, 0));
   }
 
   private @Nullable TaskMessage call(
       Delivery delivery, TaskMessage task, ChordMessage chord, ChordReplies found) {
-    List<JsonNode> results = new ArrayList<>();
-    List<String> failures = new ArrayList<>();
-    CompletableFuture<Void> reported = tell(delivery, chord, found);
-    for (int i = 0; i < chord.parts().size(); i++) {
-      ReplyMessage reply = found.reply(chord.parts().get(i));
-      if (reply == null || reply.status() != TaskStatus.SUCCESS) {
-        String id = chord.parts().get(i);
-        TaskError error = reply == null ? null : reply.error();
-        failures.add(chord.callback() == null ? raised(id, error) : reported(i, id, error));
-      } else {
-        results.add(reply.result() instanceof JsonNode value ? value : NullNode.getInstance());
-      }
-    }
-    if (!failures.isEmpty()) {
+    CompletableFuture<Void> reported = forwardResults(delivery, chord, found);
+    ChordResults results = ChordResults.of(chord, found::reply);
+    String failure = results.failure();
+    if (failure != null) {
       found.close();
-      String named = String.join("; ", failures.subList(0, Math.min(MOST_NAMED, failures.size())));
-      return fail(
-          delivery,
-          task,
-          chord,
-          "%d of its %d tasks failed: %s%s"
-              .formatted(
-                  failures.size(),
-                  chord.parts().size(),
-                  named,
-                  failures.size() > MOST_NAMED ? "; …" : ""));
+      return fail(delivery, task, chord, failure);
     }
     whenEnded(
         delivery,
@@ -253,10 +222,10 @@ public final class Chords {
           found.close();
         });
     if (chord.callback() != null) {
-      return chord.call(task, results);
+      return chord.call(task, results.values());
     }
     TaskMessage header = header(chord, task);
-    settlement.endChord(delivery, reported, header, chord.arranged(results));
+    settlement.endChord(delivery, reported, header, chord.arranged(results.values()));
     return null;
   }
 
@@ -269,7 +238,8 @@ public final class Chords {
   }
 
   /** Forwards the results of the header to a client that waits for them. */
-  private CompletableFuture<Void> tell(Delivery delivery, ChordMessage chord, ChordReplies found) {
+  private CompletableFuture<Void> forwardResults(
+      Delivery delivery, ChordMessage chord, ChordReplies found) {
     String listener = chord.listener();
     return listener == null
         ? CompletableFuture.completedFuture(null)
@@ -277,27 +247,8 @@ public final class Chords {
             chord.parts().stream()
                 .map(found::reply)
                 .filter(Objects::nonNull)
-                .map(reply -> replies.handOn(delivery, listener, reply))
+                .map(reply -> replies.forward(delivery, listener, reply))
                 .toArray(CompletableFuture<?>[]::new));
-  }
-
-  /** The same text as Celery's. */
-  private static String raised(String id, @Nullable TaskError error) {
-    if (error == null) {
-      return "Dependency " + id + " did not succeed";
-    }
-    PythonError python = error.python();
-    String type = python == null ? error.type() : python.type();
-    String arguments =
-        PythonText.of(python == null ? List.of(error.message()) : python.arguments(), LONGEST);
-    return "Dependency %s raised %s(%s)"
-        .formatted(id, type, arguments.replaceFirst("^\\[", "").replaceFirst("]$", ""));
-  }
-
-  private static String reported(int place, String id, @Nullable TaskError error) {
-    return "number %d (%s)%s"
-        .formatted(
-            place, id, error == null ? "" : " with " + error.type() + ": " + error.message());
   }
 
   private @Nullable TaskMessage fail(

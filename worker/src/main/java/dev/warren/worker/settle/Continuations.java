@@ -1,13 +1,9 @@
 package dev.warren.worker.settle;
 
-import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.WarrenException.AccessRefusedException;
 import dev.warren.WarrenException.EncodingException;
 import dev.warren.rabbit.Broker;
-import dev.warren.rabbit.connection.AmqpMessages;
 import dev.warren.rabbit.connection.Reason;
-import dev.warren.rabbit.connection.Topology;
-import dev.warren.rabbit.publish.PublishOutcome;
 import dev.warren.telemetry.WarrenTelemetry;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.TaskMessage;
@@ -18,15 +14,12 @@ import dev.warren.wire.celery.Signature;
 import dev.warren.wire.celery.Step;
 import dev.warren.wire.codec.WireMessage;
 import java.time.Clock;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,27 +31,20 @@ import org.slf4j.LoggerFactory;
  *   <li>U1: the broker confirms the follow-up tasks before the worker sends the reply. The worker
  *       acknowledges the delivery after the publisher confirm of the reply. A crash in between runs
  *       the task again, and sends the follow-up tasks again with the same ids.
- *   <li>U2: follow-up tasks for this worker's own queues go ahead of new tasks, and are not subject
- *       to the queue's bound. A full queue must not keep its own tasks from ending.
- *   <li>U3: the callers of chain steps that will not run, because an earlier step failed, also get
+ *   <li>U2: the callers of chain steps that will not run, because an earlier step failed, also get
  *       replies.
- *   <li>U4: follow-up tasks for another queue never wait in this worker for room (see {@link
- *       Overflow}).
  * </ul>
  */
 public final class Continuations {
 
   private static final Logger log = LoggerFactory.getLogger(Continuations.class);
 
-  private final Broker broker;
   private final WireFormat wire;
   private final Replies replies;
-  private final Set<String> ownQueues;
-  private final SharedQueues shared;
   private final Clock clock;
   private final WarrenTelemetry telemetry;
-  private final ScheduledExecutorService timer;
   private final Overflow overflow;
+  private final ContinuationPublisher publisher;
   private final CeleryChordQueues chordQueues;
   private final boolean inheritsPriority;
 
@@ -77,15 +63,12 @@ public final class Continuations {
       ScheduledExecutorService timer,
       boolean inheritsPriority) {
     this.inheritsPriority = inheritsPriority;
-    this.broker = broker;
     this.wire = wire;
     this.replies = replies;
-    this.ownQueues = ownQueues;
-    this.shared = shared;
     this.clock = broker.clock();
     this.telemetry = telemetry;
-    this.timer = timer;
     this.overflow = new Overflow(broker, clock);
+    this.publisher = new ContinuationPublisher(broker, replies, ownQueues, shared, overflow, timer);
     this.chordQueues = new CeleryChordQueues(broker);
   }
 
@@ -212,52 +195,10 @@ public final class Continuations {
     return telemetry.send(
         one.queue(),
         one.message(),
-        traced -> publish(delivery, new Outgoing(one.queue(), one.task(), traced)));
-  }
-
-  private CompletableFuture<Void> publish(Delivery delivery, Outgoing one) {
-    boolean isOwn = one.queue().equals(delivery.queue()) || ownQueues.contains(one.queue());
-    CompletableFuture<Void> sent =
-        isOwn
-            ? RetryingRepublish.keep(
-                delivery, () -> publishToOwn(one), () -> broker.redeclare(one.queue()), timer)
-            : sendToOthers(
-                delivery,
-                one.task(),
-                new Overflow.Message(
-                    one.queue(), AmqpMessages.properties(one.message()), one.message().body()));
-    return sent.exceptionallyCompose(failure -> notSent(delivery, one.task(), failure));
-  }
-
-  /**
-   * Sends a task to another queue. If the task is delayed, notifies its caller, which would take a
-   * silent task for lost.
-   */
-  private CompletableFuture<Void> sendToOthers(
-      Delivery delivery, @Nullable TaskMessage task, Overflow.Message message) {
-    AtomicReference<@Nullable Instant> until = new AtomicReference<>();
-    return RetryingRepublish.to(
-            message.target(),
-            delivery,
-            () ->
-                overflow
-                    .publish(delivery.queue(), message)
-                    .thenApply(
-                        sent -> {
-                          until.set(sent.until());
-                          return sent.outcome();
-                        }),
-            timer)
-        .thenRun(
-            () -> {
-              Instant next = until.get();
-              if (next != null && task != null) {
-                TaskError full =
-                    new TaskError("QueueFull", "'" + message.target() + "' is full", null);
-                replies.announce(
-                    delivery, task, new TaskReport(TaskStatus.RETRY, null, full, null).dueAt(next));
-              }
-            });
+        traced ->
+            publisher
+                .send(delivery, one.queue(), one.task(), traced)
+                .exceptionallyCompose(failure -> notSent(delivery, one.task(), failure)));
   }
 
   /**
@@ -270,7 +211,7 @@ public final class Continuations {
   CompletableFuture<Void> forward(Delivery delivery, @Nullable TaskMessage task, String target) {
     Overflow.Message message =
         new Overflow.Message(target, delivery.properties(), delivery.message().body());
-    CompletableFuture<Void> sent = sendToOthers(delivery, task, message);
+    CompletableFuture<Void> sent = publisher.sendToOthers(delivery, task, message);
     return task == null
         ? sent
         : sent.exceptionallyCompose(failure -> notSent(delivery, task, failure));
@@ -285,18 +226,6 @@ public final class Continuations {
   CompletableFuture<Void> foundNoRoom(Delivery delivery, TaskMessage task, String detail) {
     TaskError error = new TaskError("OperationalError", detail, null);
     return failed(delivery, task, new TaskReport(TaskStatus.FAILURE, null, error, null));
-  }
-
-  /**
-   * Publishes to a queue of this worker, ahead of new tasks if only Warren's workers consume the
-   * queue.
-   */
-  private CompletableFuture<PublishOutcome> publishToOwn(Outgoing one) {
-    BasicProperties properties = AmqpMessages.properties(one.message());
-    byte[] body = one.message().body();
-    return shared.takes(one.queue(), one.message().headers())
-        ? shared.publish(one.queue(), Duration.ZERO, properties, body)
-        : broker.publisher().publish(Topology.due(one.queue()), properties, body);
   }
 
   /**

@@ -1,23 +1,19 @@
 package dev.warren.worker.settle;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
-import com.rabbitmq.client.AlreadyClosedException;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Envelope;
 import dev.warren.rabbit.connection.AmqpMessages;
-import dev.warren.rabbit.connection.Backoff;
 import dev.warren.rabbit.connection.Topology;
 import dev.warren.rabbit.consume.Acknowledgements;
-import dev.warren.rabbit.delay.DelayMover;
 import dev.warren.rabbit.publish.Republishing;
-import dev.warren.wire.WireFormat;
 import dev.warren.wire.codec.WireMessage;
-import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,13 +26,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class Delivery implements Comparable<Delivery>, ReplySending.Holder {
 
-  /** Header that counts how often a busy worker offered a task to others. */
-  static final String OFFERS = "warren_offers";
-
   private static final Logger log = LoggerFactory.getLogger(Delivery.class);
-
-  private static final Backoff MAX_WAIT =
-      new Backoff(Duration.ofMillis(500), Duration.ofSeconds(8));
 
   private static final Comparator<Delivery> ORDER =
       Comparator.comparing((Delivery delivery) -> !delivery.due)
@@ -49,7 +39,7 @@ public final class Delivery implements Comparable<Delivery>, ReplySending.Holder
   private final String queue;
   private final boolean due;
   private final long arrival;
-  private Hold hold; // guarded by this
+  private DeliveryTag tag; // guarded by this
   private boolean settled; // guarded by this
   private final CompletableFuture<Void> done = new CompletableFuture<>();
   private volatile boolean comesAgain;
@@ -67,27 +57,6 @@ public final class Delivery implements Comparable<Delivery>, ReplySending.Holder
     boolean takesNoMore();
   }
 
-  /** An unsettled delivery as the broker counts it; {@code since} is a {@link System#nanoTime}. */
-  private record Hold(
-      Channel channel, long tag, long since, Acknowledgements.@Nullable Ledger acks) {
-
-    public void ack() throws IOException {
-      if (acks == null) {
-        channel.basicAck(tag, false);
-      } else {
-        acks.ack(tag);
-      }
-    }
-
-    void requeue() throws IOException {
-      if (acks == null) {
-        channel.basicNack(tag, false, true);
-      } else {
-        acks.requeue(tag);
-      }
-    }
-  }
-
   /**
    * @param acks writes the acknowledgement; null to write it at once
    * @param queue the task queue that the message belongs to
@@ -103,7 +72,7 @@ public final class Delivery implements Comparable<Delivery>, ReplySending.Holder
       String queue,
       boolean due,
       long arrival) {
-    this.hold = new Hold(channel, envelope.getDeliveryTag(), System.nanoTime(), acks);
+    this.tag = new DeliveryTag(channel, envelope.getDeliveryTag(), System.nanoTime(), acks);
     this.redelivered = envelope.isRedeliver();
     this.properties = properties;
     this.message = AmqpMessages.read(properties, body);
@@ -148,14 +117,12 @@ public final class Delivery implements Comparable<Delivery>, ReplySending.Holder
 
   /** The limit negotiated with the broker, which is the same on both connections. */
   private synchronized int largestProperties() {
-    return AmqpMessages.largestProperties(hold.channel().getConnection());
+    return AmqpMessages.largestProperties(tag.channel().getConnection());
   }
 
-  /** The broker's count of earlier deliveries of the message; null if the broker keeps none. */
-  public @Nullable Integer deliveryCount() {
-    return message.headers().get("x-delivery-count") instanceof Number n
-        ? Integer.valueOf(n.intValue())
-        : null;
+  /** The earlier deliveries of the message, according to its headers. */
+  public DeliveryHistory history() {
+    return new DeliveryHistory(message, queue);
   }
 
   /** The task queue that the message belongs to, even if the task was deferred. */
@@ -170,7 +137,7 @@ public final class Delivery implements Comparable<Delivery>, ReplySending.Holder
 
   /** The number of the delivery on its channel. */
   public synchronized long tag() {
-    return hold.tag();
+    return tag.number();
   }
 
   /** Whether the message comes from {@code <queue>.due}. */
@@ -184,78 +151,31 @@ public final class Delivery implements Comparable<Delivery>, ReplySending.Holder
   }
 
   /**
-   * Why the broker dead-lettered the message from its task queue: {@code maxlen}, {@code expired},
-   * {@code rejected}; null if it did not.
-   */
-  public @Nullable String thrownOut() {
-    Map<?, ?> death = AmqpMessages.lastDeath(message);
-    return death != null && queue.equals(String.valueOf(death.get("queue")))
-        ? String.valueOf(death.get("reason"))
-        : null;
-  }
-
-  /** Whether the task expired in its queue, where the broker also applies the task's expiry. */
-  public boolean hasExpired() {
-    Map<?, ?> death = AmqpMessages.lastDeath(message);
-    return "expired".equals(thrownOut())
-        && message.headers().get("expires") != null
-        && death != null
-        && death.get("original-expiration") != null; // not the queue's own time limit
-  }
-
-  /**
    * The sender's properties and the delivery information, as Celery's {@code request.properties}.
    */
-  public Map<String, @Nullable Object> asCeleryTellsIt() {
-    return CeleryProperties.of(properties, queue, priority(), redelivered);
-  }
-
-  /** The number of lost attempts that the message itself records. */
-  public int lostAttempts() {
-    return count(WireFormat.LOST_ATTEMPTS);
+  public Map<String, @Nullable Object> requestProperties() {
+    return RequestProperties.of(properties, queue, priority(), redelivered);
   }
 
   /** How often the task's worker was lost, including the loss that a redelivery implies. */
   public int countLost() {
-    int counted = lostAttempts();
-    Integer byBroker = deliveryCount();
+    int counted = history().lostAttempts();
+    Integer byBroker = history().deliveryCount();
     if (byBroker != null && byBroker > counted && redelivered && !canBeCopied()) {
       return byBroker; // the message itself has no room for a count
     }
     return redelivered && counted < Integer.MAX_VALUE ? counted + 1 : counted;
   }
 
-  /** Whether the task was revoked while it was delayed, according to a header. */
-  public boolean isRevoked() {
-    return Boolean.TRUE.equals(message.headers().get(DelayMover.REVOKED));
-  }
-
-  /** How often busy workers have offered the task to others. */
-  int offers() {
-    return count(OFFERS);
-  }
-
-  /**
-   * How long the task waits for a slot before this worker offers it to others. The time doubles
-   * with each offer, up to 8 s, so that the task does not circulate among busy workers.
-   */
-  public Duration maxWait() {
-    return MAX_WAIT.after(offers() + 1L);
-  }
-
-  private int count(String header) { // which any sender can write
-    return message.headers().get(header) instanceof Number n ? Math.max(0, n.intValue()) : 0;
-  }
-
   /** Whether this worker still holds the delivery: its channel is open and it is not settled. */
   @Override
   public synchronized boolean isOpen() {
-    return hold.channel().isOpen() && !settled;
+    return tag.channel().isOpen() && !settled;
   }
 
   /** Whether this worker still holds the delivery, and has held it for at least this time. */
   public synchronized boolean isHeldFor(Duration time) {
-    return isOpen() && System.nanoTime() - hold.since() >= time.toNanos();
+    return isOpen() && System.nanoTime() - tag.since() >= time.toNanos();
   }
 
   /**
@@ -265,22 +185,35 @@ public final class Delivery implements Comparable<Delivery>, ReplySending.Holder
    *     other one
    */
   public boolean moveTo(Channel channel, Envelope envelope) {
-    Hold old;
+    DeliveryTag old;
     synchronized (this) {
       if (!isOpen()) {
         return false;
       }
-      old = hold;
-      hold = new Hold(channel, envelope.getDeliveryTag(), System.nanoTime(), null);
+      old = tag;
+      tag = new DeliveryTag(channel, envelope.getDeliveryTag(), System.nanoTime(), null);
     }
     source = null;
-    call(old, Hold::ack);
+    old.ack();
     return true;
   }
 
   /** Acknowledges the message: the broker deletes it. */
   public void ack() {
-    settle(Hold::ack);
+    settle(DeliveryTag::ack);
+  }
+
+  /** Acknowledges the message once {@code first} completes; requeues it if {@code first} fails. */
+  void ackAfter(CompletableFuture<Void> first) {
+    first.whenComplete(
+        (done, failure) -> {
+          if (failure == null) {
+            ack();
+          } else {
+            log.error("Failed to publish the reply or the copy of a task; requeuing it", failure);
+            requeue();
+          }
+        });
   }
 
   /** Records when the task begins to run. */
@@ -317,7 +250,7 @@ public final class Delivery implements Comparable<Delivery>, ReplySending.Holder
    */
   void requeue() {
     willComeAgain();
-    settle(Hold::requeue);
+    settle(DeliveryTag::requeue);
   }
 
   /** Ends this delivery without a call to the broker, which redelivers the message. */
@@ -343,31 +276,16 @@ public final class Delivery implements Comparable<Delivery>, ReplySending.Holder
     return priority == null ? 0 : priority;
   }
 
-  private void settle(Settling how) {
-    Hold last;
+  private void settle(Consumer<DeliveryTag> how) {
+    DeliveryTag last;
     synchronized (this) {
       if (settled) {
         return;
       }
       settled = true;
-      last = hold;
+      last = tag;
     }
-    call(last, how);
+    how.accept(last);
     done.complete(null);
-  }
-
-  private static void call(Hold hold, Settling how) {
-    try {
-      if (hold.channel().isOpen()) {
-        how.settle(hold);
-      }
-    } catch (IOException | AlreadyClosedException e) {
-      log.debug("the channel closed before the settlement; the broker delivers again");
-    }
-  }
-
-  @FunctionalInterface
-  private interface Settling {
-    void settle(Hold hold) throws IOException;
   }
 }

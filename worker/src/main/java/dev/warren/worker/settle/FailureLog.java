@@ -30,12 +30,17 @@ final class FailureLog {
   /** Logs a task that failed for good. */
   void failed(TaskMessage task, @Nullable TaskError error) {
     String type = error == null ? "" : error.type();
-    String line = error == null ? "" : OneLine.of(type + ": " + error.message());
+    String line = line(error);
     String trace = error == null ? null : error.trace();
     if (trace != null && kinds.isNews(task.task() + " " + type)) {
       log.warn("task {} {} failed: {}\n{}", task.task(), task.id(), line, trace.stripTrailing());
     } else {
       log.info("task {} {} failed: {}", task.task(), task.id(), line);
     }
+  }
+
+  /** An error's type and message in one line; empty without an error. */
+  static String line(@Nullable TaskError error) {
+    return error == null ? "" : OneLine.of(error.type() + ": " + error.message());
   }
 }

@@ -153,14 +153,15 @@ public final class Replies {
   }
 
   /** Forwards a task's reply to another reply queue. Completes as {@link #end} does. */
-  CompletableFuture<Void> handOn(Delivery delivery, String replyTo, ReplyMessage reply) {
+  CompletableFuture<Void> forward(Delivery delivery, String replyTo, ReplyMessage reply) {
     return isAllowed(replyTo)
         ? send(delivery, replyTo, reply.taskId(), encode(reply, reply.taskId()), false)
         : CompletableFuture.completedFuture(null);
   }
 
   /** Sends an intermediate reply that must not be lost. Completes as {@link #end} does. */
-  CompletableFuture<Void> tell(Delivery delivery, TaskMessage task, TaskReport report) {
+  CompletableFuture<Void> announceConfirmed(
+      Delivery delivery, TaskMessage task, TaskReport report) {
     String replyTo = listener(task);
     return replyTo == null
         ? CompletableFuture.completedFuture(null)

@@ -89,7 +89,7 @@ public final class Republisher {
       return CompletableFuture.completedFuture(false);
     }
     Map<String, Object> headers = charge(delivery);
-    headers.put(Delivery.OFFERS, delivery.offers() + 1);
+    headers.put(DeliveryHistory.OFFERS, delivery.history().offers() + 1);
     return publish(delivery, delivery.source(), headers)
         .handle(
             (outcome, failure) -> {
@@ -112,8 +112,7 @@ public final class Republisher {
         .exceptionallyCompose(
             failure -> {
               log.error(
-                  "a task cannot be delayed, and is looked at again every other second: {}",
-                  Reason.of(failure));
+                  "Failed to delay a task; checking it again every 2 s: {}", Reason.of(failure));
               return keep(delivery, Topology.delay(delivery.queue()), headers);
             });
   }
@@ -159,16 +158,9 @@ public final class Republisher {
       return;
     }
     delivery.willComeAgain();
-    RetryingRepublish.requeue(delivery, publish, () -> broker.redeclare(delivery.queue()), timer)
-        .whenComplete(
-            (done, failure) -> {
-              if (failure == null) {
-                delivery.ack();
-              } else {
-                log.error("a task is requeued, because it cannot be copied", failure);
-                delivery.requeue();
-              }
-            });
+    delivery.ackAfter(
+        RetryingRepublish.requeue(
+            delivery, publish, () -> broker.redeclare(delivery.queue()), timer));
   }
 
   private static Map<String, Object> charge(Delivery delivery) {

@@ -15,13 +15,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param pause how long the broker holds the task before the next worker sees it
  * @param headers to add to the task's message
- * @param isNews whether the caller and the log get to know that the task waits
+ * @param isReportDue whether the worker now logs the wait and notifies the caller
  */
-record UnknownTaskWait(Duration pause, Map<String, Object> headers, boolean isNews) {
+record UnknownTaskWait(Duration pause, Map<String, Object> headers, boolean isReportDue) {
 
   private static final String REPORTED = "warren_unknown_reported";
 
-  /** How long the task waits before that is news. */
+  /** How long the task waits before the worker reports the wait. */
   private static final Duration QUIET = Duration.ofSeconds(1);
 
   private static final Duration FIRST_PAUSE = Duration.ofMillis(20);
@@ -41,13 +41,13 @@ record UnknownTaskWait(Duration pause, Map<String, Object> headers, boolean isNe
       return null;
     }
     Duration age = Duration.between(since, now);
-    boolean isNews = message.headers().get(REPORTED) == null && age.compareTo(QUIET) >= 0;
+    boolean isReportDue = message.headers().get(REPORTED) == null && age.compareTo(QUIET) >= 0;
     Map<String, Object> headers = new LinkedHashMap<>();
     headers.put(WireFormat.UNKNOWN_SINCE, since.toString());
-    if (isNews) {
+    if (isReportDue) {
       headers.put(REPORTED, true);
     }
-    return new UnknownTaskWait(pause(age), headers, isNews);
+    return new UnknownTaskWait(pause(age), headers, isReportDue);
   }
 
   /** The time that has passed, so that the pauses double. */

@@ -5,6 +5,7 @@ import dev.warren.wire.WireFormat;
 import dev.warren.wire.codec.Decoded;
 import dev.warren.worker.execute.Outcome;
 import dev.warren.worker.settle.Delivery;
+import dev.warren.worker.settle.DeliveryHistory;
 import dev.warren.worker.settle.Overflow;
 import java.time.Clock;
 import java.time.Instant;
@@ -50,8 +51,9 @@ public final class AdmissionPolicy {
     if (!delivery.isOpen()) { // A1
       return AdmissionDecision.of(AdmissionDecision.Kind.ABANDON);
     }
-    String death = delivery.thrownOut();
-    if (death != null && !death.equals("maxlen") && !delivery.hasExpired()) { // A2
+    DeliveryHistory history = delivery.history();
+    String death = history.deadLetterReason();
+    if (death != null && !death.equals("maxlen") && !history.hasExpired()) { // A2
       return AdmissionDecision.deadLetter(
           death, "the broker dead-lettered it from '" + delivery.queue() + "'");
     }
@@ -71,16 +73,16 @@ public final class AdmissionPolicy {
       return AdmissionDecision.deadLetter(
           reason == null ? "unknown" : reason.code(), String.valueOf(decoded.detail()));
     }
-    return admit(delivery, task.deliveredAs(delivery.asCeleryTellsIt()));
+    return admit(delivery, task.deliveredAs(delivery.requestProperties()));
   }
 
   private AdmissionDecision admit(Delivery delivery, TaskMessage task) {
     Instant now = clock.instant();
     Instant expires = task.expires();
-    if (delivery.hasExpired() || expires != null && !now.isBefore(expires)) { // A7
+    if (delivery.history().hasExpired() || expires != null && !now.isBefore(expires)) { // A7
       return AdmissionDecision.settle(task, Outcome.expired());
     }
-    if (revocations.isRevoked(task) || delivery.isRevoked()) { // A8
+    if (revocations.isRevoked(task) || delivery.history().isRevoked()) { // A8
       return AdmissionDecision.settle(task, Outcome.revoked());
     }
     Instant eta = task.eta();

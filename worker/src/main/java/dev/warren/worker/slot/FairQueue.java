@@ -143,7 +143,7 @@ final class FairQueue {
     long at = System.nanoTime();
     return lines.values().stream()
         .flatMap(line -> line.waiting.stream())
-        .filter(one -> at - one.since() >= one.delivery().maxWait().toNanos())
+        .filter(one -> at - one.since() >= one.delivery().history().maxWait().toNanos())
         .map(Waiting::delivery)
         .toList();
   }

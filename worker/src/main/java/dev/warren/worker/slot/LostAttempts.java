@@ -127,7 +127,7 @@ public final class LostAttempts {
   }
 
   private boolean isLastChance(Delivery delivery) {
-    return !delivery.isRedelivered() && delivery.lostAttempts() >= most - 1;
+    return !delivery.isRedelivered() && delivery.history().lostAttempts() >= most - 1;
   }
 
   /** Whether a delivery was lost, and its task may run once more. */
@@ -159,7 +159,7 @@ public final class LostAttempts {
   /** Whether the headers have no room for a count, and the queue, a classic one, keeps none. */
   private boolean isUncountable(Delivery delivery) {
     return delivery.isRedelivered()
-        && delivery.deliveryCount() == null
+        && delivery.history().deliveryCount() == null
         && !republisher.canBeCopied(delivery);
   }
 

@@ -72,7 +72,7 @@ public final class TaskReports {
     if (task.trackStarted()) {
       replies.announce(delivery, task, new TaskReport(TaskStatus.STARTED, null, null, startedAt));
     }
-    boolean isFirst = !delivery.isRedelivered() && delivery.lostAttempts() == 0;
+    boolean isFirst = !delivery.isRedelivered() && delivery.history().lostAttempts() == 0;
     events.started(
         delivery.queue(),
         task,

@@ -50,7 +50,7 @@ class RetriesTest {
   private final IsolationRouter executor =
       new IsolationRouter(
           registry,
-          new TaskRules(Isolation.THREAD, null, null, RetryRules.NONE, null),
+          new TaskRules(Isolation.THREAD, null, null, RetryPolicy.NONE, null),
           new ThreadExecutor(registry, timer),
           () -> {
             throw new AssertionError("no process is needed");
@@ -115,7 +115,7 @@ class RetriesTest {
       List<Class<? extends Throwable>> notOn,
       Class<?>... parameters)
       throws NoSuchMethodException {
-    RetryRules rules = new RetryRules(2, SHORT, SHORT, 0, on, notOn);
+    RetryPolicy rules = new RetryPolicy(2, SHORT, SHORT, 0, on, notOn);
     registry.register(
         name,
         new Tasks(),

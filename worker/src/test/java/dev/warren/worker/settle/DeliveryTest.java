@@ -27,12 +27,14 @@ class DeliveryTest {
 
   @Test
   void itIsPatientTwiceAsLongEachTimeItWasOfferedUpToEightSeconds() {
-    assertThat(IntStream.of(0, 1, 2, 4, 5, 1_000).mapToObj(n -> offered(n).maxWait().toMillis()))
+    assertThat(
+            IntStream.of(0, 1, 2, 4, 5, 1_000)
+                .mapToObj(n -> offered(n).history().maxWait().toMillis()))
         .containsExactly(500L, 1_000L, 2_000L, 8_000L, 8_000L, 8_000L);
   }
 
   private static Delivery offered(int times) {
-    return TestDeliveries.delivery("q", false, null, 1, Map.of(Delivery.OFFERS, times));
+    return TestDeliveries.delivery("q", false, null, 1, Map.of(DeliveryHistory.OFFERS, times));
   }
 
   private static Delivery delivery(boolean due, @Nullable Integer priority, long arrival) {

@@ -14,6 +14,7 @@ import dev.warren.wire.TaskError;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.TaskStatus;
 import dev.warren.wire.WireFormat;
+import dev.warren.worker.WorkerProperties;
 import dev.warren.worker.event.TaskEvents;
 import dev.warren.worker.execute.Outcome;
 import java.time.Clock;
@@ -30,12 +31,13 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 
 /** Each outcome has one end; its delivery is acknowledged only after what must come first. */
 class SettlementTest {
 
   private static final Instant NOW = Instant.parse("2026-12-18T12:00:00Z");
-  private static final Duration UNKNOWN_TASK_TTL = Duration.ofMinutes(10);
   private static final int MOST_LOST = 3;
 
   private final CompletableFuture<Void> confirmed = new CompletableFuture<>();
@@ -51,9 +53,8 @@ class SettlementTest {
           republisher,
           replies,
           continuations,
-          "worker",
-          UNKNOWN_TASK_TTL,
-          MOST_LOST,
+          new Binder(new MapConfigurationPropertySource(Map.of("max-lost-attempts", MOST_LOST)))
+              .bindOrCreate("", WorkerProperties.class),
           Clock.fixed(NOW, ZoneOffset.UTC),
           mock(TaskEvents.class));
 
@@ -68,7 +69,8 @@ class SettlementTest {
     when(continuations.end(any(), any(), any())).thenReturn(confirmed);
     when(republisher.keep(any(), any(), anyMap())).thenReturn(confirmed);
     when(republisher.delay(any(), any(), anyMap())).thenReturn(confirmed);
-    when(replies.tell(any(), any(), any())).thenReturn(CompletableFuture.completedFuture(null));
+    when(replies.announceConfirmed(any(), any(), any()))
+        .thenReturn(CompletableFuture.completedFuture(null));
   }
 
   @ParameterizedTest
@@ -104,7 +106,8 @@ class SettlementTest {
     settlement.settle(
         delivery, task, new Outcome(Outcome.Kind.RETRY, null, error(), Duration.ofSeconds(5)), NOW);
 
-    verify(replies).tell(eq(delivery), eq(task), argThat(n -> n.status() == TaskStatus.RETRY));
+    verify(replies)
+        .announceConfirmed(eq(delivery), eq(task), argThat(n -> n.status() == TaskStatus.RETRY));
     verify(republisher)
         .delay(
             eq(delivery),
@@ -161,6 +164,43 @@ class SettlementTest {
     verify(republisher).delay(eq(older), eq(Duration.ofSeconds(1)), anyMap());
     verify(replies).announce(eq(older), eq(same), any());
     verify(continuations, never()).end(any(), any(), any());
+  }
+
+  @Test
+  void anUnknownTaskFailsWhenItsTimeIsUp() {
+    Delivery old = delivery(Map.of("warren_unknown_since", NOW.minusSeconds(600).toString()));
+    TaskMessage same =
+        Objects.requireNonNull(new WireFormat(10_000).readTask(old.message()).value());
+
+    settlement.settle(old, same, new Outcome(Outcome.Kind.UNKNOWN_TASK, null, error()), null);
+
+    verify(continuations)
+        .end(eq(old), eq(same), argThat(report -> report.status() == TaskStatus.FAILURE));
+    verify(republisher, never()).delay(any(), any(), anyMap());
+  }
+
+  @Test
+  void aTaskThatIsDueInYearsIsDelayedForNinetyDaysAtATime() {
+    settlement.delay(delivery, NOW.plus(Duration.ofDays(1_000)));
+
+    verify(republisher).delay(delivery, Duration.ofDays(90), Map.of());
+    assertThat(calls).as("before the broker has confirmed the copy").isEmpty();
+    confirmed.complete(null);
+    assertThat(calls).containsExactly("basicAck");
+  }
+
+  @Test
+  void aRetryWhoseCopyWouldLoseHeadersIsDeadLettered() {
+    Delivery large = delivery(Map.of("custom", "x".repeat(TestDeliveries.FRAME_MAX)));
+
+    settlement.settle(large, task, new Outcome(Outcome.Kind.RETRY, null, error()), NOW);
+
+    verify(republisher)
+        .keep(
+            eq(large),
+            eq("q.dead"),
+            argThat(headers -> "headers-too-large".equals(headers.get("x-warren-reason"))));
+    verify(republisher, never()).delay(any(), any(), anyMap());
   }
 
   @Test

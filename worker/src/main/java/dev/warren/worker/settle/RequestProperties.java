@@ -6,9 +6,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The properties of a delivery by Celery's names. */
-final class CeleryProperties {
+final class RequestProperties {
 
-  private CeleryProperties() {}
+  private RequestProperties() {}
 
   /** Returns the sender's properties and the delivery information. */
   static Map<String, @Nullable Object> of(

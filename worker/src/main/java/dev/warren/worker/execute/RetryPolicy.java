@@ -1,5 +1,6 @@
 package dev.warren.worker.execute;
 
+import dev.warren.rabbit.connection.Backoff;
 import dev.warren.worker.DoNotRetry;
 import dev.warren.worker.RetryLater;
 import java.time.Duration;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param on the exceptions that are retried
  * @param notOn the exceptions that are not retried, although {@code on} includes them
  */
-public record RetryRules(
+public record RetryPolicy(
     int most,
     Duration backoff,
     Duration maxBackoff,
@@ -26,13 +27,11 @@ public record RetryRules(
     List<Class<? extends Throwable>> notOn) {
 
   /** No retries. */
-  public static final RetryRules NONE =
-      new RetryRules(0, Duration.ZERO, Duration.ZERO, 0, List.of(), List.of());
-
-  private static final int MOST_DOUBLINGS = 40;
+  public static final RetryPolicy NONE =
+      new RetryPolicy(0, Duration.ZERO, Duration.ZERO, 0, List.of(), List.of());
 
   /** Copies the lists. */
-  public RetryRules {
+  public RetryPolicy {
     on = List.copyOf(on);
     notOn = List.copyOf(notOn);
   }
@@ -66,7 +65,7 @@ public record RetryRules(
 
   private Duration wait(int retries) {
     double factor = 1 + jitter * (2 * ThreadLocalRandom.current().nextDouble() - 1);
-    double nanos = backoff.toNanos() * Math.pow(2, Math.min(retries, MOST_DOUBLINGS));
-    return Duration.ofNanos((long) (Math.min(nanos, maxBackoff.toNanos()) * factor));
+    Duration pause = new Backoff(backoff, maxBackoff).after(retries + 1L);
+    return Duration.ofNanos((long) (pause.toNanos() * factor));
   }
 }
