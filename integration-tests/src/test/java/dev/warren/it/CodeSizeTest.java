@@ -43,28 +43,23 @@ class CodeSizeTest {
           Map.entry("Broker", 340),
           Map.entry("Child", 440),
           Map.entry("ChildPool", 420),
-          Map.entry("Consumers", 465),
           Map.entry("DelayQueues", 320),
           Map.entry("DelayedMessages", 330),
           Map.entry("LostTaskDetector", 360),
           Map.entry("RabbitWorkerPool", 325),
-          Map.entry("SlotConsumer", 480),
           Map.entry("TaskFormat", 305));
 
   /** Longer methods: assembly, and tables of fields. */
   private static final Map<String, Integer> METHODS =
       Map.ofEntries(
-          Map.entry("ControlParts#assemble", 51),
           Map.entry("DelayedMessages#published", 45),
           Map.entry("GroupResultsController#results", 45),
           Map.entry("TaskFormat#write", 50),
-          Map.entry("WorkerProperties#new", 65),
-          Map.entry("WorkerRuntime#new", 75));
+          Map.entry("WorkerProperties#new", 65));
 
   /** Longer parameter lists: records that mirror a message or a row. Settings are exempt. */
   private static final Map<String, Integer> PARAMETER_LISTS =
       Map.ofEntries(
-          Map.entry("ControlSubjects", 9),
           Map.entry("GroupView", 12),
           Map.entry("DeadLetterView", 14),
           Map.entry("ReplyMessage", 9),

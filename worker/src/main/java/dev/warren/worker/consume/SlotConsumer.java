@@ -1,29 +1,19 @@
 package dev.warren.worker.consume;
 
-import com.rabbitmq.client.AMQP.BasicProperties;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
-import com.rabbitmq.client.DefaultConsumer;
-import com.rabbitmq.client.Envelope;
-import com.rabbitmq.client.ShutdownSignalException;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.connection.BrokerLink;
 import dev.warren.rabbit.connection.Channels;
-import dev.warren.rabbit.connection.Threads;
 import dev.warren.rabbit.connection.Topology;
 import dev.warren.rabbit.consume.Acknowledgements;
 import dev.warren.worker.settle.Delivery;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -38,32 +28,12 @@ import org.slf4j.LoggerFactory;
  * <p>The {@link BrokerLink} keeps the channel open, and reopens a lost channel. A deleted queue is
  * redeclared and consumed on the same channel, so that running tasks can still be settled.
  *
- * <ul>
- *   <li>Q1: the prefetch of a consumer never changes. Each consumer has its own tag: before
- *       RabbitMQ 3.10.9, reusing the tag of a cancelled consumer of a quorum queue crashes the
- *       channel.
- *   <li>Q2: a consumer is cancelled only while no delivery is on its way to it. Otherwise a quorum
- *       queue requeues that delivery and marks it as redelivered, as if a worker had been lost. So
- *       the worker first holds back acknowledgements, until the prefetch is exhausted, or until an
- *       empty queue has sent nothing for {@link #QUIET}.
- *   <li>Q3: the channel is closed {@link #LINGER} after its last acknowledgement. With a quorum
- *       queue, the broker's channel buffers acknowledgements while more than about 30 are not
- *       replicated yet. Closing the channel discards them, and the broker would redeliver tasks
- *       that have run.
- * </ul>
+ * <p>{@link ConsumerChannel} receives the deliveries, and states the invariants Q1 to Q3.
+ * Thread-safe.
  */
 final class SlotConsumer {
 
   private static final Logger log = LoggerFactory.getLogger(SlotConsumer.class);
-  private static final AtomicLong ARRIVALS = new AtomicLong();
-  private static final AtomicLong TAGS = new AtomicLong();
-  private static final Object MARK_OF_DUE = new Object();
-
-  /** The time after which all deliveries from an empty queue have arrived. */
-  static final Duration QUIET = Duration.ofMillis(300);
-
-  /** The time after which the broker has processed all acknowledgements of a channel. */
-  private static final Duration LINGER = Duration.ofSeconds(5);
 
   private final Broker broker;
   private final String queue;
@@ -71,28 +41,13 @@ final class SlotConsumer {
   private final Acknowledgements acks;
   private final Consumer<Delivery> deliveries;
   private final BrokerLink.Opener opener = this::open;
-  private volatile @Nullable Channel channel; // written by the link's thread
-  private volatile Acknowledgements.@Nullable Ledger
-      ledger; // the channel's; written by the same thread
-
-  /** The queues that are consumed on this channel. */
-  private final Map<String, QueueConsumer> consumed = new ConcurrentHashMap<>();
+  private volatile @Nullable ConsumerChannel channel; // written by the link's thread
 
   /** The queues that are not consumed until this worker can use their tasks. */
   private final Set<String> suspended = ConcurrentHashMap.newKeySet();
 
   private volatile boolean stopped;
   private volatile boolean hasChannel = true;
-  private volatile long lastArrival = System.nanoTime();
-
-  /**
-   * The number of consumers on this channel that have not ended, plus unsettled deliveries. Written
-   * by the same thread as the channel.
-   */
-  private volatile AtomicInteger inUse = new AtomicInteger();
-
-  private volatile long lastUse = System.nanoTime();
-  private final AtomicBoolean closing = new AtomicBoolean();
 
   private SlotConsumer(
       Broker broker,
@@ -148,7 +103,7 @@ final class SlotConsumer {
     boolean had = hasChannel;
     hasChannel = has;
     if (has && !had) {
-      broker.consuming().reopen(opener);
+      reopen();
     }
   }
 
@@ -157,10 +112,11 @@ final class SlotConsumer {
    * channel.
    */
   boolean isConsuming() {
+    ConsumerChannel open = openChannel();
     return !hasChannel
-        || isOpen()
+        || open != null
             && prefetches.keySet().stream()
-                .allMatch(source -> consumed.containsKey(source) || suspended.contains(source));
+                .allMatch(source -> open.consumes(source) || suspended.contains(source));
   }
 
   /** The task queue. */
@@ -170,26 +126,30 @@ final class SlotConsumer {
 
   /** Whether the broker counts this slot among the queue's consumers. */
   boolean isConsumingQueue() {
-    return isOpen() && consumed.containsKey(queue);
+    ConsumerChannel open = openChannel();
+    return open != null && open.consumes(queue);
   }
 
-  private boolean isOpen() {
-    Channel open = channel;
-    return open != null && open.isOpen();
+  private @Nullable ConsumerChannel openChannel() {
+    ConsumerChannel current = channel;
+    return current != null && current.isOpen() ? current : null;
   }
 
   /**
-   * Prepares to stop: holds back acknowledgements until {@link #stopped} releases them. This worker
+   * Prepares to stop: holds back acknowledgements until {@link #cancel} releases them. This worker
    * keeps its deliveries.
    */
   void stop() {
     stopped = true;
     broker.consuming().forget(opener);
-    Acknowledgements.Ledger settling = ledger;
-    if (settling != null && !consumed.isEmpty()) {
-      settling.hold();
+    ConsumerChannel current = channel;
+    if (current != null) {
+      current.prepareToCancel();
     }
-    lastArrival = System.nanoTime();
+  }
+
+  boolean isStopped() {
+    return stopped;
   }
 
   /**
@@ -201,33 +161,9 @@ final class SlotConsumer {
    *     to send them
    * @return whether nothing more is delivered
    */
-  synchronized boolean stopped(boolean now, Predicate<String> isEmpty) {
-    Channel open = channel;
-    Acknowledgements.Ledger settling = ledger;
-    if (open == null || settling == null || !open.isOpen()) {
-      consumed.clear();
-    } else if (!consumed.isEmpty()) {
-      settling.hold(); // the channel may have been opened meanwhile
-      boolean quiet = System.nanoTime() - lastArrival >= QUIET.toNanos();
-      for (String source : consumed.keySet()) {
-        if (now || isExhausted(source, settling) || (quiet && isEmpty.test(source))) {
-          cancel(open, source);
-        }
-      }
-    }
-    if (!consumed.isEmpty()) {
-      return false;
-    }
-    if (settling != null) {
-      settling.release();
-    }
-    return true;
-  }
-
-  private boolean isExhausted(String source, Acknowledgements.Ledger settling) {
-    int prefetch = prefetches.getOrDefault(source, 1);
-    int due = settling.unacked(MARK_OF_DUE);
-    return (source.equals(queue) ? settling.unacked() - due : due) >= prefetch;
+  synchronized boolean cancel(boolean now, Predicate<String> isEmpty) {
+    ConsumerChannel current = channel;
+    return current == null || current.cancelAll(now, isEmpty);
   }
 
   /**
@@ -236,26 +172,13 @@ final class SlotConsumer {
    *
    * @return whether settling a delivery now makes no room for another one
    */
-  private synchronized boolean suspend(String source) {
-    Channel open = channel;
-    Acknowledgements.Ledger settling = ledger;
-    if (open == null || settling == null || !open.isOpen() || !consumed.containsKey(source)) {
+  synchronized boolean suspend(String source) {
+    ConsumerChannel open = openChannel();
+    if (open == null || !open.consumes(source)) {
       return true;
     }
-    if (stopped) {
-      return false; // stopped() does the rest
-    }
-    settling.hold();
-    try {
-      if (!isExhausted(source, settling)) {
-        return false;
-      }
-      suspended.add(source);
-      cancel(open, source);
-      return true;
-    } finally {
-      settling.release();
-    }
+    // After a stop, cancel() does the rest.
+    return !stopped && open.cancelIfExhausted(source, () -> suspended.add(source));
   }
 
   /**
@@ -275,38 +198,32 @@ final class SlotConsumer {
     if (isEmpty.test(due)) {
       suspended.clear();
     }
-    Channel open = channel;
-    if (open != null && open.isOpen()) {
+    ConsumerChannel open = openChannel();
+    if (open != null) {
       try {
         consume(open);
       } catch (IOException | RuntimeException e) {
-        log.debug("consuming again: {}", e.toString());
-        broker.consuming().reopen(opener);
+        log.debug("Failed to consume again; reopening the channel: {}", e.toString());
+        reopen();
       }
     }
   }
 
   /** Whether this consumer could resume now. */
   boolean isResumable() {
-    return !suspended.isEmpty() && !stopped && inUse.get() <= consumed.size();
+    ConsumerChannel current = channel;
+    return !suspended.isEmpty() && !stopped && (current == null || current.isSettled());
   }
 
   /**
-   * After {@link #stopped}: closes the channel once all its deliveries are settled (Q3). Never
+   * After {@link #cancel}: closes the channel once all its deliveries are settled (Q3). Never
    * blocks.
    *
    * @return whether the channel is closed, or about to be
    */
-  boolean closed() {
-    Channel open = channel;
-    if (open == null || !open.isOpen()) {
-      return true;
-    }
-    boolean isUsed = inUse.get() > 0 || System.nanoTime() - lastUse < LINGER.toNanos();
-    if (!isUsed && closing.compareAndSet(false, true)) {
-      Threads.named("warren-retire").newThread(() -> Channels.abortQuietly(open)).start();
-    }
-    return !isUsed;
+  boolean closeIfUnused() {
+    ConsumerChannel open = openChannel();
+    return open == null || open.closeIfUnused();
   }
 
   /** Whether this consumer prefetches for all slots. */
@@ -315,163 +232,55 @@ final class SlotConsumer {
   }
 
   /**
-   * Restarts a {@link #stopped} consumer with another prefetch on the same channel. Works only for
-   * a consumer that prefetches for all slots and has no unsettled deliveries.
+   * Restarts a cancelled consumer with another prefetch on the same channel. Works only for a
+   * consumer that prefetches for all slots and has no unsettled deliveries.
    *
    * @return false if this consumer cannot be restarted
    */
-  synchronized boolean again(int prefetch) {
-    Acknowledgements.Ledger settling = ledger;
-    if (!isOpen()
-        || settling == null
-        || !isAhead()
-        || !consumed.isEmpty()
-        || inUse.get() > 0
-        || closing.get()) {
+  synchronized boolean restart(int prefetch) {
+    ConsumerChannel open = openChannel();
+    if (open == null || !isAhead() || !open.reuse(prefetch)) {
       return false;
     }
     prefetches = Map.of(queue, prefetch);
-    settling.prefetch(prefetch);
     stopped = false;
     start();
     return true;
   }
 
-  private void unused(AtomicInteger uses) {
-    if (uses.decrementAndGet() == 0 && stopped) {
-      lastUse = System.nanoTime();
-    }
-  }
-
-  private void cancel(Channel open, String source) {
-    try {
-      QueueConsumer consumer = consumed.remove(source);
-      if (consumer != null) {
-        open.basicCancel(consumer.tag);
-      }
-    } catch (IOException | RuntimeException e) {
-      log.debug("cancelling a consumer: {}", e.toString());
-    }
-  }
-
   private void open(Connection connection) throws IOException, TimeoutException {
-    Channel current = channel;
-    if (current == null || !current.isOpen()) {
-      if (!hasChannel) {
-        return;
-      }
-      consumed.clear();
-      inUse = new AtomicInteger();
+    ConsumerChannel open = openChannel();
+    if (open != null) {
+      consume(open);
+    } else if (hasChannel) {
       Channels.open(connection, this::setUp);
-    } else {
-      consume(current);
     }
   }
 
   /** Synchronized with the cancelling of consumers, which would otherwise miss a new one. */
   private synchronized void setUp(Channel fresh) throws IOException {
-    ledger = acks.of(fresh, prefetches.getOrDefault(queue, 1));
-    channel = fresh;
-    consume(fresh);
+    Acknowledgements.Ledger ledger = acks.of(fresh, prefetches.getOrDefault(queue, 1));
+    ConsumerChannel open = new ConsumerChannel(this, fresh, ledger, deliveries);
+    channel = open;
+    consume(open);
   }
 
-  private synchronized void consume(Channel open) throws IOException {
-    try {
-      for (Map.Entry<String, Integer> source : prefetches.entrySet()) {
-        String name = source.getKey();
-        if (!stopped && !consumed.containsKey(name) && !suspended.contains(name)) {
-          inUse.incrementAndGet();
-          open.basicQos(source.getValue());
-          QueueConsumer consumer = new QueueConsumer(open, name);
-          consumed.put(name, consumer);
-          open.basicConsume(name, false, consumer.tag, consumer);
-        }
+  private synchronized void consume(ConsumerChannel open) throws IOException {
+    for (Map.Entry<String, Integer> source : prefetches.entrySet()) {
+      String name = source.getKey();
+      if (!stopped && !open.consumes(name) && !suspended.contains(name)) {
+        open.consume(name, source.getValue());
       }
-    } catch (IOException | RuntimeException e) {
-      open.abort(); // the broker may know a consumer that this worker does not
-      throw e;
     }
   }
 
-  /** Runs on the channel's own thread. */
-  private final class QueueConsumer extends DefaultConsumer implements Delivery.Source {
-    private final String source;
-    private final String tag;
-    private final AtomicInteger uses = inUse;
-    private final AtomicBoolean ended = new AtomicBoolean();
-    private final Acknowledgements.Ledger settling = Objects.requireNonNull(ledger);
+  /** Redeclares the task queue and those that belong to it, and consumes them again. */
+  void redeclare() {
+    broker.redeclare(queue).whenComplete((done, failure) -> reopen());
+  }
 
-    QueueConsumer(Channel channel, String source) {
-      super(channel);
-      this.source = source;
-      this.tag = source + '#' + TAGS.incrementAndGet();
-    }
-
-    @Override
-    public void handleDelivery(
-        String consumerTag, Envelope envelope, BasicProperties properties, byte[] body) {
-      boolean isDue = !source.equals(queue);
-      if (isDue) {
-        settling.delivered(envelope.getDeliveryTag(), MARK_OF_DUE);
-      } else {
-        settling.delivered(envelope.getDeliveryTag());
-      }
-      if (stopped) {
-        lastArrival = System.nanoTime();
-      }
-      Delivery delivery =
-          new Delivery(
-              getChannel(),
-              settling,
-              envelope,
-              properties,
-              body,
-              queue,
-              isDue,
-              ARRIVALS.incrementAndGet());
-      delivery.cameFrom(this);
-      uses.incrementAndGet();
-      delivery.done().thenRun(() -> unused(uses));
-      deliveries.accept(delivery);
-    }
-
-    @Override
-    public boolean takesNoMore() {
-      return suspend(source);
-    }
-
-    /** Called after all deliveries. */
-    @Override
-    public void handleCancelOk(String consumerTag) {
-      ended();
-    }
-
-    /**
-     * Records the end once: the broker's own cancel and its answer to this worker's cancel may
-     * cross.
-     */
-    private void ended() {
-      if (ended.compareAndSet(false, true)) {
-        unused(uses);
-      }
-    }
-
-    /** Redeclares the queue, which was deleted. */
-    @Override
-    public void handleCancel(String consumerTag) {
-      log.warn("queue '{}' was deleted; declaring it again", source);
-      consumed.remove(source, this);
-      ended();
-      broker.redeclare(queue).whenComplete((done, failure) -> broker.consuming().reopen(opener));
-    }
-
-    /** Reopens a lost channel. After a lost connection, everything reopens by itself. */
-    @Override
-    public void handleShutdownSignal(String consumerTag, ShutdownSignalException cause) {
-      if (!stopped && !cause.isHardError()) {
-        log.warn("a slot's channel was closed: {}", cause.getMessage());
-        broker.consuming().reopen(opener);
-      }
-    }
+  /** Opens a lost channel, and consumes the queues that have no consumer. Never blocks. */
+  void reopen() {
+    broker.consuming().reopen(opener);
   }
 }

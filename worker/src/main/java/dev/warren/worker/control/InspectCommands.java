@@ -3,7 +3,6 @@ package dev.warren.worker.control;
 import dev.warren.rabbit.publish.DelayQueues;
 import dev.warren.wire.celery.LamportClock;
 import dev.warren.worker.event.Events;
-import dev.warren.worker.settle.SharedQueues;
 import dev.warren.worker.settle.UnsettledDeliveries;
 import dev.warren.worker.slot.Revocations;
 import java.util.ArrayList;
@@ -34,10 +33,9 @@ public final class InspectCommands {
 
   private final ControlSubjects subjects;
   private final Revocations revocations;
-  private final UnsettledDeliveries holdings;
-  private final SharedQueues shared;
+  private final UnsettledDeliveries unsettled;
   private final RequestInfo info;
-  private final WorkerStats facts;
+  private final WorkerStats stats;
   private final String worker;
   private final Events events;
   private final LamportClock clock;
@@ -49,17 +47,16 @@ public final class InspectCommands {
   public InspectCommands(
       ControlSubjects subjects,
       RequestInfo info,
-      WorkerStats facts,
+      WorkerStats stats,
       String worker,
       Events events,
       LamportClock clock,
       AllowedCommands allowed) {
     this.subjects = subjects;
     this.revocations = subjects.revocations();
-    this.holdings = subjects.unsettled();
-    this.shared = subjects.shared();
+    this.unsettled = subjects.held().unsettled();
     this.info = info;
-    this.facts = facts;
+    this.stats = stats;
     this.worker = worker;
     this.events = events;
     this.clock = clock;
@@ -71,20 +68,20 @@ public final class InspectCommands {
     table.put("clock", arguments -> Map.of("clock", clock.value()));
     table.put("hello", this::hello);
     table.put("query_task", this::queryTask);
-    table.put("stats", arguments -> facts.stats());
-    table.put("report", arguments -> Map.of("ok", facts.report()));
+    table.put("stats", arguments -> stats.stats());
+    table.put("report", arguments -> Map.of("ok", stats.report()));
     table.put("heartbeat", this::heartbeat);
     table.put("election", arguments -> null); // between Celery's workers; needs no answer
     table.put("active_queues", arguments -> activeQueues());
-    putWithAlias(table, "conf", "dump_conf", arguments -> facts.settings());
+    putWithAlias(table, "conf", "dump_conf", arguments -> stats.settings());
     putWithAlias(table, "active", "dump_active", arguments -> active());
     putWithAlias(table, "reserved", "dump_reserved", arguments -> reserved());
     putWithAlias(table, "scheduled", "dump_schedule", arguments -> scheduled());
     putWithAlias(table, "revoked", "dump_revoked", arguments -> revocations.last(MOST_REVOKED));
     putWithAlias(table, "registered", "dump_tasks", this::registered);
     table.put("declared_schedules", arguments -> subjects.registry().schedules().answer());
-    table.put("memsample", arguments -> facts.memory());
-    table.put("memdump", arguments -> "- rss: " + facts.memory());
+    table.put("memsample", arguments -> stats.memory());
+    table.put("memdump", arguments -> "- rss: " + stats.memory());
   }
 
   private static void putWithAlias(
@@ -123,7 +120,7 @@ public final class InspectCommands {
 
   /** The tasks that wait for a slot. */
   private List<Map<String, @Nullable Object>> reserved() {
-    return holdings.unsettled().stream()
+    return unsettled.unsettled().stream()
         .filter(delivery -> delivery.begunAt() == null && delivery.isOpen())
         .map(info::of)
         .toList();
@@ -132,10 +129,10 @@ public final class InspectCommands {
   /** The tasks that are not due yet and that this worker holds; the broker holds all others. */
   private List<Map<String, @Nullable Object>> scheduled() {
     return Stream.concat(
-            subjects.mover().waiting(MOST_SCHEDULED).stream()
+            subjects.held().mover().waiting(MOST_SCHEDULED).stream()
                 .filter(message -> message.headers().get("eta") != null)
                 .map(message -> info.scheduled(message, DelayQueues.queue(message))),
-            shared.waiting().stream()
+            subjects.held().shared().waiting().stream()
                 .filter(one -> one.message().headers().get("eta") != null)
                 .limit(MOST_SCHEDULED)
                 .map(one -> info.scheduled(one.message(), one.queue())))
@@ -148,12 +145,8 @@ public final class InspectCommands {
     Set<String> asked = new HashSet<>(arguments.texts("ids"));
     Set<String> running = revocations.running();
     Map<String, Object> answer = new LinkedHashMap<>();
-    boolean isMoving = subjects.mover().isMoving();
-    Set<String> held =
-        subjects.mover().heldOf(asked); // first: tasks that move on meanwhile are found below
-    held.addAll(holdings.heldOf(asked));
-    held.addAll(shared.heldOf(asked));
-    for (String id : held) {
+    boolean isMoving = subjects.held().mover().isMoving();
+    for (String id : subjects.held().among(asked)) {
       String state = running.contains(id) ? "active" : "reserved";
       answer.put(id, List.of(state, infoOf(id)));
     }
@@ -165,7 +158,7 @@ public final class InspectCommands {
   }
 
   private Map<String, ? extends @Nullable Object> infoOf(String id) {
-    return holdings
+    return unsettled
         .find(id)
         .<Map<String, ? extends @Nullable Object>>map(info::of)
         .orElse(Map.of("id", id, "hostname", worker));

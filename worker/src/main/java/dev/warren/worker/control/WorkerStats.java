@@ -53,7 +53,7 @@ public final class WorkerStats {
     stats.put("uptime", ManagementFactory.getRuntimeMXBean().getUptime() / MILLIS);
     stats.put("pool", pool());
     stats.put("broker", broker());
-    stats.put("prefetch_count", consumers.count() * consumers.queues().size());
+    stats.put("prefetch_count", consumers.slotCount().all() * consumers.queues().size());
     stats.put("rusage", usage());
     stats.putAll(HostFacts.software());
     return stats;
@@ -63,8 +63,8 @@ public final class WorkerStats {
     List<Long> children = executor.processes();
     Map<String, Object> pool = new LinkedHashMap<>();
     pool.put("implementation", "warren:" + properties.isolation().name().toLowerCase(Locale.ROOT));
-    pool.put("max-concurrency", consumers.count());
-    pool.put("slots-with-channels", consumers.usableSlots());
+    pool.put("max-concurrency", consumers.slotCount().all());
+    pool.put("slots-with-channels", consumers.slotCount().usable());
     pool.put("processes", children.isEmpty() ? List.of(ProcessHandle.current().pid()) : children);
     pool.put(
         "max-tasks-per-child",
@@ -145,7 +145,7 @@ public final class WorkerStats {
     fields.put("task_default_queue", broker.settings().defaultQueue());
     fields.put("task_serializer", "json");
     fields.put("timezone", properties.celery().timeZone().getId());
-    fields.put("worker_concurrency", consumers.count());
+    fields.put("worker_concurrency", consumers.slotCount().all());
     fields.put("worker_hijack_root_logger", false);
     fields.put("worker_log_color", false);
     fields.put("worker_send_task_events", properties.events());

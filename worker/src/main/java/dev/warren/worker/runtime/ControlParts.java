@@ -10,6 +10,7 @@ import dev.warren.worker.control.ControlAnswers;
 import dev.warren.worker.control.ControlCommands;
 import dev.warren.worker.control.ControlConsumer;
 import dev.warren.worker.control.ControlSubjects;
+import dev.warren.worker.control.HeldTasks;
 import dev.warren.worker.control.InspectCommands;
 import dev.warren.worker.control.QueuePauses;
 import dev.warren.worker.control.RequestInfo;
@@ -35,9 +36,9 @@ record ControlParts(ControlConsumer consumer, List<CommandLog> logs, ControlAnsw
       ControlSubjects subjects,
       Events events,
       TaskEvents taskEvents,
-      LamportClock lamport,
       Executor background,
       Runnable shutdown) {
+    LamportClock lamport = context.lamport();
     ControlAnswers answers =
         new ControlAnswers(
             context.broker(),
@@ -47,41 +48,57 @@ record ControlParts(ControlConsumer consumer, List<CommandLog> logs, ControlAnsw
             lamport);
     QueuePauses pauses =
         new QueuePauses(subjects.consumers(), context.clock(), context.timer(), background);
-    ControlCommands changes = new ControlCommands(subjects, events, taskEvents, pauses, shutdown);
+    ControlCommands control = new ControlCommands(subjects, events, taskEvents, pauses, shutdown);
     AllowedCommands allowed = new AllowedCommands(context.properties().control().allow());
-    InspectCommands questions =
-        new InspectCommands(
-            subjects,
-            new RequestInfo(context.wire(), context.worker()),
-            new WorkerStats(
-                context.broker(),
-                context.properties(),
-                subjects.consumers(),
-                subjects.executor(),
-                taskEvents,
-                lamport),
-            context.worker(),
-            events,
-            lamport,
-            allowed);
+    InspectCommands inspect = inspect(context, subjects, events, taskEvents, allowed);
     CommandDispatcher commands =
-        new CommandDispatcher(lamport, questions, changes, allowed, answers, background);
+        new CommandDispatcher(lamport, inspect, control, allowed, answers, background);
     return new ControlParts(
         new ControlConsumer(
             context.broker(), context.wire(), context.worker(), commands::execute, context.clock()),
-        logs(context, changes, pauses, allowed),
+        logs(context, control, pauses, allowed),
         answers);
   }
 
+  static ControlSubjects subjects(SettlementParts settle, SlotParts slot, ConsumeParts consume) {
+    return new ControlSubjects(
+        slot.runner(),
+        slot.revocations(),
+        new HeldTasks(consume.mover(), consume.unsettled(), settle.shared()),
+        consume.consumers(),
+        settle.replies(),
+        slot.registry(),
+        slot.executor());
+  }
+
+  private static InspectCommands inspect(
+      WorkerContext context,
+      ControlSubjects subjects,
+      Events events,
+      TaskEvents taskEvents,
+      AllowedCommands allowed) {
+    WorkerStats stats =
+        new WorkerStats(
+            context.broker(),
+            context.properties(),
+            subjects.consumers(),
+            subjects.executor(),
+            taskEvents,
+            context.lamport());
+    RequestInfo info = new RequestInfo(context.wire(), context.worker());
+    return new InspectCommands(
+        subjects, info, stats, context.worker(), events, context.lamport(), allowed);
+  }
+
   private static List<CommandLog> logs(
-      WorkerContext context, ControlCommands changes, QueuePauses pauses, AllowedCommands allowed) {
+      WorkerContext context, ControlCommands control, QueuePauses pauses, AllowedCommands allowed) {
     CommandLog revocations =
         new CommandLog(
             context.broker(),
             context.wire(),
             Topology.REVOCATIONS,
             Topology::declareRevocations,
-            changes::repeat,
+            control::repeat,
             () -> {});
     if (!allowed.containsPauses()) {
       return List.of(revocations);
@@ -93,7 +110,7 @@ record ControlParts(ControlConsumer consumer, List<CommandLog> logs, ControlAnsw
             context.wire(),
             WorkerTopology.PAUSES,
             WorkerTopology::declarePauses,
-            changes::repeat,
+            control::repeat,
             pauses::enforce));
   }
 

@@ -1,14 +1,11 @@
 package dev.warren.worker.runtime;
 
 import dev.warren.worker.ConsumedQueue;
-import dev.warren.worker.consume.Consumers;
-import dev.warren.worker.consume.DeliveryRenewals;
 import dev.warren.worker.event.Events;
 import dev.warren.worker.event.HostFacts;
 import dev.warren.worker.event.QueueTotals.Totals;
 import dev.warren.worker.event.TaskEvents;
 import dev.warren.worker.settle.Delivery;
-import dev.warren.worker.settle.UnsettledDeliveries;
 import java.lang.management.ManagementFactory;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -27,25 +24,15 @@ public final class HeartbeatFields {
   private static final double MILLIS = 1_000;
 
   private final SlotParts slot;
-  private final Consumers consumers;
-  private final DeliveryRenewals renewals;
-  private final UnsettledDeliveries unsettled;
+  private final ConsumeParts consume;
   private final Events events;
   private final TaskEvents tasks;
   private final Map<String, Supplier<?>> more = new ConcurrentHashMap<>();
   private volatile boolean draining;
 
-  HeartbeatFields(
-      SlotParts slot,
-      Consumers consumers,
-      DeliveryRenewals renewals,
-      UnsettledDeliveries unsettled,
-      Events events,
-      TaskEvents tasks) {
+  HeartbeatFields(SlotParts slot, ConsumeParts consume, Events events, TaskEvents tasks) {
     this.slot = slot;
-    this.consumers = consumers;
-    this.renewals = renewals;
-    this.unsettled = unsettled;
+    this.consume = consume;
     this.events = events;
     this.tasks = tasks;
   }
@@ -72,10 +59,10 @@ public final class HeartbeatFields {
 
   private Map<String, Object> warren() {
     Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("slots", consumers.count());
+    fields.put("slots", consume.consumers().slotCount().all());
     fields.put("busy", slot.threads().running());
     fields.put("draining", draining);
-    fields.put("paused", consumers.paused());
+    fields.put("paused", consume.queues().paused());
     fields.put("uptime", ManagementFactory.getRuntimeMXBean().getUptime() / (long) MILLIS);
     Long resident = HostFacts.residentBytes();
     if (resident != null) {
@@ -89,10 +76,10 @@ public final class HeartbeatFields {
 
   private Map<String, Object> queues() {
     Map<String, Long> running = count(slot.runner().running());
-    Map<String, Long> held = count(unsettled.unsettled());
-    Map<String, Long> renewed = count(renewals.renewed());
+    Map<String, Long> held = count(consume.unsettled().unsettled());
+    Map<String, Long> renewed = count(consume.renewals().renewed());
     Map<String, Object> queues = new LinkedHashMap<>();
-    consumers.weighted().stream()
+    consume.queues().all().stream()
         .limit(MOST_QUEUES)
         .forEach(
             queue ->

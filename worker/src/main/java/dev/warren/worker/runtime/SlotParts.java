@@ -2,6 +2,7 @@ package dev.warren.worker.runtime;
 
 import dev.warren.worker.event.TaskEvents;
 import dev.warren.worker.execute.TaskExecutor;
+import dev.warren.worker.execute.TaskRegistry;
 import dev.warren.worker.slot.AdmissionPolicy;
 import dev.warren.worker.slot.LostAttempts;
 import dev.warren.worker.slot.MaxTasks;
@@ -17,7 +18,13 @@ import java.util.concurrent.ThreadFactory;
  *
  * @param revocations the tasks that must not run
  */
-record SlotParts(SlotThreads threads, TaskRunner runner, SlotPool slots, Revocations revocations) {
+record SlotParts(
+    SlotThreads threads,
+    TaskRunner runner,
+    SlotPool slots,
+    Revocations revocations,
+    TaskRegistry registry,
+    TaskExecutor executor) {
 
   /**
    * @param factory creates the slots' threads
@@ -27,6 +34,7 @@ record SlotParts(SlotThreads threads, TaskRunner runner, SlotPool slots, Revocat
       WorkerContext context,
       SettlementParts settle,
       TaskEvents events,
+      TaskRegistry registry,
       TaskExecutor executor,
       ThreadFactory factory,
       Runnable beforeLast) {
@@ -53,6 +61,6 @@ record SlotParts(SlotThreads threads, TaskRunner runner, SlotPool slots, Revocat
             new AdmissionPolicy(context.wire(), revocations, lostAttempts, context.clock()),
             runner,
             settle.settlement());
-    return new SlotParts(threads, runner, slots, revocations);
+    return new SlotParts(threads, runner, slots, revocations, registry, executor);
   }
 }

@@ -25,7 +25,7 @@ final class Upkeep implements Executor, AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(Upkeep.class);
   private static final int RENEWAL_CHECKS = 10;
   private static final Duration SWEEP = Duration.ofMillis(250);
-  private static final Duration PACE_CHECK = Duration.ofMillis(50);
+  private static final Duration PREFETCH_CHECK = Duration.ofMillis(50);
 
   private final Broker broker;
   private final SlotParts slot;
@@ -37,17 +37,12 @@ final class Upkeep implements Executor, AutoCloseable {
   private final AdaptivePrefetch prefetching = new AdaptivePrefetch();
   private final ScheduledExecutorService thread = Threads.scheduler("warren-upkeep");
 
-  Upkeep(
-      WorkerContext context,
-      SlotParts slot,
-      Consumers consumers,
-      DeliveryRenewals renewals,
-      UnsettledDeliveries unsettled) {
+  Upkeep(WorkerContext context, SlotParts slot, ConsumeParts consume) {
     this.broker = context.broker();
     this.slot = slot;
-    this.consumers = consumers;
-    this.renewals = renewals;
-    this.unsettled = unsettled;
+    this.consumers = consume.consumers();
+    this.renewals = consume.renewals();
+    this.unsettled = consume.unsettled();
     this.renewAfter = context.properties().renewAfter();
     this.clock = context.clock();
     slot.runner().onRun(prefetching::ran);
@@ -55,7 +50,7 @@ final class Upkeep implements Executor, AutoCloseable {
 
   void start() {
     repeat(SWEEP, this::offerWaitingLong);
-    repeat(PACE_CHECK, this::keepPace);
+    repeat(PREFETCH_CHECK, this::adaptPrefetch);
     repeat(renewAfter.dividedBy(RENEWAL_CHECKS), this::renewRunningLong);
   }
 
@@ -79,13 +74,13 @@ final class Upkeep implements Executor, AutoCloseable {
     }
   }
 
-  private void keepPace() {
+  private void adaptPrefetch() {
     try {
       Instant longAgo = clock.instant().minus(AdaptivePrefetch.LONG);
       if (slot.runner().running().stream().anyMatch(running -> running.hasRunSince(longAgo))) {
         prefetching.isSlow();
       }
-      consumers.keepUpWith(prefetching, slot.slots().idle());
+      consumers.adaptPrefetch(prefetching, slot.slots().idle());
     } catch (RuntimeException e) {
       log.error("failed to adapt the prefetch; it stays as it is", e);
     }

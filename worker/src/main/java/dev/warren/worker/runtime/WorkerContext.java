@@ -4,6 +4,7 @@ import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.BrokerNode;
 import dev.warren.telemetry.WarrenTelemetry;
 import dev.warren.wire.WireFormat;
+import dev.warren.wire.celery.LamportClock;
 import dev.warren.worker.ConsumedQueue;
 import dev.warren.worker.WorkerProperties;
 import java.time.Clock;
@@ -15,6 +16,7 @@ import java.util.concurrent.ScheduledExecutorService;
  *
  * @param queues the task queues that the worker consumes from its start
  * @param timer for short actions that call no broker
+ * @param lamport orders the events and answers of this worker, as Celery's clock does
  * @param telemetry records the spans of tasks
  */
 record WorkerContext(
@@ -23,10 +25,23 @@ record WorkerContext(
     WorkerProperties properties,
     List<ConsumedQueue> queues,
     ScheduledExecutorService timer,
+    LamportClock lamport,
     WarrenTelemetry telemetry) {
 
-  WorkerContext {
-    telemetry = telemetry.on(() -> BrokerNode.address(broker));
+  static WorkerContext of(
+      Broker broker,
+      WireFormat wire,
+      WorkerProperties properties,
+      ScheduledExecutorService timer,
+      WarrenTelemetry telemetry) {
+    return new WorkerContext(
+        broker,
+        wire.inZone(properties.celery().timeZone()),
+        properties,
+        properties.consumed(broker.settings().defaultQueue()),
+        timer,
+        new LamportClock(),
+        telemetry.on(() -> BrokerNode.address(broker)));
   }
 
   /** The broker's time. */

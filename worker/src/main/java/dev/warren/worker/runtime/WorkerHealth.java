@@ -3,7 +3,6 @@ package dev.warren.worker.runtime;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.connection.Nanos;
 import dev.warren.worker.consume.Consumers;
-import dev.warren.worker.execute.TaskExecutor;
 import java.time.Duration;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -25,20 +24,14 @@ public final class WorkerHealth {
   private static final Duration TURN = Duration.ofSeconds(1);
 
   private final Broker broker;
-  private final TaskExecutor executor;
   private final SlotParts slot;
   private final Consumers consumers;
   private final MainLoop loop;
   private volatile boolean draining;
 
   WorkerHealth(
-      Broker broker,
-      TaskExecutor executor,
-      SlotParts slot,
-      Consumers consumers,
-      ScheduledExecutorService mainLoop) {
+      Broker broker, SlotParts slot, Consumers consumers, ScheduledExecutorService mainLoop) {
     this.broker = broker;
-    this.executor = executor;
     this.slot = slot;
     this.consumers = consumers;
     this.loop = new MainLoop(System::nanoTime);
@@ -87,7 +80,7 @@ public final class WorkerHealth {
   }
 
   private @Nullable String reasonOfItsOwn() {
-    if (!executor.isReady()) {
+    if (!slot.executor().isReady()) {
       return "the processes for tasks are not ready";
     }
     if (!slot.threads().isWithinCap()) {

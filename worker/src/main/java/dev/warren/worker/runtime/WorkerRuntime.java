@@ -3,24 +3,15 @@ package dev.warren.worker.runtime;
 import dev.warren.QueueSettings;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.connection.Threads;
-import dev.warren.rabbit.delay.DelayMover;
 import dev.warren.telemetry.WarrenTelemetry;
 import dev.warren.wire.WireFormat;
-import dev.warren.wire.celery.LamportClock;
 import dev.warren.worker.WorkerProperties;
 import dev.warren.worker.consume.CeleryDelays;
-import dev.warren.worker.consume.Consumers;
-import dev.warren.worker.consume.DeliveryRenewals;
 import dev.warren.worker.consume.SlotCount;
-import dev.warren.worker.control.ControlSubjects;
 import dev.warren.worker.event.Events;
 import dev.warren.worker.event.TaskEvents;
 import dev.warren.worker.execute.TaskExecutor;
 import dev.warren.worker.execute.TaskRegistry;
-import dev.warren.worker.settle.Delivery;
-import dev.warren.worker.settle.Replies;
-import dev.warren.worker.settle.SharedQueues;
-import dev.warren.worker.settle.UnsettledDeliveries;
 import dev.warren.worker.telemetry.WorkerTelemetry;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -28,7 +19,6 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -44,20 +34,13 @@ public final class WorkerRuntime {
 
   private final WorkerContext context;
   private final Broker broker;
-  private final TaskRegistry registry;
-  private final TaskExecutor executor;
   private final Events events;
-  private final TaskEvents taskEvents;
-  private final Replies replies;
-  private final SharedQueues shared;
+  private final SettlementParts settle;
   private final SlotParts slot;
-  private final UnsettledDeliveries unsettled;
-  private final Consumers consumers;
+  private final ConsumeParts consume;
   private final Upkeep upkeep;
   private final HeartbeatFields heartbeat;
   private final WorkerHealth health;
-  private final DelayMover mover;
-  private final @Nullable CeleryDelays celeryDelays;
   private final ControlParts control;
   private final GracefulStop gracefulStop;
   private final ScheduledExecutorService timer = Threads.scheduler("warren-settlement");
@@ -84,76 +67,43 @@ public final class WorkerRuntime {
       WorkerTelemetry telemetry,
       WarrenTelemetry spans) {
     this.broker = broker;
-    this.registry = registry;
-    this.context =
-        new WorkerContext(
-            broker,
-            sharedWire.inZone(properties.celery().timeZone()),
-            properties,
-            properties.consumed(broker.settings().defaultQueue()),
-            timer,
-            spans);
-    LamportClock lamport = new LamportClock();
+    this.context = WorkerContext.of(broker, sharedWire, properties, timer, spans);
     this.events =
         new Events(
-            broker, context.wire().mapper(), context.worker(), lamport, () -> heartbeat().fields());
-    this.taskEvents = new TaskEvents(events, context.clock(), properties.events(), telemetry);
-    this.executor = executors.apply(timer);
-    SettlementParts settle = SettlementParts.assemble(context, taskEvents);
-    this.replies = settle.replies();
-    this.shared = settle.shared();
+            broker,
+            context.wire().mapper(),
+            context.worker(),
+            context.lamport(),
+            () -> heartbeat().fields());
+    TaskEvents taskEvents = new TaskEvents(events, context.clock(), properties.events(), telemetry);
+    this.settle = SettlementParts.assemble(context, taskEvents);
     this.slot =
-        SlotParts.assemble(context, settle, taskEvents, executor, factory, this::takeNoMore);
-    this.unsettled = new UnsettledDeliveries(replies::deferredOf);
-    this.consumers =
-        new Consumers(
-            broker,
-            slot.slots(),
-            this::receive,
-            shared::isShared,
-            context.queues(),
-            properties.concurrency());
-    this.health = new WorkerHealth(broker, executor, slot, consumers, timer);
-    DeliveryRenewals renewals = new DeliveryRenewals(broker, properties.renewAfter());
-    this.upkeep = new Upkeep(context, slot, consumers, renewals, unsettled);
-    this.heartbeat = new HeartbeatFields(slot, consumers, renewals, unsettled, events, taskEvents);
-    this.mover =
-        new DelayMover(
-            broker,
-            context.clock(),
-            properties.renewAfter(),
-            slot.revocations()::isRevoked,
-            unsettled::released);
-    slot.revocations().onRevoked(mover::revoked);
-    this.celeryDelays = celeryDelays(context);
+        SlotParts.assemble(
+            context,
+            settle,
+            taskEvents,
+            registry,
+            executors.apply(timer),
+            factory,
+            this::takeNoMore);
+    this.consume = ConsumeParts.assemble(context, settle, slot);
+    this.health = new WorkerHealth(broker, slot, consume.consumers(), timer);
+    this.upkeep = new Upkeep(context, slot, consume);
+    this.heartbeat = new HeartbeatFields(slot, consume, events, taskEvents);
     this.control =
         ControlParts.assemble(
             context,
-            new ControlSubjects(
-                slot.runner(),
-                slot.revocations(),
-                unsettled,
-                consumers,
-                mover,
-                replies,
-                shared,
-                registry,
-                executor),
+            ControlParts.subjects(settle, slot, consume),
             events,
             taskEvents,
-            lamport,
             upkeep,
             () -> spent.complete(null));
     this.gracefulStop =
         new GracefulStop(
-            slot, unsettled, properties.drainTimeout(), broker.settings().publishTimeout());
-  }
-
-  private static @Nullable CeleryDelays celeryDelays(WorkerContext context) {
-    String queueType = context.properties().celery().delayedDelivery();
-    return queueType == null
-        ? null
-        : new CeleryDelays(context.broker(), context.queueNames(), queueType);
+            slot,
+            consume.unsettled(),
+            properties.drainTimeout(),
+            broker.settings().publishTimeout());
   }
 
   /** Returns how many tasks run now. */
@@ -166,11 +116,6 @@ public final class WorkerRuntime {
     return heartbeat;
   }
 
-  private void receive(Delivery delivery) {
-    unsettled.add(delivery);
-    slot.slots().accept(delivery);
-  }
-
   /**
    * Declares the queues and begins to consume. If the broker is unavailable, the worker waits for
    * it in the background.
@@ -180,17 +125,15 @@ public final class WorkerRuntime {
    */
   public void start() {
     context.queueNames().forEach(broker::declare);
-    shared.lookAt(context.queueNames());
-    if (celeryDelays != null) {
-      celeryDelays.start();
-    }
+    settle.shared().lookAt(context.queueNames());
+    consume.celeryDelays().ifPresent(CeleryDelays::start);
     control.start();
     slot.threads().start();
     new Thread(this::keepAlive, "warren-worker").start();
     upkeep.start();
-    mover.start();
-    consumers.start();
-    replies.start();
+    consume.mover().start();
+    consume.consumers().start();
+    settle.replies().start();
     events.start();
     log.info(
         broker.state() == Broker.State.DOWN
@@ -199,13 +142,13 @@ public final class WorkerRuntime {
         context.worker(),
         String.join("', '", context.queueNames()),
         context.properties().concurrency(),
-        registry.names());
+        slot.registry().names());
     context.queueNames().forEach(this::logBound);
   }
 
   /** The number of slots, and how many of them take tasks. Thread-safe. */
   public SlotCount slotCount() {
-    return consumers.slotCount();
+    return consume.consumers().slotCount();
   }
 
   private void logBound(String queue) {
@@ -253,14 +196,14 @@ public final class WorkerRuntime {
   private void takeNoMore() {
     heartbeat.drains();
     log.info("worker {} takes no more tasks: its last one begins", context.worker());
-    Threads.bounded("warren-cancel", STOP_TIMEOUT, consumers::stop);
+    Threads.bounded("warren-cancel", STOP_TIMEOUT, consume.consumers()::stop);
     slot.slots().requeueWaiting();
     Threads.named("warren-spent").newThread(this::awaitLastTasks).start();
   }
 
   private void awaitLastTasks() {
     try {
-      unsettled.awaitSettled(UNLIMITED, UNLIMITED, slot.threads()::running);
+      consume.unsettled().awaitSettled(UNLIMITED, UNLIMITED, slot.threads()::running);
       spent.complete(null);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -272,14 +215,14 @@ public final class WorkerRuntime {
     health.drains();
     heartbeat.drains();
     try {
-      gracefulStop.run(context.queueNames(), consumers::stop, mover::close);
+      gracefulStop.run(context.queueNames(), consume.consumers()::stop, consume.mover()::close);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       log.warn("interrupted while stopping; the broker redelivers unsettled tasks");
     } finally {
       upkeep.close();
       Threads.bounded("warren-stop", STOP_TIMEOUT, this::stopSending);
-      executor.close();
+      slot.executor().close();
       timer.shutdownNow();
       stopped.countDown();
     }
@@ -287,12 +230,10 @@ public final class WorkerRuntime {
 
   /** Stops control last: until then this worker reports the tasks that it holds. */
   private void stopSending() {
-    mover.close();
-    if (celeryDelays != null) {
-      celeryDelays.stop();
-    }
-    replies.stop();
-    consumers.close();
+    consume.mover().close();
+    consume.celeryDelays().ifPresent(CeleryDelays::stop);
+    settle.replies().stop();
+    consume.consumers().close();
     control.stop();
     events.close();
     control.answers().close();

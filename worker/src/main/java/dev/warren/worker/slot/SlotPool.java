@@ -59,7 +59,7 @@ public final class SlotPool {
   }
 
   /** Requeues the tasks of a queue that no slot has begun, and those that still arrive. */
-  public void giveBack(String queue) {
+  public void requeueWaitingOf(String queue) {
     waiting.close(queue).forEach(settlement::requeue);
   }
 
