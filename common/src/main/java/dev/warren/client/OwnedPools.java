@@ -1,7 +1,7 @@
 package dev.warren.client;
 
 import dev.warren.rabbit.Broker;
-import dev.warren.rabbit.connection.Reason;
+import dev.warren.rabbit.connection.ErrorText;
 import dev.warren.rabbit.connection.Topology;
 import java.io.IOException;
 import java.time.Duration;
@@ -65,7 +65,7 @@ final class OwnedPools {
       broker.delete(pool.queueName());
     } catch (IOException | TimeoutException | RuntimeException e) {
       log.debug(
-          "Failed to delete queue {}; it expires by itself: {}", pool.queueName(), Reason.of(e));
+          "Failed to delete queue {}; it expires by itself: {}", pool.queueName(), ErrorText.of(e));
     }
   }
 

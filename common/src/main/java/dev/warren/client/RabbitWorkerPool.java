@@ -28,8 +28,8 @@ import dev.warren.client.submit.PoolTasks;
 import dev.warren.client.submit.RabbitResultStream;
 import dev.warren.process.WorkerProcessPool;
 import dev.warren.rabbit.connection.Deadline;
+import dev.warren.rabbit.connection.ErrorText;
 import dev.warren.rabbit.connection.Nanos;
-import dev.warren.rabbit.connection.Reason;
 import dev.warren.wire.TaskIds;
 import dev.warren.wire.TaskMessage;
 import java.time.Duration;
@@ -105,7 +105,7 @@ final class RabbitWorkerPool extends BlockingCalls {
       Thread.currentThread().interrupt();
       handle.fail(new WarrenException("interrupted while waiting for room to submit", e));
     } catch (RuntimeException | Error e) {
-      handle.fail(new WarrenException("the task could not be submitted: " + Reason.of(e), e));
+      handle.fail(new WarrenException("the task could not be submitted: " + ErrorText.of(e), e));
     }
     return handle;
   }

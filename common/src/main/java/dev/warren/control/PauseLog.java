@@ -4,7 +4,7 @@ import dev.warren.WarrenException.AccessRefusedException;
 import dev.warren.WarrenException.BrokerUnavailableException;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.TaskSender;
-import dev.warren.rabbit.connection.Reason;
+import dev.warren.rabbit.connection.ErrorText;
 import dev.warren.rabbit.connection.WorkerTopology;
 import dev.warren.rabbit.publish.PublishOutcome;
 import dev.warren.wire.WireFormat;
@@ -51,7 +51,7 @@ public final class PauseLog {
               .send(WorkerTopology.PAUSES, wire.writeControl(command))
               .get(timeout.toMillis(), TimeUnit.MILLISECONDS);
     } catch (ExecutionException | TimeoutException e) {
-      throw new BrokerUnavailableException("the pause is not written: " + Reason.of(e), e);
+      throw new BrokerUnavailableException("the pause is not written: " + ErrorText.of(e), e);
     }
     if (outcome != PublishOutcome.ACCEPTED) {
       isDeclared = false; // it may have been deleted

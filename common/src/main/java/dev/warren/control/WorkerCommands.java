@@ -2,7 +2,7 @@ package dev.warren.control;
 
 import dev.warren.WarrenException.BrokerUnavailableException;
 import dev.warren.rabbit.Broker;
-import dev.warren.rabbit.connection.Reason;
+import dev.warren.rabbit.connection.ErrorText;
 import dev.warren.rabbit.reply.ReplyListener;
 import dev.warren.wire.ReplyMessage;
 import dev.warren.wire.WireFormat;
@@ -160,7 +160,7 @@ public final class WorkerCommands implements AutoCloseable {
 
   private static BrokerUnavailableException notSent(Throwable failure) {
     return new BrokerUnavailableException(
-        "the workers were not asked: " + Reason.of(failure), failure);
+        "the workers were not asked: " + ErrorText.of(failure), failure);
   }
 
   private synchronized String replyQueue() {

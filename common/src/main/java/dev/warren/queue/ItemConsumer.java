@@ -8,8 +8,8 @@ import dev.warren.WarrenException.EncodingException;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.connection.AmqpMessages;
 import dev.warren.rabbit.connection.Backoff;
+import dev.warren.rabbit.connection.ErrorText;
 import dev.warren.rabbit.connection.ItemTopology;
-import dev.warren.rabbit.connection.Reason;
 import dev.warren.rabbit.connection.Topology;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.codec.Decoded;
@@ -213,7 +213,7 @@ abstract class ItemConsumer<T> implements QueueChannel.Owner, AutoCloseable {
         failure == null
             ? "it is kept in '%s'".formatted(dead)
             : "it is still in the queue, because it could not be moved to '%s': %s"
-                .formatted(dead, Reason.of(failure));
+                .formatted(dead, ErrorText.of(failure));
     taker.refuse(
         new EncodingException(
             "an item of queue '%s' is no %s: %s; %s"

@@ -2,7 +2,7 @@ package dev.warren.queue;
 
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Envelope;
-import dev.warren.rabbit.connection.Reason;
+import dev.warren.rabbit.connection.ErrorText;
 import java.io.IOException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,7 +34,7 @@ final class ItemDelivery {
     try {
       channel.basicAck(tag, false);
     } catch (IOException | RuntimeException e) {
-      log.warn("an item that was taken may come again: {}", Reason.of(e));
+      log.warn("an item that was taken may come again: {}", ErrorText.of(e));
     }
   }
 
@@ -43,7 +43,7 @@ final class ItemDelivery {
     try {
       channel.basicNack(tag, false, true);
     } catch (IOException | RuntimeException e) {
-      log.debug("the broker has the item back already: {}", Reason.of(e));
+      log.debug("the broker has the item back already: {}", ErrorText.of(e));
     }
   }
 }

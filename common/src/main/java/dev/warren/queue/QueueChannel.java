@@ -11,7 +11,7 @@ import dev.warren.rabbit.connection.BrokerLink;
 import dev.warren.rabbit.connection.ChannelErrors;
 import dev.warren.rabbit.connection.Channels;
 import dev.warren.rabbit.connection.Deadline;
-import dev.warren.rabbit.connection.Reason;
+import dev.warren.rabbit.connection.ErrorText;
 import dev.warren.rabbit.connection.Threads;
 import java.io.IOException;
 import java.time.Duration;
@@ -204,7 +204,8 @@ final class QueueChannel implements AutoCloseable {
     } else if (question.isLastTry()) {
       question.fail(
           new BrokerUnavailableException(
-              "the broker did not answer for queue '%s': %s".formatted(queue, Reason.of(failure)),
+              "the broker did not answer for queue '%s': %s"
+                  .formatted(queue, ErrorText.of(failure)),
               failure));
     } else {
       in(PAUSE, () -> answer(question));
@@ -233,7 +234,7 @@ final class QueueChannel implements AutoCloseable {
       }
     } else if (ChannelErrors.isRefused(e)) {
       return new AccessRefusedException(
-          "the broker does not let this user read queue '%s': %s".formatted(queue, Reason.of(e)),
+          "the broker does not let this user read queue '%s': %s".formatted(queue, ErrorText.of(e)),
           e);
     } else {
       logOnce(e);
@@ -242,7 +243,7 @@ final class QueueChannel implements AutoCloseable {
   }
 
   private void logOnce(Exception e) {
-    String failure = Reason.of(e);
+    String failure = ErrorText.of(e);
     if (!failure.equals(loggedFailure) && !(e instanceof WarrenException)) {
       log.warn("queue '{}': {}; trying again", queue, failure);
     }
@@ -277,7 +278,7 @@ final class QueueChannel implements AutoCloseable {
         open.close(); // waits until the broker has seen the last ack
       }
     } catch (IOException | TimeoutException | RuntimeException e) {
-      log.debug("closing a channel: {}", Reason.of(e));
+      log.debug("closing a channel: {}", ErrorText.of(e));
     } finally {
       ended.countDown();
       thread.shutdownNow();

@@ -8,9 +8,9 @@ import dev.warren.WarrenException.QueueFullException;
 import dev.warren.queue.PendingTake.Taken;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.connection.Deadline;
+import dev.warren.rabbit.connection.ErrorText;
 import dev.warren.rabbit.connection.Nanos;
 import dev.warren.rabbit.connection.QueueDeletion;
-import dev.warren.rabbit.connection.Reason;
 import dev.warren.wire.WireFormat;
 import java.io.IOException;
 import java.time.Duration;
@@ -201,7 +201,7 @@ public class RabbitQueue<T> implements BoundedQueue<T> {
       QueueDeletion.deleteItemQueue(broker.consuming().connection(), queue.name());
     } catch (IOException | TimeoutException e) {
       throw new BrokerUnavailableException(
-          "queue '%s' may still exist: %s".formatted(queue.name(), Reason.of(e)), e);
+          "queue '%s' may still exist: %s".formatted(queue.name(), ErrorText.of(e)), e);
     }
   }
 

@@ -12,12 +12,12 @@ import dev.warren.WarrenException.BrokerUnavailableException;
 import dev.warren.WarrenSettings;
 import dev.warren.rabbit.connection.BrokerLink;
 import dev.warren.rabbit.connection.ConnectionProperties;
+import dev.warren.rabbit.connection.ErrorText;
 import dev.warren.rabbit.connection.FrameGuard;
 import dev.warren.rabbit.connection.QueueCounts;
 import dev.warren.rabbit.connection.QueueDeletion;
 import dev.warren.rabbit.connection.QueueInspection;
 import dev.warren.rabbit.connection.QueueState;
-import dev.warren.rabbit.connection.Reason;
 import dev.warren.rabbit.connection.Threads;
 import dev.warren.rabbit.publish.BrokerClock;
 import dev.warren.rabbit.publish.ConfirmedPublisher;
@@ -290,7 +290,7 @@ public final class Broker implements AutoCloseable {
     try {
       return consuming.isUp() && QueueInspection.isReplicated(consuming.connection(), queue);
     } catch (IOException | TimeoutException | RuntimeException e) {
-      log.debug("Failed to find out whether queue '{}' is replicated: {}", queue, Reason.of(e));
+      log.debug("Failed to find out whether queue '{}' is replicated: {}", queue, ErrorText.of(e));
       return false;
     }
   }
@@ -321,7 +321,7 @@ public final class Broker implements AutoCloseable {
       throw e;
     } catch (IOException | TimeoutException | RuntimeException e) {
       throw new BrokerUnavailableException(
-          "the broker did not tell the size of queue '" + queue + "': " + Reason.of(e), e);
+          "the broker did not tell the size of queue '" + queue + "': " + ErrorText.of(e), e);
     }
   }
 

@@ -6,7 +6,7 @@ import com.rabbitmq.client.Connection;
 import dev.warren.WarrenException.BrokerUnavailableException;
 import dev.warren.rabbit.connection.BrokerLink;
 import dev.warren.rabbit.connection.Channels;
-import dev.warren.rabbit.connection.Reason;
+import dev.warren.rabbit.connection.ErrorText;
 import dev.warren.rabbit.connection.WorkerTopology;
 import java.io.IOException;
 import java.util.Map;
@@ -38,7 +38,7 @@ public final class EventPublisher {
    *
    * @return whether the channel is a new one
    * @throws BrokerUnavailableException if the broker is unavailable or accepts no messages
-   * @throws IOException if the broker does not let this user publish events; {@link Reason}
+   * @throws IOException if the broker does not let this user publish events; {@link ErrorText}
    *     explains
    */
   public boolean open() throws IOException, TimeoutException {

@@ -6,7 +6,7 @@ import dev.warren.TaskCall;
 import dev.warren.WarrenException;
 import dev.warren.client.result.Chunk;
 import dev.warren.client.result.PendingResult;
-import dev.warren.rabbit.connection.Reason;
+import dev.warren.rabbit.connection.ErrorText;
 import dev.warren.wire.TaskIds;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.celery.Canvas;
@@ -56,7 +56,7 @@ public final class ChainSender {
       Thread.currentThread().interrupt();
       failAll(new WarrenException("interrupted while waiting for room to submit", e));
     } catch (RuntimeException | Error e) { // else the handles would never end
-      failAll(new WarrenException("the chain could not be submitted: " + Reason.of(e), e));
+      failAll(new WarrenException("the chain could not be submitted: " + ErrorText.of(e), e));
     }
     return result;
   }

@@ -7,7 +7,7 @@ import dev.warren.WarrenException.AccessRefusedException;
 import dev.warren.WarrenException.BrokerUnavailableException;
 import dev.warren.rabbit.connection.ChannelErrors;
 import dev.warren.rabbit.connection.Deadline;
-import dev.warren.rabbit.connection.Reason;
+import dev.warren.rabbit.connection.ErrorText;
 import dev.warren.rabbit.reply.ChordReplies;
 import java.io.IOException;
 import java.time.Duration;
@@ -85,12 +85,12 @@ public final class ChordQueues {
         if (ChannelErrors.isRefused(e)) {
           throw new AccessRefusedException(
               "the broker does not let this user use the queue of a chord's results: "
-                  + Reason.of(e),
+                  + ErrorText.of(e),
               e);
         }
         warren.requireOpen();
         if (deadline.hasPassed()) {
-          throw new BrokerUnavailableException(failed.formatted(longest, Reason.of(e)), e);
+          throw new BrokerUnavailableException(failed.formatted(longest, ErrorText.of(e)), e);
         }
       }
       Thread.sleep(PAUSE_MILLIS);

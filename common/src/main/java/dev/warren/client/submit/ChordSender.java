@@ -12,7 +12,7 @@ import dev.warren.WarrenException.TaskRevokedException;
 import dev.warren.WarrenException.WorkerLostException;
 import dev.warren.client.result.Chunk;
 import dev.warren.client.result.PendingResult;
-import dev.warren.rabbit.connection.Reason;
+import dev.warren.rabbit.connection.ErrorText;
 import dev.warren.rabbit.reply.ChordReplies;
 import dev.warren.wire.ChordMessage;
 import dev.warren.wire.TaskIds;
@@ -121,7 +121,7 @@ public final class ChordSender<R> {
     } catch (WarrenException e) {
       giveUp(e);
     } catch (RuntimeException | Error e) { // else the handle would never end
-      giveUp(new WarrenException("the chord could not be submitted: " + Reason.of(e), e));
+      giveUp(new WarrenException("the chord could not be submitted: " + ErrorText.of(e), e));
     }
     if (handle.hasEnded() && !callbackSent) { // the queue may have been declared after the end
       queues.delete(replies);
@@ -163,7 +163,8 @@ public final class ChordSender<R> {
     } catch (WarrenException e) {
       part.fail(e);
     } catch (RuntimeException | Error e) { // else its permit would be lost
-      part.fail(new WarrenException("a task of the chord was not submitted: " + Reason.of(e), e));
+      part.fail(
+          new WarrenException("a task of the chord was not submitted: " + ErrorText.of(e), e));
     }
     if (handle.hasEnded()) { // ended while this task was sent
       part.fail(new TaskRevokedException(handle.id(), "its chord has ended"));

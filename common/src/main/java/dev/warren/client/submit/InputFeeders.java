@@ -2,8 +2,8 @@ package dev.warren.client.submit;
 
 import dev.warren.WarrenException;
 import dev.warren.WarrenException.PoolClosedException;
+import dev.warren.rabbit.connection.ErrorText;
 import dev.warren.rabbit.connection.Nanos;
-import dev.warren.rabbit.connection.Reason;
 import dev.warren.rabbit.connection.Threads;
 import dev.warren.telemetry.WarrenTelemetry;
 import java.time.Duration;
@@ -105,7 +105,7 @@ public final class InputFeeders implements Executor {
               feeder.run();
             } catch (Throwable e) { // else the handle would never end
               log.error("Failed to read the input of a map, stream or chord", e);
-              end.accept(new WarrenException("it could not be submitted: " + Reason.of(e), e));
+              end.accept(new WarrenException("it could not be submitted: " + ErrorText.of(e), e));
             } finally {
               mayRead.release();
             }

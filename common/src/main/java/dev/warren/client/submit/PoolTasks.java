@@ -9,7 +9,7 @@ import dev.warren.client.result.PendingResult;
 import dev.warren.client.result.Revoker;
 import dev.warren.process.WorkerProcessPool;
 import dev.warren.rabbit.TaskSender;
-import dev.warren.rabbit.connection.Reason;
+import dev.warren.rabbit.connection.ErrorText;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.codec.WireMessage;
 import java.util.ArrayList;
@@ -212,7 +212,7 @@ public final class PoolTasks {
     } catch (WarrenException e) {
       handle.fail(e);
     } catch (RuntimeException | Error e) { // else the handle would never end
-      handle.fail(new WarrenException("the task could not be submitted: " + Reason.of(e), e));
+      handle.fail(new WarrenException("the task could not be submitted: " + ErrorText.of(e), e));
     }
     if (life.isTerminated() && handle.fail(terminated())) { // terminate() has not seen it
       warren.revoker().revoke(List.of(handle.id()));

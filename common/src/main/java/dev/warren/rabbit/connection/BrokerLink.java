@@ -244,7 +244,7 @@ public final class BrokerLink implements AutoCloseable {
       entry.openedOn = null;
       entry.first.completeExceptionally(
           e instanceof WarrenException ? e : ConnectionFailures.explain(factory, addresses, e));
-      String what = String.valueOf(e instanceof WarrenException ? e.getMessage() : Reason.of(e));
+      String what = String.valueOf(e instanceof WarrenException ? e.getMessage() : ErrorText.of(e));
       if (!what.equals(entry.loggedFailure)) {
         log.warn("{}: {}; trying again", name, what);
         entry.loggedFailure = what;
@@ -271,7 +271,7 @@ public final class BrokerLink implements AutoCloseable {
     if (closed || connection != current) {
       return;
     }
-    log.warn("{}: connection lost: {}", name, Reason.of(cause));
+    log.warn("{}: connection lost: {}", name, ErrorText.of(cause));
     run(this::connect);
   }
 

@@ -16,7 +16,7 @@ final class ConnectionFailures {
 
   /** Explains why a connection, or something on it, could not be opened. */
   static WarrenException explain(ConnectionFactory factory, List<Address> addresses, Throwable e) {
-    String reason = Reason.of(e);
+    String reason = ErrorText.of(e);
     if (e instanceof AuthenticationFailureException
         || e instanceof PossibleAuthenticationFailureException
         || reason.contains("ACCESS_REFUSED")

@@ -9,7 +9,7 @@ import dev.warren.WarrenException.NoSuchQueueException;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.connection.AmqpMessages;
 import dev.warren.rabbit.connection.ChannelErrors;
-import dev.warren.rabbit.connection.Reason;
+import dev.warren.rabbit.connection.ErrorText;
 import dev.warren.rabbit.connection.Topology;
 import dev.warren.rabbit.publish.PublishOutcome;
 import dev.warren.wire.codec.WireMessage;
@@ -259,7 +259,7 @@ public final class DeadLetters {
       }
       throw new BrokerUnavailableException(
           "the broker did not show the dead letters of queue '%s': %s"
-              .formatted(queue, Reason.of(e)),
+              .formatted(queue, ErrorText.of(e)),
           e);
     } finally {
       busy.remove(queue);

@@ -13,7 +13,7 @@ import dev.warren.rabbit.connection.BrokerLink;
 import dev.warren.rabbit.connection.ChannelErrors;
 import dev.warren.rabbit.connection.Channels;
 import dev.warren.rabbit.connection.Deadline;
-import dev.warren.rabbit.connection.Reason;
+import dev.warren.rabbit.connection.ErrorText;
 import dev.warren.rabbit.connection.Threads;
 import dev.warren.rabbit.publish.DelayLevels;
 import dev.warren.rabbit.publish.DelayQueues;
@@ -183,7 +183,7 @@ public final class DelayMover implements AutoCloseable {
             try {
               action.run();
             } catch (Throwable e) {
-              tell("Failed to open the delay levels; trying again: " + Reason.of(e));
+              tell("Failed to open the delay levels; trying again: " + ErrorText.of(e));
               again();
             }
           });
@@ -218,7 +218,7 @@ public final class DelayMover implements AutoCloseable {
       tell(
           "This worker's user may not read warren.delay.*; delayed tasks need a worker whose user"
               + " may: "
-              + Reason.of(e));
+              + ErrorText.of(e));
     }
   }
 
@@ -286,7 +286,7 @@ public final class DelayMover implements AutoCloseable {
     try {
       new StrandedDelays(broker, () -> stopping).sendOn(broker.consuming().connection());
     } catch (IOException | TimeoutException | RuntimeException e) {
-      log.debug("{} is not looked at: {}", DelayQueues.DEAD, Reason.of(e));
+      log.debug("{} is not looked at: {}", DelayQueues.DEAD, ErrorText.of(e));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

@@ -4,7 +4,7 @@ import dev.warren.WarrenException.BrokerUnavailableException;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.EventPublisher;
 import dev.warren.rabbit.connection.Deadline;
-import dev.warren.rabbit.connection.Reason;
+import dev.warren.rabbit.connection.ErrorText;
 import dev.warren.rabbit.connection.Threads;
 import dev.warren.wire.celery.LamportClock;
 import java.io.IOException;
@@ -188,9 +188,9 @@ public final class EventSender implements AutoCloseable {
     } catch (IOException | TimeoutException | RuntimeException e) {
       pause = Deadline.in(PAUSE);
       if (isRefusalLogged) {
-        log.debug("events cannot be sent: {}", Reason.of(e));
+        log.debug("events cannot be sent: {}", ErrorText.of(e));
       } else {
-        log.warn("events cannot be sent, tasks go on without: {}", Reason.of(e));
+        log.warn("events cannot be sent, tasks go on without: {}", ErrorText.of(e));
         isRefusalLogged = true;
       }
     }

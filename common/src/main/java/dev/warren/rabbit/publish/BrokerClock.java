@@ -8,7 +8,7 @@ import com.rabbitmq.client.Envelope;
 import dev.warren.rabbit.connection.AmqpMessages;
 import dev.warren.rabbit.connection.BrokerLink;
 import dev.warren.rabbit.connection.Channels;
-import dev.warren.rabbit.connection.Reason;
+import dev.warren.rabbit.connection.ErrorText;
 import dev.warren.rabbit.connection.ReferenceClock;
 import dev.warren.rabbit.connection.Topology;
 import java.io.IOException;
@@ -75,7 +75,7 @@ public final class BrokerClock extends ReferenceClock {
     try {
       Channels.open(connection, this::ask);
     } catch (IOException | TimeoutException | RuntimeException e) {
-      log.debug("the broker's time is not known: {}", Reason.of(e));
+      log.debug("the broker's time is not known: {}", ErrorText.of(e));
     }
   }
 

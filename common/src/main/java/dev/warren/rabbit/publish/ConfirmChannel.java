@@ -6,8 +6,8 @@ import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.ConfirmListener;
 import com.rabbitmq.client.Return;
 import com.rabbitmq.client.ShutdownSignalException;
+import dev.warren.rabbit.connection.ErrorText;
 import dev.warren.rabbit.connection.FrameGuard;
-import dev.warren.rabbit.connection.Reason;
 import java.io.IOException;
 import java.util.concurrent.ConcurrentNavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -53,7 +53,7 @@ final class ConfirmChannel implements ConfirmListener {
       FrameGuard.cork(channel.getConnection(), writes);
     } catch (IOException e) {
       log.debug(
-          "flushing: {}", Reason.of(e)); // the connection ends, and unconfirmed messages with it
+          "flushing: {}", ErrorText.of(e)); // the connection ends, and unconfirmed messages with it
     }
   }
 
@@ -116,7 +116,7 @@ final class ConfirmChannel implements ConfirmListener {
     try {
       FrameGuard.uncork(channel::abort); // it waits for an answer, so its frame must be flushed
     } catch (IOException e) {
-      log.debug("aborting a channel: {}", Reason.of(e));
+      log.debug("aborting a channel: {}", ErrorText.of(e));
     }
     whenLost.run();
   }
@@ -156,7 +156,7 @@ final class ConfirmChannel implements ConfirmListener {
   }
 
   private void closed(ShutdownSignalException cause) {
-    abandon(Reason.of(cause));
+    abandon(ErrorText.of(cause));
     if (!cause.isHardError() && !cause.isInitiatedByApplication()) {
       whenLost.run();
     }

@@ -8,8 +8,8 @@ import dev.warren.WarrenException.AccessRefusedException;
 import dev.warren.rabbit.connection.BrokerLink;
 import dev.warren.rabbit.connection.ChannelErrors;
 import dev.warren.rabbit.connection.Channels;
+import dev.warren.rabbit.connection.ErrorText;
 import dev.warren.rabbit.connection.QueueInspection;
-import dev.warren.rabbit.connection.Reason;
 import dev.warren.rabbit.connection.Topology;
 import dev.warren.rabbit.delay.DelayMover;
 import dev.warren.wire.codec.WireMessage;
@@ -248,7 +248,7 @@ public final class DelayQueues {
             "the broker does not let this user declare the delay levels, "
                 + DelayLevels.queue(0)
                 + " and so on, and they do not exist; start a worker whose user may: "
-                + Reason.of(e),
+                + ErrorText.of(e),
             e);
       }
       log.info("This user may not declare the delay levels; using the existing ones");

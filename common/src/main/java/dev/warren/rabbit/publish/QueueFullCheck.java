@@ -1,8 +1,8 @@
 package dev.warren.rabbit.publish;
 
 import dev.warren.QueueSettings;
+import dev.warren.rabbit.connection.ErrorText;
 import dev.warren.rabbit.connection.Nanos;
-import dev.warren.rabbit.connection.Reason;
 import dev.warren.rabbit.connection.Threads;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -103,7 +103,7 @@ public final class QueueFullCheck implements AutoCloseable {
           "queue '{}' did not take a task, and does not tell how many wait in it ({}); whether it"
               + " has the task is unknown",
           queue,
-          Reason.of(e));
+          ErrorText.of(e));
     }
     return PublishOutcome.UNKNOWN;
   }

@@ -6,8 +6,8 @@ import dev.warren.WarrenException.BrokerUnavailableException;
 import dev.warren.WarrenSettings;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.connection.BrokerLink;
+import dev.warren.rabbit.connection.ErrorText;
 import dev.warren.rabbit.connection.QueueInspection;
-import dev.warren.rabbit.connection.Reason;
 import dev.warren.wire.ReplyMessage;
 import dev.warren.wire.WireFormat;
 import java.util.List;
@@ -113,7 +113,7 @@ public final class ReplyBatches implements AutoCloseable {
         stop();
         throw failure;
       }
-      log.warn("reply queue {} is not there yet: {}", queue, Reason.of(e));
+      log.warn("reply queue {} is not there yet: {}", queue, ErrorText.of(e));
     } catch (TimeoutException e) {
       log.warn("reply queue {} is not there yet", queue);
     } catch (InterruptedException e) {

@@ -8,7 +8,7 @@ import dev.warren.QueueType;
 import dev.warren.rabbit.connection.BrokerLink;
 import dev.warren.rabbit.connection.ChannelErrors;
 import dev.warren.rabbit.connection.Channels;
-import dev.warren.rabbit.connection.Reason;
+import dev.warren.rabbit.connection.ErrorText;
 import dev.warren.rabbit.connection.Topology;
 import dev.warren.rabbit.consume.Acknowledgements;
 import dev.warren.rabbit.consume.ConsumerLifecycle;
@@ -108,7 +108,8 @@ final class ReplyInbox {
     try (Channel channel = link.connection().createChannel()) {
       channel.queueDelete(queue);
     } catch (IOException | TimeoutException | RuntimeException e) {
-      log.debug("Failed to delete reply queue {}; it expires by itself: {}", queue, Reason.of(e));
+      log.debug(
+          "Failed to delete reply queue {}; it expires by itself: {}", queue, ErrorText.of(e));
     }
   }
 
@@ -121,7 +122,7 @@ final class ReplyInbox {
         throw e;
       }
       lifecycle.stop(); // a call without an answer keeps all others on this link waiting
-      whenUnavailable.accept(this, Reason.of(e));
+      whenUnavailable.accept(this, ErrorText.of(e));
       return null;
     }
     if (lost) {

@@ -5,9 +5,9 @@ import dev.warren.QueueType;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.connection.AmqpMessages;
 import dev.warren.rabbit.connection.BrokerLink;
+import dev.warren.rabbit.connection.ErrorText;
 import dev.warren.rabbit.connection.QueueInspection;
 import dev.warren.rabbit.connection.QueueState;
-import dev.warren.rabbit.connection.Reason;
 import dev.warren.rabbit.connection.Threads;
 import dev.warren.rabbit.connection.Topology;
 import dev.warren.rabbit.consume.Acknowledgements;
@@ -125,7 +125,7 @@ public final class ReplyListener implements AutoCloseable {
         current.isOpened().get(Broker.DECLARE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
       }
     } catch (ExecutionException | TimeoutException e) {
-      log.warn("reply queue {} is not there yet: {}", queue(), Reason.of(e));
+      log.warn("reply queue {} is not there yet: {}", queue(), ErrorText.of(e));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

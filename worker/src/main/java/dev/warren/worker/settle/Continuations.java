@@ -5,7 +5,7 @@ import dev.warren.WarrenException.AccessRefusedException;
 import dev.warren.WarrenException.EncodingException;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.connection.AmqpMessages;
-import dev.warren.rabbit.connection.Reason;
+import dev.warren.rabbit.connection.ErrorText;
 import dev.warren.rabbit.connection.Topology;
 import dev.warren.rabbit.publish.PublishOutcome;
 import dev.warren.telemetry.WarrenTelemetry;
@@ -304,7 +304,7 @@ public final class Continuations {
    * later steps.
    */
   private CompletableFuture<Void> notSent(Delivery delivery, TaskMessage task, Throwable failure) {
-    String why = Reason.of(failure);
+    String why = ErrorText.of(failure);
     log.warn("task {} {} cannot follow: {}", task.task(), task.id(), why);
     return foundNoRoom(delivery, task, why);
   }

@@ -4,7 +4,7 @@ import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.WarrenException.AccessRefusedException;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.connection.Deadline;
-import dev.warren.rabbit.connection.Reason;
+import dev.warren.rabbit.connection.ErrorText;
 import dev.warren.rabbit.connection.Topology;
 import dev.warren.rabbit.publish.PublishOutcome;
 import dev.warren.wire.WireFormat;
@@ -113,7 +113,7 @@ public final class Republisher {
             failure -> {
               log.error(
                   "a task cannot be delayed, and is looked at again every other second: {}",
-                  Reason.of(failure));
+                  ErrorText.of(failure));
               return keep(delivery, Topology.delay(delivery.queue()), headers);
             });
   }

@@ -4,7 +4,7 @@ import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.connection.AmqpMessages;
 import dev.warren.rabbit.connection.BrokerLink;
-import dev.warren.rabbit.connection.Reason;
+import dev.warren.rabbit.connection.ErrorText;
 import dev.warren.rabbit.connection.Topology;
 import dev.warren.rabbit.delay.SharedDelayQueues;
 import dev.warren.rabbit.publish.PublishOutcome;
@@ -147,7 +147,7 @@ public final class SharedQueues {
               log.warn(
                   "Failed to hold a task for '{}'; it waits for a Warren worker instead: {}",
                   queue,
-                  Reason.of(failure));
+                  ErrorText.of(failure));
               return broker.delays().publish(queue, delay, properties, body);
             });
   }

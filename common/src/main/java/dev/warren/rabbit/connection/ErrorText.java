@@ -6,9 +6,9 @@ import dev.warren.wire.codec.Causes;
 import dev.warren.wire.codec.OneLine;
 
 /** Explains exceptions of the AMQP client. */
-public final class Reason {
+public final class ErrorText {
 
-  private Reason() {}
+  private ErrorText() {}
 
   /** The innermost reason in one line: the text of the broker, or of the socket's failure. */
   public static String of(Throwable e) {
