@@ -360,7 +360,7 @@ final class Child {
   }
 
   private void gone() {
-    @Nullable ExitCode code = null;
+    @Nullable ExitStatus code = null;
     try {
       if (process.isAlive()) {
         process.onExit().get(LAST_WORDS_MILLIS, TimeUnit.MILLISECONDS);
@@ -377,7 +377,7 @@ final class Child {
     }
     try {
       if (process.waitFor(REAP.toMillis(), TimeUnit.MILLISECONDS)) {
-        code = new ExitCode(process.exitValue());
+        code = new ExitStatus(process.exitValue());
       }
     } catch (InterruptedException e) {
       log.debug("{}: nobody waits for its end", this);

@@ -7,7 +7,7 @@ import java.util.Set;
  *
  * @param code the exit code; for a signal, 128 plus its number
  */
-record ExitCode(int code) {
+record ExitStatus(int code) {
 
   private static final int FIRST_SIGNAL = 128;
   private static final int LAST_SIGNAL = 64;
