@@ -11,7 +11,7 @@ import dev.warren.cli.command.TopCommand;
 import dev.warren.cli.command.WorkerCommands;
 import dev.warren.cli.exit.CliException;
 import dev.warren.cli.exit.ExitCode;
-import dev.warren.cli.output.Durations;
+import dev.warren.cli.output.DurationFormat;
 import dev.warren.cli.up.CtlCommand;
 import dev.warren.cli.up.KeyCommand;
 import dev.warren.cli.up.PrepareBrokerCommand;
@@ -81,7 +81,7 @@ public final class Main {
     } else {
       COMMANDS.values().forEach(line::addSubcommand);
     }
-    line.registerConverter(Duration.class, Durations::parse);
+    line.registerConverter(Duration.class, DurationFormat::parse);
     line.setExpandAtFiles(false); // @ops is an argument of a task, not a file
     line.setCaseInsensitiveEnumValuesAllowed(true);
     line.setUsageHelpAutoWidth(true);

@@ -24,7 +24,7 @@ public final class DoctorCommand extends ApiCommand {
   @Override
   public Integer call() {
     List<Finding> findings = new ArrayList<>();
-    check(findings, () -> Overview.read(api()).ofQueues());
+    check(findings, () -> QueueOverview.read(api()).ofQueues());
     check(findings, () -> Diagnosis.ofWorkers(api().get("workers").json()));
     check(
         findings,

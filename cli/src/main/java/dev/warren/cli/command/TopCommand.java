@@ -85,7 +85,7 @@ public final class TopCommand extends ApiCommand {
   }
 
   private String frame() {
-    Overview overview = Overview.read(api());
+    QueueOverview overview = QueueOverview.read(api());
     JsonNode workers = api().get("workers").json();
     List<Finding> findings = new ArrayList<>(overview.ofQueues());
     findings.addAll(Diagnosis.ofWorkers(workers));

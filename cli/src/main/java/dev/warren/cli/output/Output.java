@@ -112,7 +112,7 @@ public final class Output {
   private static String relative(String timestamp) {
     try {
       Duration age = Duration.between(Instant.parse(timestamp), Instant.now());
-      String about = Durations.approximate(age);
+      String about = DurationFormat.approximate(age);
       return age.isNegative() ? "in " + about : about + " ago";
     } catch (DateTimeParseException e) {
       return timestamp;

@@ -37,7 +37,7 @@ final class Applications {
   private volatile @Nullable String refusal;
   private volatile boolean isBrokerStarting = true;
 
-  Applications(UpOptions options, Broker broker, Checkout checkout, Ports ports, Log log)
+  Applications(UpOptions options, StackBroker broker, Checkout checkout, Ports ports, Log log)
       throws IOException, InterruptedException {
     this.options = options;
     this.checkout = checkout;

@@ -35,7 +35,7 @@ final class Brokers {
    * @param port the port it should use; 0 for that of the last run
    * @throws CliException if this machine has none and none can be installed
    */
-  Broker own(int port) throws IOException, InterruptedException {
+  StackBroker own(int port) throws IOException, InterruptedException {
     Optional<Path> server = PrivateNode.installed();
     if (server.isEmpty() && ContainerBroker.isAvailable(log)) {
       return new ContainerBroker(port, checkout, ports, log);

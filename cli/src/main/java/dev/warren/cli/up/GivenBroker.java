@@ -11,7 +11,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The broker of {@code --broker}, which runs already. */
-final class GivenBroker implements Broker {
+final class GivenBroker implements StackBroker {
 
   private static final Pattern ADDRESS =
       Pattern.compile("(amqps?)://(?:[^@/]*@)?(\\[[^]]+]|[^:/?]+)(?::(\\d{1,5}))?(?:[/?].*)?");

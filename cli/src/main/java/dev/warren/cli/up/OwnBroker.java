@@ -7,7 +7,7 @@ import java.nio.file.Files;
  * A broker that belongs to a checkout. Its account and its port are made once, and live as long as
  * its data, so that clients of an earlier run find it again.
  */
-abstract class OwnBroker implements Broker {
+abstract class OwnBroker implements StackBroker {
 
   static final String CONSEQUENCE = "Tasks wait until it is back. ";
 

@@ -25,7 +25,7 @@ final class Stack {
   private final List<Service> brokerServices = new ArrayList<>();
   private final List<Service> workers = new ArrayList<>();
   private @Nullable Service producer;
-  private @Nullable Broker broker;
+  private @Nullable StackBroker broker;
   private @Nullable Applications applications;
 
   Stack(UpOptions options, Checkout checkout, Log log) {
@@ -62,7 +62,7 @@ final class Stack {
   private void start() throws IOException, InterruptedException {
     requireFreePort(options.httpPort, "--http-port");
     // Before the slow build, so that a missing broker is reported at once.
-    Broker chosen =
+    StackBroker chosen =
         options.broker == null
             ? new Brokers(checkout, ports, log).own(options.amqpPort)
             : GivenBroker.at(options.broker, log);
@@ -76,7 +76,7 @@ final class Stack {
    * starts after the broker refuses a queue with other settings. So without workers, the producer
    * waits for the broker.
    */
-  private void startServices(Broker chosen) throws IOException, InterruptedException {
+  private void startServices(StackBroker chosen) throws IOException, InterruptedException {
     List<Service> parts = chosen.prepare();
     Applications started = new Applications(options, chosen, checkout, ports, log);
     applications = started;

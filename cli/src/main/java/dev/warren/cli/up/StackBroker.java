@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.util.List;
 
 /** The RabbitMQ that a stack uses: one that runs elsewhere, or one of the stack's own. */
-interface Broker {
+interface StackBroker {
 
   /**
    * Prepares the broker's files. Returns the processes to start, in this order; none if it runs.

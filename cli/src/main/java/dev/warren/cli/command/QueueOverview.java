@@ -13,17 +13,17 @@ import tools.jackson.databind.JsonNode;
  *
  * @param loads the load of each queue, by name
  */
-record Overview(JsonNode queues, Map<String, JsonNode> loads) {
+record QueueOverview(JsonNode queues, Map<String, JsonNode> loads) {
 
   /** Asks the producer. */
-  static Overview read(Api api) {
+  static QueueOverview read(Api api) {
     JsonNode queues = api.get("queues").json();
     Map<String, JsonNode> loads = new LinkedHashMap<>();
     for (JsonNode queue : queues) {
       String name = queue.path("name").asString();
       loads.put(name, api.get("queues/" + Api.encoded(name) + "/load").json());
     }
-    return new Overview(queues, loads);
+    return new QueueOverview(queues, loads);
   }
 
   List<Finding> ofQueues() {

@@ -8,22 +8,22 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class DurationsTest {
+class DurationFormatTest {
 
   @ParameterizedTest
   @CsvSource({"500ms,PT0.5S", "10,PT10S", "10s,PT10S", "5m,PT5M", "2h,PT2H", "7d,PT168H"})
   void durationsHaveUnits(String text, Duration duration) {
-    assertThat(Durations.parse(text)).isEqualTo(duration);
+    assertThat(DurationFormat.parse(text)).isEqualTo(duration);
   }
 
   @Test
   void anythingElseIsRefused() {
-    assertThatThrownBy(() -> Durations.parse("soon")).hasMessageContaining("such as 500ms");
+    assertThatThrownBy(() -> DurationFormat.parse("soon")).hasMessageContaining("such as 500ms");
   }
 
   @ParameterizedTest
   @CsvSource({"PT59S,59s", "PT5M,5m", "PT26H,26h", "PT72H,3d"})
   void agesAreShort(Duration age, String text) {
-    assertThat(Durations.approximate(age)).isEqualTo(text);
+    assertThat(DurationFormat.approximate(age)).isEqualTo(text);
   }
 }
