@@ -1,6 +1,6 @@
 package dev.warren.producer.load;
 
-import dev.warren.control.WorkerCommands;
+import dev.warren.control.RemoteControl;
 import dev.warren.producer.pause.PausedQueues;
 import dev.warren.producer.store.jdbc.Backlogs;
 import dev.warren.producer.worker.CeleryWorkers;
@@ -22,7 +22,7 @@ class LoadConfiguration {
       Backlogs backlogs,
       WorkerRegistry workers,
       CeleryWorkers celery,
-      WorkerCommands commands,
+      RemoteControl commands,
       Throughput throughput,
       PausedQueues paused,
       Clock clock) {

@@ -3,7 +3,7 @@ package dev.warren.producer.load;
 import dev.warren.QueueStatus;
 import dev.warren.WarrenException;
 import dev.warren.WarrenException.BrokerUnavailableException;
-import dev.warren.control.WorkerCommands;
+import dev.warren.control.RemoteControl;
 import dev.warren.producer.load.QueueLoad.Reading;
 import dev.warren.producer.pause.PausedQueues;
 import dev.warren.producer.store.Backlog;
@@ -40,7 +40,7 @@ public final class QueueLoads implements AutoCloseable {
   private final Backlogs backlogs;
   private final WorkerRegistry workers;
   private final CeleryWorkers celery;
-  private final WorkerCommands commands;
+  private final RemoteControl commands;
   private final Throughput throughput;
   private final PausedQueues paused;
   private final Clock clock;
@@ -56,7 +56,7 @@ public final class QueueLoads implements AutoCloseable {
       Backlogs backlogs,
       WorkerRegistry workers,
       CeleryWorkers celery,
-      WorkerCommands commands,
+      RemoteControl commands,
       Throughput throughput,
       PausedQueues paused,
       Clock clock) {

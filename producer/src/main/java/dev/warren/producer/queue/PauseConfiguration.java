@@ -1,7 +1,7 @@
 package dev.warren.producer.queue;
 
 import dev.warren.control.PauseLog;
-import dev.warren.control.WorkerCommands;
+import dev.warren.control.RemoteControl;
 import dev.warren.producer.pause.PausedQueues;
 import dev.warren.producer.store.StoreUnavailableException;
 import dev.warren.producer.store.jdbc.Pauses;
@@ -39,7 +39,7 @@ class PauseConfiguration {
       Pauses store,
       PausedQueues paused,
       WorkerRegistry workers,
-      WorkerCommands commands,
+      RemoteControl commands,
       Clock clock) {
     return new QueuePauses(store, paused, new PauseLog(broker, wire), workers, commands, clock);
   }

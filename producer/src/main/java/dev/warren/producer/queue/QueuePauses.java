@@ -2,7 +2,7 @@ package dev.warren.producer.queue;
 
 import dev.warren.WarrenException;
 import dev.warren.control.PauseLog;
-import dev.warren.control.WorkerCommands;
+import dev.warren.control.RemoteControl;
 import dev.warren.producer.pause.PausedQueues;
 import dev.warren.producer.store.QueuePause;
 import dev.warren.producer.store.StoreUnavailableException;
@@ -51,7 +51,7 @@ public final class QueuePauses implements AutoCloseable {
   private final PausedQueues paused;
   private final PauseLog stream;
   private final WorkerRegistry workers;
-  private final WorkerCommands commands;
+  private final RemoteControl commands;
   private final Clock clock;
   private final ScheduledExecutorService thread = Threads.scheduler("warren-pauses");
 
@@ -60,7 +60,7 @@ public final class QueuePauses implements AutoCloseable {
       PausedQueues paused,
       PauseLog stream,
       WorkerRegistry workers,
-      WorkerCommands commands,
+      RemoteControl commands,
       Clock clock) {
     this.store = store;
     this.paused = paused;

@@ -1,7 +1,7 @@
 package dev.warren.producer.queue;
 
 import dev.warren.WarrenException.BrokerUnavailableException;
-import dev.warren.control.WorkerCommands;
+import dev.warren.control.RemoteControl;
 import dev.warren.producer.worker.WorkerRegistry;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.connection.Deadline;
@@ -27,12 +27,12 @@ final class TaskNamesController {
   private static final Duration FRESH = Duration.ofSeconds(2);
 
   private final Broker broker;
-  private final WorkerCommands commands;
+  private final RemoteControl commands;
   private final WorkerRegistry workers;
   private @Nullable TaskNamesView latest; // guarded by this
   private Deadline stale = Deadline.in(Duration.ZERO); // guarded by this
 
-  TaskNamesController(Broker broker, WorkerCommands commands, WorkerRegistry workers) {
+  TaskNamesController(Broker broker, RemoteControl commands, WorkerRegistry workers) {
     this.broker = broker;
     this.commands = commands;
     this.workers = workers;

@@ -1,6 +1,6 @@
 package dev.warren.producer.runtime;
 
-import dev.warren.control.WorkerCommands;
+import dev.warren.control.RemoteControl;
 import dev.warren.producer.SchedulesProperties;
 import dev.warren.producer.capacity.TaskCapacity;
 import dev.warren.producer.outbox.OutboxRelay;
@@ -81,7 +81,7 @@ class ScheduleConfiguration {
   @Bean(initMethod = "start", destroyMethod = "close")
   WorkerDeclarations workerDeclarations(
       WorkerRegistry workers,
-      WorkerCommands commands,
+      RemoteControl commands,
       ScheduleStore store,
       Schedules schedules,
       ScheduleReader reader,

@@ -1,6 +1,6 @@
 package dev.warren.producer.schedule;
 
-import dev.warren.control.WorkerCommands;
+import dev.warren.control.RemoteControl;
 import dev.warren.producer.SchedulesProperties;
 import dev.warren.producer.store.StoreUnavailableException;
 import dev.warren.producer.web.ProblemException;
@@ -36,7 +36,7 @@ public final class WorkerDeclarations implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(WorkerDeclarations.class);
 
   private final WorkerRegistry workers;
-  private final WorkerCommands commands;
+  private final RemoteControl commands;
   private final CodeDeclarations declarations;
   private final boolean isEnabled;
   private final OncePerMinute news = new OncePerMinute();
@@ -55,7 +55,7 @@ public final class WorkerDeclarations implements AutoCloseable {
 
   public WorkerDeclarations(
       WorkerRegistry workers,
-      WorkerCommands commands,
+      RemoteControl commands,
       CodeDeclarations declarations,
       SchedulesProperties properties) {
     this.workers = workers;

@@ -2,7 +2,7 @@ package dev.warren.producer.why;
 
 import dev.warren.QueueStatus;
 import dev.warren.WarrenException.NoSuchQueueException;
-import dev.warren.control.WorkerCommands;
+import dev.warren.control.RemoteControl;
 import dev.warren.producer.pause.PausedQueues;
 import dev.warren.producer.store.StoredTask;
 import dev.warren.producer.store.TaskId;
@@ -40,7 +40,7 @@ final class FactFinder {
   private final Backlogs backlogs;
   private final PausedQueues paused;
   private final WorkerRegistry workers;
-  private final WorkerCommands commands;
+  private final RemoteControl commands;
   private final Throughput throughput;
   private final Clock clock;
 
@@ -50,7 +50,7 @@ final class FactFinder {
       Backlogs backlogs,
       PausedQueues paused,
       WorkerRegistry workers,
-      WorkerCommands commands,
+      RemoteControl commands,
       Throughput throughput,
       Clock clock) {
     this.broker = broker;

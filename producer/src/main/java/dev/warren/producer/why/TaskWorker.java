@@ -1,7 +1,7 @@
 package dev.warren.producer.why;
 
 import dev.warren.WarrenException.BrokerUnavailableException;
-import dev.warren.control.WorkerCommands;
+import dev.warren.control.RemoteControl;
 import dev.warren.producer.store.StoredTask;
 import dev.warren.producer.store.TaskId;
 import dev.warren.producer.store.TaskState;
@@ -24,9 +24,9 @@ final class TaskWorker {
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
   private final Broker broker;
-  private final WorkerCommands commands;
+  private final RemoteControl commands;
 
-  TaskWorker(Broker broker, WorkerCommands commands) {
+  TaskWorker(Broker broker, RemoteControl commands) {
     this.broker = broker;
     this.commands = commands;
   }

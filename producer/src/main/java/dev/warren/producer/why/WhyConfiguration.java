@@ -1,6 +1,6 @@
 package dev.warren.producer.why;
 
-import dev.warren.control.WorkerCommands;
+import dev.warren.control.RemoteControl;
 import dev.warren.producer.pause.PausedQueues;
 import dev.warren.producer.store.jdbc.Backlogs;
 import dev.warren.producer.worker.Throughput;
@@ -26,7 +26,7 @@ class WhyConfiguration {
       Backlogs backlogs,
       PausedQueues paused,
       WorkerRegistry workers,
-      WorkerCommands commands,
+      RemoteControl commands,
       Throughput throughput,
       Clock clock) {
     return new FactFinder(broker, watch, backlogs, paused, workers, commands, throughput, clock);

@@ -1,6 +1,6 @@
 package dev.warren.producer.worker;
 
-import dev.warren.control.WorkerCommands;
+import dev.warren.control.RemoteControl;
 import dev.warren.rabbit.connection.Deadline;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -25,7 +25,7 @@ public final class CeleryWorkers {
   private final Map<String, Deadline> valid = new ConcurrentHashMap<>(); // by worker
 
   /** Asks the workers whose answers are missing or old. Blocks only for the first question. */
-  public void refresh(List<KnownWorker> live, WorkerCommands commands) {
+  public void refresh(List<KnownWorker> live, RemoteControl commands) {
     List<String> all =
         live.stream().filter(one -> !one.event().isWarren()).map(KnownWorker::name).toList();
     List.of(queues, slots, valid).forEach(known -> known.keySet().retainAll(all));

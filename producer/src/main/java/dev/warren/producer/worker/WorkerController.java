@@ -1,7 +1,7 @@
 package dev.warren.producer.worker;
 
 import dev.warren.WarrenException.BrokerUnavailableException;
-import dev.warren.control.WorkerCommands;
+import dev.warren.control.RemoteControl;
 import dev.warren.producer.audit.AuditNote;
 import dev.warren.producer.audit.Audited;
 import dev.warren.producer.security.Scope;
@@ -47,11 +47,11 @@ public final class WorkerController {
 
   private final Broker broker;
   private final WorkerRegistry registry;
-  private final WorkerCommands commands;
+  private final RemoteControl commands;
   private final ObjectBody body;
 
   WorkerController(
-      Broker broker, WorkerRegistry registry, WorkerCommands commands, ObjectBody body) {
+      Broker broker, WorkerRegistry registry, RemoteControl commands, ObjectBody body) {
     this.broker = broker;
     this.registry = registry;
     this.commands = commands;

@@ -1,7 +1,7 @@
 package dev.warren.producer.worker;
 
 import dev.warren.control.ControlSender;
-import dev.warren.control.WorkerCommands;
+import dev.warren.control.RemoteControl;
 import dev.warren.producer.ObserveProperties;
 import dev.warren.producer.ObserveProperties.Observe;
 import dev.warren.rabbit.Broker;
@@ -26,8 +26,8 @@ class WorkersConfiguration {
   private static final Logger log = LoggerFactory.getLogger(WorkersConfiguration.class);
 
   @Bean(destroyMethod = "close")
-  WorkerCommands workerCommands(Broker broker, WireFormat wire, ControlSender control) {
-    return new WorkerCommands(broker, wire, control);
+  RemoteControl workerCommands(Broker broker, WireFormat wire, ControlSender control) {
+    return new RemoteControl(broker, wire, control);
   }
 
   @Bean

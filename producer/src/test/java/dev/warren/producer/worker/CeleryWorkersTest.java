@@ -6,7 +6,7 @@ import static org.mockito.ArgumentMatchers.eq;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
-import dev.warren.control.WorkerCommands;
+import dev.warren.control.RemoteControl;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -27,7 +27,7 @@ class CeleryWorkersTest {
   private final Throughput throughput = new Throughput(Set.of("tasks"), nanos::get);
   private final CeleryWorkers celery = new CeleryWorkers();
   private final WorkerRegistry registry = new WorkerRegistry(celery, throughput, nanos::get);
-  private final WorkerCommands commands = mock(WorkerCommands.class);
+  private final RemoteControl commands = mock(RemoteControl.class);
 
   private void heartbeat(int active, int processed) {
     String json =

@@ -29,9 +29,9 @@ import tools.jackson.databind.JsonNode;
  *
  * <p>The first call blocks until the queue for the answers exists. Later calls do not block.
  */
-public final class WorkerCommands implements AutoCloseable {
+public final class RemoteControl implements AutoCloseable {
 
-  private static final Logger log = LoggerFactory.getLogger(WorkerCommands.class);
+  private static final Logger log = LoggerFactory.getLogger(RemoteControl.class);
 
   /** The largest number of answers to one command; further answers are ignored. */
   private static final int MOST_ANSWERS = 20_000;
@@ -48,7 +48,7 @@ public final class WorkerCommands implements AutoCloseable {
   private @Nullable ReplyListener replies; // guarded by this
 
   /** Creates the object; nothing is sent yet. */
-  public WorkerCommands(Broker broker, WireFormat wire, ControlSender control) {
+  public RemoteControl(Broker broker, WireFormat wire, ControlSender control) {
     this.broker = broker;
     this.wire = wire;
     this.control = control;
