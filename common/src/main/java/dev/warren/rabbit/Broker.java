@@ -1,9 +1,7 @@
 package dev.warren.rabbit;
 
 import com.rabbitmq.client.Address;
-import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.ConnectionFactory;
-import com.rabbitmq.client.impl.ForgivingExceptionHandler;
 import dev.warren.QueueStatus;
 import dev.warren.QueueType;
 import dev.warren.WarrenException;
@@ -18,7 +16,6 @@ import dev.warren.rabbit.connection.QueueCounts;
 import dev.warren.rabbit.connection.QueueDeletion;
 import dev.warren.rabbit.connection.QueueInspection;
 import dev.warren.rabbit.connection.QueueState;
-import dev.warren.rabbit.connection.Threads;
 import dev.warren.rabbit.publish.BrokerClock;
 import dev.warren.rabbit.publish.ConfirmedPublisher;
 import dev.warren.rabbit.publish.DelayQueues;
@@ -29,7 +26,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -58,14 +54,6 @@ public final class Broker implements AutoCloseable {
   public static final Duration DECLARE_TIMEOUT = Duration.ofSeconds(30);
 
   private static final Logger log = LoggerFactory.getLogger(Broker.class);
-  private static final int HEARTBEAT_SECONDS = 10;
-  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
-  private static final Duration CALL_TIMEOUT = Duration.ofSeconds(5);
-
-  /**
-   * RabbitMQ accepts no larger message, so that no message makes the client close the connection.
-   */
-  private static final int LARGEST_MESSAGE = 512 * 1024 * 1024;
 
   private final WarrenSettings settings;
   private final Map<String, String> connectionProperties;
@@ -98,7 +86,7 @@ public final class Broker implements AutoCloseable {
       String name,
       Clock machine) {
     FrameGuard.requireSupportedClient();
-    ConnectionFactory prepared = prepare(factory);
+    ConnectionFactory prepared = ConnectionFactories.prepare(factory);
     this.settings = settings;
     this.connectionProperties = ConnectionProperties.of(factory, addresses);
     this.publishing = new BrokerLink(name + ".publish", prepared, addresses);
@@ -112,34 +100,6 @@ public final class Broker implements AutoCloseable {
             queue -> QueueInspection.ready(consuming.connection(), queue), System::nanoTime);
     publisher.judgeNacks(
         queue -> queues.contains(queue) ? fullCheck.judge(queue, settings.queue(queue)) : null);
-  }
-
-  private static ConnectionFactory prepare(ConnectionFactory factory) {
-    ConnectionFactory prepared = factory.clone();
-    prepared.setAutomaticRecoveryEnabled(false); // BrokerLink's work
-    prepared.setTopologyRecoveryEnabled(false);
-    prepared.setConnectionTimeout((int) CONNECT_TIMEOUT.toMillis());
-    prepared.setHandshakeTimeout((int) CONNECT_TIMEOUT.toMillis());
-    prepared.setChannelRpcTimeout((int) CALL_TIMEOUT.toMillis());
-    prepared.setMaxInboundMessageBodySize(LARGEST_MESSAGE);
-    prepared.setThreadFactory(Threads.named("warren-amqp"));
-    prepared.setExceptionHandler(new QuietlyLosing());
-    // Without it a connection whose socket is stuck is never reported as lost, because the client
-    // flushes the socket on the thread that is to report it.
-    prepared.setShutdownExecutor(
-        Executors.newCachedThreadPool(Threads.named("warren-amqp-shutdown")));
-    if (prepared.getRequestedHeartbeat() == ConnectionFactory.DEFAULT_HEARTBEAT) {
-      prepared.setRequestedHeartbeat(HEARTBEAT_SECONDS);
-    }
-    return prepared;
-  }
-
-  /** The link logs a lost connection; the client must not log it, too. */
-  private static final class QuietlyLosing extends ForgivingExceptionHandler {
-    @Override
-    public void handleUnexpectedConnectionDriverException(Connection connection, Throwable e) {
-      log.debug("{}", connection, e);
-    }
   }
 
   /**
@@ -239,13 +199,14 @@ public final class Broker implements AutoCloseable {
   }
 
   /**
-   * The current figures of a task queue. Blocks for a few calls of {@link #CALL_TIMEOUT} at most.
+   * The current figures of a task queue. Blocks for a few calls of {@link
+   * ConnectionFactories#CALL_TIMEOUT} at most.
    *
    * @throws BrokerUnavailableException if the broker does not answer
    * @throws WarrenException.NoSuchQueueException if there is no such queue
    */
   public QueueStatus queueStatus(String queue) {
-    return sizeOf(
+    return QueueInspection.sizeOf(
         queue, () -> QueueInspection.status(consuming.connection(), queue, settings.queue(queue)));
   }
 
@@ -257,7 +218,7 @@ public final class Broker implements AutoCloseable {
    */
   @SuppressWarnings("NullAway") // it does not know that a type argument may be nullable
   public @Nullable QueueCounts look(String queue) {
-    return sizeOf(queue, () -> QueueInspection.look(consuming.connection(), queue));
+    return QueueInspection.sizeOf(queue, () -> QueueInspection.look(consuming.connection(), queue));
   }
 
   /**
@@ -266,7 +227,7 @@ public final class Broker implements AutoCloseable {
    * @throws BrokerUnavailableException if the broker does not answer
    */
   public DelayQueues.Look lookAtDelays() {
-    return sizeOf("warren.delay.*", () -> DelayQueues.look(consuming.connection()));
+    return QueueInspection.sizeOf("warren.delay.*", () -> DelayQueues.look(consuming.connection()));
   }
 
   /**
@@ -275,7 +236,8 @@ public final class Broker implements AutoCloseable {
    * @throws BrokerUnavailableException if the broker does not answer
    */
   public boolean isEmpty(String queue) {
-    return sizeOf(queue, () -> QueueInspection.ready(consuming.connection(), queue)) == 0;
+    return QueueInspection.sizeOf(queue, () -> QueueInspection.ready(consuming.connection(), queue))
+        == 0;
   }
 
   /**
@@ -301,28 +263,8 @@ public final class Broker implements AutoCloseable {
    * @throws BrokerUnavailableException if the broker does not answer
    */
   public QueueState queueState(String queue) {
-    return sizeOf(queue, () -> QueueInspection.state(consuming.connection(), queue));
-  }
-
-  /** A question to the broker. */
-  public interface Question<T extends @Nullable Object> {
-    T ask() throws IOException, TimeoutException;
-  }
-
-  /**
-   * The answer to a question about a queue's size.
-   *
-   * @throws BrokerUnavailableException if the broker does not answer
-   */
-  public static <T extends @Nullable Object> T sizeOf(String queue, Question<T> question) {
-    try {
-      return question.ask();
-    } catch (WarrenException e) {
-      throw e;
-    } catch (IOException | TimeoutException | RuntimeException e) {
-      throw new BrokerUnavailableException(
-          "the broker did not tell the size of queue '" + queue + "': " + ErrorText.of(e), e);
-    }
+    return QueueInspection.sizeOf(
+        queue, () -> QueueInspection.state(consuming.connection(), queue));
   }
 
   /** Closes both connections for good. A second call does nothing. */

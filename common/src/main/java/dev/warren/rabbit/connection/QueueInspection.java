@@ -5,6 +5,8 @@ import com.rabbitmq.client.Connection;
 import dev.warren.QueueSettings;
 import dev.warren.QueueStatus;
 import dev.warren.QueueType;
+import dev.warren.WarrenException;
+import dev.warren.WarrenException.BrokerUnavailableException;
 import dev.warren.WarrenException.NoSuchQueueException;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -174,6 +176,27 @@ public final class QueueInspection {
         return QueueState.THERE; // or this user may not know
       }
       throw e;
+    }
+  }
+
+  /** A question to the broker. */
+  public interface Question<T extends @Nullable Object> {
+    T ask() throws IOException, TimeoutException;
+  }
+
+  /**
+   * The answer to a question about a queue's size.
+   *
+   * @throws BrokerUnavailableException if the broker does not answer
+   */
+  public static <T extends @Nullable Object> T sizeOf(String queue, Question<T> question) {
+    try {
+      return question.ask();
+    } catch (WarrenException e) {
+      throw e;
+    } catch (IOException | TimeoutException | RuntimeException e) {
+      throw new BrokerUnavailableException(
+          "the broker did not tell the size of queue '" + queue + "': " + ErrorText.of(e), e);
     }
   }
 }

@@ -155,7 +155,8 @@ public final class ReplyBatches implements AutoCloseable {
    * @throws BrokerUnavailableException if the broker does not answer
    */
   public long waiting() {
-    int ready = Broker.sizeOf(queue, () -> QueueInspection.ready(link.connection(), queue));
+    int ready =
+        QueueInspection.sizeOf(queue, () -> QueueInspection.ready(link.connection(), queue));
     ReplyIntake running;
     synchronized (this) {
       running = intake;
