@@ -45,8 +45,6 @@ class CodeSizeTest {
           Map.entry("Chords", 340),
           Map.entry("Consumers", 465),
           Map.entry("Continuations", 320),
-          Map.entry("DelayQueues", 320),
-          Map.entry("DelayedMessages", 330),
           Map.entry("Delivery", 400),
           Map.entry("LostTaskDetector", 360),
           Map.entry("RabbitWorkerPool", 325),
@@ -59,7 +57,6 @@ class CodeSizeTest {
       Map.ofEntries(
           Map.entry("Chords#call", 45),
           Map.entry("ControlParts#assemble", 51),
-          Map.entry("DelayedMessages#published", 45),
           Map.entry("GroupResultsController#results", 45),
           Map.entry("TaskFormat#write", 50),
           Map.entry("WorkerProperties#new", 65),

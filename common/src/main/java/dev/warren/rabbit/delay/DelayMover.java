@@ -87,7 +87,8 @@ public final class DelayMover implements AutoCloseable {
   /** Waits for the broker. */
   private final ScheduledExecutorService upkeep = Threads.scheduler("warren-delays-upkeep");
 
-  private final DelayedMessages messages;
+  private final DelayedMessages messages = new DelayedMessages();
+  private final DelayForwarder forwarder;
   private volatile @Nullable Channel channel; // written by upkeep
   private volatile boolean stopping;
   private final AtomicBoolean closed = new AtomicBoolean();
@@ -113,7 +114,8 @@ public final class DelayMover implements AutoCloseable {
       Predicate<String> isRevoked,
       Consumer<String> released) {
     this.broker = broker;
-    this.messages = new DelayedMessages(broker, clock, longestHold, isRevoked, released, timer);
+    this.forwarder =
+        new DelayForwarder(messages, broker, clock, longestHold, isRevoked, released, timer);
   }
 
   /** Starts on this and each later connection. Never blocks. */
@@ -142,7 +144,7 @@ public final class DelayMover implements AutoCloseable {
 
   /** Sends the messages of revoked tasks on at once. */
   public void revoked(Collection<String> ids) {
-    messages.revoked(ids);
+    forwarder.revoked(ids);
   }
 
   /**
@@ -155,7 +157,7 @@ public final class DelayMover implements AutoCloseable {
       return;
     }
     stopping = true;
-    messages.stop();
+    forwarder.stop();
     broker.delays().onDeclared(null);
     broker.consuming().forget(opener);
     Deadline deadline = Deadline.in(STOP_TIMEOUT);
@@ -256,7 +258,7 @@ public final class DelayMover implements AutoCloseable {
     @Override
     public void handleDelivery(
         String consumerTag, Envelope envelope, BasicProperties properties, byte[] body) {
-      messages.arrived(getChannel(), level, envelope.getDeliveryTag(), properties, body);
+      forwarder.arrived(getChannel(), level, envelope.getDeliveryTag(), properties, body);
     }
 
     /** A level was deleted, or its node is gone: all of them are opened again. */

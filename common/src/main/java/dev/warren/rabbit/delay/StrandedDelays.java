@@ -8,6 +8,7 @@ import dev.warren.rabbit.connection.AmqpMessages;
 import dev.warren.rabbit.connection.Channels;
 import dev.warren.rabbit.connection.QueueInspection;
 import dev.warren.rabbit.connection.Topology;
+import dev.warren.rabbit.publish.DelayHeaders;
 import dev.warren.rabbit.publish.DelayQueues;
 import dev.warren.rabbit.publish.PublishOutcome;
 import dev.warren.rabbit.publish.Republishing;
@@ -110,7 +111,7 @@ final class StrandedDelays {
    */
   private static @Nullable String queue(GetResponse message) {
     Map<String, Object> headers = message.getProps().getHeaders();
-    Object named = headers == null ? null : headers.get(DelayQueues.QUEUE);
+    Object named = headers == null ? null : headers.get(DelayHeaders.QUEUE);
     String key = message.getEnvelope().getRoutingKey();
     String queue = null;
     if (named != null) {

@@ -49,8 +49,8 @@ public final class DelayLevels {
 
   /** How long a mover holds a message of a level. A message without headers leaves at once. */
   public static long waitFor(BasicProperties properties, int level, long now) {
-    Long leaves = DelayQueues.number(properties, DelayQueues.LEAVES);
-    Long atLeast = DelayQueues.number(properties, DelayQueues.AT_LEAST);
+    Long leaves = DelayHeaders.number(properties, DelayHeaders.LEAVES);
+    Long atLeast = DelayHeaders.number(properties, DelayHeaders.AT_LEAST);
     long longest = stay(level).toMillis() * (level == 0 ? 2 : 1);
     long until = leaves == null ? now : Math.max(now, Math.min(leaves, now + longest));
     return Math.max(until - now, atLeast == null ? 0 : Math.min(atLeast, longest));

@@ -16,7 +16,6 @@ import dev.warren.wire.codec.WireMessage;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -52,34 +51,10 @@ public final class DelayQueues {
   /** The levels for short delays, of up to two minutes. */
   private static final int SHORT_LEVELS = 7;
 
-  /** The queue that a message goes to when it is due: a task queue's name. */
-  public static final String QUEUE = "warren_delay_queue";
-
-  /**
-   * When the message is due, in milliseconds since 1970 by the clock of the process that delayed
-   * it.
-   */
-  public static final String DUE = "warren_delay_due";
-
-  /** When the message leaves its level, in milliseconds since 1970. */
-  public static final String LEAVES = "warren_delay_leaves";
-
-  /** How often in a row the message came early, because the clocks of its movers are ahead. */
-  static final String EARLY = "warren_delay_early";
-
-  /**
-   * The least number of milliseconds that the message stays in its level, whatever a clock says,
-   * because it came early.
-   */
-  public static final String AT_LEAST = "warren_delay_at_least";
-
   /** Messages whose queue was missing when they were due. */
   public static final String DEAD = "warren.delay.dead";
 
   public static final Duration DEAD_TTL = Duration.ofDays(7);
-
-  private static final long CLOCKS_DIFFER_MILLIS = 1_000;
-  private static final int MOST_DOUBLINGS = 6;
 
   private final BrokerLink link;
   private final ConfirmedPublisher publisher;
@@ -116,7 +91,7 @@ public final class DelayQueues {
 
   /** The task queue of a delayed message; null if the message is not delayed. */
   public static @Nullable String queue(WireMessage delayed) {
-    return delayed.headers().get(QUEUE) instanceof String name ? name : null;
+    return delayed.headers().get(DelayHeaders.QUEUE) instanceof String name ? name : null;
   }
 
   /**
@@ -135,14 +110,7 @@ public final class DelayQueues {
     long now = clock.millis();
     long millis = Math.max(1, delay.plusNanos(999_999).toMillis()); // rounded up: never early
     int level = DelayLevels.levelOf(millis);
-    Map<String, Object> headers = new LinkedHashMap<>();
-    headers.put(QUEUE, queue);
-    headers.put(DUE, now + millis);
-    headers.put(LEAVES, DelayLevels.leaves(level, now, now + millis));
-    long early = timesEarly(properties, now);
-    headers.put(EARLY, early);
-    headers.put(AT_LEAST, early == 0 ? 0L : Math.min(millis, 500L << early));
-    BasicProperties delayed = withHeaders(properties, headers);
+    BasicProperties delayed = DelayHeaders.delayed(properties, queue, level, now, millis);
     CompletableFuture<PublishOutcome> taken = new CompletableFuture<>();
     declare()
         .whenComplete(
@@ -170,37 +138,6 @@ public final class DelayQueues {
     } else {
       taken.completeExceptionally(failure);
     }
-  }
-
-  /**
-   * How often in a row a message has left the levels early. Each time a mover holds the message for
-   * longer, whatever the clock says. So a clock that is ahead causes no busy loop.
-   */
-  private static long timesEarly(BasicProperties properties, long now) {
-    Long due = number(properties, DUE);
-    if (due == null || now + CLOCKS_DIFFER_MILLIS >= due) {
-      return 0;
-    }
-    Long before = number(properties, EARLY);
-    return Math.min(MOST_DOUBLINGS, before == null ? 1 : Math.max(0, before) + 1);
-  }
-
-  /** A number in a message's headers, which any client can write; null if there is none. */
-  public static @Nullable Long number(BasicProperties properties, String header) {
-    Map<String, Object> headers = properties.getHeaders();
-    return headers != null && headers.get(header) instanceof Number number
-        ? number.longValue()
-        : null;
-  }
-
-  /** The same properties with these headers added or replaced. */
-  public static BasicProperties withHeaders(BasicProperties properties, Map<String, Object> added) {
-    Map<String, Object> headers = new LinkedHashMap<>();
-    if (properties.getHeaders() != null) {
-      headers.putAll(properties.getHeaders());
-    }
-    headers.putAll(added);
-    return properties.builder().headers(headers).build();
   }
 
   private CompletableFuture<Void> declare() {

@@ -68,9 +68,9 @@ class DelayQueuesTest {
 
   private static BasicProperties leaving(long leaves, @Nullable Long atLeast) {
     Map<String, Object> headers = new HashMap<>();
-    headers.put(DelayQueues.LEAVES, leaves);
+    headers.put(DelayHeaders.LEAVES, leaves);
     if (atLeast != null) {
-      headers.put(DelayQueues.AT_LEAST, atLeast);
+      headers.put(DelayHeaders.AT_LEAST, atLeast);
     }
     return new BasicProperties.Builder().headers(headers).build();
   }

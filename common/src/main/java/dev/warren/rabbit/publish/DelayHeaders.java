@@ -1,0 +1,97 @@
+package dev.warren.rabbit.publish;
+
+import com.rabbitmq.client.AMQP.BasicProperties;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The headers of a message in {@link DelayQueues}: its target queue and its timestamps. Pure
+ * functions.
+ */
+public final class DelayHeaders {
+
+  /** The queue that a message goes to when it is due: a task queue's name. */
+  public static final String QUEUE = "warren_delay_queue";
+
+  /**
+   * When the message is due, in milliseconds since 1970 by the clock of the process that delayed
+   * it.
+   */
+  public static final String DUE = "warren_delay_due";
+
+  /** When the message leaves its level, in milliseconds since 1970. */
+  static final String LEAVES = "warren_delay_leaves";
+
+  /** How often in a row the message came early, because the clocks of its movers are ahead. */
+  static final String EARLY = "warren_delay_early";
+
+  /**
+   * The least number of milliseconds that the message stays in its level, whatever a clock says,
+   * because it came early.
+   */
+  static final String AT_LEAST = "warren_delay_at_least";
+
+  private static final long CLOCKS_DIFFER_MILLIS = 1_000;
+  private static final int MOST_DOUBLINGS = 6;
+
+  private DelayHeaders() {}
+
+  /**
+   * The properties of a message that enters its first level.
+   *
+   * @param now milliseconds since 1970
+   * @param millis the delay
+   */
+  static BasicProperties delayed(
+      BasicProperties properties, String queue, int level, long now, long millis) {
+    Map<String, Object> headers = new LinkedHashMap<>();
+    headers.put(QUEUE, queue);
+    headers.put(DUE, now + millis);
+    headers.put(LEAVES, DelayLevels.leaves(level, now, now + millis));
+    long early = timesEarly(properties, now);
+    headers.put(EARLY, early);
+    headers.put(AT_LEAST, early == 0 ? 0L : Math.min(millis, 500L << early));
+    return withHeaders(properties, headers);
+  }
+
+  /** The properties of a message that moves on to another level. */
+  public static BasicProperties moved(BasicProperties properties, int level, long now, long due) {
+    Map<String, Object> next = new HashMap<>();
+    next.put(LEAVES, DelayLevels.leaves(level, now, due));
+    next.put(AT_LEAST, 0L);
+    return withHeaders(properties, next);
+  }
+
+  /**
+   * How often in a row a message has left the levels early. Each time a mover holds the message for
+   * longer, whatever the clock says. So a clock that is ahead causes no busy loop.
+   */
+  private static long timesEarly(BasicProperties properties, long now) {
+    Long due = number(properties, DUE);
+    if (due == null || now + CLOCKS_DIFFER_MILLIS >= due) {
+      return 0;
+    }
+    Long before = number(properties, EARLY);
+    return Math.min(MOST_DOUBLINGS, before == null ? 1 : Math.max(0, before) + 1);
+  }
+
+  /** A number in a message's headers, which any client can write; null if there is none. */
+  public static @Nullable Long number(BasicProperties properties, String header) {
+    Map<String, Object> headers = properties.getHeaders();
+    return headers != null && headers.get(header) instanceof Number number
+        ? number.longValue()
+        : null;
+  }
+
+  /** The same properties with these headers added or replaced. */
+  public static BasicProperties withHeaders(BasicProperties properties, Map<String, Object> added) {
+    Map<String, Object> headers = new LinkedHashMap<>();
+    if (properties.getHeaders() != null) {
+      headers.putAll(properties.getHeaders());
+    }
+    headers.putAll(added);
+    return properties.builder().headers(headers).build();
+  }
+}
