@@ -1,32 +1,16 @@
 package dev.warren.control;
 
-import dev.warren.WarrenException;
-import dev.warren.WarrenException.BrokerUnavailableException;
 import dev.warren.rabbit.Broker;
-import dev.warren.rabbit.TaskSender;
-import dev.warren.rabbit.connection.QueueCounts;
 import dev.warren.rabbit.connection.Threads;
-import dev.warren.rabbit.publish.DelayQueues;
-import dev.warren.rabbit.publish.PublishOutcome;
 import dev.warren.rabbit.reply.ReplyListener;
 import dev.warren.wire.ReplyMessage;
-import dev.warren.wire.TaskMessage;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.celery.ControlReply;
-import dev.warren.wire.celery.ControlRequest.ReplyTo;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentMap;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -42,7 +26,8 @@ import org.slf4j.LoggerFactory;
  * reply. So the reply is in its queue before the worker can answer that it does not hold the task.
  * If the answers arrive on the same queue as the replies, the reply is handled first. Otherwise
  * {@link Tracked#hasUnheardReplies} reports replies that are not handled yet. {@link
- * LostTaskSearch} decides which tasks are lost.
+ * LostTaskRounds} asks the broker and the workers, and {@link LostTaskSearch} decides which tasks
+ * are lost.
  *
  * <p>A lost task is reported after about 30 s if its queue is empty by then. Otherwise it is
  * reported once the messages before it have left the queue. A round covers at most 50,000 tasks of
@@ -97,37 +82,21 @@ public final class LostTaskDetector implements AutoCloseable {
   public static final Duration SILENCE = Duration.ofSeconds(10);
 
   private static final Duration PAUSE = Duration.ofSeconds(5);
-  private static final Duration ANSWERS_TIMEOUT = Duration.ofSeconds(3);
-
-  private static final int MOST_SHOWN = 5;
-
-  /** A task that returns its arguments, and that Celery's workers know as well. */
-  private static final String PROBE = "celery.accumulate";
 
   private static final Logger log = LoggerFactory.getLogger(LostTaskDetector.class);
 
   private final Broker broker;
   private final WireFormat wire;
-  private final Tracked tracked;
-  private final ControlSender control;
-  private final TaskSender sender;
-  private final WaitingTasksLog waiting = new WaitingTasksLog();
+  private final LostTaskRounds rounds;
   private final ScheduledExecutorService thread = Threads.scheduler("warren-lost-tasks");
-  private final ConcurrentMap<String, LostTaskSearch> searches = new ConcurrentHashMap<>();
-
-  /** Open questions by their ticket. */
-  private final ConcurrentMap<String, WorkerInspection> calls = new ConcurrentHashMap<>();
 
   private volatile @Nullable ReplyListener ownReplies; // written by start()
-  private boolean failed; // thread only: whether the last round failed, which was logged
 
   /** Creates a search that is not started. */
   public LostTaskDetector(Broker broker, WireFormat wire, Tracked tracked, ControlSender control) {
     this.broker = broker;
     this.wire = wire;
-    this.tracked = tracked;
-    this.control = control;
-    this.sender = new TaskSender(broker, wire);
+    this.rounds = new LostTaskRounds(broker, wire, tracked, control);
   }
 
   /**
@@ -159,7 +128,7 @@ public final class LostTaskDetector implements AutoCloseable {
    */
   public void start(Supplier<String> replyQueue) {
     thread.scheduleWithFixedDelay(
-        () -> guardedRound(replyQueue.get()),
+        () -> rounds.run(replyQueue.get()),
         PAUSE.toMillis(),
         PAUSE.toMillis(),
         TimeUnit.MILLISECONDS);
@@ -170,18 +139,14 @@ public final class LostTaskDetector implements AutoCloseable {
     return new ReplyListener.Handler() {
       @Override
       public void onReply(ReplyMessage reply) {
-        // Any reply counts, because it shows that a worker has taken the probe out of the queue.
-        if (searches.values().stream().noneMatch(s -> s.probeAnswered(reply.taskId()))) {
+        if (!rounds.probeAnswered(reply.taskId())) {
           others.onReply(reply);
         }
       }
 
       @Override
       public void onControlReply(ControlReply reply) {
-        WorkerInspection call = calls.get(reply.ticket());
-        if (call != null) {
-          call.onReply(reply);
-        }
+        rounds.onControlReply(reply);
       }
 
       @Override
@@ -199,159 +164,5 @@ public final class LostTaskDetector implements AutoCloseable {
     if (own != null) {
       own.close();
     }
-  }
-
-  // --- on the thread -----------------------------------------------------------------------------
-
-  private void guardedRound(String replyQueue) {
-    try {
-      round(replyQueue);
-      failed = false;
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    } catch (WarrenException e) {
-      log.debug("no search for lost tasks: {}", e.getMessage());
-      searches.values().forEach(LostTaskSearch::forgetMisses);
-    } catch (Throwable e) {
-      if (!failed) {
-        log.error("the search for lost tasks failed; it continues", e);
-        failed = true;
-      }
-      searches.values().forEach(LostTaskSearch::forgetMisses);
-    } finally {
-      calls.clear();
-    }
-  }
-
-  private void round(String replyQueue) throws InterruptedException {
-    Map<String, List<Silent>> silent = silentByQueue();
-    searches.keySet().retainAll(silent.keySet());
-    List<WorkerInspection> asked = new ArrayList<>();
-    if (!silent.isEmpty()) {
-      DelayQueues.Look delays = broker.lookAtDelays();
-      for (var queue : silent.entrySet()) {
-        asked.addAll(begin(queue.getKey(), queue.getValue(), delays, replyQueue));
-      }
-    }
-    if (asked.isEmpty()) {
-      return;
-    }
-    List<CompletableFuture<Void>> taken = new ArrayList<>();
-    for (WorkerInspection call : asked) {
-      calls.put(call.ticket(), call);
-      taken.add(ask(call, new ReplyTo("", replyQueue, call.ticket())));
-    }
-    await(taken);
-    await(asked.stream().map(WorkerInspection::allHeld).toList());
-    Map<String, @Nullable QueueCounts> looks = new HashMap<>();
-    for (WorkerInspection call : asked) {
-      if (!looks.containsKey(call.queue())) {
-        looks.put(call.queue(), look(call.queue()));
-      }
-    }
-    DelayQueues.Look delays = broker.lookAtDelays();
-    boolean allHeard = !tracked.hasUnheardReplies();
-    for (WorkerInspection call : asked) {
-      conclude(call, allHeard ? looks.get(call.queue()) : null, delays);
-    }
-    looks.keySet().forEach(queue -> probe(queue, replyQueue));
-  }
-
-  private Map<String, List<Silent>> silentByQueue() {
-    Map<String, List<Silent>> silent = new HashMap<>();
-    for (Silent task : tracked.silentFor(SILENCE)) {
-      silent.computeIfAbsent(task.queue(), name -> new ArrayList<>()).add(task);
-    }
-    return silent;
-  }
-
-  /**
-   * Returns the state of a queue; null if the queue is missing or its state is unknown right now.
-   */
-  private @Nullable QueueCounts look(String queue) {
-    try {
-      return broker.look(queue);
-    } catch (BrokerUnavailableException e) { // for instance because its node is down
-      log.debug("no search for lost tasks: {}", e.getMessage());
-      return null;
-    }
-  }
-
-  private List<WorkerInspection> begin(
-      String queue, List<Silent> silent, DelayQueues.Look delays, String replyQueue) {
-    LostTaskSearch search = searches.computeIfAbsent(queue, name -> new LostTaskSearch());
-    long now = System.nanoTime();
-    QueueCounts look = look(queue);
-    if (look == null) {
-      broker.redeclare(queue); // found empty in the next round; missing if its node is down
-    } else {
-      waiting.silent(queue, silent.size(), look);
-    }
-    List<String> ids = search.begin(now, look, delays, silent);
-    probe(queue, replyQueue);
-    return WorkerInspection.of(queue, ids);
-  }
-
-  private void probe(String queue, String replyQueue) {
-    LostTaskSearch search = searches.get(queue);
-    String id = search == null ? null : search.probe(System.nanoTime());
-    if (search == null || id == null) {
-      return;
-    }
-    TaskMessage probe = TaskMessage.of(id, PROBE, List.of(), Map.of()).replyingTo(replyQueue);
-    sender
-        .send(queue, probe)
-        .whenComplete(
-            (outcome, failure) -> {
-              if (outcome != PublishOutcome.ACCEPTED && outcome != PublishOutcome.UNKNOWN) {
-                search.probeFailed(id); // for instance because the queue is full
-              }
-            });
-  }
-
-  private CompletableFuture<Void> ask(WorkerInspection call, ReplyTo replyTo) {
-    return control
-        .queryQueues(replyTo)
-        .thenCompose(done -> control.queryTasks(call.ids(), replyTo))
-        .thenRun(call::heard)
-        .exceptionally(
-            failure -> {
-              log.debug("the workers were not asked for tasks: {}", failure.toString());
-              return null;
-            });
-  }
-
-  private static void await(List<CompletableFuture<Void>> all) throws InterruptedException {
-    try {
-      CompletableFuture.allOf(all.toArray(CompletableFuture[]::new))
-          .get(ANSWERS_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
-    } catch (TimeoutException e) {
-      log.debug("not all is known after {}", ANSWERS_TIMEOUT);
-    } catch (ExecutionException e) {
-      throw new IllegalStateException("these do not fail", e);
-    }
-  }
-
-  private void conclude(
-      WorkerInspection call, @Nullable QueueCounts look, DelayQueues.Look delays) {
-    LostTaskSearch search = searches.get(call.queue());
-    if (search == null) {
-      return;
-    }
-    WorkerInspection.Answers answers = call.answers();
-    List<String> lost = search.conclude(System.nanoTime(), look, delays, answers);
-    if (!lost.isEmpty()) {
-      log.warn("{} tasks of queue '{}' are lost: {}", lost.size(), call.queue(), shown(lost));
-      tracked.lost(
-          lost,
-          "it does not wait in queue '%s', and none of the %d workers that answered holds it; the queue was purged or deleted, or a policy dropped the message"
-              .formatted(call.queue(), answers.answered().size()));
-    }
-  }
-
-  private static String shown(List<String> ids) {
-    return ids.size() <= MOST_SHOWN
-        ? String.join(", ", ids)
-        : String.join(", ", ids.subList(0, MOST_SHOWN)) + ", ...";
   }
 }
