@@ -25,7 +25,6 @@ import dev.warren.client.submit.GroupSender;
 import dev.warren.client.submit.Messages;
 import dev.warren.client.submit.PoolLifecycle;
 import dev.warren.client.submit.PoolTasks;
-import dev.warren.client.submit.RabbitResultStream;
 import dev.warren.process.WorkerProcessPool;
 import dev.warren.rabbit.connection.Deadline;
 import dev.warren.rabbit.connection.ErrorText;
@@ -36,21 +35,15 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A pool that submits tasks to one queue on the broker. The pool may own the processes that consume
  * from the queue.
  */
 final class RabbitWorkerPool extends BlockingCalls {
-
-  private static final Logger log = LoggerFactory.getLogger(RabbitWorkerPool.class);
 
   private final RabbitWarren warren;
   private final String queue;
@@ -60,7 +53,7 @@ final class RabbitWorkerPool extends BlockingCalls {
 
   // The maps and streams that have not ended, for terminate().
   private final PoolMaps maps;
-  private final Set<RabbitResultStream<?>> streams = ConcurrentHashMap.newKeySet();
+  private final PoolStreams streams;
 
   RabbitWorkerPool(RabbitWarren warren, String queue, Supplier<String> replyQueue) {
     this(warren, queue, replyQueue, null);
@@ -82,6 +75,7 @@ final class RabbitWorkerPool extends BlockingCalls {
     this.tasks = new PoolTasks(warren, queue, replyQueue, life, processes, new ProcessesListener());
     this.owned = tasks.processes();
     this.maps = new PoolMaps(warren, tasks);
+    this.streams = new PoolStreams(warren, tasks, life);
   }
 
   @Override
@@ -191,42 +185,13 @@ final class RabbitWorkerPool extends BlockingCalls {
   @Override
   public <R> ResultStream<R> imap(
       TaskRef<R> task, Iterable<? extends @Nullable Object> items, StreamOptions options) {
-    return stream(task, items, options, true);
+    return streams.start(task, items, options, true);
   }
 
   @Override
   public <R> ResultStream<R> imapUnordered(
       TaskRef<R> task, Iterable<? extends @Nullable Object> items, StreamOptions options) {
-    return stream(task, items, options, false);
-  }
-
-  private <R> ResultStream<R> stream(
-      TaskRef<R> task,
-      Iterable<? extends @Nullable Object> items,
-      StreamOptions options,
-      boolean ordered) {
-    RabbitResultStream<R> stream =
-        new RabbitResultStream<>(
-            new ChunkSender<>(tasks, task, false, true),
-            items,
-            options,
-            ordered,
-            warren.feeders(),
-            warren.revoker());
-    tasks.begin();
-    streams.add(stream);
-    stream
-        .done()
-        .whenComplete(
-            (done, failure) -> {
-              streams.remove(stream);
-              tasks.end();
-            });
-    if (!life.isRunning()) {
-      stream.poolClosed(); // close() may not have seen the stream
-    }
-    warren.feeders().feed(stream::feed, stream.done(), stream::abort);
-    return stream;
+    return streams.start(task, items, options, false);
   }
 
   // --- the end -----------------------------------------------------------------------------------
@@ -234,7 +199,7 @@ final class RabbitWorkerPool extends BlockingCalls {
   @Override
   public void close() {
     if (life.close()) {
-      streams.forEach(RabbitResultStream::poolClosed);
+      streams.poolClosed();
       tasks.stopProcessesIfOver();
     }
   }
@@ -270,7 +235,7 @@ final class RabbitWorkerPool extends BlockingCalls {
   }
 
   private void giveUp(WarrenException why) {
-    streams.forEach(stream -> stream.abort(why));
+    streams.giveUp(why);
     maps.giveUp(why);
     tasks.giveUp(why);
   }

@@ -46,7 +46,6 @@ class CodeSizeTest {
           Map.entry("Consumers", 465),
           Map.entry("Continuations", 320),
           Map.entry("Delivery", 400),
-          Map.entry("RabbitWorkerPool", 325),
           Map.entry("Settlement", 405),
           Map.entry("SlotConsumer", 480),
           Map.entry("TaskFormat", 305));
