@@ -1,6 +1,5 @@
 package dev.warren.wire;
 
-import dev.warren.wire.celery.Canvas;
 import dev.warren.wire.celery.CanvasFormat;
 import dev.warren.wire.celery.CustomHeaders;
 import dev.warren.wire.celery.ProtocolOne;
@@ -8,14 +7,9 @@ import dev.warren.wire.codec.Decoded;
 import dev.warren.wire.codec.Decoded.Reason;
 import dev.warren.wire.codec.Json;
 import dev.warren.wire.codec.MalformedException;
-import dev.warren.wire.codec.Timestamps;
 import dev.warren.wire.codec.WireMessage;
-import java.time.Duration;
-import java.time.Instant;
 import java.time.ZoneId;
-import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,11 +23,6 @@ import tools.jackson.databind.JsonNode;
  */
 public final class TaskFormat {
 
-  private static final String TIME_LIMIT = "timelimit";
-
-  /** A century. A longer limit has no practical effect. */
-  private static final double LONGEST_SECONDS = 100 * 365.25 * 24 * 3600;
-
   private final Json json;
   private final ZoneId zone;
 
@@ -46,40 +35,7 @@ public final class TaskFormat {
   }
 
   WireMessage write(TaskMessage task) {
-    Map<String, @Nullable Object> headers = new LinkedHashMap<>(task.headers());
-    headers.put("lang", "java");
-    headers.put("task", task.task());
-    headers.put("id", task.id());
-    Canvas canvas = task.canvas();
-    headers.put("root_id", canvas.rootId() == null ? task.id() : canvas.rootId());
-    putUnlessNull(headers, "parent_id", canvas.parentId());
-    putUnlessNull(headers, "group", canvas.group());
-    putUnlessNull(headers, "group_index", canvas.groupIndex());
-    putUnlessNull(headers, "eta", task.eta() == null ? null : Timestamps.forCelery(task.eta()));
-    putUnlessNull(
-        headers, "expires", task.expires() == null ? null : Timestamps.forCelery(task.expires()));
-    if (task.retries() != 0) {
-      headers.put("retries", task.retries());
-    }
-    if (task.timeLimit() != null || task.softTimeLimit() != null) {
-      headers.put(
-          TIME_LIMIT, Arrays.asList(seconds(task.timeLimit()), seconds(task.softTimeLimit())));
-    }
-    if (task.ignoreResult()) {
-      headers.put("ignore_result", true);
-    }
-    if (task.trackStarted()) {
-      headers.put("warren_track_started", true);
-    }
-    if (task.wantsPartial()) {
-      headers.put("warren_partial", true);
-    }
-    if (task.bundledReplies()) {
-      headers.put("warren_bundled_replies", true);
-    }
-    if (task.unknownSince() != null) {
-      headers.put(WireFormat.UNKNOWN_SINCE, task.unknownSince().toString());
-    }
+    Map<String, @Nullable Object> headers = TaskHeaders.of(task);
     byte[] body = json.write("the arguments of task " + task.task(), out -> writeBody(task, out));
     return new WireMessage(
         Json.CONTENT_TYPE,
@@ -89,28 +45,6 @@ public final class TaskFormat {
         headers,
         body,
         task.priority());
-  }
-
-  /**
-   * Omits headers with a default value, because each header costs the broker, the sender and the
-   * receiver time.
-   */
-  private static void putUnlessNull(
-      Map<String, @Nullable Object> headers, String name, @Nullable Object value) {
-    if (value != null) {
-      headers.put(name, value);
-    }
-  }
-
-  /** Returns whole seconds as an integer, like Celery's clients. */
-  private static @Nullable Number seconds(@Nullable Duration limit) {
-    if (limit == null) {
-      return null;
-    }
-    if (limit.getNano() == 0) {
-      return limit.toSeconds();
-    }
-    return limit.toSeconds() + limit.getNano() / 1e9;
   }
 
   private static void writeBody(TaskMessage task, JsonGenerator json) {
@@ -137,7 +71,8 @@ public final class TaskFormat {
   private Decoded<TaskMessage> readPlain(WireMessage message, TaskBody body) {
     Map<String, @Nullable Object> headers = message.headers();
     try {
-      return Decoded.of(task(message, headers, name(headers), id(headers), body));
+      return Decoded.of(
+          task(message, headers, TaskHeaders.name(headers), TaskHeaders.id(headers), body));
     } catch (MalformedException e) {
       return e.decoded();
     }
@@ -161,13 +96,19 @@ public final class TaskFormat {
     ProtocolOne one = ProtocolOne.read(message.headers(), body);
     Map<String, @Nullable Object> headers = one.headers();
     return read(
-        message, headers, name(headers), id(headers), one.args(), one.kwargs(), one.embed());
+        message,
+        headers,
+        TaskHeaders.name(headers),
+        TaskHeaders.id(headers),
+        one.args(),
+        one.kwargs(),
+        one.embed());
   }
 
   private Decoded<TaskMessage> readTwo(WireMessage message, Decoded<JsonNode> decoded) {
     Map<String, @Nullable Object> headers = message.headers();
-    String name = name(headers);
-    String id = id(headers);
+    String name = TaskHeaders.name(headers);
+    String id = TaskHeaders.id(headers);
     JsonNode body = decoded.value();
     if (body == null) {
       return decoded.cast();
@@ -176,21 +117,6 @@ public final class TaskFormat {
       return Decoded.failed(Reason.BAD_SHAPE, "the body is not [args, kwargs, embed]");
     }
     return read(message, headers, name, id, body.get(0), body.get(1), body.get(2));
-  }
-
-  private static String name(Map<String, @Nullable Object> headers) {
-    if (headers.get("task") instanceof String name && Json.isName(name)) {
-      return name;
-    }
-    throw new MalformedException(
-        Reason.NO_TASK_NAME, "there is no header 'task' with a name of 1 to 255 bytes");
-  }
-
-  private static String id(Map<String, @Nullable Object> headers) {
-    if (headers.get("id") instanceof String id && Json.isName(id)) {
-      return id;
-    }
-    throw new MalformedException(Reason.NO_ID, "there is no header 'id' of 1 to 255 bytes");
   }
 
   private Decoded<TaskMessage> read(
@@ -234,70 +160,20 @@ public final class TaskFormat {
         body.kwargs(),
         message.replyTo(),
         message.correlationId() == null ? id : message.correlationId(),
-        count(headers, "retries"),
-        timestamp(headers, "expires"),
-        Boolean.TRUE.equals(headers.get("ignore_result")),
-        Boolean.TRUE.equals(headers.get("warren_track_started")),
-        timestamp(headers, WireFormat.UNKNOWN_SINCE),
-        Boolean.TRUE.equals(headers.get("warren_partial")),
-        count(headers, WireFormat.LOST_ATTEMPTS),
-        timeLimit(headers, 1),
-        timeLimit(headers, 0),
-        timestamp(headers, "eta"),
+        TaskHeaders.count(headers, TaskHeaders.RETRIES),
+        TaskHeaders.timestamp(headers, TaskHeaders.EXPIRES, zone),
+        Boolean.TRUE.equals(headers.get(TaskHeaders.IGNORE_RESULT)),
+        Boolean.TRUE.equals(headers.get(TaskHeaders.TRACK_STARTED)),
+        TaskHeaders.timestamp(headers, WireFormat.UNKNOWN_SINCE, zone),
+        Boolean.TRUE.equals(headers.get(TaskHeaders.PARTIAL)),
+        TaskHeaders.count(headers, WireFormat.LOST_ATTEMPTS),
+        TaskHeaders.timeLimit(headers, 1),
+        TaskHeaders.timeLimit(headers, 0),
+        TaskHeaders.timestamp(headers, TaskHeaders.ETA, zone),
         message.priority(),
-        Boolean.TRUE.equals(headers.get("warren_bundled_replies")),
+        Boolean.TRUE.equals(headers.get(TaskHeaders.BUNDLED_REPLIES)),
         CanvasFormat.read(headers, body.embed(), zone),
         Map.of(),
         CustomHeaders.of(headers));
-  }
-
-  /**
-   * Reads a limit from Celery's {@code [hard, soft]}, in seconds. Zero means none, as in Celery.
-   *
-   * @param index 0 for the hard limit, 1 for the soft limit
-   */
-  private static @Nullable Duration timeLimit(Map<String, @Nullable Object> headers, int index) {
-    Object limits = headers.get(TIME_LIMIT);
-    if (limits == null) {
-      return null;
-    }
-    if (!(limits instanceof List<?> list) || list.size() != 2) {
-      throw noTimeLimit();
-    }
-    Object limit = list.get(index);
-    if (limit == null) {
-      return null;
-    }
-    double seconds = limit instanceof Number number ? number.doubleValue() : -1;
-    if (!(seconds >= 0)) { // also true for NaN
-      throw noTimeLimit();
-    }
-    Duration duration = Duration.ofNanos(Math.round(Math.min(seconds, LONGEST_SECONDS) * 1e9));
-    return duration.isZero() ? null : duration;
-  }
-
-  private static MalformedException noTimeLimit() {
-    return new MalformedException(
-        Reason.BAD_HEADER,
-        "header 'timelimit' is not [hard, soft], each a number of seconds or null");
-  }
-
-  /** Returns the count in a header, or 0 if there is no valid count. */
-  private static int count(Map<String, @Nullable Object> headers, String header) {
-    return headers.get(header) instanceof Number n ? Math.max(0, n.intValue()) : 0;
-  }
-
-  private @Nullable Instant timestamp(Map<String, @Nullable Object> headers, String header) {
-    Object value = headers.get(header);
-    if (value == null) {
-      return null;
-    }
-    try {
-      return Timestamps.parse(String.valueOf(value), zone);
-    } catch (DateTimeParseException e) {
-      throw new MalformedException(
-          Reason.BAD_HEADER,
-          "header '" + header + "' is not a timestamp, such as 2026-01-31T12:00:00+00:00");
-    }
   }
 }

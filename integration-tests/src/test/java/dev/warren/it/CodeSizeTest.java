@@ -47,8 +47,7 @@ class CodeSizeTest {
           Map.entry("Continuations", 320),
           Map.entry("Delivery", 400),
           Map.entry("Settlement", 405),
-          Map.entry("SlotConsumer", 480),
-          Map.entry("TaskFormat", 305));
+          Map.entry("SlotConsumer", 480));
 
   /** Longer methods: assembly, and tables of fields. */
   private static final Map<String, Integer> METHODS =
@@ -56,7 +55,6 @@ class CodeSizeTest {
           Map.entry("Chords#call", 45),
           Map.entry("ControlParts#assemble", 51),
           Map.entry("GroupResultsController#results", 45),
-          Map.entry("TaskFormat#write", 50),
           Map.entry("WorkerProperties#new", 65),
           Map.entry("WorkerRuntime#new", 75));
 
