@@ -40,8 +40,6 @@ class CodeSizeTest {
   /** Longer files: life cycles with many states, and entry points. To be split further. */
   private static final Map<String, Integer> FILES =
       Map.ofEntries(
-          Map.entry("Child", 440),
-          Map.entry("ChildPool", 420),
           Map.entry("Chords", 340),
           Map.entry("Consumers", 465),
           Map.entry("Continuations", 320),

@@ -8,7 +8,7 @@ final class ChildLostException extends Exception {
 
   private final String lastLines;
 
-  ChildLostException(Child.End end) {
+  ChildLostException(ChildProcess.End end) {
     super(end.how());
     this.lastLines = end.lastLines();
   }

@@ -1,10 +1,5 @@
 package dev.warren.worker.process;
 
-import dev.warren.rabbit.connection.Backoff;
-import dev.warren.rabbit.connection.Deadline;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -12,14 +7,11 @@ import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,33 +26,19 @@ import org.slf4j.LoggerFactory;
  *   <li><b>P2</b> A child that ends is replaced, whatever the reason for its end.
  *   <li><b>P3</b> A caller that waits for a child gets one, or an exception with the reason why
  *       none can be started.
- *   <li><b>P4</b> After failed starts, the pool backs off, up to {@link #LONGEST_PAUSE}. A child
- *       that was killed from outside during its start did not fail by itself. Only {@value
- *       #KILLS_OF_A_FAILURE} such kills in a row count as one failure.
  * </ol>
+ *
+ * <p>{@link ChildStarter} starts children, and {@link StartFailures} decides how soon (P4). {@link
+ * ChildRetirement} ends them.
  */
 final class ChildPool implements AutoCloseable {
 
-  /** The number of failed starts in a row after which the worker is not ready. */
-  private static final int NOT_READY = 5;
-
-  private static final int KILLS_OF_A_FAILURE = 5;
-  private static final Duration FIRST_PAUSE = Duration.ofMillis(200);
-  private static final Duration LONGEST_PAUSE = Duration.ofSeconds(30);
   private static final Duration CHECK = Duration.ofSeconds(1);
-  private static final Duration END_LIMIT = Duration.ofSeconds(5);
   private static final Logger log = LoggerFactory.getLogger(ChildPool.class);
 
-  /** Starts a child. */
-  @FunctionalInterface
-  interface Launcher {
-    Child launch() throws IOException;
-  }
-
   private final ChildSettings settings;
-  private final Launcher launcher;
-  private final ScheduledExecutorService timer;
-  private final Backoff backoff = new Backoff(FIRST_PAUSE, LONGEST_PAUSE);
+  private final ChildStarter starter;
+  private final ChildRetirement retirement;
 
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition changed = lock.newCondition();
@@ -69,22 +47,20 @@ final class ChildPool implements AutoCloseable {
   private final Deque<Child> idle = new ArrayDeque<>();
   private final Set<Child> all = new HashSet<>(); // ready ones
   private final Set<Child> leaving = new HashSet<>(); // because the limit has fallen
+  private final StartFailures failures = new StartFailures();
   private int most;
   private int starting;
-  private int failures; // in a row
-  private int failed; // ever
-  private int killed; // while they started, in a row
-  private String lastFailure = "";
   private boolean closed;
 
   /**
    * @param timer kills and starts children, which takes some milliseconds
    */
-  ChildPool(ChildSettings settings, Launcher launcher, ScheduledExecutorService timer) {
+  ChildPool(
+      ChildSettings settings, ChildStarter.Launcher launcher, ScheduledExecutorService timer) {
     this.settings = settings;
     this.most = settings.most();
-    this.launcher = launcher;
-    this.timer = timer;
+    this.starter = new ChildStarter(launcher, settings.startTimeout(), timer);
+    this.retirement = new ChildRetirement(settings, timer);
     timer.scheduleWithFixedDelay(
         this::check, CHECK.toMillis(), CHECK.toMillis(), TimeUnit.MILLISECONDS);
   }
@@ -104,7 +80,7 @@ final class ChildPool implements AutoCloseable {
     } finally {
       lock.unlock();
     }
-    unwanted.forEach(this::retire);
+    unwanted.forEach(retirement::retire);
   }
 
   private boolean isOneTooMany() {
@@ -118,7 +94,7 @@ final class ChildPool implements AutoCloseable {
 
   /** Whether children can be started, judging by the last starts. */
   boolean isReady() {
-    return locked(() -> failures < NOT_READY);
+    return locked(failures::isReady);
   }
 
   /** The number of children that run a task or can take one. */
@@ -135,15 +111,15 @@ final class ChildPool implements AutoCloseable {
   Child take() throws InterruptedException, ChildStartException {
     lock.lockInterruptibly();
     try {
-      int failedBefore = failed;
+      int failedBefore = failures.total();
       while (true) {
         Child child = idle.pollLast(); // the child that was used last is the warmest
         if (child != null && !child.isOver()) {
           return child;
         }
         if (child == null) {
-          if (failed != failedBefore) {
-            throw new ChildStartException(lastFailure);
+          if (failures.total() != failedBefore) {
+            throw new ChildStartException(failures.last());
           }
           if (closed) {
             throw new ChildStartException("the worker stops");
@@ -162,10 +138,10 @@ final class ChildPool implements AutoCloseable {
     if (child.isOver()) {
       return; // the pool replaces the child once its end is noticed
     }
-    String why = whyNoMore(child);
+    String why = retirement.reason(child);
     if (why != null) {
       log.info("{} is replaced: {}", child, why);
-      retire(child);
+      retirement.retire(child);
       return;
     }
     boolean isUnwanted;
@@ -180,45 +156,8 @@ final class ChildPool implements AutoCloseable {
       lock.unlock();
     }
     if (isUnwanted) {
-      retire(child);
+      retirement.retire(child);
     }
-  }
-
-  private @Nullable String whyNoMore(Child child) {
-    if (settings.maxTasks() != null && child.tasks() >= settings.maxTasks()) {
-      return "it has run " + child.tasks() + " tasks";
-    }
-    if (settings.maxAge() != null && child.age().compareTo(settings.maxAge()) >= 0) {
-      return "it is older than " + settings.maxAge();
-    }
-    if (settings.maxMemory() != null) {
-      long resident = residentBytes(child.pid());
-      if (resident > settings.maxMemory()) {
-        return "it has %d MB of memory, more than %d"
-            .formatted(resident >> 20, settings.maxMemory() >> 20);
-      }
-    }
-    return null;
-  }
-
-  /** The resident memory of a process; 0 if unknown. */
-  private static long residentBytes(long pid) {
-    try {
-      for (String line : Files.readAllLines(Path.of("/proc/" + pid + "/status"))) {
-        if (line.startsWith("VmRSS:")) {
-          return Long.parseLong(line.replaceAll("\\D", "")) << 10;
-        }
-      }
-    } catch (IOException e) {
-      log.debug("the memory of process {} cannot be seen", pid, e);
-    }
-    return 0;
-  }
-
-  /** Ends an idle child gracefully, and kills it after a timeout. */
-  private void retire(Child child) {
-    child.end();
-    later(() -> child.kill("it did not end in time"), END_LIMIT.toMillis());
   }
 
   // --- starts ------------------------------------------------------------------------------------
@@ -230,49 +169,13 @@ final class ChildPool implements AutoCloseable {
   private void startOneMore() {
     if (!closed && all.size() + starting < most) {
       starting++;
-      later(this::start, pause());
+      starter.startIn(failures.pauseMillis(), this::isReady, this::notReady);
     }
   }
 
-  private long pause() {
-    if (failures == 0) {
-      return killed == 0 ? 0 : FIRST_PAUSE.toMillis();
-    }
-    return backoff.after(failures).toMillis();
-  }
-
-  private void start() {
-    Child child;
-    try {
-      child = launcher.launch();
-    } catch (IOException | RuntimeException e) {
-      startFailed("a child could not be started: " + e.getMessage());
-      return;
-    }
-    long limit = settings.startTimeout().toMillis();
-    later(
-        () -> {
-          if (!child.ready().isDone()) {
-            child.kill("it did not take tasks within " + settings.startTimeout());
-          }
-        },
-        limit);
-    child
-        .ready()
-        .whenComplete(
-            (ready, failure) -> {
-              if (failure == null) {
-                isReady(child);
-              } else {
-                notReady(failure);
-              }
-            });
-  }
-
-  private void notReady(Throwable failure) {
-    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-    String why = String.valueOf(cause == null ? failure.getMessage() : cause.getMessage());
-    if (cause instanceof ChildStartException start && start.isKilled() && isOneMoreKill()) {
+  private void notReady(ChildStartException failure) {
+    String why = String.valueOf(failure.getMessage());
+    if (failure.isKilled() && isOneMoreKill()) {
       log.warn("a child was killed while it started, and is replaced: {}", why);
     } else {
       startFailed(why);
@@ -286,8 +189,7 @@ final class ChildPool implements AutoCloseable {
   private boolean isOneMoreKill() {
     lock.lock();
     try {
-      killed++;
-      if (killed % KILLS_OF_A_FAILURE == 0) {
+      if (!failures.tolerateKill()) {
         return false;
       }
       starting--;
@@ -304,8 +206,7 @@ final class ChildPool implements AutoCloseable {
     lock.lock();
     try {
       starting--;
-      failures = 0;
-      killed = 0;
+      failures.reset();
       unwanted = closed;
       if (!unwanted) {
         all.add(child);
@@ -326,9 +227,7 @@ final class ChildPool implements AutoCloseable {
     lock.lock();
     try {
       starting--;
-      failures++;
-      failed++;
-      lastFailure = why;
+      failures.add(why);
       changed.signalAll();
     } finally {
       lock.unlock();
@@ -336,7 +235,7 @@ final class ChildPool implements AutoCloseable {
     log.warn("a child did not start: {}", why);
   }
 
-  private void isOver(Child child, Child.End how) {
+  private void isOver(Child child, ChildProcess.End how) {
     lock.lock();
     try {
       all.remove(child);
@@ -355,13 +254,10 @@ final class ChildPool implements AutoCloseable {
   private void check() {
     List<Child> now = locked(() -> List.copyOf(all));
     now.forEach(child -> child.check(settings.silence()));
-    if (settings.maxAge() == null) {
-      return;
-    }
     for (Child child : now) {
-      if (child.age().compareTo(settings.maxAge()) >= 0 && locked(() -> idle.remove(child))) {
+      if (retirement.isTooOld(child) && locked(() -> idle.remove(child))) {
         log.info("{} is replaced: it is older than {}", child, settings.maxAge());
-        retire(child);
+        retirement.retire(child);
       }
     }
   }
@@ -372,14 +268,6 @@ final class ChildPool implements AutoCloseable {
       return look.get();
     } finally {
       lock.unlock();
-    }
-  }
-
-  private void later(Runnable work, long millis) {
-    try {
-      timer.schedule(work, millis, TimeUnit.MILLISECONDS);
-    } catch (RejectedExecutionException e) {
-      log.debug("the worker has stopped");
     }
   }
 
@@ -401,14 +289,6 @@ final class ChildPool implements AutoCloseable {
     } finally {
       lock.unlock();
     }
-    busy.forEach(child -> child.kill("the worker stops"));
-    free.forEach(Child::end);
-    Deadline deadline = Deadline.in(END_LIMIT);
-    for (Child child : free) {
-      if (!child.awaitOver(deadline.left())) {
-        child.kill("it did not end in time");
-      }
-    }
-    busy.forEach(child -> child.awaitOver(END_LIMIT));
+    retirement.endAll(free, busy);
   }
 }

@@ -116,7 +116,7 @@ class ChildPoolTest {
 
   // --- children ----------------------------------------------------------------------------------
 
-  private ChildPool pool(ChildPool.Launcher launcher) {
+  private ChildPool pool(ChildStarter.Launcher launcher) {
     ChildSettings settings =
         new ChildSettings(
             1,

@@ -1,0 +1,87 @@
+package dev.warren.worker.process;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Starts children in the background, and kills a child that is not ready in time. Thread-safe. */
+final class ChildStarter {
+
+  private static final Logger log = LoggerFactory.getLogger(ChildStarter.class);
+
+  /** Starts a child. */
+  @FunctionalInterface
+  interface Launcher {
+    Child launch() throws IOException;
+  }
+
+  private final Launcher launcher;
+  private final Duration timeout;
+  private final ScheduledExecutorService timer;
+
+  /**
+   * @param timeout how long a child may take to become ready
+   * @param timer starts and kills the children
+   */
+  ChildStarter(Launcher launcher, Duration timeout, ScheduledExecutorService timer) {
+    this.launcher = launcher;
+    this.timeout = timeout;
+    this.timer = timer;
+  }
+
+  /**
+   * Starts a child after a pause. Calls one of the callbacks on another thread, unless the timer is
+   * shut down. Never blocks.
+   */
+  void startIn(long millis, Consumer<Child> onReady, Consumer<ChildStartException> onFailure) {
+    later(() -> start(onReady, onFailure), millis);
+  }
+
+  private void start(Consumer<Child> onReady, Consumer<ChildStartException> onFailure) {
+    Child child;
+    try {
+      child = launcher.launch();
+    } catch (IOException | RuntimeException e) {
+      onFailure.accept(new ChildStartException("a child could not be started: " + e.getMessage()));
+      return;
+    }
+    later(
+        () -> {
+          if (!child.ready().isDone()) {
+            child.kill("it did not take tasks within " + timeout);
+          }
+        },
+        timeout.toMillis());
+    child
+        .ready()
+        .whenComplete(
+            (ready, failure) -> {
+              if (failure == null) {
+                onReady.accept(child);
+              } else {
+                onFailure.accept(unwrap(failure));
+              }
+            });
+  }
+
+  private static ChildStartException unwrap(Throwable failure) {
+    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    return cause instanceof ChildStartException start
+        ? start
+        : new ChildStartException(String.valueOf((cause == null ? failure : cause).getMessage()));
+  }
+
+  private void later(Runnable work, long millis) {
+    try {
+      timer.schedule(work, millis, TimeUnit.MILLISECONDS);
+    } catch (RejectedExecutionException e) {
+      log.debug("the worker has stopped");
+    }
+  }
+}
