@@ -91,10 +91,12 @@ class SubmissionTest {
     "UNKNOWN,              false, true,  false, OutcomeUnknownException",
     "UNKNOWN FULL ACCEPTED,false, true,  true,  accepted",
     "UNKNOWN UNROUTABLE,   false, false, true,  OutcomeUnknownException",
-    "AWAY ACCEPTED,        false, true,  true,  accepted",
-    "AWAY,                 false, true,  false, BrokerUnavailableException",
+    "CLOSED ACCEPTED,      false, true,  true,  accepted",
+    "CLOSED,               false, true,  false, BrokerUnavailableException",
     "BLOCKED ACCEPTED,     false, true,  true,  accepted",
     "BLOCKED,              true,  true,  false, BrokerUnavailableException",
+    "NOT_WRITTEN ACCEPTED, false, true,  true,  accepted",
+    "NOT_WRITTEN,          true,  true,  false, BrokerUnavailableException",
     "TOO_LARGE,            true,  true,  true,  EncodingException",
     "REFUSED,              true,  true,  true,  AccessRefusedException",
     "BROKEN,               true,  true,  true,  WarrenException",
@@ -135,7 +137,7 @@ class SubmissionTest {
   void aTaskThatWasCancelledMeanwhileIsNotPublishedAgain() {
     when(broker.settings())
         .thenReturn(WarrenSettings.defaults().withPublishTimeout(Duration.ofDays(1)));
-    when(sender.send(anyString(), any(WireMessage.class))).thenReturn(Answers.of("AWAY"));
+    when(sender.send(anyString(), any(WireMessage.class))).thenReturn(Answers.of("CLOSED"));
     submission(false, true).publish();
 
     handle.cancel();
@@ -149,7 +151,7 @@ class SubmissionTest {
     when(timer.schedule(any(Runnable.class), anyLong(), any()))
         .thenThrow(new RejectedExecutionException());
 
-    submit("AWAY", false, true, Duration.ofDays(1));
+    submit("CLOSED", false, true, Duration.ofDays(1));
 
     assertThat(end()).isEqualTo(PoolClosedException.class.getSimpleName());
   }

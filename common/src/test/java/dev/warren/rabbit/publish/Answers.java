@@ -14,7 +14,8 @@ public final class Answers {
   private final Deque<String> coming;
 
   /**
-   * @param names of outcomes, or AWAY, BLOCKED, TOO_LARGE, REFUSED, BROKEN; with blanks between
+   * @param names of outcomes, or CLOSED, NOT_WRITTEN, BLOCKED, TOO_LARGE, REFUSED, BROKEN; with
+   *     blanks between
    */
   public Answers(String names) {
     this.coming = new ArrayDeque<>(List.of(names.split(" ")));
@@ -28,7 +29,8 @@ public final class Answers {
   /** One answer. */
   public static CompletableFuture<PublishOutcome> of(String name) {
     return switch (name) {
-      case "AWAY" -> CompletableFuture.failedFuture(new BrokerUnavailableException("away", false));
+      case "CLOSED", "NOT_WRITTEN" ->
+          CompletableFuture.failedFuture(new BrokerUnavailableException(name, false));
       case "BLOCKED" ->
           CompletableFuture.failedFuture(new BrokerUnavailableException("blocked", true));
       case "TOO_LARGE" -> CompletableFuture.failedFuture(new EncodingException("too large", null));

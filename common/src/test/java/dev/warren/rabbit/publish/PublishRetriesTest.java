@@ -34,9 +34,10 @@ class PublishRetriesTest {
     "UNKNOWN FULL,       true,  true,  again,                   again",
     "UNKNOWN UNROUTABLE, false, true,  again,                   OutcomeUnknownException",
     "UNKNOWN UNROUTABLE, false, false, OutcomeUnknownException, OutcomeUnknownException",
-    "UNKNOWN AWAY,       false, true,  again,                   OutcomeUnknownException",
-    "AWAY,               true,  true,  again,                   BrokerUnavailableException",
+    "UNKNOWN CLOSED,     false, true,  again,                   OutcomeUnknownException",
+    "CLOSED,             true,  true,  again,                   BrokerUnavailableException",
     "BLOCKED,            true,  true,  again,                   BrokerUnavailableException",
+    "NOT_WRITTEN,        true,  true,  again,                   BrokerUnavailableException",
     "TOO_LARGE,          true,  true,  EncodingException,       EncodingException",
     "REFUSED,            true,  true,  AccessRefusedException,  AccessRefusedException",
     "BROKEN,             true,  true,  IllegalStateException,   IllegalStateException",
@@ -49,7 +50,7 @@ class PublishRetriesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"FULL, again", "UNKNOWN, again", "AWAY, again", "UNKNOWN UNROUTABLE, again"})
+  @CsvSource({"FULL, again", "UNKNOWN, again", "CLOSED, again", "UNKNOWN UNROUTABLE, again"})
   void withoutATimeoutOnlyAMessageThatCannotBeWrittenFails(String answers, String follows) {
     assertThat(last(answers, retries(true, true, null), Duration.ofDays(365))).isEqualTo(follows);
     assertThat(last("TOO_LARGE", retries(true, true, null), Duration.ZERO))
@@ -64,7 +65,7 @@ class PublishRetriesTest {
 
     now.addAndGet(TIMEOUT.toNanos() - 1);
 
-    assertThat(follows("AWAY", retries)).isEqualTo("again");
+    assertThat(follows("CLOSED", retries)).isEqualTo("again");
   }
 
   @Test
