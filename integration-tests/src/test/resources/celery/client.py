@@ -150,7 +150,7 @@ def floats_that_are_no_numbers_or_infinite():
 
 @case
 def dates():
-    """a datetime arrives as a moment"""
+    """a datetime arrives as a timestamp"""
     moment = datetime.datetime(2026, 1, 2, 3, 4, 5, tzinfo=datetime.timezone.utc)
     args = [moment, str(uuid.UUID(int=7)), 1.5, base64.b64encode(b"hi").decode()]
     assert get(app.send_task("t.typed", args=args))[0] == "2026-01-02T03:04:05Z"
@@ -180,7 +180,7 @@ def eta():
 
 
 @case
-def naive_moments():
+def naive_timestamps():
     """an eta and an expires without an offset are in UTC, unless the worker has another time zone"""
     soon = datetime.datetime.utcnow() + datetime.timedelta(seconds=1)
     late = soon + datetime.timedelta(seconds=60)

@@ -100,8 +100,8 @@ public final class ControlFormat {
 
   private static @Nullable Instant expires(@Nullable Object header) {
     double seconds = header instanceof Number number ? number.doubleValue() : 0;
-    boolean isMoment = seconds > 0 && seconds < LATEST;
-    return isMoment ? Instant.ofEpochMilli((long) (seconds * 1_000)) : null;
+    boolean isTimestamp = seconds > 0 && seconds < LATEST;
+    return isTimestamp ? Instant.ofEpochMilli((long) (seconds * 1_000)) : null;
   }
 
   private static boolean isNone(JsonNode node) {

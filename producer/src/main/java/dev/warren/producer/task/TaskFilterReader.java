@@ -226,14 +226,14 @@ public final class TaskFilterReader {
   private @Nullable Value time(String text) {
     Matcher limit = LIMIT.matcher(text);
     if (!limit.matches()) {
-      return range(text, this::moment, TaskFilter.Time::new);
+      return range(text, this::ageOrTimestamp, TaskFilter.Time::new);
     }
     boolean isAge = duration(limit.group(2)) != null; // younger means later
-    Instant moment = moment(limit.group(2));
-    return moment == null ? null : new TaskFilter.Time(limit.group(1).equals(">") != isAge, moment);
+    Instant bound = ageOrTimestamp(limit.group(2));
+    return bound == null ? null : new TaskFilter.Time(limit.group(1).equals(">") != isAge, bound);
   }
 
-  private @Nullable Instant moment(String text) {
+  private @Nullable Instant ageOrTimestamp(String text) {
     Duration age = duration(text);
     return age == null ? timestamp(text) : now.minus(age);
   }
