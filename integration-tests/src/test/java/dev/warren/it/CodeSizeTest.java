@@ -37,25 +37,10 @@ class CodeSizeTest {
   private static final int LINES_OF_A_METHOD = 40;
   private static final int PARAMETERS = 8;
 
-  /** Longer files: life cycles with many states, and entry points. To be split further. */
-  private static final Map<String, Integer> FILES =
-      Map.ofEntries(
-          Map.entry("Broker", 340),
-          Map.entry("Child", 440),
-          Map.entry("ChildPool", 420),
-          Map.entry("DelayQueues", 320),
-          Map.entry("DelayedMessages", 330),
-          Map.entry("LostTaskDetector", 360),
-          Map.entry("RabbitWorkerPool", 325),
-          Map.entry("TaskFormat", 305));
-
   /** Longer methods: assembly, and tables of fields. */
   private static final Map<String, Integer> METHODS =
       Map.ofEntries(
-          Map.entry("DelayedMessages#published", 45),
-          Map.entry("GroupResultsController#results", 45),
-          Map.entry("TaskFormat#write", 50),
-          Map.entry("WorkerProperties#new", 65));
+          Map.entry("GroupResultsController#results", 45), Map.entry("WorkerProperties#new", 65));
 
   /** Longer parameter lists: records that mirror a message or a row. Settings are exempt. */
   private static final Map<String, Integer> PARAMETER_LISTS =
@@ -81,7 +66,7 @@ class CodeSizeTest {
   void nothingIsLongerThanWhatIsListed() throws IOException {
     measure();
 
-    assertThatOnly(FILES, files, "lines of files");
+    assertThatOnly(Map.of(), files, "lines of files");
     assertThatOnly(METHODS, methods, "lines of methods");
     assertThatOnly(PARAMETER_LISTS, parameters, "parameters");
   }

@@ -13,7 +13,7 @@ import dev.warren.rabbit.connection.BrokerLink;
 import dev.warren.rabbit.connection.ChannelErrors;
 import dev.warren.rabbit.connection.Channels;
 import dev.warren.rabbit.connection.Deadline;
-import dev.warren.rabbit.connection.Reason;
+import dev.warren.rabbit.connection.ErrorText;
 import dev.warren.rabbit.connection.Threads;
 import dev.warren.rabbit.publish.DelayLevels;
 import dev.warren.rabbit.publish.DelayQueues;
@@ -87,7 +87,8 @@ public final class DelayMover implements AutoCloseable {
   /** Waits for the broker. */
   private final ScheduledExecutorService upkeep = Threads.scheduler("warren-delays-upkeep");
 
-  private final DelayedMessages messages;
+  private final DelayedMessages messages = new DelayedMessages();
+  private final DelayForwarder forwarder;
   private volatile @Nullable Channel channel; // written by upkeep
   private volatile boolean stopping;
   private final AtomicBoolean closed = new AtomicBoolean();
@@ -113,7 +114,8 @@ public final class DelayMover implements AutoCloseable {
       Predicate<String> isRevoked,
       Consumer<String> released) {
     this.broker = broker;
-    this.messages = new DelayedMessages(broker, clock, longestHold, isRevoked, released, timer);
+    this.forwarder =
+        new DelayForwarder(messages, broker, clock, longestHold, isRevoked, released, timer);
   }
 
   /** Starts on this and each later connection. Never blocks. */
@@ -142,7 +144,7 @@ public final class DelayMover implements AutoCloseable {
 
   /** Sends the messages of revoked tasks on at once. */
   public void revoked(Collection<String> ids) {
-    messages.revoked(ids);
+    forwarder.revoked(ids);
   }
 
   /**
@@ -155,7 +157,7 @@ public final class DelayMover implements AutoCloseable {
       return;
     }
     stopping = true;
-    messages.stop();
+    forwarder.stop();
     broker.delays().onDeclared(null);
     broker.consuming().forget(opener);
     Deadline deadline = Deadline.in(STOP_TIMEOUT);
@@ -183,7 +185,7 @@ public final class DelayMover implements AutoCloseable {
             try {
               action.run();
             } catch (Throwable e) {
-              tell("Failed to open the delay levels; trying again: " + Reason.of(e));
+              tell("Failed to open the delay levels; trying again: " + ErrorText.of(e));
               again();
             }
           });
@@ -218,7 +220,7 @@ public final class DelayMover implements AutoCloseable {
       tell(
           "This worker's user may not read warren.delay.*; delayed tasks need a worker whose user"
               + " may: "
-              + Reason.of(e));
+              + ErrorText.of(e));
     }
   }
 
@@ -256,7 +258,7 @@ public final class DelayMover implements AutoCloseable {
     @Override
     public void handleDelivery(
         String consumerTag, Envelope envelope, BasicProperties properties, byte[] body) {
-      messages.arrived(getChannel(), level, envelope.getDeliveryTag(), properties, body);
+      forwarder.arrived(getChannel(), level, envelope.getDeliveryTag(), properties, body);
     }
 
     /** A level was deleted, or its node is gone: all of them are opened again. */
@@ -286,7 +288,7 @@ public final class DelayMover implements AutoCloseable {
     try {
       new StrandedDelays(broker, () -> stopping).sendOn(broker.consuming().connection());
     } catch (IOException | TimeoutException | RuntimeException e) {
-      log.debug("{} is not looked at: {}", DelayQueues.DEAD, Reason.of(e));
+      log.debug("{} is not looked at: {}", DelayQueues.DEAD, ErrorText.of(e));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

@@ -3,7 +3,7 @@ package dev.warren.worker.settle;
 import dev.warren.WarrenException.AccessRefusedException;
 import dev.warren.WarrenException.EncodingException;
 import dev.warren.rabbit.Broker;
-import dev.warren.rabbit.connection.Reason;
+import dev.warren.rabbit.connection.ErrorText;
 import dev.warren.telemetry.WarrenTelemetry;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.TaskMessage;
@@ -233,7 +233,7 @@ public final class Continuations {
    * later steps.
    */
   private CompletableFuture<Void> notSent(Delivery delivery, TaskMessage task, Throwable failure) {
-    String why = Reason.of(failure);
+    String why = ErrorText.of(failure);
     log.warn("task {} {} cannot follow: {}", task.task(), task.id(), why);
     return foundNoRoom(delivery, task, why);
   }

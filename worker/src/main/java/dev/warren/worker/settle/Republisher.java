@@ -4,7 +4,7 @@ import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.WarrenException.AccessRefusedException;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.connection.Deadline;
-import dev.warren.rabbit.connection.Reason;
+import dev.warren.rabbit.connection.ErrorText;
 import dev.warren.rabbit.connection.Topology;
 import dev.warren.rabbit.publish.PublishOutcome;
 import dev.warren.wire.WireFormat;
@@ -112,7 +112,7 @@ public final class Republisher {
         .exceptionallyCompose(
             failure -> {
               log.error(
-                  "Failed to delay a task; checking it again every 2 s: {}", Reason.of(failure));
+                  "Failed to delay a task; checking it again every 2 s: {}", ErrorText.of(failure));
               return keep(delivery, Topology.delay(delivery.queue()), headers);
             });
   }

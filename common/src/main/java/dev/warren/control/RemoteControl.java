@@ -2,7 +2,7 @@ package dev.warren.control;
 
 import dev.warren.WarrenException.BrokerUnavailableException;
 import dev.warren.rabbit.Broker;
-import dev.warren.rabbit.connection.Reason;
+import dev.warren.rabbit.connection.ErrorText;
 import dev.warren.rabbit.reply.ReplyListener;
 import dev.warren.wire.ReplyMessage;
 import dev.warren.wire.WireFormat;
@@ -29,9 +29,9 @@ import tools.jackson.databind.JsonNode;
  *
  * <p>The first call blocks until the queue for the answers exists. Later calls do not block.
  */
-public final class WorkerCommands implements AutoCloseable {
+public final class RemoteControl implements AutoCloseable {
 
-  private static final Logger log = LoggerFactory.getLogger(WorkerCommands.class);
+  private static final Logger log = LoggerFactory.getLogger(RemoteControl.class);
 
   /** The largest number of answers to one command; further answers are ignored. */
   private static final int MOST_ANSWERS = 20_000;
@@ -48,7 +48,7 @@ public final class WorkerCommands implements AutoCloseable {
   private @Nullable ReplyListener replies; // guarded by this
 
   /** Creates the object; nothing is sent yet. */
-  public WorkerCommands(Broker broker, WireFormat wire, ControlSender control) {
+  public RemoteControl(Broker broker, WireFormat wire, ControlSender control) {
     this.broker = broker;
     this.wire = wire;
     this.control = control;
@@ -160,7 +160,7 @@ public final class WorkerCommands implements AutoCloseable {
 
   private static BrokerUnavailableException notSent(Throwable failure) {
     return new BrokerUnavailableException(
-        "the workers were not asked: " + Reason.of(failure), failure);
+        "the workers were not asked: " + ErrorText.of(failure), failure);
   }
 
   private synchronized String replyQueue() {
