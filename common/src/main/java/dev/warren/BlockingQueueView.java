@@ -103,7 +103,7 @@ final class BlockingQueueView<T> extends AbstractQueue<T> implements BlockingQue
 
   private static UnsupportedOperationException unsupported() {
     return new UnsupportedOperationException(
-        "a queue on a broker shows no item that was not taken; use take, poll or drainTo");
+        "a queue on a broker cannot show an item without taking it; use take, poll or drainTo");
   }
 
   private static Duration duration(long timeout, TimeUnit unit) {

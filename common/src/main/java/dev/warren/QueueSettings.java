@@ -42,7 +42,7 @@ public record QueueSettings(
     }
     if (maxPriority != null && type == QueueType.QUORUM) {
       throw new IllegalArgumentException(
-          "max-priority is for classic queues only; leave it away, or type: quorum");
+          "max-priority is for classic queues only; remove it, or remove type: quorum");
     }
     if (expiry != null && expiry.compareTo(SHORTEST_EXPIRY) < 0) {
       throw new IllegalArgumentException("expiry must be at least a second: " + expiry);

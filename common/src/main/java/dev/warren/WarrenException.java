@@ -84,7 +84,7 @@ public class WarrenException extends RuntimeException {
     /** Creates an exception for a queue, after attempts for {@code tried}. */
     public OutcomeUnknownException(String queue, Duration tried) {
       super(
-          "the broker did not say within %s whether it took the message for queue '%s': it may be there or not"
+          "the broker did not report within %s whether it took the message for queue '%s': it may be there or not"
               .formatted(tried, queue));
     }
   }

@@ -69,7 +69,7 @@ final class PoolExecutorService implements ExecutorService {
 
   private static RejectedExecutionException cannotTravel(@Nullable Object work) {
     return new RejectedExecutionException(
-        "only a TaskCall, as TASK.with(arguments), can run on a worker; this cannot travel there: "
+        "only a TaskCall, as TASK.with(arguments), can run on a worker; this object cannot be sent: "
             + work);
   }
 

@@ -149,8 +149,7 @@ public final class RabbitWarren implements Warren, ClientContext {
     }
     if (Boolean.getBoolean(ProcessOrders.STARTING)) {
       throw new ConfigurationException(
-          "a process of a pool makes a pool while it starts, which would never end; what is named in"
-              + " ProcessPoolSettings.running(...) must only have tasks, and no code that uses them",
+          "a process of a pool creates a pool while it starts, which would never end; the classes in ProcessPoolSettings.running(...) must only have tasks, and no code that uses them",
           null);
     }
     String queue = Topology.newPoolQueue();

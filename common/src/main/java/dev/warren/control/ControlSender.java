@@ -106,7 +106,7 @@ public final class ControlSender implements AutoCloseable {
         .whenComplete(
             (done, failure) -> {
               if (failure != null) {
-                log.debug("revocations are not in the stream", failure);
+                log.debug("Failed to write revocations to their stream", failure);
               }
             });
     publisher
@@ -144,10 +144,11 @@ public final class ControlSender implements AutoCloseable {
         Topology.declareRevocations(broker.consuming().connection());
         isDeclared = true;
       } catch (IOException | TimeoutException | BrokerUnavailableException e) {
-        log.debug("the stream of revocations is not made yet: {}", e.toString());
+        log.debug(
+            "Failed to declare the stream of revocations; trying again later: {}", e.toString());
       } catch (WarrenException e) {
         isDeclared = true;
-        log.debug("the stream of revocations is not made here: {}", e.toString());
+        log.debug("This user may not declare the stream of revocations: {}", e.toString());
       }
     }
   }

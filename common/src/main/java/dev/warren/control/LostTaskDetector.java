@@ -113,12 +113,12 @@ public final class LostTaskDetector implements AutoCloseable {
   private static final class Nobody implements ReplyListener.Handler {
     @Override
     public void onReply(ReplyMessage reply) {
-      log.debug("the answer to a probe came late");
+      log.debug("The answer to a probe came too late; ignored");
     }
 
     @Override
     public void onRepliesLost(String queue, String why) {
-      log.debug("answers of workers are lost: {}", why);
+      log.debug("Lost the answers of workers: {}", why);
     }
   }
 

@@ -93,11 +93,11 @@ final class LostTaskRounds {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (WarrenException e) {
-      log.debug("no search for lost tasks: {}", e.getMessage());
+      log.debug("Skipped a search for lost tasks: {}", e.getMessage());
       searches.values().forEach(LostTaskSearch::forgetMisses);
     } catch (Throwable e) {
       if (!failed) {
-        log.error("the search for lost tasks failed; it continues", e);
+        log.error("Failed to search for lost tasks; trying again later", e);
         failed = true;
       }
       searches.values().forEach(LostTaskSearch::forgetMisses);
@@ -155,7 +155,7 @@ final class LostTaskRounds {
     try {
       return broker.look(queue);
     } catch (BrokerUnavailableException e) { // for instance because its node is down
-      log.debug("no search for lost tasks: {}", e.getMessage());
+      log.debug("Skipped a search for lost tasks: {}", e.getMessage());
       return null;
     }
   }
@@ -199,7 +199,7 @@ final class LostTaskRounds {
         .thenRun(call::heard)
         .exceptionally(
             failure -> {
-              log.debug("the workers were not asked for tasks: {}", failure.toString());
+              log.debug("Failed to ask the workers for their tasks: {}", failure.toString());
               return null;
             });
   }
@@ -209,9 +209,9 @@ final class LostTaskRounds {
       CompletableFuture.allOf(all.toArray(CompletableFuture[]::new))
           .get(ANSWERS_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
     } catch (TimeoutException e) {
-      log.debug("not all is known after {}", ANSWERS_TIMEOUT);
+      log.debug("Some answers are missing after {}", ANSWERS_TIMEOUT);
     } catch (ExecutionException e) {
-      throw new IllegalStateException("these do not fail", e);
+      throw new IllegalStateException("these futures never fail", e);
     }
   }
 

@@ -51,12 +51,12 @@ public final class PauseLog {
               .send(WorkerTopology.PAUSES, wire.writeControl(command))
               .get(timeout.toMillis(), TimeUnit.MILLISECONDS);
     } catch (ExecutionException | TimeoutException e) {
-      throw new BrokerUnavailableException("the pause is not written: " + ErrorText.of(e), e);
+      throw new BrokerUnavailableException("failed to write the pause: " + ErrorText.of(e), e);
     }
     if (outcome != PublishOutcome.ACCEPTED) {
       isDeclared = false; // it may have been deleted
       throw new BrokerUnavailableException(
-          "the pause is not written: " + outcome, (Throwable) null);
+          "failed to write the pause: " + outcome, (Throwable) null);
     }
   }
 
@@ -68,9 +68,9 @@ public final class PauseLog {
     try {
       WorkerTopology.declarePauses(broker.consuming().connection());
     } catch (AccessRefusedException e) {
-      log.debug("the stream of pauses is not declared here", e);
+      log.debug("This user may not declare the stream of pauses", e);
     } catch (IOException | TimeoutException e) {
-      throw new BrokerUnavailableException("the stream of pauses is not declared", e);
+      throw new BrokerUnavailableException("failed to declare the stream of pauses", e);
     }
     isDeclared = true;
   }

@@ -160,7 +160,7 @@ public final class RemoteControl implements AutoCloseable {
 
   private static BrokerUnavailableException notSent(Throwable failure) {
     return new BrokerUnavailableException(
-        "the workers were not asked: " + ErrorText.of(failure), failure);
+        "failed to ask the workers: " + ErrorText.of(failure), failure);
   }
 
   private synchronized String replyQueue() {
@@ -178,7 +178,7 @@ public final class RemoteControl implements AutoCloseable {
   private final class Answers implements ReplyListener.Handler {
     @Override
     public void onReply(ReplyMessage reply) {
-      log.debug("a reply to a task came to the queue for answers");
+      log.debug("Dropped a reply to a task, which came to the queue for answers to commands");
     }
 
     @Override
@@ -191,7 +191,7 @@ public final class RemoteControl implements AutoCloseable {
 
     @Override
     public void onRepliesLost(String queue, String why) {
-      log.debug("answers of workers are lost: {}", why);
+      log.debug("Lost the answers of workers: {}", why);
     }
   }
 

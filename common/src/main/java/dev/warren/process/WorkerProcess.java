@@ -119,13 +119,14 @@ final class WorkerProcess {
       input.write((orders + "\n").getBytes(StandardCharsets.UTF_8));
       input.flush();
     } catch (IOException e) {
-      log.debug("{} took no orders", this, e); // it has ended; its last output says why
+      log.debug(
+          "Failed to send the settings to {}", this, e); // it has ended; its last output says why
     }
     try (Reader output =
         new InputStreamReader(process.getInputStream(), Charset.defaultCharset())) {
       last.readAll(output, this::heard);
     } catch (IOException e) {
-      log.debug("{}: its output ends", this, e);
+      log.debug("Failed to read the output of {}", this, e);
     } finally {
       outputEnd.complete(null);
     }

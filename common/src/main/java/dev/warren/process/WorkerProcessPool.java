@@ -182,7 +182,7 @@ public final class WorkerProcessPool {
     try {
       supervisor.execute(action);
     } catch (RejectedExecutionException e) {
-      log.debug("the pool's processes are gone already");
+      log.debug("The pool's processes have already ended");
     }
   }
 

@@ -129,7 +129,7 @@ final class HoldingItemConsumer<T> extends ItemConsumer<T> {
     stayMarked();
     if (!unsettled.isEmpty()) {
       log.warn(
-          "queue '{}': the channel is lost; {} items that were held go back and will come again",
+          "queue '{}': the channel is lost; the broker redelivers {} unacknowledged items",
           queue().name(),
           unsettled.size());
       unsettled.clear();
@@ -155,7 +155,8 @@ final class HoldingItemConsumer<T> extends ItemConsumer<T> {
       settle(delivery, true);
     } else {
       log.warn(
-          "Queue '{}': an item that is done was requeued before and comes again", queue().name());
+          "Queue '{}': a finished item was already requeued; the broker redelivers it",
+          queue().name());
     }
     return true;
   }

@@ -216,7 +216,7 @@ abstract class ItemConsumer<T> implements QueueChannel.Owner, AutoCloseable {
                 .formatted(dead, ErrorText.of(failure));
     taker.refuse(
         new EncodingException(
-            "an item of queue '%s' is no %s: %s; %s"
+            "an item of queue '%s' is not a %s: %s; %s"
                 .formatted(queue.name(), queue.type().toCanonical(), why.detail(), fate),
             failure));
   }

@@ -61,7 +61,7 @@ final class ItemDeadLetters {
 
   private static void mustBeAccepted(PublishOutcome outcome) {
     if (outcome != PublishOutcome.ACCEPTED) {
-      throw new WarrenException("the broker said " + outcome);
+      throw new WarrenException("the broker answered " + outcome);
     }
   }
 }

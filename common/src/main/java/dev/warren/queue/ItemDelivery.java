@@ -34,7 +34,7 @@ final class ItemDelivery {
     try {
       channel.basicAck(tag, false);
     } catch (IOException | RuntimeException e) {
-      log.warn("an item that was taken may come again: {}", ErrorText.of(e));
+      log.warn("Failed to acknowledge an item; the broker may redeliver it: {}", ErrorText.of(e));
     }
   }
 
@@ -43,7 +43,7 @@ final class ItemDelivery {
     try {
       channel.basicNack(tag, false, true);
     } catch (IOException | RuntimeException e) {
-      log.debug("the broker has the item back already: {}", ErrorText.of(e));
+      log.debug("Failed to requeue an item; the broker has already done so: {}", ErrorText.of(e));
     }
   }
 }

@@ -16,7 +16,7 @@ public record ItemQueue(String name, QueueSettings settings, JavaType type) {
   public ItemQueue {
     if (settings.maxPriority() != null) {
       throw new IllegalArgumentException(
-          "a queue of items has no priorities, only one of tasks: leave maxPriority away from '"
+          "only a task queue has priorities; remove maxPriority from the queue of items '"
               + name
               + "'");
     }

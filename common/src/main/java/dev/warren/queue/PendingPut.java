@@ -109,7 +109,7 @@ final class PendingPut {
       published = null;
       return outcome;
     } catch (TimeoutException e) {
-      throw new AssertionError("a wait without a limit", e);
+      throw new AssertionError("a wait without a limit has timed out", e);
     } catch (WarrenException e) {
       published = null;
       throw e;

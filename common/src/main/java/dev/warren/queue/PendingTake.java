@@ -109,7 +109,7 @@ final class PendingTake<T> implements PendingCall {
       return null;
     }
     throw new BrokerUnavailableException(
-        "the broker did not say within %s whether the queue is empty".formatted(brokerTimeout),
+        "the broker did not report within %s whether the queue is empty".formatted(brokerTimeout),
         null);
   }
 
@@ -118,7 +118,7 @@ final class PendingTake<T> implements PendingCall {
     try {
       return Waits.get(answer, Deadline.NEVER);
     } catch (TimeoutException e) {
-      throw new AssertionError("a wait without a limit", e);
+      throw new AssertionError("a wait without a limit has timed out", e);
     }
   }
 }

@@ -278,7 +278,7 @@ final class QueueChannel implements AutoCloseable {
         open.close(); // waits until the broker has seen the last ack
       }
     } catch (IOException | TimeoutException | RuntimeException e) {
-      log.debug("closing a channel: {}", ErrorText.of(e));
+      log.debug("Failed to close a channel: {}", ErrorText.of(e));
     } finally {
       ended.countDown();
       thread.shutdownNow();

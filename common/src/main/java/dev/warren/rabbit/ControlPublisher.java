@@ -84,7 +84,7 @@ public final class ControlPublisher implements AutoCloseable {
     Connection connection = link.connection();
     String blocked = link.blockedReason();
     if (blocked != null) {
-      throw new BrokerUnavailableException("the broker takes no messages: " + blocked, true);
+      throw new BrokerUnavailableException("the broker accepts no messages: " + blocked, true);
     }
     Channel open = channel;
     if (open == null || !open.isOpen() || open.getConnection() != connection) {

@@ -45,7 +45,7 @@ public final class EventPublisher {
     Connection connection = link.connection();
     String blocked = link.blockedReason();
     if (blocked != null) {
-      throw new BrokerUnavailableException("the broker takes no messages: " + blocked, true);
+      throw new BrokerUnavailableException("the broker accepts no messages: " + blocked, true);
     }
     Channel open = channel;
     if (open != null && open.getConnection() == connection) {

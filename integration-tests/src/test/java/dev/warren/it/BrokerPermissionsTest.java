@@ -180,7 +180,7 @@ class BrokerPermissionsTest {
   /** To declare is to be able to delete: this is left to who consumes the queue anyway. */
   @Test
   void theProducerTakesTheQueueAsTheWorkersDeclaredIt() {
-    assertThat(producer.log()).contains("'tasks' is not this user's to declare");
+    assertThat(producer.log()).contains("'tasks' may not be declared by this user");
   }
 
   /** It goes through all of the queues that a worker may write to but the dead-letter queues. */
@@ -314,7 +314,7 @@ class BrokerPermissionsTest {
 
   @Test
   void aWorkerTellsOfItself() {
-    assertThat(worker.log()).doesNotContain("events cannot be sent");
+    assertThat(worker.log()).doesNotContain("Failed to send events");
   }
 
   @Test
@@ -324,7 +324,7 @@ class BrokerPermissionsTest {
       assertThat(early.awaitExit()).isNotZero();
       assertThat(early.log())
           .contains("Warren does not start: ")
-          .contains("'undeclared', and it does not exist; start one who may first");
+          .contains("'undeclared', and it does not exist; start a worker first");
     }
   }
 

@@ -62,7 +62,7 @@ class LongTasksTest {
       result.get(Deadline.HEALED);
 
       assertThat(journal.begun()).hasSize(21).containsOnlyOnce("long");
-      assertThat(worker.log()).contains("its message is renewed");
+      assertThat(worker.log()).contains("Renewed the delivery of long-running task");
       assertThat(worker.log()).doesNotContain("a slot's channel was closed");
     }
     Deadline.await("nothing is left", Deadline.TASK, () -> warren.pool(queue).queue().isEmpty());
@@ -78,7 +78,7 @@ class LongTasksTest {
       Deadline.await(
           "it is renewed",
           Deadline.HEALED,
-          () -> (lost.log() + other.log()).contains("its message is renewed"));
+          () -> (lost.log() + other.log()).contains("Renewed the delivery of long-running task"));
       WorkerProcess holder = journal.begunBy(lost.pid()).isEmpty() ? other : lost;
 
       holder.kill9();

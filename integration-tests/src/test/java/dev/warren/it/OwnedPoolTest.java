@@ -400,7 +400,7 @@ class OwnedPoolTest {
 
     assertThatThrownBy(() -> pool.applyAsync(PID, 0).get(MANY_STARTS))
         .isInstanceOf(PoolBrokenException.class)
-        .hasMessageContaining("makes a pool while it starts");
+        .hasMessageContaining("creates a pool while it starts");
   }
 
   @Test

@@ -139,7 +139,7 @@ class PriorityTest {
       assertThatThrownBy(() -> warren.queue(queue, settings, new TypeReference<String>() {}))
           .isInstanceOf(IllegalArgumentException.class)
           .hasMessageContaining(queue)
-          .hasMessageContaining("no priorities");
+          .hasMessageContaining("only a task queue has priorities");
     }
   }
 

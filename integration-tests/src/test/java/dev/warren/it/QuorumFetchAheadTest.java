@@ -119,6 +119,6 @@ class QuorumFetchAheadTest {
   private static void assertLostNothing(EmbeddedWorker worker) {
     assertThat(worker.log().lines())
         .noneMatch(line -> line.contains("connection lost"))
-        .noneMatch(line -> line.contains("was with a worker that was lost"));
+        .noneMatch(line -> line.contains("lost its worker"));
   }
 }

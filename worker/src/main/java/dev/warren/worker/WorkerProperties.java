@@ -164,7 +164,7 @@ public record WorkerProperties(
   private void checkQueues() {
     if (queue != null && !queues.isEmpty()) {
       throw new IllegalArgumentException(
-          "warren.worker.queue and warren.worker.queues are both set; leave one away");
+          "warren.worker.queue and warren.worker.queues are both set; remove one of them");
     }
     if (concurrency * ConsumedQueue.parse(queues).size() > MOST_SLOTS) {
       throw new IllegalArgumentException(

@@ -60,7 +60,7 @@ class ConsumedQueueTest {
     assertThatThrownBy(
             () -> worker(Map.of("warren.worker.queue", "a", "warren.worker.queues", "a,b")))
         .rootCause()
-        .hasMessageContaining("both set; leave one away");
+        .hasMessageContaining("both set; remove one of them");
   }
 
   @Test

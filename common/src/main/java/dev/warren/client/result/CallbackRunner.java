@@ -98,7 +98,7 @@ public final class CallbackRunner implements AutoCloseable {
       try {
         callback.run();
       } catch (Throwable e) { // the user's code, on our thread
-        log.error("a callback failed; its handle completes nevertheless", e);
+        log.error("A callback failed; its handle still completes", e);
       } finally {
         current = null;
         limit.cancel(false);

@@ -119,7 +119,7 @@ public final class StreamResults<R> {
     try {
       outcomes = entry.outcomes().get(nanos, TimeUnit.NANOSECONDS).iterator();
     } catch (ExecutionException e) {
-      throw new IllegalStateException("outcomes are values, whatever they tell", e);
+      throw new IllegalStateException("the future of an outcome never fails", e);
     } catch (TimeoutException e) {
       throw new TimeoutException("no result in time; a later call may have one");
     }

@@ -89,7 +89,7 @@ public final class InputFeeders implements Executor {
       if (!mayRead.tryAcquire() && !mayRead.tryAcquire(Nanos.of(timeout), TimeUnit.NANOSECONDS)) {
         end.accept(
             new WarrenException(
-                "the inputs of %d maps and streams of this client are being read, and none came to its end in time; wait for results, or add workers"
+                "the inputs of %d maps and streams of this client are being read, and none ended in time; wait for results, or add workers"
                     .formatted(MOST_INPUTS)));
         return;
       }
@@ -105,7 +105,8 @@ public final class InputFeeders implements Executor {
               feeder.run();
             } catch (Throwable e) { // else the handle would never end
               log.error("Failed to read the input of a map, stream or chord", e);
-              end.accept(new WarrenException("it could not be submitted: " + ErrorText.of(e), e));
+              end.accept(
+                  new WarrenException("the input could not be submitted: " + ErrorText.of(e), e));
             } finally {
               mayRead.release();
             }

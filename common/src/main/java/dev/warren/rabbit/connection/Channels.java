@@ -74,7 +74,7 @@ public final class Channels {
       try {
         channel.abort();
       } catch (IOException | RuntimeException e) {
-        log.debug("aborting a channel: {}", e.toString());
+        log.debug("Failed to abort a channel: {}", e.toString());
       }
     }
   }

@@ -189,7 +189,8 @@ public final class FrameGuard implements FrameHandler {
       return frame;
     } catch (IOException | RuntimeException e) {
       log.warn(
-          "Failed to read the headers of a message; it goes on without them: {}", e.toString());
+          "Failed to read the headers of a message; it is delivered without them: {}",
+          e.toString());
       BasicProperties instead =
           withoutHeaders(payload).builder().headers(Map.of(WireFormat.UNREADABLE, payload)).build();
       byte[] replaced = instead.toFrame(frame.getChannel(), bodySize(payload)).getPayload();

@@ -51,7 +51,7 @@ final class QueueDeclaration {
         throw explain(queue, e);
       }
       // A producer may lack the right to declare the workers' queues, which includes deleting them.
-      log.info("queue '{}' is not this user's to declare: it is taken as it is", queue);
+      log.info("queue '{}' may not be declared by this user; using it as it is", queue);
     }
   }
 
@@ -76,13 +76,13 @@ final class QueueDeclaration {
     Matcher unequal = INEQUIVALENT.matcher(close.getReplyText());
     if (unequal.find()) {
       throw new TopologyMismatchException(
-          "queue '%s' exists with %s = %s, but the configuration asks for %s; if it is used for something else, choose another name; else change warren.queues.* or what the code asks for, or delete the queue once it is empty"
+          "queue '%s' exists with %s = %s, but the configuration asks for %s; if it is used for something else, choose another name; otherwise change warren.queues.* or the settings in the code, or delete the queue once it is empty"
               .formatted(
                   queue, unequal.group(1), shown(unequal.group(4)), shown(unequal.group(3))));
     }
     if (close.getReplyCode() == AMQP.ACCESS_REFUSED) {
       throw new AccessRefusedException(
-          "the broker does not let this user declare queue '%s', and it does not exist; start one who may first (workers declare task queues), or give this user the right: %s"
+          "the broker does not let this user declare queue '%s', and it does not exist; start a worker first, because workers declare task queues, or give this user the permission: %s"
               .formatted(queue, close.getReplyText()),
           e);
     }

@@ -196,7 +196,7 @@ public final class QueueInspection {
       throw e;
     } catch (IOException | TimeoutException | RuntimeException e) {
       throw new BrokerUnavailableException(
-          "the broker did not tell the size of queue '" + queue + "': " + ErrorText.of(e), e);
+          "the broker did not report the size of queue '" + queue + "': " + ErrorText.of(e), e);
     }
   }
 }

@@ -51,7 +51,7 @@ final class RequeuedCopies {
       }
       case FULL ->
           throw new BrokerUnavailableException(
-              "the broker takes no message into '%s'; it has a bound by a policy"
+              "the broker rejects messages for '%s', because a policy bounds that queue"
                   .formatted(Topology.due(queue)),
               (Throwable) null);
       case UNKNOWN ->

@@ -112,7 +112,7 @@ final class DelayForwarder {
           millis,
           TimeUnit.MILLISECONDS);
     } catch (RejectedExecutionException e) {
-      log.debug("The mover has stopped; the broker gives this message to another one");
+      log.debug("The mover has stopped; the broker redelivers this message to another worker");
     }
   }
 
@@ -198,7 +198,7 @@ final class DelayForwarder {
         later(one, AFTER_FAILURE.toMillis(), true);
       }
     } catch (RuntimeException e) {
-      log.error("Failed to settle a delayed message; the broker delivers it again", e);
+      log.error("Failed to settle a delayed message; the broker redelivers it", e);
       one.movesNoMore();
     }
   }

@@ -288,7 +288,7 @@ public final class DelayMover implements AutoCloseable {
     try {
       new StrandedDelays(broker, () -> stopping).sendOn(broker.consuming().connection());
     } catch (IOException | TimeoutException | RuntimeException e) {
-      log.debug("{} is not looked at: {}", DelayQueues.DEAD, ErrorText.of(e));
+      log.debug("Failed to check {}; trying again later: {}", DelayQueues.DEAD, ErrorText.of(e));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

@@ -140,7 +140,7 @@ final class DelayedMessages {
           one.channel.basicNack(one.tag, false, true);
         }
       } catch (IOException | ShutdownSignalException e) {
-        log.debug("The channel closed before a message was settled; the broker delivers it again");
+        log.debug("The channel closed before a message was settled; the broker redelivers it");
       }
       left(one);
     }

@@ -184,13 +184,13 @@ public final class EventSender implements AutoCloseable {
       sending.send();
       return true;
     } catch (BrokerUnavailableException e) {
-      log.debug("an event is dropped: {}", e.getMessage());
+      log.debug("Dropped an event: {}", e.getMessage());
     } catch (IOException | TimeoutException | RuntimeException e) {
       pause = Deadline.in(PAUSE);
       if (isRefusalLogged) {
-        log.debug("events cannot be sent: {}", ErrorText.of(e));
+        log.debug("Failed to send events: {}", ErrorText.of(e));
       } else {
-        log.warn("events cannot be sent, tasks go on without: {}", ErrorText.of(e));
+        log.warn("Failed to send events; tasks continue without them: {}", ErrorText.of(e));
         isRefusalLogged = true;
       }
     }
@@ -201,7 +201,7 @@ public final class EventSender implements AutoCloseable {
   private void logDropped() {
     long now = dropped.get();
     if (now > 0 && !isDropLogged) {
-      log.warn("events of tasks are dropped, {} so far: the broker does not take them", now);
+      log.warn("events of tasks are dropped, {} so far: the broker does not accept them", now);
       isDropLogged = true;
     }
   }

@@ -75,7 +75,7 @@ public final class BrokerClock extends ReferenceClock {
     try {
       Channels.open(connection, this::ask);
     } catch (IOException | TimeoutException | RuntimeException e) {
-      log.debug("the broker's time is not known: {}", ErrorText.of(e));
+      log.debug("Failed to read the broker's time: {}", ErrorText.of(e));
     }
   }
 

@@ -116,7 +116,7 @@ final class ConfirmChannel implements ConfirmListener {
     try {
       FrameGuard.uncork(channel::abort); // it waits for an answer, so its frame must be flushed
     } catch (IOException e) {
-      log.debug("aborting a channel: {}", ErrorText.of(e));
+      log.debug("Failed to abort a channel: {}", ErrorText.of(e));
     }
     whenLost.run();
   }

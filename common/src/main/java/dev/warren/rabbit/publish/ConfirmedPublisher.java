@@ -122,7 +122,7 @@ public final class ConfirmedPublisher implements AutoCloseable {
     if (unwritable != null) {
       message.outcome().completeExceptionally(unwritable);
     } else if (blocked != null) {
-      message.refuse("the broker takes no messages: " + blocked, true);
+      message.refuse("the broker accepts no messages: " + blocked, true);
     } else if (closed || !isOpen()) {
       message.refuse("the broker cannot be reached", false);
     } else if (inFlight.get() > MOST_IN_FLIGHT || !toWrite.offer(message)) {

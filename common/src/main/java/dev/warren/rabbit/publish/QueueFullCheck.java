@@ -94,13 +94,13 @@ public final class QueueFullCheck implements AutoCloseable {
         return PublishOutcome.FULL;
       }
       log.warn(
-          "queue '{}' did not take a task, but is not full: {} wait in it; whether it has the task"
+          "queue '{}' rejected a task, but is not full: {} wait in it; whether it has the task"
               + " is unknown",
           queue,
           ready);
     } catch (Throwable e) {
       log.warn(
-          "queue '{}' did not take a task, and does not tell how many wait in it ({}); whether it"
+          "queue '{}' rejected a task, and does not report its length ({}); whether it"
               + " has the task is unknown",
           queue,
           ErrorText.of(e));

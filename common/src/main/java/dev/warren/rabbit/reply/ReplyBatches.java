@@ -113,9 +113,9 @@ public final class ReplyBatches implements AutoCloseable {
         stop();
         throw failure;
       }
-      log.warn("reply queue {} is not there yet: {}", queue, ErrorText.of(e));
+      log.warn("reply queue {} is not declared yet: {}", queue, ErrorText.of(e));
     } catch (TimeoutException e) {
-      log.warn("reply queue {} is not there yet", queue);
+      log.warn("reply queue {} is not declared yet", queue);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

@@ -125,7 +125,7 @@ public final class ReplyListener implements AutoCloseable {
         current.isOpened().get(Broker.DECLARE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
       }
     } catch (ExecutionException | TimeoutException e) {
-      log.warn("reply queue {} is not there yet: {}", queue(), ErrorText.of(e));
+      log.warn("reply queue {} is not declared yet: {}", queue(), ErrorText.of(e));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
@@ -200,7 +200,7 @@ public final class ReplyListener implements AutoCloseable {
       }
     }
     log.warn(
-        "reply queue {} is unavailable ({}); replies to new tasks come to {}, and those to earlier ones are waited for, for {} min",
+        "reply queue {} is unavailable ({}); new tasks reply to {}, and the client waits {} min for earlier replies",
         inbox.queue(),
         why,
         queue(),
@@ -225,7 +225,7 @@ public final class ReplyListener implements AutoCloseable {
         lookAt(inbox);
       }
     } catch (Throwable e) {
-      log.debug("unavailable reply queues are looked at again", e);
+      log.debug("Failed to check unavailable reply queues; trying again later", e);
     }
   }
 
@@ -246,7 +246,7 @@ public final class ReplyListener implements AutoCloseable {
       }
     }
     if (state == QueueState.THERE && !isTooLong) {
-      log.info("reply queue {} is there again; the replies in it are handled", inbox.queue());
+      log.info("reply queue {} is available again; consuming its replies", inbox.queue());
       inbox.open();
     } else if (state == QueueState.GONE) {
       lost(inbox, "the reply queue was unavailable, and is gone");

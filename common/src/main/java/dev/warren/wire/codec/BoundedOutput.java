@@ -36,7 +36,7 @@ final class BoundedOutput extends OutputStream {
   private void take(int count) {
     exceeded |= count > room;
     if (exceeded) {
-      throw new IllegalStateException("more than may be written"); // seen by Json.write only
+      throw new IllegalStateException("the output exceeds its limit"); // seen by Json.write only
     }
     room -= count;
   }

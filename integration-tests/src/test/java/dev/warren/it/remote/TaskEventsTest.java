@@ -129,10 +129,10 @@ class TaskEventsTest {
             spec(broker.uri(user, "silence")).set("warren.worker.events", true).startEmbedded();
         Warren warren = Warren.connect(broker.uri())) {
       Deadline.await(
-          "it tells", Deadline.TASK, () -> worker.log().contains("events cannot be sent"));
+          "it tells", Deadline.TASK, () -> worker.log().contains("Failed to send events"));
 
       assertThat(warren.pool(queue).map(WORDS, List.of("a", "b c", "d"))).containsExactly(1, 2, 1);
-      assertThat(worker.log().lines().filter(line -> line.contains("events cannot be sent")))
+      assertThat(worker.log().lines().filter(line -> line.contains("Failed to send events")))
           .hasSize(1);
     } finally {
       broker.ctl("delete_user", user);

@@ -32,7 +32,7 @@ class SlowMigrationTest {
             .startEmbedded()) {
       assertThat(producer.log())
           .contains("Migrated the database's tables in")
-          .doesNotContain("the database is not there yet");
+          .doesNotContain("Database not available yet");
     }
   }
 

@@ -166,7 +166,7 @@ public final class QueueLoads implements AutoCloseable {
       } catch (BrokerUnavailableException e) {
         throw e;
       } catch (WarrenException e) {
-        log.debug("queue {} cannot be measured", queue, e);
+        log.debug("Failed to measure queue {}", queue, e);
       }
     }
     return all;

@@ -244,7 +244,7 @@ public final class OutboxRelay implements AutoCloseable {
 
   private void waitForDatabase(StoreUnavailableException e) throws InterruptedException {
     if (!databaseAway) {
-      log.warn("the database is away; the relay waits for it: {}", e.getMessage());
+      log.warn("Database unavailable; the relay waits for it: {}", e.getMessage());
       databaseAway = true;
     }
     Thread.sleep(TRY_AGAIN.toMillis());

@@ -88,7 +88,7 @@ public final class Reconciler implements LostTaskDetector.Tracked {
       log.warn("{} tasks were lost on the broker and are published again: {}", again.size(), why);
       relay.wake();
     } catch (StoreUnavailableException e) {
-      log.debug("the database is away; lost tasks are found again later", e);
+      log.debug("Database unavailable; the search for lost tasks continues later", e);
     }
   }
 }

@@ -27,7 +27,7 @@ class PauseConfiguration {
     try {
       paused.set(store.all());
     } catch (StoreUnavailableException e) {
-      log.debug("the database is away; paused queues are read later", e);
+      log.debug("Database unavailable; reading paused queues later", e);
     }
     return paused;
   }

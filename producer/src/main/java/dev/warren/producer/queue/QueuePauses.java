@@ -83,7 +83,7 @@ public final class QueuePauses implements AutoCloseable {
           try {
             action.run();
           } catch (StoreUnavailableException e) {
-            log.debug("the database is away; the last known pauses hold", e);
+            log.debug("Database unavailable; the last known pauses stay in force", e);
           } catch (RuntimeException e) {
             log.error("failed to keep the pauses of queues up to date; trying again", e);
           }
@@ -148,7 +148,7 @@ public final class QueuePauses implements AutoCloseable {
           new PauseView.WorkersView(
               ofWarren.size(), answers.size() - refused, refused, celery.join().size()));
     } catch (CompletionException e) {
-      log.debug("the workers were not asked; they read the change from the stream", e);
+      log.debug("Failed to notify the workers; they read the change from the stream", e);
       return new Done(pause, null);
     }
   }
@@ -178,7 +178,7 @@ public final class QueuePauses implements AutoCloseable {
       Thread.currentThread().interrupt();
       return false;
     } catch (WarrenException e) {
-      log.debug("a change of queue {} is not announced yet", pause.queue(), e);
+      log.debug("Failed to announce a change of queue {}; trying again later", pause.queue(), e);
       return false;
     }
   }

@@ -59,7 +59,7 @@ final class TaskNamesController {
           .askAll("registered", Map.of(), workers.live().size(), Duration.ofSeconds(1))
           .join();
     } catch (CompletionException e) {
-      throw new BrokerUnavailableException("the workers were not asked", e);
+      throw new BrokerUnavailableException("failed to ask the workers", e);
     }
   }
 }

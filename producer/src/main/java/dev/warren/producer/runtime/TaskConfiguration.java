@@ -81,7 +81,7 @@ class TaskConfiguration {
       try {
         broker.declare(queue);
       } catch (BrokerUnavailableException e) {
-        log.warn("{}; going on, it will be tried again", e.getMessage());
+        log.warn("{}; starting anyway, and trying again later", e.getMessage());
       }
     }
     TaskSender sender = new TaskSender(broker, wire);

@@ -137,7 +137,7 @@ public final class GroupUpload implements AutoCloseable {
     try {
       store.dropGroup(id);
     } catch (RuntimeException e) {
-      log.debug("group {} is not taken; it is left to the retention", id, e);
+      log.debug("Group {} was not accepted; the retention deletes it", id, e);
     }
   }
 

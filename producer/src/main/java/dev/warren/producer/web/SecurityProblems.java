@@ -54,7 +54,7 @@ final class SecurityProblems implements AuthenticationEntryPoint, AccessDeniedHa
       write(response, unavailable);
       return;
     }
-    log.debug("refused one who is not known", failure);
+    log.debug("Refused an unknown caller", failure);
     boolean shown = !(failure instanceof InsufficientAuthenticationException);
     response.setHeader(
         HttpHeaders.WWW_AUTHENTICATE, shown ? CHALLENGE + ", error=\"invalid_token\"" : CHALLENGE);

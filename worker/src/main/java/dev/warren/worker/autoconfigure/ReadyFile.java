@@ -44,7 +44,7 @@ final class ReadyFile implements AutoCloseable {
         Files.deleteIfExists(file);
       }
     } catch (IOException | RuntimeException e) {
-      log.warn("the ready file cannot be kept: {}", e.toString());
+      log.warn("Failed to write the ready file: {}", e.toString());
     } finally {
       if (!timer.isShutdown()) {
         timer.schedule(
@@ -59,7 +59,7 @@ final class ReadyFile implements AutoCloseable {
     try {
       Files.deleteIfExists(file);
     } catch (IOException e) {
-      log.warn("the ready file cannot be removed: {}", e.toString());
+      log.warn("Failed to remove the ready file: {}", e.toString());
     }
   }
 }

@@ -121,7 +121,7 @@ final class ScheduleFields {
 
   private static void requireDuration(String text) {
     if (DurationText.parse(text) == null) {
-      throw new IllegalArgumentException("is no duration, such as 30s, 15m, 24h or 7d");
+      throw new IllegalArgumentException("is not a duration, such as 30s, 15m, 24h or 7d");
     }
   }
 

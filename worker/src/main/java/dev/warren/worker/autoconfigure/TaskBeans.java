@@ -102,7 +102,7 @@ final class TaskBeans {
     } catch (IllegalArgumentException e) { // reported below
     }
     throw new ConfigurationException(
-        "@Task(\"%s\", %s = \"%s\"): that is no time, such as 30s or 500ms"
+        "@Task(\"%s\", %s = \"%s\"): that is not a duration, such as 30s or 500ms"
             .formatted(task.value(), name, text),
         null);
   }

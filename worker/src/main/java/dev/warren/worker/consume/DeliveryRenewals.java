@@ -76,7 +76,10 @@ public final class DeliveryRenewals {
         try {
           renew(delivery);
         } catch (IOException | TimeoutException | RuntimeException e) {
-          log.warn("task {} is not renewed yet: {}", taskId(delivery), e.toString());
+          log.warn(
+              "Failed to renew the delivery of task {}; trying again later: {}",
+              taskId(delivery),
+              e.toString());
         }
       }
     }
@@ -84,7 +87,9 @@ public final class DeliveryRenewals {
 
   private void renew(Delivery delivery) throws IOException, TimeoutException {
     if (!delivery.leavesNoRoom()) { // with several queues, or an empty one
-      log.debug("the broker may send one more in the place of task {}", taskId(delivery));
+      log.debug(
+          "Failed to pause the consumer of task {}; the broker may deliver one more task",
+          taskId(delivery));
     }
     OwnQueue own = queue(delivery.queue());
     String ticket = UUID.randomUUID().toString();
@@ -99,7 +104,10 @@ public final class DeliveryRenewals {
             (outcome, failure) -> {
               if (outcome != PublishOutcome.ACCEPTED) {
                 expected.remove(ticket);
-                log.warn("task {} is not renewed yet: {}", taskId(delivery), outcome);
+                log.warn(
+                    "Failed to renew the delivery of task {}; trying again later: {}",
+                    taskId(delivery),
+                    outcome);
               }
             });
   }
@@ -161,7 +169,7 @@ public final class DeliveryRenewals {
         throws IOException {
       Delivery delivery = expected.remove(String.valueOf(properties.getHeaders().get(TICKET)));
       if (delivery != null && delivery.moveTo(getChannel(), envelope)) {
-        log.info("task {} runs for long: its message is renewed", taskId(delivery));
+        log.info("Renewed the delivery of long-running task {}", taskId(delivery));
         if (renewed.add(delivery)) {
           delivery.done().whenComplete((done, failure) -> renewed.remove(delivery));
         }

@@ -31,7 +31,7 @@ final class EmptyQueues implements Predicate<String> {
     try {
       return broker.isEmpty(queue);
     } catch (RuntimeException e) {
-      log.debug("a queue is not known to be empty: {}", e.toString());
+      log.debug("Failed to check whether a queue is empty: {}", e.toString());
       return false;
     }
   }

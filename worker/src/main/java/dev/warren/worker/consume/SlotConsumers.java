@@ -78,7 +78,7 @@ final class SlotConsumers {
     int most = channels.mostSlots(byQueue.size());
     if (target < 1 || target > most) {
       throw new IllegalArgumentException(
-          "a worker has 1 to %d slots, here; there are %d".formatted(most, slots));
+          "this worker can have 1 to %d slots; it has %d".formatted(most, slots));
     }
     slots = (int) target;
     List<SlotConsumer> removed = new ArrayList<>();

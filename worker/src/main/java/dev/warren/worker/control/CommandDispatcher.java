@@ -94,7 +94,7 @@ public final class CommandDispatcher {
     try {
       value = known.execute(new CommandArguments(command));
     } catch (RuntimeException e) {
-      log.warn("command {} is not done: {}", command.method(), OneLine.of(e.toString()));
+      log.warn("Failed to execute command {}: {}", command.method(), OneLine.of(e.toString()));
       value = error(OneLine.of(String.valueOf(e.getMessage())));
     }
     if (value instanceof CompletableFuture<?> later) {

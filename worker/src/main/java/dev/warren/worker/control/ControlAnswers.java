@@ -53,7 +53,7 @@ public final class ControlAnswers {
         .whenComplete(
             (done, failure) -> {
               if (failure != null) {
-                log.debug("an answer to a command is lost: {}", failure.toString());
+                log.debug("Failed to send the answer to a command: {}", failure.toString());
               }
             });
   }

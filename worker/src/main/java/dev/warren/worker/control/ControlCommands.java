@@ -109,7 +109,7 @@ public final class ControlCommands {
     switch (command.method()) {
       case "revoke" -> revoke(arguments);
       case QueuePauses.PAUSE, QueuePauses.RESUME -> pauses.note(QueuePauses.Change.of(arguments));
-      default -> log.debug("command {} is not repeated", OneLine.of(command.method()));
+      default -> log.debug("Command {} cannot be replayed; ignored", OneLine.of(command.method()));
     }
   }
 

@@ -81,9 +81,9 @@ public final class ControlConsumer {
       Decoded<ControlRequest> decoded = wire.readControl(AmqpMessages.read(properties, body));
       ControlRequest command = decoded.value();
       if (command == null) {
-        log.debug("a command cannot be read: {}", decoded.detail());
+        log.debug("Failed to read a command; ignored: {}", decoded.detail());
       } else if (isTooLate(command)) {
-        log.debug("nobody waits for command {} any more", OneLine.of(command.method()));
+        log.debug("Command {} has expired; ignored", OneLine.of(command.method()));
       } else if (command.isFor(worker)) {
         commands.accept(command);
       } else {

@@ -79,7 +79,7 @@ public final class ProgressReports implements Consumer<Progress>, AutoCloseable 
       alarm.after(Duration.ofNanos(rest), this::sendLatest);
     } catch (RuntimeException e) { // the worker stops
       latest.set(null);
-      log.debug("a report of progress is lost", e);
+      log.debug("Failed to send a progress report", e);
     }
   }
 
@@ -92,7 +92,7 @@ public final class ProgressReports implements Consumer<Progress>, AutoCloseable 
     try {
       send.accept(report);
     } catch (RuntimeException e) {
-      log.debug("a report of progress is lost", e);
+      log.debug("Failed to send a progress report", e);
     }
   }
 

@@ -79,7 +79,8 @@ public final class TaskRateLimit {
     }
     Matcher parts = RATE.matcher(rate.toLowerCase(Locale.ROOT));
     if (!parts.matches() || Integer.parseInt(parts.group(1)) == 0) {
-      throw new IllegalArgumentException("rateLimit is not such as 10/s, 100/m or 5/h: " + rate);
+      throw new IllegalArgumentException(
+          "rateLimit must have the form 10/s, 100/m or 5/h: " + rate);
     }
     Duration unit =
         switch (parts.group(2)) {

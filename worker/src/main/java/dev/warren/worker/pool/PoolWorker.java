@@ -48,7 +48,7 @@ public final class PoolWorker {
     String line = pool.readLine();
     if (line == null) {
       throw new ConfigurationException(
-          "this process is started by Warren.pool(4, …), which tells it what to do", null);
+          "only Warren.pool(4, …) can start this process, because it sends the settings", null);
     }
     haltAtTheEndOf(pool);
     System.setIn(InputStream.nullInputStream()); // tasks must not read it

@@ -76,7 +76,7 @@ final class CachedCode {
         }
       }
     } catch (IOException | RuntimeException e) {
-      log.debug("old code of children stays in {}", cache, e);
+      log.debug("Failed to delete old code of children in {}", cache, e);
     }
   }
 

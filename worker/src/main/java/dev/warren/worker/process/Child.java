@@ -240,7 +240,7 @@ final class Child {
         case REFUSED ->
             ready.completeExceptionally(
                 new ChildStartException(new String(first.content(), StandardCharsets.UTF_8)));
-        default -> throw new IOException("it says " + first.type() + " first");
+        default -> throw new IOException("its first frame is " + first.type());
       }
     } catch (IOException | InterruptedException | RuntimeException e) { // also a closed listener
       process.ended(e);
@@ -258,7 +258,9 @@ final class Child {
         }
       }
       case PONG -> pinged = false;
-      default -> log.warn("{} says {}, which is not for it to say now", this, frame.type());
+      default ->
+          log.warn(
+              "{} sent frame {}, which is unexpected in this state; ignored", this, frame.type());
     }
   }
 

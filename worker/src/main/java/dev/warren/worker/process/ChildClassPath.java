@@ -68,7 +68,7 @@ record ChildClassPath(String classPath, @Nullable Path archive) {
       return new ChildClassPath(folder.resolve(jar.getFileName()).toString(), archive);
     } catch (IOException | InterruptedException e) {
       log.warn(
-          "children start more slowly, because their jar is not taken apart: {}", e.toString());
+          "children start more slowly, because their jar cannot be extracted: {}", e.toString());
       return new ChildClassPath(classPath, null);
     }
   }

@@ -54,7 +54,7 @@ final class ChildOutput {
             }
           });
     } catch (IOException e) {
-      log.debug("the output of {} ends", child.get(), e);
+      log.debug("Failed to read the output of {}", child.get(), e);
     } finally {
       end.complete(null);
     }
@@ -65,7 +65,7 @@ final class ChildOutput {
     try {
       end.get(millis, TimeUnit.MILLISECONDS);
     } catch (InterruptedException | ExecutionException | TimeoutException e) {
-      log.debug("{}: somebody else has its output", child.get());
+      log.debug("{}: another process keeps its output open", child.get());
     }
   }
 

@@ -112,7 +112,7 @@ final class ChildProcess {
     try {
       process.getOutputStream().close();
     } catch (IOException e) {
-      log.debug("the process group of {} was not killed", this, e);
+      log.debug("Failed to kill the process group of {}", this, e);
     }
   }
 
@@ -139,7 +139,7 @@ final class ChildProcess {
    * background.
    */
   void ended(@Nullable Exception how) {
-    log.debug("the conversation with {} ends", this, how);
+    log.debug("The connection to {} has ended", this, how);
     if (ending.compareAndSet(false, true)) {
       daemon("warren-child-end-", this::reap);
     }
@@ -151,7 +151,7 @@ final class ChildProcess {
         process.onExit().get(LAST_WORDS_MILLIS, TimeUnit.MILLISECONDS);
       }
     } catch (InterruptedException | ExecutionException | TimeoutException e) {
-      log.debug("{} has closed its socket, and lives", this);
+      log.debug("{} has closed its socket, but is still running", this);
     }
     String because = killedBecause;
     kill("it has closed its socket");
@@ -175,7 +175,7 @@ final class ChildProcess {
         return new ExitStatus(process.exitValue());
       }
     } catch (InterruptedException e) {
-      log.debug("{}: nobody waits for its end", this);
+      log.debug("Failed to wait for the exit of {}", this);
     }
     return null;
   }

@@ -63,7 +63,7 @@ final class ChildRetirement {
         }
       }
     } catch (IOException e) {
-      log.debug("the memory of process {} cannot be seen", pid, e);
+      log.debug("Failed to read the memory of process {}", pid, e);
     }
     return 0;
   }

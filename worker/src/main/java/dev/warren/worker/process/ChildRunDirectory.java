@@ -100,7 +100,7 @@ final class ChildRunDirectory implements AutoCloseable {
         }
       }
     } catch (IOException | RuntimeException e) {
-      log.debug("folders of workers that were killed stay", e);
+      log.debug("Failed to delete the folders of killed workers", e);
     }
   }
 
@@ -143,7 +143,7 @@ final class ChildRunDirectory implements AutoCloseable {
     try {
       lock.close();
     } catch (IOException e) {
-      log.debug("the lock of {} is not given up", path, e);
+      log.debug("Failed to release the lock of {}", path, e);
     }
   }
 }

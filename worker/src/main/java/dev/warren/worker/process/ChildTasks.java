@@ -68,7 +68,7 @@ public final class ChildTasks {
           run(line, task.value());
         }
       } catch (InterruptedException e) { // left behind by a task
-        log.debug("an interrupt that was nobody's");
+        log.debug("Ignored an interrupt that belongs to no task");
       }
     }
   }

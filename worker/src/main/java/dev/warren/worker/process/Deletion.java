@@ -34,7 +34,7 @@ final class Deletion {
     } catch (NoSuchFileException e) {
       // already deleted
     } catch (IOException | RuntimeException | StackOverflowError e) {
-      log.debug("{} is not deleted", path, e);
+      log.debug("Failed to delete {}", path, e);
     }
   }
 

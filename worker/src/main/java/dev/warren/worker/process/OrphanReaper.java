@@ -67,7 +67,7 @@ final class OrphanReaper {
           .filter(this::isLeft)
           .forEach(this::kill);
     } catch (RuntimeException e) {
-      log.debug("processes that were left behind are not seen", e);
+      log.debug("Failed to list orphaned processes", e);
     }
   }
 

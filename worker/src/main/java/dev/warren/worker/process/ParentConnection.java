@@ -35,7 +35,7 @@ final class ParentConnection {
   ProcessOrders orders() throws IOException, InterruptedException {
     Frame first = frames.read();
     if (first.type() != Type.ORDERS) {
-      throw new IOException("the worker gives no orders");
+      throw new IOException("the worker sent no settings");
     }
     daemon("warren-child-reader", this::lookNowAndThen);
     return OrderFrames.orders(first);
@@ -123,7 +123,8 @@ final class ParentConnection {
       case DUMP -> say(StackFrames.ofThisProcess(taskThread));
       case LOG -> say(log.apply(frame));
       case END -> daemon("warren-child-end", () -> System.exit(0));
-      default -> throw new IllegalStateException("the worker says " + frame.type());
+      default ->
+          throw new IllegalStateException("the worker sent the unexpected frame " + frame.type());
     }
   }
 }

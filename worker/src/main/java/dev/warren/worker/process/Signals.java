@@ -34,7 +34,7 @@ public final class Signals {
       Object named = signal.getConstructor(String.class).newInstance(name);
       signal.getMethod("handle", signal, handler).invoke(null, named, runs);
     } catch (ReflectiveOperationException | RuntimeException e) {
-      log.debug("the signal {} is the JVM's", name, e);
+      log.debug("Failed to handle signal {}, which the JVM reserves", name, e);
     }
   }
 }

@@ -234,7 +234,7 @@ public final class Continuations {
    */
   private CompletableFuture<Void> notSent(Delivery delivery, TaskMessage task, Throwable failure) {
     String why = ErrorText.of(failure);
-    log.warn("task {} {} cannot follow: {}", task.task(), task.id(), why);
+    log.warn("Failed to send follow-up task {} {}: {}", task.task(), task.id(), why);
     return foundNoRoom(delivery, task, why);
   }
 

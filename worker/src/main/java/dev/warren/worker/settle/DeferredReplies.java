@@ -208,7 +208,7 @@ final class DeferredReplies {
       WireMessage message = AmqpMessages.read(properties, body);
       ReplySending.Reply reply = reply(message);
       if (reply == null || sender == null) {
-        log.warn("Dropped a message of '{}' that is no reply", Topology.RETRIED_REPLIES);
+        log.warn("Dropped a message of '{}' that is not a reply", Topology.RETRIED_REPLIES);
         ack(envelope.getDeliveryTag());
         return;
       }

@@ -63,7 +63,7 @@ final class Replacement {
       return mapper.valueToTree(steps);
     } catch (JacksonException e) {
       throw new EncodingException(
-          "an argument of a task that replaces another one is no JSON: " + e.getOriginalMessage(),
+          "an argument of a task that replaces another one is not JSON: " + e.getOriginalMessage(),
           e);
     }
   }

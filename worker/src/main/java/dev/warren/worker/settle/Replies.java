@@ -259,7 +259,7 @@ public final class Replies {
             delivery, new ReplySending.Reply(replyTo, message, taskId, null, withOthers), ways)
         .exceptionally(
             failure -> {
-              log.error("the reply of task {} cannot be sent", taskId, failure);
+              log.error("Failed to send the reply of task {}; dropped", taskId, failure);
               return null;
             });
   }

@@ -88,7 +88,7 @@ final class ReplyQueueLooks implements AutoCloseable {
     try {
       QueueState state = look.at(queue);
       if (state == QueueState.GONE) {
-        log.info("reply queue '{}' is gone, and with it who waits for its replies", queue);
+        log.info("reply queue '{}' is gone, and so is its client; dropping its replies", queue);
         synchronized (goneAt) {
           goneAt.remove(queue); // the newest entry is dropped last
           goneAt.put(queue, nanos.getAsLong());
@@ -97,7 +97,7 @@ final class ReplyQueueLooks implements AutoCloseable {
       underWay.remove(queue);
       answer.complete(state);
     } catch (Throwable e) {
-      log.debug("the broker does not tell what became of reply queue '{}'", queue, e);
+      log.debug("Failed to check reply queue '{}'", queue, e);
       underWay.remove(queue);
       answer.completeExceptionally(e);
     }

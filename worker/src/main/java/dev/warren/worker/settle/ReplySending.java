@@ -108,7 +108,7 @@ final class ReplySending {
     lost = holder.isOpen() ? null : begun(lost, AFTER_LOSS);
     if (lost != null && lost.hasPassed()) {
       log.warn(
-          "Gave up sending the reply of task {} to '{}' after {}; the broker has delivered the task again",
+          "Gave up sending the reply of task {} to '{}' after {}; the broker has redelivered the task",
           reply.taskId(),
           OneLine.of(reply.queue()),
           AFTER_LOSS);

@@ -109,8 +109,7 @@ final class RetryingRepublish extends RetryingPublish {
     lost = end;
     if (end.hasPassed()) {
       log.warn(
-          "Gave up publishing a message for queue '{}' {} after its delivery's channel closed; the"
-              + " broker delivers the task again",
+          "Gave up publishing a message for queue '{}' {} after its delivery's channel closed; the broker redelivers the task",
           OneLine.of(queue),
           afterLoss);
       delivery.abandon();

@@ -87,7 +87,7 @@ public final class SharedQueues {
     try {
       CompletableFuture.allOf(looks).get(LONGEST_LOOK.toMillis(), TimeUnit.MILLISECONDS);
     } catch (ExecutionException | TimeoutException e) {
-      log.debug("which queues are shared is not known yet: {}", e.toString());
+      log.debug("Failed to check which queues are shared; trying again later: {}", e.toString());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
@@ -101,7 +101,7 @@ public final class SharedQueues {
         connection -> {
           if (Topology.isForeign(connection, queue)) {
             shared.put(queue, true);
-            log.info("Queue '{}' is Celery's; tasks that are put off return to it", queue);
+            log.info("Queue '{}' is Celery's; deferred tasks return to it", queue);
           }
         };
     return broker

@@ -87,7 +87,7 @@ final class UnavailableReplyQueues {
   /** Records that a queue has accepted a reply. */
   void available(String queue) {
     if (remove(queue)) {
-      log.info("reply queue '{}' takes replies again", OneLine.of(queue));
+      log.info("reply queue '{}' accepts replies again", OneLine.of(queue));
     }
   }
 

@@ -138,7 +138,7 @@ public final class LostAttempts {
   /** Requeues a delivery that was lost, with one more lost attempt. */
   void requeue(Delivery delivery) {
     log.info(
-        "task {} was with a worker that was lost, for the {}. time of {}",
+        "task {} lost its worker (loss {} of {}); requeuing it",
         WireFormat.taskId(delivery.message()),
         delivery.countLost(),
         most);

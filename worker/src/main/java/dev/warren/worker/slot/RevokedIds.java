@@ -35,7 +35,8 @@ final class RevokedIds {
    */
   RevokedIds(int most) {
     if (most < FIRST_SIZE || Integer.bitCount(most) != 1) {
-      throw new IllegalArgumentException("not a power of two, or too few: " + most);
+      throw new IllegalArgumentException(
+          "the capacity is too small or not a power of two: " + most);
     }
     this.most = most;
   }
