@@ -53,7 +53,7 @@ public final class ControlSender implements AutoCloseable {
   private int waiting;
 
   /** Ids that wait for another attempt. */
-  private final AtomicInteger toTellAgain = new AtomicInteger();
+  private final AtomicInteger awaitingRetry = new AtomicInteger();
 
   private volatile boolean isDeclared;
   private volatile boolean closed;
@@ -121,15 +121,15 @@ public final class ControlSender implements AutoCloseable {
 
   /** Publishes the ids again after a pause, because the broker may be unavailable for a while. */
   private void again(List<String> batch, int attempt, Throwable failure) {
-    if (attempt >= ATTEMPTS || closed || toTellAgain.get() >= MOST_REVOKED) {
+    if (attempt >= ATTEMPTS || closed || awaitingRetry.get() >= MOST_REVOKED) {
       logUntold(batch.size(), failure.toString());
       return;
     }
-    toTellAgain.addAndGet(batch.size());
+    awaitingRetry.addAndGet(batch.size());
     CompletableFuture.delayedExecutor(PAUSE.toMillis(), TimeUnit.MILLISECONDS)
         .execute(
             () -> {
-              toTellAgain.addAndGet(-batch.size());
+              awaitingRetry.addAndGet(-batch.size());
               publishRevoked(batch, attempt + 1);
             });
   }

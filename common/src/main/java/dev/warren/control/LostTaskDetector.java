@@ -104,13 +104,13 @@ public final class LostTaskDetector implements AutoCloseable {
    * this search. Call it once.
    */
   public void start() {
-    ReplyListener own = new ReplyListener(broker, wire, listeningFor(new Nobody()));
+    ReplyListener own = new ReplyListener(broker, wire, listeningFor(new LateAnswers()));
     ownReplies = own;
     start(own::queue);
   }
 
   /** Handles other messages on this search's own queue, which can only be late answers. */
-  private static final class Nobody implements ReplyListener.Handler {
+  private static final class LateAnswers implements ReplyListener.Handler {
     @Override
     public void onReply(ReplyMessage reply) {
       log.debug("The answer to a probe came too late; ignored");

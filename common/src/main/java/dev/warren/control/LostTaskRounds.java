@@ -111,7 +111,7 @@ final class LostTaskRounds {
     searches.keySet().retainAll(silent.keySet());
     List<WorkerInspection> asked = new ArrayList<>();
     if (!silent.isEmpty()) {
-      DelayQueues.Look delays = broker.lookAtDelays();
+      DelayQueues.Counts delays = broker.countDelays();
       for (var queue : silent.entrySet()) {
         asked.addAll(begin(queue.getKey(), queue.getValue(), delays, replyQueue));
       }
@@ -126,18 +126,18 @@ final class LostTaskRounds {
     }
     await(taken);
     await(asked.stream().map(WorkerInspection::allHeld).toList());
-    Map<String, @Nullable QueueCounts> looks = new HashMap<>();
+    Map<String, @Nullable QueueCounts> countsByQueue = new HashMap<>();
     for (WorkerInspection call : asked) {
-      if (!looks.containsKey(call.queue())) {
-        looks.put(call.queue(), look(call.queue()));
+      if (!countsByQueue.containsKey(call.queue())) {
+        countsByQueue.put(call.queue(), counts(call.queue()));
       }
     }
-    DelayQueues.Look delays = broker.lookAtDelays();
+    DelayQueues.Counts delays = broker.countDelays();
     boolean allHeard = !tracked.hasUnheardReplies();
     for (WorkerInspection call : asked) {
-      conclude(call, allHeard ? looks.get(call.queue()) : null, delays);
+      conclude(call, allHeard ? countsByQueue.get(call.queue()) : null, delays);
     }
-    looks.keySet().forEach(queue -> probe(queue, replyQueue));
+    countsByQueue.keySet().forEach(queue -> probe(queue, replyQueue));
   }
 
   private Map<String, List<Silent>> silentByQueue() {
@@ -151,9 +151,9 @@ final class LostTaskRounds {
   /**
    * Returns the state of a queue; null if the queue is missing or its state is unknown right now.
    */
-  private @Nullable QueueCounts look(String queue) {
+  private @Nullable QueueCounts counts(String queue) {
     try {
-      return broker.look(queue);
+      return broker.counts(queue);
     } catch (BrokerUnavailableException e) { // for instance because its node is down
       log.debug("Skipped a search for lost tasks: {}", e.getMessage());
       return null;
@@ -161,16 +161,16 @@ final class LostTaskRounds {
   }
 
   private List<WorkerInspection> begin(
-      String queue, List<Silent> silent, DelayQueues.Look delays, String replyQueue) {
+      String queue, List<Silent> silent, DelayQueues.Counts delays, String replyQueue) {
     LostTaskSearch search = searches.computeIfAbsent(queue, name -> new LostTaskSearch());
     long now = System.nanoTime();
-    QueueCounts look = look(queue);
-    if (look == null) {
+    QueueCounts counts = counts(queue);
+    if (counts == null) {
       broker.redeclare(queue); // found empty in the next round; missing if its node is down
     } else {
-      waiting.silent(queue, silent.size(), look);
+      waiting.silent(queue, silent.size(), counts);
     }
-    List<String> ids = search.begin(now, look, delays, silent);
+    List<String> ids = search.begin(now, counts, delays, silent);
     probe(queue, replyQueue);
     return WorkerInspection.of(queue, ids);
   }
@@ -216,13 +216,13 @@ final class LostTaskRounds {
   }
 
   private void conclude(
-      WorkerInspection call, @Nullable QueueCounts look, DelayQueues.Look delays) {
+      WorkerInspection call, @Nullable QueueCounts counts, DelayQueues.Counts delays) {
     LostTaskSearch search = searches.get(call.queue());
     if (search == null) {
       return;
     }
     WorkerInspection.Answers answers = call.answers();
-    List<String> lost = search.conclude(System.nanoTime(), look, delays, answers);
+    List<String> lost = search.conclude(System.nanoTime(), counts, delays, answers);
     if (!lost.isEmpty()) {
       log.warn("{} tasks of queue '{}' are lost: {}", lost.size(), call.queue(), shown(lost));
       tracked.lost(

@@ -83,7 +83,7 @@ final class LostTaskSearch {
   private int timeouts; // of probes in a row
   private final Map<String, Trace> traces = new HashMap<>();
   private List<Silent> silent = List.of();
-  private DelayQueues.Look delays = new DelayQueues.Look(0, 0, 0);
+  private DelayQueues.Counts delays = new DelayQueues.Counts(0, 0, 0);
   private @Nullable QueueCounts before;
 
   /**
@@ -96,16 +96,16 @@ final class LostTaskSearch {
    * @return ids of the tasks to ask the workers for, at most {@link #MOST_ASKED}
    */
   synchronized List<String> begin(
-      long now, @Nullable QueueCounts look, DelayQueues.Look levels, List<Silent> tasks) {
+      long now, @Nullable QueueCounts counts, DelayQueues.Counts levels, List<Silent> tasks) {
     delays = levels;
     silent = tasks.stream().filter(task -> !mayBeDelayed(now, task, levels)).toList();
-    before = look;
+    before = counts;
     forgetAllBut(silent);
-    if (look == null || tellsNothing(look)) {
+    if (counts == null || tellsNothing(counts)) {
       forgetMisses();
       return List.of();
     }
-    if (look.ready() == 0) {
+    if (counts.ready() == 0) {
       goneBefore = now;
       probes.clear();
       timeouts = 0;
@@ -119,12 +119,12 @@ final class LostTaskSearch {
   }
 
   /** Whether tasks may wait where no question finds them. */
-  private static boolean tellsNothing(QueueCounts look) {
-    return look.delayed() > 0 || (look.ready() > 0 && look.consumers() == 0);
+  private static boolean tellsNothing(QueueCounts counts) {
+    return counts.delayed() > 0 || (counts.ready() > 0 && counts.consumers() == 0);
   }
 
   /** Whether the task's message may wait in the delay levels. */
-  private static boolean mayBeDelayed(long now, Silent task, DelayQueues.Look levels) {
+  private static boolean mayBeDelayed(long now, Silent task, DelayQueues.Counts levels) {
     boolean isLongDue = levels.movers() > 0 && now - task.since() >= OVERDUE.toNanos();
     return !isLongDue && (task.delayed() ? levels.ready() : levels.readyShort()) > 0;
   }
@@ -174,8 +174,8 @@ final class LostTaskSearch {
    * answered.
    */
   synchronized @Nullable String probe(long now) {
-    QueueCounts look = before;
-    if (look == null || tellsNothing(look) || look.ready() == 0) {
+    QueueCounts counts = before;
+    if (counts == null || tellsNothing(counts) || counts.ready() == 0) {
       return null;
     }
     if (asked(now).allMatch(this::isGone)) {
@@ -226,7 +226,7 @@ final class LostTaskSearch {
   synchronized List<String> conclude(
       long now,
       @Nullable QueueCounts after,
-      DelayQueues.Look levels,
+      DelayQueues.Counts levels,
       WorkerInspection.Answers answers) {
     boolean conclusive = isConclusive(after, answers);
     boolean moversHeard = answers.movers() >= Math.max(delays.movers(), levels.movers());
@@ -259,12 +259,12 @@ final class LostTaskSearch {
   }
 
   private boolean isConclusive(@Nullable QueueCounts after, WorkerInspection.Answers answers) {
-    QueueCounts look = before;
+    QueueCounts counts = before;
     return answers.heard()
-        && look != null
+        && counts != null
         && after != null
         && !tellsNothing(after)
-        && answers.consumers() >= Math.max(look.consumers(), after.consumers());
+        && answers.consumers() >= Math.max(counts.consumers(), after.consumers());
   }
 
   private static boolean holderIsMissing(long now, Trace trace, Set<String> answered) {

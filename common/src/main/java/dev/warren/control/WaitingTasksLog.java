@@ -16,8 +16,8 @@ public final class WaitingTasksLog {
   private final OncePerMinute causes = new OncePerMinute();
 
   /** Notes how a queue looks in which tasks have been silent for a while. */
-  void silent(String queue, int tasks, QueueCounts look) {
-    if (look.consumers() == 0 && look.ready() > 0 && causes.isNews("queue " + queue)) {
+  void silent(String queue, int tasks, QueueCounts counts) {
+    if (counts.consumers() == 0 && counts.ready() > 0 && causes.tryAcquire("queue " + queue)) {
       log.warn(
           "{} tasks of this client wait in queue '{}', on which no worker listens. Is a worker for"
               + " this queue running?",
@@ -28,7 +28,7 @@ public final class WaitingTasksLog {
 
   /** Notes a task that the workers of its queue do not know. */
   public void unknown(String task, String message) {
-    if (causes.isNews("task " + task)) {
+    if (causes.tryAcquire("task " + task)) {
       log.warn("task {} waits for a worker that knows it: {}", task, message);
     }
   }

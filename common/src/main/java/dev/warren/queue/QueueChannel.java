@@ -96,11 +96,11 @@ final class QueueChannel implements AutoCloseable {
    * @param tries the deadline for retries
    * @param timeout how long the caller waits
    */
-  <R> PendingQuestion<R> ask(PendingQuestion.Work<R> work, Deadline tries, Duration timeout) {
-    PendingQuestion<R> question = new PendingQuestion<>(work, tries, timeout, this::unregister);
-    register(question);
-    post(() -> answer(question));
-    return question;
+  <R> PendingQuery<R> ask(PendingQuery.Work<R> work, Deadline tries, Duration timeout) {
+    PendingQuery<R> query = new PendingQuery<>(work, tries, timeout, this::unregister);
+    register(query);
+    post(() -> answer(query));
+    return query;
   }
 
   /** Makes a call fail if this is closed before the call is unregistered. */
@@ -172,7 +172,7 @@ final class QueueChannel implements AutoCloseable {
    *
    * @return the failure, or null
    */
-  @Nullable Exception attempt(PendingQuestion.Work<?> work) {
+  @Nullable Exception attempt(PendingQuery.Work<?> work) {
     try {
       work.run();
       loggedFailure = null;
@@ -185,14 +185,14 @@ final class QueueChannel implements AutoCloseable {
     }
   }
 
-  private void answer(PendingQuestion<?> question) {
-    if (question.isAnswered()) {
+  private void answer(PendingQuery<?> query) {
+    if (query.isAnswered()) {
       return;
     }
     Exception failure =
         attempt(
             () -> {
-              question.attempt();
+              query.attempt();
               return true;
             });
     if (failure == null) {
@@ -200,15 +200,15 @@ final class QueueChannel implements AutoCloseable {
     }
     WarrenException refusal = refusal(failure);
     if (refusal != null) {
-      question.fail(refusal);
-    } else if (question.isLastTry()) {
-      question.fail(
+      query.fail(refusal);
+    } else if (query.isLastTry()) {
+      query.fail(
           new BrokerUnavailableException(
               "the broker did not answer for queue '%s': %s"
                   .formatted(queue, ErrorText.of(failure)),
               failure));
     } else {
-      in(PAUSE, () -> answer(question));
+      in(PAUSE, () -> answer(query));
     }
   }
 

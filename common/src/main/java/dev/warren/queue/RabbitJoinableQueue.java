@@ -45,7 +45,7 @@ public final class RabbitJoinableQueue<T> extends RabbitQueue<T> implements Join
     requireOpen();
     Thread caller = Thread.currentThread();
     Deadline once = Deadline.in(Duration.ZERO);
-    PendingQuestion<Boolean> done =
+    PendingQuery<Boolean> done =
         intake.channel().ask(() -> intake.done(caller), once, Broker.DECLARE_TIMEOUT);
     if (!Waits.uninterruptibly(done::await)) {
       throw new IllegalStateException("taskDone() called too many times");
@@ -85,10 +85,10 @@ public final class RabbitJoinableQueue<T> extends RabbitQueue<T> implements Join
 
   private boolean isAllDone() throws InterruptedException {
     requireOpen();
-    PendingQuestion<Boolean> look =
+    PendingQuery<Boolean> check =
         intake.channel().ask(intake::isAllDone, Deadline.in(Duration.ZERO), LOOK);
     try {
-      return look.await();
+      return check.await();
     } catch (BrokerUnavailableException e) {
       return false; // unknown
     }

@@ -158,7 +158,7 @@ public class RabbitQueue<T> implements BoundedQueue<T> {
   public int size() {
     requireOpen();
     Duration timeout = broker.settings().publishTimeout();
-    PendingQuestion<Long> ready = intake.channel().ask(this::ready, Deadline.in(timeout), timeout);
+    PendingQuery<Long> ready = intake.channel().ask(this::ready, Deadline.in(timeout), timeout);
     return (int) Math.min(Integer.MAX_VALUE, Waits.uninterruptibly(ready::await));
   }
 

@@ -217,8 +217,9 @@ public final class Broker implements AutoCloseable {
    * @throws BrokerUnavailableException if the broker does not answer
    */
   @SuppressWarnings("NullAway") // it does not know that a type argument may be nullable
-  public @Nullable QueueCounts look(String queue) {
-    return QueueInspection.sizeOf(queue, () -> QueueInspection.look(consuming.connection(), queue));
+  public @Nullable QueueCounts counts(String queue) {
+    return QueueInspection.sizeOf(
+        queue, () -> QueueInspection.taskQueueCounts(consuming.connection(), queue));
   }
 
   /**
@@ -226,8 +227,9 @@ public final class Broker implements AutoCloseable {
    *
    * @throws BrokerUnavailableException if the broker does not answer
    */
-  public DelayQueues.Look lookAtDelays() {
-    return QueueInspection.sizeOf("warren.delay.*", () -> DelayQueues.look(consuming.connection()));
+  public DelayQueues.Counts countDelays() {
+    return QueueInspection.sizeOf(
+        "warren.delay.*", () -> DelayQueues.count(consuming.connection()));
   }
 
   /**

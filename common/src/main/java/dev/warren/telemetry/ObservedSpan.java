@@ -39,7 +39,7 @@ record ObservedSpan(Span span, Observation.Context context, Observation observat
   }
 
   private static void failed(Observation.Context context, RuntimeException e) {
-    if (FAILURES.isNews(context.getClass().getName())) {
+    if (FAILURES.tryAcquire(context.getClass().getName())) {
       log.warn("failed to observe a task; check the application's observation conventions", e);
     }
   }

@@ -25,7 +25,7 @@ class LostTaskSearchTest {
 
   private Silent task = new Silent("t", "q", now - Duration.ofSeconds(10).toNanos(), false);
 
-  private DelayQueues.Look levels = new DelayQueues.Look(0, 0, 0);
+  private DelayQueues.Counts levels = new DelayQueues.Counts(0, 0, 0);
   private int movers;
 
   @Test
@@ -201,13 +201,13 @@ class LostTaskSearchTest {
   @Test
   void nothingIsConcludedOfADelayedTaskWhileMessagesWaitInTheLevels() {
     task = new Silent("t", "q", task.since(), true);
-    levels = new DelayQueues.Look(1, 0, 1);
+    levels = new DelayQueues.Counts(1, 0, 1);
     movers = 1;
     for (int i = 0; i < 3; i++) {
       assertThat(round(EMPTY, EMPTY, nobody(2))).isEmpty();
     }
 
-    levels = new DelayQueues.Look(0, 0, 1);
+    levels = new DelayQueues.Counts(0, 0, 1);
     round(EMPTY, EMPTY, nobody(2));
     assertThat(round(EMPTY, EMPTY, nobody(2))).containsExactly("t");
   }
@@ -215,7 +215,7 @@ class LostTaskSearchTest {
   @Test
   void nothingIsConcludedOfADelayedTaskWhileAWorkerThatMovesSuchTasksDoesNotAnswer() {
     task = new Silent("t", "q", task.since(), true);
-    levels = new DelayQueues.Look(0, 0, 2);
+    levels = new DelayQueues.Counts(0, 0, 2);
     movers = 1;
     for (int i = 0; i < 3; i++) {
       assertThat(round(EMPTY, EMPTY, nobody(2))).isEmpty();
@@ -227,7 +227,7 @@ class LostTaskSearchTest {
     task = new Silent("t", "q", task.since(), true);
     round(EMPTY, EMPTY, nobody(2));
     search.begin(now, EMPTY, levels, List.of(task));
-    levels = new DelayQueues.Look(1, 0, 0);
+    levels = new DelayQueues.Counts(1, 0, 0);
 
     assertThat(conclude(EMPTY, nobody(2))).isEmpty();
   }
@@ -235,7 +235,7 @@ class LostTaskSearchTest {
   @Test
   void levelsThatAreMovedHoldNothingThatHasBeenDueForLong() {
     task = new Silent("t", "q", now - LostTaskSearch.OVERDUE.toNanos(), true);
-    levels = new DelayQueues.Look(1, 0, 1);
+    levels = new DelayQueues.Counts(1, 0, 1);
     movers = 1;
     round(EMPTY, EMPTY, nobody(2));
 
@@ -244,11 +244,11 @@ class LostTaskSearchTest {
 
   @Test
   void ofATaskThatWasNotDelayedOnlyTheShortLevelsTell() {
-    levels = new DelayQueues.Look(5, 1, 1);
+    levels = new DelayQueues.Counts(5, 1, 1);
     assertThat(round(EMPTY, EMPTY, nobody(2))).isEmpty();
     assertThat(round(EMPTY, EMPTY, nobody(2))).isEmpty();
 
-    levels = new DelayQueues.Look(5, 0, 1);
+    levels = new DelayQueues.Counts(5, 0, 1);
     round(EMPTY, EMPTY, nobody(2));
     assertThat(round(EMPTY, EMPTY, nobody(2))).containsExactly("t");
   }

@@ -34,7 +34,7 @@ class ArchitectureTest {
   private static final String REPLY_INTAKE = "dev.warren.rabbit.reply.ReplyIntake";
   private static final String TASK_EVENTS = "dev.warren.rabbit.TaskEventListener";
   private static final String ITEM_DELIVERY = "dev.warren.queue.ItemDelivery";
-  private static final String DEAD_LETTERS = "dev.warren.rabbit.deadletter.DeadLetterLook";
+  private static final String DEAD_LETTERS = "dev.warren.rabbit.deadletter.DeadLetterScan";
   private static final String CHORD_REPLIES = "dev.warren.rabbit.reply.ChordReplies";
   private static final String DELAYED_MESSAGES = "dev.warren.rabbit.delay.DelayedMessages";
   private static final String STRANDED_DELAYS = "dev.warren.rabbit.delay.StrandedDelays";

@@ -232,8 +232,8 @@ public record WorkerProperties(
    *     the broker or a producer. A child inherits all other variables anyway. Default: none
    * @param cache a folder that outlives the worker, for the unpacked application jar and an archive
    *     of its classes. Children start faster with it. Default: ~/.cache/warren
-   * @param tellOutput whether the caller of a task gets the last output of a lost child. The output
-   *     may contain other callers' data. Default: false
+   * @param exposeOutput whether the caller of a task gets the last output of a lost child. The
+   *     output may contain other callers' data. Default: false
    */
   public record ChildProperties(
       @Nullable Integer maxTasks,
@@ -244,7 +244,7 @@ public record WorkerProperties(
       List<String> jvmArgs,
       List<String> environment,
       @Nullable Path cache,
-      Boolean tellOutput) {
+      Boolean exposeOutput) {
 
     /** Sets the defaults and checks the values. */
     public ChildProperties(
@@ -256,7 +256,7 @@ public record WorkerProperties(
         @Nullable List<String> jvmArgs,
         @Nullable List<String> environment,
         @Nullable Path cache,
-        @Nullable Boolean tellOutput) {
+        @Nullable Boolean exposeOutput) {
       atLeast("warren.worker.child.max-tasks", 1, maxTasks);
       this.maxTasks = maxTasks;
       this.maxAge = positive("warren.worker.child.max-age", maxAge);
@@ -272,7 +272,7 @@ public record WorkerProperties(
       this.jvmArgs = jvmArgs == null ? List.of() : List.copyOf(jvmArgs);
       this.environment = environment == null ? List.of() : List.copyOf(environment);
       this.cache = cache == null ? homeCache() : cache;
-      this.tellOutput = tellOutput != null && tellOutput;
+      this.exposeOutput = exposeOutput != null && exposeOutput;
     }
 
     private static @Nullable Path homeCache() {

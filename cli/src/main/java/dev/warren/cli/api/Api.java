@@ -86,7 +86,7 @@ public final class Api {
   public Answer submit(String path, Body body, Duration whileFull) {
     Map<String, String> headers =
         Map.of("Accept", JSON, "Idempotency-Key", UUID.randomUUID().toString());
-    Repetition repetition = new Repetition(timeout, whileFull);
+    SubmitRetries repetition = new SubmitRetries(timeout, whileFull);
     while (true) {
       try {
         Response response = exchange("POST", path, timeout, headers, body);

@@ -101,7 +101,7 @@ abstract class ApiCommand implements Callable<Integer> {
   }
 
   /** Writes a line for the user to standard error. */
-  final void tell(String message) {
+  final void note(String message) {
     spec.commandLine().getErr().println("warren: " + message);
     spec.commandLine().getErr().flush();
   }

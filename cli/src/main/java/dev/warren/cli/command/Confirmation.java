@@ -28,7 +28,7 @@ final class Confirmation {
     if (!Boolean.getBoolean("warren.terminal")) {
       throw new CliException(ExitCode.USAGE, question + " Confirm with --yes");
     }
-    command.tell(question + " [y/N]");
+    command.note(question + " [y/N]");
     try {
       String answer =
           new BufferedReader(new InputStreamReader(System.in, Charset.defaultCharset())).readLine();

@@ -116,11 +116,11 @@ public final class QueueCommands {
     Answer answer =
         command.api().send("POST", "queues/" + Api.encoded(queue) + "/" + what, Body.json(body));
     if (answer.json().path("pending").asBoolean(false)) {
-      command.tell("the broker is away; the workers learn of the change later");
+      command.note("the broker is away; the workers learn of the change later");
     }
     int refused = answer.json().path("workers").path("refused").asInt(0);
     if (refused > 0) {
-      command.tell(
+      command.note(
           refused
               + " workers do not obey: add pause_queue and resume_queue to their setting"
               + " warren.worker.control.allow");

@@ -248,7 +248,7 @@ public final class ScheduleCommands {
         fields.put("zone", JsonText.quoted(zone));
       }
       Answer preview = api().send("POST", "schedules/preview", Body.json(JsonText.object(fields)));
-      preview.json().path("warnings").forEach(warning -> tell(warning.asString()));
+      preview.json().path("warnings").forEach(warning -> note(warning.asString()));
       output()
           .list(
               List.copyOf(preview.json().path("ticks").values()),

@@ -121,7 +121,7 @@ final class TaskSubmit extends ApiCommand {
       }
       return ExitCode.DONE;
     } catch (CliException e) {
-      pending.forEach(this::printOrTell); // they were sent as well
+      pending.forEach(this::printOrNote); // they were sent as well
       throw e;
     } catch (IOException e) {
       throw new CliException(ExitCode.USAGE, "cannot read standard input: " + e.getMessage());
@@ -130,11 +130,11 @@ final class TaskSubmit extends ApiCommand {
     }
   }
 
-  private void printOrTell(Future<Answer> answer) {
+  private void printOrNote(Future<Answer> answer) {
     try {
       print(answer);
     } catch (CliException e) {
-      tell(String.valueOf(e.getMessage()));
+      note(String.valueOf(e.getMessage()));
     }
   }
 

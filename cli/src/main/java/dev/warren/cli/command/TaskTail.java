@@ -61,7 +61,7 @@ final class TaskTail extends ApiCommand {
       output().line("result: " + task.path("result"));
       return ExitCode.DONE;
     }
-    tell(TaskResult.failure(task));
+    note(TaskResult.failure(task));
     return ExitCode.FAILED;
   }
 

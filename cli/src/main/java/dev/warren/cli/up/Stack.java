@@ -43,7 +43,7 @@ final class Stack {
       leftovers.awaitEnd();
       start();
       isUp = true;
-      tellWhatToTry();
+      printNextSteps();
       watch();
       return ExitCode.FAILED; // nobody reads the output
     } catch (InterruptedException e) {
@@ -183,7 +183,7 @@ final class Stack {
         .formatted(refusal, howToEmpty);
   }
 
-  private void tellWhatToTry() {
+  private void printNextSteps() {
     boolean hasKeys =
         System.getenv().keySet().stream()
             .anyMatch(name -> name.toUpperCase(Locale.ROOT).startsWith("WARREN_PRODUCER_APIKEYS"));

@@ -27,7 +27,7 @@ public final class ChannelErrors {
    * code, 404, for a queue that exists but cannot be reached; see {@link #isInaccessible}.
    */
   public static boolean isNotFound(Exception e) {
-    return isChannelError(e, AMQP.NOT_FOUND) && saidNoQueue(e);
+    return isChannelError(e, AMQP.NOT_FOUND) && reportsNoQueue(e);
   }
 
   /**
@@ -35,13 +35,13 @@ public final class ChannelErrors {
    * its home node is down, or its process has crashed. Its messages may come back.
    */
   public static boolean isInaccessible(Exception e) {
-    return isChannelError(e, AMQP.NOT_FOUND) && !saidNoQueue(e);
+    return isChannelError(e, AMQP.NOT_FOUND) && !reportsNoQueue(e);
   }
 
   /**
    * Reads the broker's text, which is the same from 3.8 to 4.x, because there is no separate code.
    */
-  private static boolean saidNoQueue(Exception e) {
+  private static boolean reportsNoQueue(Exception e) {
     return channelError(e) instanceof AMQP.Channel.Close close
         && NO_SUCH.matcher(close.getReplyText()).find();
   }

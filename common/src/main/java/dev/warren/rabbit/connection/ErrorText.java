@@ -15,14 +15,14 @@ public final class ErrorText {
     Throwable innermost = Causes.innermost(e);
     String message = innermost.getMessage();
     if (innermost instanceof ShutdownSignalException signal) {
-      message = said(signal);
+      message = replyText(signal);
     }
     return message == null
         ? innermost.getClass().getSimpleName()
         : OneLine.clean(message.replaceAll("\\s+", " ").strip().replaceFirst("\\.$", ""));
   }
 
-  private static String said(ShutdownSignalException signal) {
+  private static String replyText(ShutdownSignalException signal) {
     if (signal.getReason() instanceof AMQP.Connection.Close close) {
       return close.getReplyCode() == AMQP.REPLY_SUCCESS
           ? "the connection was closed"

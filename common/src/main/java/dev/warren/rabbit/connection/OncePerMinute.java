@@ -39,7 +39,7 @@ public final class OncePerMinute {
   }
 
   /** Whether the cause was not reported within the last minute; true counts as a report. */
-  public synchronized boolean isNews(String cause) {
+  public synchronized boolean tryAcquire(String cause) {
     Deadline end = quiet.get(cause);
     if (end != null && !end.hasPassed()) {
       return false;

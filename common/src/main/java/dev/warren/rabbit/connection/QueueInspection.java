@@ -28,7 +28,7 @@ public final class QueueInspection {
   }
 
   /** The counts of a task queue and the queues beside it; null if there is no such queue. */
-  public static @Nullable QueueCounts look(Connection connection, String queue)
+  public static @Nullable QueueCounts taskQueueCounts(Connection connection, String queue)
       throws IOException, TimeoutException {
     AMQP.Queue.DeclareOk delay = inspect(connection, Topology.delay(queue));
     AMQP.Queue.DeclareOk due = inspect(connection, Topology.due(queue));

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads, drops and requeues the dead letters of a queue, which wait in {@code <queue>.dead}.
- * Thread-safe. Every method blocks for the broker, {@link DeadLetterLook#TIMEOUT} and a few calls
+ * Thread-safe. Every method blocks for the broker, {@link DeadLetterScan#TIMEOUT} and a few calls
  * at most.
  *
  * <ol>
@@ -90,9 +90,9 @@ public final class DeadLetters {
       String queue, int limit, int bodyBytes, Predicate<DeadLetter> filter) {
     return browse(
         queue,
-        look -> {
+        scan -> {
           List<DeadLetter> found = new ArrayList<>();
-          for (GetResponse next = look.next(); next != null; next = look.next()) {
+          for (GetResponse next = scan.next(); next != null; next = scan.next()) {
             DeadLetter letter = DeadLetterMessages.letter(next, bodyBytes);
             if (filter.test(letter)) {
               found.add(letter);
@@ -114,8 +114,8 @@ public final class DeadLetters {
   public @Nullable DeadLetter find(String queue, String key, int bodyBytes) {
     return browse(
         queue,
-        look -> {
-          GetResponse found = look.find(key);
+        scan -> {
+          GetResponse found = scan.find(key);
           return found == null ? null : DeadLetterMessages.letter(found, bodyBytes);
         });
   }
@@ -139,8 +139,8 @@ public final class DeadLetters {
   public boolean requeue(String queue, String key, @Nullable WireMessage changed) {
     return browse(
         queue,
-        look -> {
-          GetResponse found = look.find(key);
+        scan -> {
+          GetResponse found = scan.find(key);
           if (found == null) {
             return false;
           }
@@ -149,7 +149,7 @@ public final class DeadLetters {
               changed == null
                   ? copies.publish(queue, found.getProps(), found.getBody())
                   : copies.publish(queue, AmqpMessages.properties(changed), changed.body()));
-          look.ack(found);
+          scan.ack(found);
           return true;
         });
   }
@@ -162,10 +162,10 @@ public final class DeadLetters {
   public boolean drop(String queue, String key) {
     return browse(
         queue,
-        look -> {
-          GetResponse found = look.find(key);
+        scan -> {
+          GetResponse found = scan.find(key);
           if (found != null) {
-            look.ack(found);
+            scan.ack(found);
           }
           return found != null;
         });
@@ -180,7 +180,7 @@ public final class DeadLetters {
    * @param filter which messages to requeue. It does not see their bodies
    */
   public Moved requeueAll(String queue, int limit, Predicate<DeadLetter> filter) {
-    return browse(queue, look -> requeueAll(queue, limit, filter, look));
+    return browse(queue, scan -> requeueAll(queue, limit, filter, scan));
   }
 
   /**
@@ -192,26 +192,26 @@ public final class DeadLetters {
   public Moved dropAll(String queue, int limit, Predicate<DeadLetter> filter) {
     return browse(
         queue,
-        look -> {
+        scan -> {
           int dropped = 0;
           while (dropped < limit) {
-            GetResponse next = look.next(filter);
+            GetResponse next = scan.next(filter);
             if (next == null) {
               break;
             }
-            look.ack(next);
+            scan.ack(next);
             dropped++;
           }
-          return new Moved(dropped, look.left(), null);
+          return new Moved(dropped, scan.left(), null);
         });
   }
 
   private Moved requeueAll(
-      String queue, int limit, Predicate<DeadLetter> filter, DeadLetterLook look)
+      String queue, int limit, Predicate<DeadLetter> filter, DeadLetterScan scan)
       throws IOException {
     int requeued = 0;
     while (requeued < limit) {
-      List<GetResponse> batch = look.batch(limit - requeued, filter);
+      List<GetResponse> batch = scan.batch(limit - requeued, filter);
       if (batch.isEmpty()) {
         break;
       }
@@ -222,23 +222,23 @@ public final class DeadLetters {
       for (int i = 0; i < published.size(); i++) {
         try {
           copies.await(queue, published.get(i));
-          look.ack(batch.get(i));
+          scan.ack(batch.get(i));
           requeued++;
         } catch (WarrenException e) {
           failure = e;
         }
       }
       if (failure != null) {
-        return new Moved(requeued, look.left(), failure);
+        return new Moved(requeued, scan.left(), failure);
       }
     }
-    return new Moved(requeued, look.left(), null);
+    return new Moved(requeued, scan.left(), null);
   }
 
   // --- looking ---------------------------------------------------------------------------------
 
   private interface Work<T extends @Nullable Object> {
-    T on(DeadLetterLook look) throws IOException;
+    T on(DeadLetterScan scan) throws IOException;
   }
 
   private <T extends @Nullable Object> T browse(String queue, Work<T> work) {
@@ -246,10 +246,10 @@ public final class DeadLetters {
       throw new BusyException("another call reads the dead letters of queue '" + queue + "'");
     }
     boolean quorum = broker.settings().queue(queue).type() == QueueType.QUORUM;
-    try (DeadLetterLook look =
-        DeadLetterLook.open(queue, quorum, broker.consuming().connection())) {
-      T result = work.on(look);
-      look.end();
+    try (DeadLetterScan scan =
+        DeadLetterScan.open(queue, quorum, broker.consuming().connection())) {
+      T result = work.on(scan);
+      scan.end();
       return result;
     } catch (WarrenException e) {
       throw e;

@@ -64,7 +64,7 @@ final class RequeuedCopies {
 
   private PublishOutcome outcome(CompletableFuture<PublishOutcome> copy) {
     try {
-      long limit = broker.settings().confirmTimeout().plus(DeadLetterLook.TIMEOUT).toMillis();
+      long limit = broker.settings().confirmTimeout().plus(DeadLetterScan.TIMEOUT).toMillis();
       return copy.get(limit, TimeUnit.MILLISECONDS);
     } catch (ExecutionException e) {
       throw e.getCause() instanceof WarrenException known

@@ -185,7 +185,7 @@ public final class DelayMover implements AutoCloseable {
             try {
               action.run();
             } catch (Throwable e) {
-              tell("Failed to open the delay levels; trying again: " + ErrorText.of(e));
+              logOnce("Failed to open the delay levels; trying again: " + ErrorText.of(e));
               again();
             }
           });
@@ -217,14 +217,14 @@ public final class DelayMover implements AutoCloseable {
       if (!(e instanceof AccessRefusedException) && !ChannelErrors.isRefused(e)) {
         throw e;
       }
-      tell(
+      logOnce(
           "This worker's user may not read warren.delay.*; delayed tasks need a worker whose user"
               + " may: "
               + ErrorText.of(e));
     }
   }
 
-  private void tell(String what) {
+  private void logOnce(String what) {
     if (!what.equals(logged)) {
       log.warn("{}", what);
       logged = what;

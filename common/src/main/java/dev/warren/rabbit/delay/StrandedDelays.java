@@ -54,12 +54,12 @@ final class StrandedDelays {
     if (QueueInspection.ready(connection, DelayQueues.DEAD) == 0) {
       return;
     }
-    Channel look = Channels.open(connection, fresh -> {});
+    Channel check = Channels.open(connection, fresh -> {});
     int sent = 0;
     try {
-      sent = sendOn(look);
+      sent = sendOn(check);
     } finally {
-      Channels.abortQuietly(look);
+      Channels.abortQuietly(check);
     }
     if (sent > 0) {
       log.info(
@@ -67,11 +67,11 @@ final class StrandedDelays {
     }
   }
 
-  private int sendOn(Channel look) throws IOException, InterruptedException {
+  private int sendOn(Channel check) throws IOException, InterruptedException {
     Set<String> missing = new HashSet<>();
     int sent = 0;
     for (int i = 0; i < MOST && !stopping.getAsBoolean(); i++) {
-      GetResponse next = look.basicGet(DelayQueues.DEAD, false);
+      GetResponse next = check.basicGet(DelayQueues.DEAD, false);
       if (next == null) {
         break;
       }
@@ -80,10 +80,10 @@ final class StrandedDelays {
         continue;
       }
       if (publish(next, queue)) {
-        look.basicAck(next.getEnvelope().getDeliveryTag(), false);
+        check.basicAck(next.getEnvelope().getDeliveryTag(), false);
         sent++;
       } else {
-        missing.add(queue); // skips its other messages in this look
+        missing.add(queue); // skips its other messages in this check
       }
     }
     return sent;

@@ -87,7 +87,7 @@ public final class DelayQueues {
    * @param readyShort the waiting messages in the levels for short delays
    * @param movers workers that move messages
    */
-  public record Look(long ready, long readyShort, int movers) {}
+  public record Counts(long ready, long readyShort, int movers) {}
 
   /** The task queue of a delayed message; null if the message is not delayed. */
   public static @Nullable String queue(WireMessage delayed) {
@@ -227,7 +227,7 @@ public final class DelayQueues {
   }
 
   /** Counts the messages in the levels; none if a level is missing. Blocks for a call for each. */
-  public static Look look(Connection connection) throws IOException, TimeoutException {
+  public static Counts count(Connection connection) throws IOException, TimeoutException {
     long ready = 0;
     long readyShort = 0;
     int movers = 0;
@@ -238,7 +238,7 @@ public final class DelayQueues {
       readyShort += level < SHORT_LEVELS ? count.ready() : 0;
       movers = Math.max(movers, count.consumers());
     }
-    return new Look(ready, readyShort, movers);
+    return new Counts(ready, readyShort, movers);
   }
 
   /** Sets the listener for declarations of task queues. */

@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
 public final class QueueFullCheck implements AutoCloseable {
 
   /** Counts the messages that wait in a queue; -1 if the number is unknown. Blocks. */
-  public interface Look {
+  public interface Counter {
     int ready(String queue) throws Exception;
   }
 
@@ -38,7 +38,7 @@ public final class QueueFullCheck implements AutoCloseable {
 
   private static final Logger log = LoggerFactory.getLogger(QueueFullCheck.class);
 
-  private final Look look;
+  private final Counter counter;
   private final LongSupplier nanos;
   private final ExecutorService thread =
       Executors.newSingleThreadExecutor(Threads.named("warren-fullness"));
@@ -55,8 +55,8 @@ public final class QueueFullCheck implements AutoCloseable {
   /**
    * @param nanos as {@link System#nanoTime}
    */
-  public QueueFullCheck(Look look, LongSupplier nanos) {
-    this.look = look;
+  public QueueFullCheck(Counter counter, LongSupplier nanos) {
+    this.counter = counter;
     this.nanos = nanos;
   }
 
@@ -78,16 +78,16 @@ public final class QueueFullCheck implements AutoCloseable {
   private Verdict ask(String queue, QueueSettings settings, long now) {
     CompletableFuture<PublishOutcome> outcome = new CompletableFuture<>();
     try {
-      thread.execute(() -> outcome.complete(look(queue, settings)));
+      thread.execute(() -> outcome.complete(counter(queue, settings)));
     } catch (RejectedExecutionException e) {
       outcome.complete(PublishOutcome.UNKNOWN);
     }
     return new Verdict(now, outcome);
   }
 
-  private PublishOutcome look(String queue, QueueSettings settings) {
+  private PublishOutcome counter(String queue, QueueSettings settings) {
     try {
-      int ready = look.ready(queue);
+      int ready = counter.ready(queue);
       Integer bound = settings.isBounded() ? settings.maxLength() : null;
       int least = bound == null ? 1 : Math.max(1, bound / 2);
       if (ready >= least) {

@@ -118,7 +118,7 @@ public final class ChordReplies implements AutoCloseable {
     arguments.put("x-queue-type", (type == null ? QueueType.CLASSIC : type).argument());
     arguments.put("x-expires", expiry.toMillis());
     if (type == QueueType.QUORUM) {
-      arguments.put("x-delivery-limit", 1_000_000_000); // each look requeues the replies
+      arguments.put("x-delivery-limit", 1_000_000_000); // each check requeues the replies
     }
     Channels.open(connection, fresh -> fresh.queueDeclare(queue, true, false, false, arguments))
         .close();
@@ -135,11 +135,11 @@ public final class ChordReplies implements AutoCloseable {
       Connection connection, WireFormat wire, String queue, List<String> parts, long maxBytes)
       throws IOException, TimeoutException, InterruptedException {
     ChordReplies replies = new ChordReplies(queue, wire, Set.copyOf(parts), maxBytes);
-    replies.state = replies.look(connection);
+    replies.state = replies.check(connection);
     return replies;
   }
 
-  private State look(Connection connection)
+  private State check(Connection connection)
       throws IOException, TimeoutException, InterruptedException {
     AtomicReference<@Nullable DeclareOk> found = new AtomicReference<>();
     Channel fresh;

@@ -222,14 +222,14 @@ public final class ReplyListener implements AutoCloseable {
                 .toList();
       }
       for (ReplyInbox inbox : down) {
-        lookAt(inbox);
+        inspect(inbox);
       }
     } catch (Throwable e) {
       log.debug("Failed to check unavailable reply queues; trying again later", e);
     }
   }
 
-  private void lookAt(ReplyInbox inbox) throws IOException, TimeoutException {
+  private void inspect(ReplyInbox inbox) throws IOException, TimeoutException {
     QueueState state =
         link.isUp()
             ? QueueInspection.state(link.connection(), inbox.queue())

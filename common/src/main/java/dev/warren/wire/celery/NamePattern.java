@@ -30,10 +30,11 @@ public record NamePattern(String pattern, String matcher) {
       return false;
     }
     try {
-      CharSequence looks = new CountedLooks(name, new int[1]);
+      CharSequence counted = new CountedReads(name, new int[1]);
       return switch (matcher) {
-        case GLOB -> Pattern.compile(expression(pattern), Pattern.DOTALL).matcher(looks).matches();
-        case "pcre" -> Pattern.compile(pattern).matcher(looks).lookingAt();
+        case GLOB ->
+            Pattern.compile(expression(pattern), Pattern.DOTALL).matcher(counted).matches();
+        case "pcre" -> Pattern.compile(pattern).matcher(counted).lookingAt();
         default -> false;
       };
     } catch (PatternSyntaxException | TooLongException | StackOverflowError e) {
@@ -81,7 +82,7 @@ public record NamePattern(String pattern, String matcher) {
   }
 
   /** The name, which allows a limited number of accesses to its characters. */
-  private record CountedLooks(String text, int[] count) implements CharSequence {
+  private record CountedReads(String text, int[] count) implements CharSequence {
     @Override
     public int length() {
       return text.length();
@@ -97,7 +98,7 @@ public record NamePattern(String pattern, String matcher) {
 
     @Override
     public CharSequence subSequence(int start, int end) {
-      return new CountedLooks(text.substring(start, end), count);
+      return new CountedReads(text.substring(start, end), count);
     }
 
     @Override

@@ -13,21 +13,21 @@ class OncePerMinuteTest {
 
   @Test
   void aCauseIsNewsOnceAMinute() {
-    assertThat(causes.isNews("demo Error")).isTrue();
-    assertThat(causes.isNews("demo Error")).isFalse();
-    assertThat(causes.isNews("demo OtherError")).isTrue();
+    assertThat(causes.tryAcquire("demo Error")).isTrue();
+    assertThat(causes.tryAcquire("demo Error")).isFalse();
+    assertThat(causes.tryAcquire("demo OtherError")).isTrue();
 
     now += Duration.ofMinutes(1).toNanos();
-    assertThat(causes.isNews("demo Error")).isTrue();
+    assertThat(causes.tryAcquire("demo Error")).isTrue();
   }
 
   @Test
   void onlyTheLatestThousandCausesAreRemembered() {
     for (int i = 0; i <= 1_000; i++) {
-      causes.isNews("cause " + i);
+      causes.tryAcquire("cause " + i);
     }
 
-    assertThat(causes.isNews("cause 1000")).isFalse();
-    assertThat(causes.isNews("cause 0")).isTrue();
+    assertThat(causes.tryAcquire("cause 1000")).isFalse();
+    assertThat(causes.tryAcquire("cause 0")).isTrue();
   }
 }

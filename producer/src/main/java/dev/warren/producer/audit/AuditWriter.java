@@ -33,7 +33,7 @@ final class AuditWriter implements AutoCloseable {
   private final Consumer<List<AuditEntry>> store;
   private final LinkedBlockingQueue<AuditEntry> waiting = new LinkedBlockingQueue<>(MOST_WAITING);
   private final AtomicLong missing = new AtomicLong();
-  private final OncePerMinute news = new OncePerMinute();
+  private final OncePerMinute logLimit = new OncePerMinute();
   private final List<AuditEntry> batch = new ArrayList<>(); // the thread's
   private final BackgroundLoop loop =
       new BackgroundLoop("warren-audit", this::round, this::writeRest);
@@ -80,7 +80,7 @@ final class AuditWriter implements AutoCloseable {
     try {
       store.accept(batch);
     } catch (StoreUnavailableException e) {
-      if (news.isNews("database")) {
+      if (logLimit.tryAcquire("database")) {
         log.warn("The audit waits for the database: {}", e.getMessage());
       }
       return false;

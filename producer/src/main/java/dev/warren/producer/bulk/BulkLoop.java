@@ -45,7 +45,7 @@ public final class BulkLoop implements AutoCloseable {
   private final TaskCapacity capacity;
   private final Runnable relay;
   private final Clock clock;
-  private final OncePerMinute news = new OncePerMinute();
+  private final OncePerMinute logLimit = new OncePerMinute();
   private final BackgroundLoop loop = new BackgroundLoop("warren-bulk", this::round);
 
   /**
@@ -126,7 +126,7 @@ public final class BulkLoop implements AutoCloseable {
   }
 
   private void report(StoreUnavailableException e) {
-    if (news.isNews("database")) {
+    if (logLimit.tryAcquire("database")) {
       log.warn("Bulk operations wait for the database: {}", e.getMessage());
     }
   }
@@ -193,7 +193,7 @@ public final class BulkLoop implements AutoCloseable {
       capacity.require(1);
       return true;
     } catch (NotAcceptedException e) {
-      if (news.isNews("full")) {
+      if (logLimit.tryAcquire("full")) {
         log.warn("Bulk operations wait for room in the store: {}", e.getMessage());
       }
       return false;

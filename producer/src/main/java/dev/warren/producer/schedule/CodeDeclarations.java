@@ -108,9 +108,9 @@ public final class CodeDeclarations {
             before.progress(),
             declaration,
             before.revision());
-    boolean isNews = known == null || !known.json().equals(declaration.json());
+    boolean hasChanged = known == null || !known.json().equals(declaration.json());
     if (schedule == null) {
-      return isNews && before.status() == Status.ACTIVE
+      return hasChanged && before.status() == Status.ACTIVE
           ? StoredSchedules.revised(
               StoredSchedules.with(declared, Status.PAUSED, OFF_NOTE, before.progress()), now)
           : declared;

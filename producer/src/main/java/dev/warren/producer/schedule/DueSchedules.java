@@ -51,7 +51,7 @@ public final class DueSchedules {
   private final Runnable relay;
   private final ScheduleMeters meters;
   private final Clock clock;
-  private final OncePerMinute news = new OncePerMinute();
+  private final OncePerMinute logLimit = new OncePerMinute();
 
   /**
    * @param cancelled receives the tasks that a pass has cancelled in the store
@@ -105,7 +105,7 @@ public final class DueSchedules {
     String id = handled.schedule.id();
     meters.record(handled.schedule, handled.decision);
     for (ScheduleRun run : handled.decision.runs()) {
-      if (run.outcome() == Outcome.MISSED && news.isNews(id)) {
+      if (run.outcome() == Outcome.MISSED && logLimit.tryAcquire(id)) {
         log.info(
             "Schedule {} missed its ticks from {} to {}; reason: {}",
             id,
@@ -202,7 +202,7 @@ public final class DueSchedules {
         capacity.require(added + rows);
         return true;
       } catch (NotAcceptedException e) {
-        if (news.isNews("full")) {
+        if (logLimit.tryAcquire("full")) {
           log.warn("Ticks of schedules wait for room in the store: {}", e.getMessage());
         }
         return false;

@@ -29,7 +29,7 @@ public final class ScheduleLoop implements AutoCloseable {
   private final ScheduleStore store;
   private final SchedulesProperties properties;
   private final Clock clock;
-  private final OncePerMinute news = new OncePerMinute();
+  private final OncePerMinute logLimit = new OncePerMinute();
   private final BackgroundLoop loop = new BackgroundLoop("warren-schedules", this::round);
   private Instant pruneAt = Instant.MIN; // the thread's
   private boolean hasTimeZones; // the thread's
@@ -70,7 +70,7 @@ public final class ScheduleLoop implements AutoCloseable {
       }
       prune();
     } catch (StoreUnavailableException e) {
-      if (news.isNews("database")) {
+      if (logLimit.tryAcquire("database")) {
         log.warn("Schedules wait for the database: {}", e.getMessage());
       }
     }

@@ -39,7 +39,7 @@ public final class WorkerDeclarations implements AutoCloseable {
   private final RemoteControl commands;
   private final CodeDeclarations declarations;
   private final boolean isEnabled;
-  private final OncePerMinute news = new OncePerMinute();
+  private final OncePerMinute logLimit = new OncePerMinute();
   private final ScheduledExecutorService thread = Threads.scheduler("warren-declarations");
 
   /** The answers of workers by hash. The thread's. */
@@ -68,7 +68,7 @@ public final class WorkerDeclarations implements AutoCloseable {
   public void start() {
     if (isEnabled) {
       thread.scheduleWithFixedDelay(
-          this::look, LOOK_EVERY.toMillis(), LOOK_EVERY.toMillis(), TimeUnit.MILLISECONDS);
+          this::check, LOOK_EVERY.toMillis(), LOOK_EVERY.toMillis(), TimeUnit.MILLISECONDS);
     }
   }
 
@@ -77,7 +77,7 @@ public final class WorkerDeclarations implements AutoCloseable {
     thread.shutdown(); // no interrupt: in the middle of a write it would close H2's file
   }
 
-  private void look() {
+  private void check() {
     Set<String> live = new HashSet<>();
     for (KnownWorker worker : workers.all()) {
       String hash = worker.event().warren("schedules").path("hash").asString("");
@@ -133,7 +133,7 @@ public final class WorkerDeclarations implements AutoCloseable {
           schedule.path("override").asBoolean(false));
       noted.put(id, new Noted(declared, now));
     } catch (ProblemException e) {
-      if (news.isNews(id)) {
+      if (logLimit.tryAcquire(id)) {
         log.warn(
             "Schedule {} in the code of workers is refused: {}", OneLine.of(id), e.getMessage());
       }

@@ -75,10 +75,10 @@ public final class Sessions {
   }
 
   private Optional<ConsoleSession> find(String id) {
-    boolean mayLook = false;
+    boolean mayQuery = false;
     try {
-      mayLook = lookups.tryAcquire(LOOKUP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
-      if (!mayLook) {
+      mayQuery = lookups.tryAcquire(LOOKUP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+      if (!mayQuery) {
         throw new StoreUnavailableException("too many sessions are looked up", null, true);
       }
       return store.find(id);
@@ -86,7 +86,7 @@ public final class Sessions {
       Thread.currentThread().interrupt();
       throw new StoreUnavailableException("interrupted", e, true);
     } finally {
-      if (mayLook) {
+      if (mayQuery) {
         lookups.release();
       }
     }

@@ -28,7 +28,7 @@ final class SeriesWriter implements AutoCloseable {
   private final TaskCounts counts;
   private final TaskSeries series;
   private final Clock clock;
-  private final OncePerMinute news = new OncePerMinute();
+  private final OncePerMinute logLimit = new OncePerMinute();
   private final BackgroundLoop loop =
       new BackgroundLoop("warren-task-series", this::round, this::write);
   private Instant begin; // of the current counts; the thread's
@@ -69,7 +69,7 @@ final class SeriesWriter implements AutoCloseable {
         series.add(from, taken);
       }
     } catch (StoreUnavailableException e) {
-      if (news.isNews("database")) {
+      if (logLimit.tryAcquire("database")) {
         log.warn(
             "Charts lack {} s, because the database is unavailable: {}",
             TaskSeries.STEP,

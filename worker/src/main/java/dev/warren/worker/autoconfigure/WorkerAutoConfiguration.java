@@ -185,7 +185,7 @@ public class WorkerAutoConfiguration {
               environment,
               settings.maxMessageBytes(),
               child.cache(),
-              child.tellOutput()),
+              child.exposeOutput()),
           application.orders(properties, settings.maxMessageBytes()));
     }
 

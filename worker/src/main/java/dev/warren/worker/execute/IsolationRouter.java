@@ -91,13 +91,13 @@ public final class IsolationRouter implements TaskExecutor {
   }
 
   @Override
-  public @Nullable Duration takePlace(TaskMessage task) {
+  public @Nullable Duration acquirePermit(TaskMessage task) {
     TaskRateLimit quota = registry.rules(task).quota();
     return quota == null ? null : quota.begin();
   }
 
   @Override
-  public void giveUpPlace(TaskMessage task) {
+  public void releasePermit(TaskMessage task) {
     TaskRateLimit quota = registry.rules(task).quota();
     if (quota != null) {
       quota.end();

@@ -121,10 +121,11 @@ public record Outcome(
    *
    * @param how how the child ended
    * @param output the last output of the child
-   * @param tellsOutput whether the caller gets the output, too; operators can see it in any case
+   * @param exposesOutput whether the caller gets the output, too; operators can see it in any case
    */
-  public static Outcome lost(String how, String output, boolean tellsOutput) {
-    String message = tellsOutput && !output.isEmpty() ? how + "; its last lines:\n" + output : how;
+  public static Outcome lost(String how, String output, boolean exposesOutput) {
+    String message =
+        exposesOutput && !output.isEmpty() ? how + "; its last lines:\n" + output : how;
     return new Outcome(
         Kind.LOST,
         null,

@@ -27,16 +27,16 @@ public interface TaskExecutor extends AutoCloseable {
 
   /**
    * Reserves a place for a task within the limits of its name. After a successful call, the caller
-   * must call {@link #giveUpPlace} once, whether or not the task has run.
+   * must call {@link #releasePermit} once, whether or not the task has run.
    *
    * @return null if the place is reserved; otherwise the wait before the next attempt
    */
-  default @Nullable Duration takePlace(TaskMessage task) {
+  default @Nullable Duration acquirePermit(TaskMessage task) {
     return null;
   }
 
   /** Releases the place of a task that has ended or does not run. */
-  default void giveUpPlace(TaskMessage task) {}
+  default void releasePermit(TaskMessage task) {}
 
   /**
    * Runs one task that was read from the wire, and blocks until its attempt is over. Never throws.

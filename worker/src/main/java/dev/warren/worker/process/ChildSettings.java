@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param maxMessageBytes the largest message
  * @param cache a folder that outlives the worker, for files that make children start faster; or
  *     null
- * @param tellsOutput whether the caller of a task gets the last output of a lost child
+ * @param exposesOutput whether the caller of a task gets the last output of a lost child
  */
 public record ChildSettings(
     int most,
@@ -33,7 +33,7 @@ public record ChildSettings(
     List<String> environment,
     int maxMessageBytes,
     @Nullable Path cache,
-    boolean tellsOutput) {
+    boolean exposesOutput) {
 
   /** Copies the lists. */
   public ChildSettings {

@@ -50,7 +50,7 @@ public final class ProcessExecutor implements TaskExecutor {
   private final TaskFrames frames;
   private final ScheduledExecutorService timer = Threads.scheduler("warren-children");
   private final ScheduledExecutorService limits = Threads.scheduler("warren-child-limits");
-  private final boolean tellsOutput;
+  private final boolean exposesOutput;
   private final ChildLauncher launcher;
   private final ChildPool pool;
   private final Map<Thread, Run> runs = new ConcurrentHashMap<>(); // by the slot's thread
@@ -75,7 +75,7 @@ public final class ProcessExecutor implements TaskExecutor {
       TaskRegistry registry, WireFormat wire, ChildSettings settings, ProcessOrders orders) {
     this.registry = registry;
     this.frames = new TaskFrames(wire);
-    this.tellsOutput = settings.tellsOutput();
+    this.exposesOutput = settings.exposesOutput();
     this.launcher = new ChildLauncher(settings, orders);
     this.pool = new ChildPool(settings, launcher::launch, timer);
     limits.schedule(
@@ -179,7 +179,7 @@ public final class ProcessExecutor implements TaskExecutor {
     } catch (ChildLostException e) {
       Duration exceeded = limit.passed();
       return exceeded == null
-          ? Outcome.lost(String.valueOf(e.getMessage()), e.lastLines(), tellsOutput)
+          ? Outcome.lost(String.valueOf(e.getMessage()), e.lastLines(), exposesOutput)
           : Outcome.timeLimitExceeded(exceeded);
     } catch (IOException | RuntimeException e) {
       child.kill("it says what is not understood");

@@ -125,7 +125,7 @@ public final class WorkerRuntime {
    */
   public void start() {
     context.queueNames().forEach(broker::declare);
-    settle.shared().lookAt(context.queueNames());
+    settle.shared().inspect(context.queueNames());
     consume.celeryDelays().ifPresent(CeleryDelays::start);
     control.start();
     slot.threads().start();

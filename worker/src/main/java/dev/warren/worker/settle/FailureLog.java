@@ -32,7 +32,7 @@ final class FailureLog {
     String type = error == null ? "" : error.type();
     String line = line(error);
     String trace = error == null ? null : error.trace();
-    if (trace != null && kinds.isNews(task.task() + " " + type)) {
+    if (trace != null && kinds.tryAcquire(task.task() + " " + type)) {
       log.warn("task {} {} failed: {}\n{}", task.task(), task.id(), line, trace.stripTrailing());
     } else {
       log.info("task {} {} failed: {}", task.task(), task.id(), line);

@@ -105,16 +105,16 @@ public final class Overflow {
         .thenCompose(
             outcome -> {
               if (outcome != PublishOutcome.FULL && outcome != PublishOutcome.UNROUTABLE) {
-                tell(message.target(), "the tasks that follow others go to '" + due + "'");
+                logFull(message.target(), "the tasks that follow others go to '" + due + "'");
                 return CompletableFuture.completedFuture(new Sent(outcome, null));
               }
-              tell(
+              logFull(
                   message.target(), "the tasks that follow others wait for room for up to an hour");
-              return setAside(from, message);
+              return delay(from, message);
             });
   }
 
-  private CompletableFuture<Sent> setAside(String from, Message message) {
+  private CompletableFuture<Sent> delay(String from, Message message) {
     int times = times(message.properties());
     Duration pause = BACKOFF.after(times + 1L);
     Map<String, Object> headers = new LinkedHashMap<>();
@@ -138,8 +138,8 @@ public final class Overflow {
                     : new Sent(PublishOutcome.UNKNOWN, null));
   }
 
-  private void tell(String queue, String whatNext) {
-    if (fullQueues.isNews(queue)) {
+  private void logFull(String queue, String whatNext) {
+    if (fullQueues.tryAcquire(queue)) {
       log.warn("queue '{}' is full: {}", OneLine.of(queue), whatNext);
     }
   }
@@ -166,8 +166,8 @@ public final class Overflow {
       return latest;
     }
     try {
-      Instant said = Instant.parse(until.toString()); // from a header, which any sender can write
-      return said.isBefore(latest) ? said : latest;
+      Instant parsed = Instant.parse(until.toString()); // from a header, which any sender can write
+      return parsed.isBefore(latest) ? parsed : latest;
     } catch (DateTimeParseException e) {
       return latest;
     }

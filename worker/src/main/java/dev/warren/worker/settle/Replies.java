@@ -42,7 +42,7 @@ public final class Replies {
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(2);
 
   private final Broker broker;
-  private final ReplySending.Ways ways;
+  private final ReplySending.Collaborators parts;
   private final WireFormat wire;
   private final String worker;
   private final Set<String> tasksOwnQueues = ConcurrentHashMap.newKeySet();
@@ -59,11 +59,11 @@ public final class Replies {
     this.broker = broker;
     UnavailableReplyQueues unavailable =
         new UnavailableReplyQueues(System::nanoTime, UnavailableReplyQueues.MOST);
-    this.ways =
-        new ReplySending.Ways(
+    this.parts =
+        new ReplySending.Collaborators(
             new ReplyCoalescer(this::publish, new LateQueues(unavailable), System::nanoTime),
             unavailable,
-            new ReplyQueueLooks(broker::queueState, System::nanoTime),
+            new ReplyQueueChecks(broker::queueState, System::nanoTime),
             new DeferredReplies(broker, clock),
             timer);
     this.wire = wire;
@@ -88,7 +88,7 @@ public final class Replies {
 
   /** Starts the retries of replies whose queues are unavailable. */
   public void start() {
-    ways.deferred().start((holder, reply) -> ReplySending.start(holder, reply, ways));
+    parts.deferred().start((holder, reply) -> ReplySending.start(holder, reply, parts));
     timer.scheduleWithFixedDelay(
         this::expire, SWEEP.toMillis(), SWEEP.toMillis(), TimeUnit.MILLISECONDS);
   }
@@ -98,19 +98,19 @@ public final class Replies {
    */
   private void expire() {
     if (broker.state() == Broker.State.UP) {
-      ways.lanes().expire(UnavailableReplyQueues.GRACE);
+      parts.coalescer().expire(UnavailableReplyQueues.GRACE);
     }
   }
 
   /** Stops consuming deferred replies. Blocks for 2 s at most. */
   public void stop() {
-    Threads.bounded("warren-replies-stop", STOP_TIMEOUT, ways.deferred()::stop);
-    ways.looks().close();
+    Threads.bounded("warren-replies-stop", STOP_TIMEOUT, parts.deferred()::stop);
+    parts.checks().close();
   }
 
   /** The ids among these of tasks that have ended, but whose replies wait for their queues. */
   public Set<String> deferredOf(Set<String> ids) {
-    return ways.deferred().heldOf(ids);
+    return parts.deferred().heldOf(ids);
   }
 
   /**
@@ -171,10 +171,10 @@ public final class Replies {
   /** Sends an intermediate reply without waiting for its publisher confirm. */
   public void announce(Delivery delivery, TaskMessage task, TaskReport report) {
     String replyTo = listener(task);
-    if (replyTo != null && !ways.unavailable().contains(replyTo)) {
+    if (replyTo != null && !parts.unavailable().contains(replyTo)) {
       // A later reply may overtake it. Only producers track starts, and they accept any order.
       boolean withOthers = task.bundledReplies() && task.trackStarted();
-      ways.lanes().publish(replyTo, message(delivery, task, report, null), withOthers);
+      parts.coalescer().publish(replyTo, message(delivery, task, report, null), withOthers);
     }
   }
 
@@ -256,7 +256,7 @@ public final class Replies {
   private CompletableFuture<Void> send(
       Delivery delivery, String replyTo, String taskId, WireMessage message, boolean withOthers) {
     return ReplySending.start(
-            delivery, new ReplySending.Reply(replyTo, message, taskId, null, withOthers), ways)
+            delivery, new ReplySending.Reply(replyTo, message, taskId, null, withOthers), parts)
         .exceptionally(
             failure -> {
               log.error("Failed to send the reply of task {}; dropped", taskId, failure);

@@ -61,10 +61,10 @@ final class ReplySending {
   }
 
   /** The collaborators that all replies of a worker share. */
-  record Ways(
-      ReplyCoalescer lanes,
+  record Collaborators(
+      ReplyCoalescer coalescer,
       UnavailableReplyQueues unavailable,
-      ReplyQueueLooks looks,
+      ReplyQueueChecks checks,
       DeferredReplies deferred,
       ScheduledExecutorService timer) {}
 
@@ -77,7 +77,7 @@ final class ReplySending {
 
   private final Holder holder;
   private Reply reply; // one attempt at a time; gets its deadline when it is first deferred
-  private final Ways ways;
+  private final Collaborators parts;
   private final CompletableFuture<Void> finished = new CompletableFuture<>();
 
   // One attempt at a time writes these; they are null for a reply that is accepted at once.
@@ -86,10 +86,10 @@ final class ReplySending {
   private @Nullable Deadline notAccepted; // begins when the reply's queue first rejects it
   private @Nullable Deadline rejected; // begins when both places first reject it
 
-  private ReplySending(Holder holder, Reply reply, Ways ways) {
+  private ReplySending(Holder holder, Reply reply, Collaborators parts) {
     this.holder = holder;
     this.reply = reply;
-    this.ways = ways;
+    this.parts = parts;
   }
 
   /**
@@ -98,8 +98,8 @@ final class ReplySending {
    * @return completes when the reply is done; exceptionally if it can never be encoded; never if
    *     the worker stops first
    */
-  static CompletableFuture<Void> start(Holder holder, Reply reply, Ways ways) {
-    ReplySending sending = new ReplySending(holder, reply, ways);
+  static CompletableFuture<Void> start(Holder holder, Reply reply, Collaborators parts) {
+    ReplySending sending = new ReplySending(holder, reply, parts);
     sending.attempt();
     return sending.finished;
   }
@@ -113,10 +113,11 @@ final class ReplySending {
           OneLine.of(reply.queue()),
           AFTER_LOSS);
       holder.abandon();
-    } else if (ways.unavailable().contains(reply.queue())) {
+    } else if (parts.unavailable().contains(reply.queue())) {
       defer();
     } else {
-      ways.lanes()
+      parts
+          .coalescer()
           .publish(reply.queue(), reply.message(), reply.withOthers())
           .whenComplete(this::answered);
     }
@@ -124,12 +125,12 @@ final class ReplySending {
 
   private void answered(@Nullable PublishOutcome outcome, @Nullable Throwable failure) {
     if (outcome == PublishOutcome.ACCEPTED) {
-      ways.unavailable().available(reply.queue());
+      parts.unavailable().available(reply.queue());
       finished.complete(null);
     } else if (failure != null && !(failure instanceof BrokerUnavailableException)) {
       finished.completeExceptionally(failure); // a retry cannot help
     } else if (outcome == PublishOutcome.UNROUTABLE) {
-      look(this::again);
+      check(this::again);
     } else {
       if (outcome == PublishOutcome.FULL) {
         queueRejected("rejects replies: it is full, a policy limits it, or its node is down");
@@ -139,18 +140,19 @@ final class ReplySending {
   }
 
   /** Finds out whether the reply's queue is gone or unavailable. */
-  private void look(Runnable otherwise) {
-    ways.looks()
-        .look(reply.queue())
+  private void check(Runnable otherwise) {
+    parts
+        .checks()
+        .check(reply.queue())
         .whenComplete(
             (state, failure) -> {
               if (state == QueueState.GONE) {
-                ways.unavailable().gone(reply.queue());
+                parts.unavailable().gone(reply.queue());
                 finished.complete(null);
                 return;
               }
               if (state == QueueState.UNAVAILABLE) {
-                ways.unavailable().add(reply.queue(), "exists, but its node is down");
+                parts.unavailable().add(reply.queue(), "exists, but its node is down");
               } else if (state == QueueState.THERE) {
                 queueRejected("cannot be reached, although it exists");
               }
@@ -162,24 +164,24 @@ final class ReplySending {
   private void queueRejected(String why) {
     notAccepted = begun(notAccepted, UnavailableReplyQueues.GRACE);
     if (notAccepted.hasPassed()) {
-      ways.unavailable().add(reply.queue(), why);
+      parts.unavailable().add(reply.queue(), why);
     }
   }
 
   // --- while the queue is unavailable ----------------------------------------------------------
 
   private void defer() {
-    Instant now = ways.deferred().now();
+    Instant now = parts.deferred().now();
     Instant until = reply.until() == null ? now.plus(DeferredReplies.LONGEST) : reply.until();
     reply = reply.until(until);
     if (!now.isBefore(until)) {
       drop("its queue has accepted no replies for too long");
       return;
     }
-    if (ways.unavailable().isProbeDue(reply.queue())) {
+    if (parts.unavailable().isProbeDue(reply.queue())) {
       probe();
     }
-    ways.deferred().publish(reply, until).whenComplete(this::deferred);
+    parts.deferred().publish(reply, until).whenComplete(this::deferred);
   }
 
   /**
@@ -187,15 +189,16 @@ final class ReplySending {
    * one of the two.
    */
   private void probe() {
-    ways.deferred()
+    parts
+        .deferred()
         .publishTo(reply.queue(), reply.message())
         .whenComplete(
             (outcome, failure) -> {
               if (outcome == PublishOutcome.ACCEPTED) {
-                ways.unavailable().available(reply.queue());
+                parts.unavailable().available(reply.queue());
                 finished.complete(null);
               } else if (outcome == PublishOutcome.UNROUTABLE) {
-                look(() -> {});
+                check(() -> {});
               }
             });
   }
@@ -205,14 +208,14 @@ final class ReplySending {
       return; // the probe was faster
     }
     if (outcome == PublishOutcome.ACCEPTED) {
-      ways.deferred().remember(reply.taskId());
+      parts.deferred().remember(reply.taskId());
       finished.complete(null);
     } else if (failure != null && !(failure instanceof BrokerUnavailableException)) {
       finished.completeExceptionally(failure);
     } else {
       rejected = failure == null ? begun(rejected, LONGEST_REFUSED) : null;
       if (outcome == PublishOutcome.UNROUTABLE) {
-        ways.deferred().declareAgain();
+        parts.deferred().declareAgain();
       }
       if (rejected != null && rejected.hasPassed()) {
         drop("neither its queue nor '" + DeferredReplies.QUEUE + "' takes it (" + outcome + ")");
@@ -223,7 +226,7 @@ final class ReplySending {
   }
 
   private void drop(String why) {
-    ways.deferred().dropped(reply, why);
+    parts.deferred().dropped(reply, why);
     finished.complete(null);
   }
 
@@ -233,7 +236,7 @@ final class ReplySending {
     Backoff pauses = backoff == null ? new Backoff(FIRST_PAUSE, LONGEST_PAUSE) : backoff;
     backoff = pauses;
     try {
-      ways.timer().schedule(this::attemptGuarded, pauses.next().toMillis(), TimeUnit.MILLISECONDS);
+      parts.timer().schedule(this::attemptGuarded, pauses.next().toMillis(), TimeUnit.MILLISECONDS);
     } catch (RejectedExecutionException e) {
       holder.abandon(); // the worker stops; the broker redelivers the task
     }

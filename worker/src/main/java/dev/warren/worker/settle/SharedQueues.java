@@ -78,9 +78,9 @@ public final class SharedQueues {
    * Finds out which task queues are shared. Blocks for some calls to the broker, if it is
    * connected.
    */
-  public void lookAt(Collection<String> queues) {
+  public void inspect(Collection<String> queues) {
     CompletableFuture<?>[] looks =
-        queues.stream().map(this::look).toArray(CompletableFuture<?>[]::new);
+        queues.stream().map(this::check).toArray(CompletableFuture<?>[]::new);
     if (!broker.consuming().isUp()) {
       return;
     }
@@ -93,7 +93,7 @@ public final class SharedQueues {
     }
   }
 
-  private CompletableFuture<Void> look(String queue) {
+  private CompletableFuture<Void> check(String queue) {
     if (shared.putIfAbsent(queue, false) != null || broker.settings().queue(queue).isDemanding()) {
       return CompletableFuture.completedFuture(null);
     }
@@ -124,7 +124,7 @@ public final class SharedQueues {
   /** Whether a task returns to its queue, where workers of both kinds get it. */
   boolean takes(String queue, Map<String, ?> headers) {
     if (!shared.containsKey(queue)) {
-      look(queue);
+      check(queue);
     }
     return isShared(queue) && !ChordMessage.isOne(headers.get("task"));
   }

@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
  *       as held for another {@link #AFTERWARDS}. On its way to the next worker no other worker
  *       would hold it.
  *   <li>H3: A task whose reply waits for an unavailable queue is held, too.
- *   <li>H4: Memory is bounded: by the prefetch, and by {@value #MOST_LET_GO} released tasks.
+ *   <li>H4: Memory is bounded: by the prefetch, and by {@value #MOST_RELEASED} released tasks.
  * </ul>
  */
 public final class UnsettledDeliveries {
@@ -41,7 +41,7 @@ public final class UnsettledDeliveries {
   private static final Duration LOOK = Duration.ofMillis(100);
 
   private static final Duration AFTERWARDS = Duration.ofSeconds(10);
-  private static final int MOST_LET_GO = 10_000;
+  private static final int MOST_RELEASED = 10_000;
 
   private final Set<Delivery> unsettled = ConcurrentHashMap.newKeySet();
 
@@ -52,7 +52,7 @@ public final class UnsettledDeliveries {
 
         @Override
         protected boolean removeEldestEntry(Map.Entry<String, Long> eldest) {
-          return size() > MOST_LET_GO;
+          return size() > MOST_RELEASED;
         }
       };
 

@@ -120,7 +120,7 @@ public final class TaskRunner {
     if (ChordMessage.is(task)) {
       reports.received(delivery, called);
     }
-    Duration wait = executor.takePlace(called);
+    Duration wait = executor.acquirePermit(called);
     if (wait != null) {
       settlement.delayFor(delivery, wait);
       return;
@@ -132,7 +132,7 @@ public final class TaskRunner {
         settlement.requeue(delivery);
       }
     } finally {
-      executor.giveUpPlace(called);
+      executor.releasePermit(called);
     }
   }
 

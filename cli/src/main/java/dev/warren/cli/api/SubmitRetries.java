@@ -10,7 +10,7 @@ import java.time.Duration;
  * Decides whether a submission is sent again, and waits before that: 0.2 s, then twice as long each
  * time up to 2 s, or as long as the producer asks. Not thread-safe.
  */
-final class Repetition {
+final class SubmitRetries {
 
   private static final Duration LONGEST = Duration.ofSeconds(2);
 
@@ -20,7 +20,7 @@ final class Repetition {
   private Duration wait = Duration.ofMillis(200);
   private boolean isUnknown; // whether an earlier request may have been accepted
 
-  Repetition(Duration whileUnknown, Duration whileFull) {
+  SubmitRetries(Duration whileUnknown, Duration whileFull) {
     this.whileUnknown = whileUnknown;
     this.whileFull = whileFull;
   }

@@ -18,12 +18,12 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One look into a dead-letter queue. Messages that were read and not acknowledged return to the
- * queue at the end. Used by one thread.
+ * One scan of a dead-letter queue. Messages that were read and not acknowledged return to the queue
+ * at the end. Used by one thread.
  */
-final class DeadLetterLook implements AutoCloseable {
+final class DeadLetterScan implements AutoCloseable {
 
-  /** The time after which a look ends with the messages that it has. */
+  /** The time after which a scan ends with the messages that it has. */
   static final Duration TIMEOUT = Duration.ofSeconds(20);
 
   private static final Duration AFTERGLOW = Duration.ofSeconds(2);
@@ -40,7 +40,7 @@ final class DeadLetterLook implements AutoCloseable {
   private int settled;
   private long left;
 
-  private DeadLetterLook(String dead, boolean quorum, Channel channel, int atBegin) {
+  private DeadLetterScan(String dead, boolean quorum, Channel channel, int atBegin) {
     this.dead = dead;
     this.quorum = quorum;
     this.channel = channel;
@@ -48,14 +48,14 @@ final class DeadLetterLook implements AutoCloseable {
     this.left = atBegin;
   }
 
-  static DeadLetterLook open(String queue, boolean quorum, Connection connection)
+  static DeadLetterScan open(String queue, boolean quorum, Connection connection)
       throws IOException, TimeoutException {
     String dead = Topology.dead(queue);
     AtomicInteger messages = new AtomicInteger();
     Channel channel =
         Channels.open(
             connection, opened -> messages.set(unconsumed(opened, dead).getMessageCount()));
-    return new DeadLetterLook(dead, quorum, channel, messages.get());
+    return new DeadLetterScan(dead, quorum, channel, messages.get());
   }
 
   /**
@@ -100,7 +100,7 @@ final class DeadLetterLook implements AutoCloseable {
   }
 
   /**
-   * Reads the next message that matches. Messages that arrived after the look began do not count.
+   * Reads the next message that matches. Messages that arrived after the scan began do not count.
    *
    * @return null if there is none, or if a limit of this look is reached
    */

@@ -11,14 +11,14 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
-class ReplyQueueLooksTest {
+class ReplyQueueChecksTest {
 
   private final AtomicLong nanos = new AtomicLong();
   private final AtomicInteger asked = new AtomicInteger();
   private final CountDownLatch answer = new CountDownLatch(1);
   private volatile QueueState state = QueueState.GONE;
 
-  @AutoClose private final ReplyQueueLooks looks = new ReplyQueueLooks(this::ask, nanos::get);
+  @AutoClose private final ReplyQueueChecks checks = new ReplyQueueChecks(this::ask, nanos::get);
 
   private QueueState ask(String queue) throws InterruptedException {
     asked.incrementAndGet();
@@ -32,13 +32,13 @@ class ReplyQueueLooksTest {
   @Test
   void thatAQueueIsGoneIsBelievedForAWhile() throws Exception {
     answer.countDown();
-    get(looks.look("q"));
+    get(checks.check("q"));
 
-    assertThat(get(looks.look("q"))).isEqualTo(QueueState.GONE);
+    assertThat(get(checks.check("q"))).isEqualTo(QueueState.GONE);
     assertThat(asked).hasValue(1);
 
-    nanos.addAndGet(ReplyQueueLooks.BELIEVED.toNanos());
-    get(looks.look("q"));
+    nanos.addAndGet(ReplyQueueChecks.BELIEVED.toNanos());
+    get(checks.check("q"));
     assertThat(asked).hasValue(2);
   }
 
@@ -46,16 +46,16 @@ class ReplyQueueLooksTest {
   void thatItsNodeIsDownIsNotBelievedForLonger() throws Exception {
     answer.countDown();
     state = QueueState.UNAVAILABLE;
-    get(looks.look("q"));
+    get(checks.check("q"));
     state = QueueState.THERE;
 
-    assertThat(get(looks.look("q"))).isEqualTo(QueueState.THERE);
+    assertThat(get(checks.check("q"))).isEqualTo(QueueState.THERE);
   }
 
   @Test
   void thoseWhoAskMeanwhileShareOneAnswer() throws Exception {
-    CompletableFuture<QueueState> first = looks.look("q");
-    CompletableFuture<QueueState> second = looks.look("q");
+    CompletableFuture<QueueState> first = checks.check("q");
+    CompletableFuture<QueueState> second = checks.check("q");
     answer.countDown();
 
     assertThat(get(first)).isEqualTo(get(second));
@@ -66,10 +66,10 @@ class ReplyQueueLooksTest {
   void aBrokerThatDoesNotAnswerTellsNothing() {
     answer.countDown();
 
-    assertThat(looks.look("silent")).failsWithin(10, TimeUnit.SECONDS);
+    assertThat(checks.check("silent")).failsWithin(10, TimeUnit.SECONDS);
   }
 
-  private static QueueState get(CompletableFuture<QueueState> look) throws Exception {
-    return look.get(10, TimeUnit.SECONDS);
+  private static QueueState get(CompletableFuture<QueueState> check) throws Exception {
+    return check.get(10, TimeUnit.SECONDS);
   }
 }

@@ -10,9 +10,9 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
 /** One call that waits for an answer which only the {@link ItemConsumer}'s thread can find. */
-final class PendingQuestion<R> implements PendingCall {
+final class PendingQuery<R> implements PendingCall {
 
-  /** Finds the answer; runs on the intake's thread, again if it fails. */
+  /** Finds the answer; runs on the consumer's thread, again if it fails. */
   @FunctionalInterface
   interface Work<R> {
     R run() throws IOException, TimeoutException;
@@ -29,11 +29,11 @@ final class PendingQuestion<R> implements PendingCall {
    * @param timeout how long the caller waits for the answer
    * @param whenAnswered called with this question once it is answered
    */
-  PendingQuestion(
+  PendingQuery(
       Work<R> work,
       Deadline tries,
       Duration timeout,
-      Consumer<? super PendingQuestion<R>> whenAnswered) {
+      Consumer<? super PendingQuery<R>> whenAnswered) {
     this.work = work;
     this.tries = tries;
     this.timeout = timeout;

@@ -22,22 +22,22 @@ import org.slf4j.LoggerFactory;
  * never blocks its callers. A separate thread asks the broker, with one request at a time per
  * queue. The answer that a queue is gone is cached for {@link #BELIEVED}.
  */
-final class ReplyQueueLooks implements AutoCloseable {
+final class ReplyQueueChecks implements AutoCloseable {
 
   /** Asks the broker, and waits for the answer. */
-  interface Look {
+  interface Check {
     QueueState at(String queue) throws Exception;
   }
 
   static final Duration BELIEVED = Duration.ofSeconds(5);
 
   private static final int MOST_BELIEVED = 1_000;
-  private static final Logger log = LoggerFactory.getLogger(ReplyQueueLooks.class);
+  private static final Logger log = LoggerFactory.getLogger(ReplyQueueChecks.class);
 
-  private final Look look;
+  private final Check check;
   private final LongSupplier nanos;
   private final ExecutorService thread =
-      Executors.newSingleThreadExecutor(Threads.named("warren-reply-looks"));
+      Executors.newSingleThreadExecutor(Threads.named("warren-reply-checks"));
   private final ConcurrentMap<String, CompletableFuture<QueueState>> underWay =
       new ConcurrentHashMap<>();
   private final Map<String, Long> goneAt = // guarded by itself
@@ -53,13 +53,13 @@ final class ReplyQueueLooks implements AutoCloseable {
   /**
    * @param nanos as {@link System#nanoTime}
    */
-  ReplyQueueLooks(Look look, LongSupplier nanos) {
-    this.look = look;
+  ReplyQueueChecks(Check check, LongSupplier nanos) {
+    this.check = check;
     this.nanos = nanos;
   }
 
   /** Returns the state of a queue; completes exceptionally if the broker does not answer. */
-  CompletableFuture<QueueState> look(String queue) {
+  CompletableFuture<QueueState> check(String queue) {
     if (isKnownGone(queue)) {
       return CompletableFuture.completedFuture(QueueState.GONE);
     }
@@ -86,7 +86,7 @@ final class ReplyQueueLooks implements AutoCloseable {
 
   private void ask(String queue, CompletableFuture<QueueState> answer) {
     try {
-      QueueState state = look.at(queue);
+      QueueState state = check.at(queue);
       if (state == QueueState.GONE) {
         log.info("reply queue '{}' is gone, and so is its client; dropping its replies", queue);
         synchronized (goneAt) {
