@@ -91,9 +91,7 @@ class OwnedPoolTest {
   void p1_aPoolOfThreeHasThreeProcesses() throws Exception {
     WorkerPool pool = pool(of(3));
 
-    List<Long> pids = pool.mapAsync(PID, millis(400, 30)).get(MANY_STARTS);
-
-    assertThat(new HashSet<>(pids)).hasSize(3);
+    assertThat(awaitProcesses(pool, 3)).hasSize(3);
     assertThat(pool.queue().consumers()).isEqualTo(3);
   }
 
@@ -366,9 +364,7 @@ class OwnedPoolTest {
     ProcessHandle.of(victim).ifPresent(ProcessHandle::destroyForcibly);
 
     assertThat(pids(handles)).hasSize(20);
-    Set<Long> after =
-        new HashSet<>(pool.mapAsync(PID, millis(400, 20), 1, none()).get(MANY_STARTS));
-    assertThat(after).hasSize(2).doesNotContain(victim);
+    assertThat(awaitProcesses(pool, 2)).hasSize(2).doesNotContain(victim);
   }
 
   @Test
@@ -453,6 +449,19 @@ class OwnedPoolTest {
 
   private WorkerPool pool(ProcessPoolSettings settings) {
     return PackagedPool.of(warren, settings);
+  }
+
+  /** Keeps one more task waiting than a pool has processes, until that many have answered. */
+  private static Set<Long> awaitProcesses(WorkerPool pool, int processes) {
+    Set<Long> pids = new HashSet<>();
+    Deadline.await(
+        processes + " processes run tasks",
+        MANY_STARTS,
+        () -> {
+          pids.addAll(pool.mapAsync(PID, millis(400, processes + 1), 1, none()).get(MANY_STARTS));
+          return pids.size() >= processes;
+        });
+    return pids;
   }
 
   private static ProcessPoolSettings of(int processes) {

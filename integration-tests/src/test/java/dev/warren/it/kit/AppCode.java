@@ -65,21 +65,35 @@ final class AppCode {
   private static void train(AppJar app, Path archive) throws IOException, InterruptedException {
     String uri = TestBroker.shared().newVirtualHost();
     Path fresh = archive.resolveSibling(TestBroker.uniqueName("classes"));
-    AppProcess.Spec<?> spec =
-        app == AppJar.PRODUCER ? ProducerProcess.on(uri) : WorkerProcess.on(uri);
-    try (AppProcess process = spec.jvm(WRITE_ARCHIVE + fresh).start()) {
-      if (process instanceof ProducerProcess producer) {
-        TaskApi tasks = producer.awaitReady().tasks();
-        tasks.get(tasks.accepted(TASK, "word"));
-      } else if (process instanceof WorkerProcess worker) {
-        worker.awaitReady();
-        try (Warren warren = Warren.connect(uri)) {
-          warren.pool().apply(TaskRef.of(TASK, Integer.class), "word");
-        }
-      }
-      process.sigterm();
-      assertThat(process.awaitExit(Deadline.APP_START)).isIn(EXIT_CODES_OF_SIGTERM);
+    String option = WRITE_ARCHIVE + fresh;
+    if (app == AppJar.PRODUCER) {
+      trainProducer(uri, option);
+    } else {
+      trainWorker(uri, option);
     }
     Files.move(fresh, archive, StandardCopyOption.ATOMIC_MOVE);
+  }
+
+  private static void trainProducer(String uri, String option) {
+    try (ProducerProcess producer = ProducerProcess.on(uri).jvm(option).startReady()) {
+      TaskApi tasks = producer.tasks();
+      tasks.get(tasks.accepted(TASK, "word"));
+      stop(producer);
+    }
+  }
+
+  private static void trainWorker(String uri, String option) throws InterruptedException {
+    try (WorkerProcess worker = WorkerProcess.on(uri).jvm(option).startReady()) {
+      try (Warren warren = Warren.connect(uri)) {
+        warren.pool().apply(TaskRef.of(TASK, Integer.class), "word");
+      }
+      stop(worker);
+    }
+  }
+
+  /** A JVM writes its archive when it exits. */
+  private static void stop(AppProcess process) {
+    process.sigterm();
+    assertThat(process.awaitExit(Deadline.APP_START)).isIn(EXIT_CODES_OF_SIGTERM);
   }
 }
