@@ -1,7 +1,9 @@
 package dev.warren.producer.web;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import tools.jackson.databind.JsonNode;
@@ -14,10 +16,27 @@ public final class FieldErrors {
   /** An error in one field; the pointer is a JSON pointer (RFC 6901). */
   record FieldError(String pointer, String detail) {}
 
-  private final List<FieldError> errors = new ArrayList<>();
+  private final Map<String, List<FieldError>> byPointer = new LinkedHashMap<>();
 
   public void add(String pointer, String detail) {
-    errors.add(new FieldError(pointer, detail));
+    at(pointer).add(new FieldError(pointer, detail));
+  }
+
+  /** Fixes a field's place in the answer, for errors that a later check adds. */
+  void reserve(String pointer) {
+    at(pointer);
+  }
+
+  private List<FieldError> at(String pointer) {
+    return byPointer.computeIfAbsent(pointer, first -> new ArrayList<>());
+  }
+
+  public boolean isEmpty() {
+    return byPointer.values().stream().allMatch(List::isEmpty);
+  }
+
+  List<FieldError> all() {
+    return byPointer.values().stream().flatMap(List::stream).toList();
   }
 
   /** Adds an error for each unknown field of an object. */
@@ -47,7 +66,7 @@ public final class FieldErrors {
    * @throws ProblemException of this kind
    */
   public void raise(Problem problem) {
-    if (!errors.isEmpty()) {
+    if (!isEmpty()) {
       throw problem(problem);
     }
   }
@@ -59,7 +78,8 @@ public final class FieldErrors {
 
   /** As {@link #problem()}, of another kind. */
   public ProblemException problem(Problem problem) {
-    return new ProblemException(problem, summary())
+    List<FieldError> errors = all();
+    return new ProblemException(problem, summary(errors))
         .with("errors", List.copyOf(errors.subList(0, Math.min(MOST, errors.size()))));
   }
 
@@ -69,7 +89,7 @@ public final class FieldErrors {
     return text.replace("~", "~0").replace("/", "~1");
   }
 
-  private String summary() {
+  private static String summary(List<FieldError> errors) {
     FieldError first = errors.get(0);
     String where = first.pointer().isEmpty() ? "the body" : first.pointer();
     return errors.size() == 1
