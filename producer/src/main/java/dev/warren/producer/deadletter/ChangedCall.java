@@ -3,6 +3,7 @@ package dev.warren.producer.deadletter;
 import dev.warren.producer.submit.NewTask;
 import dev.warren.producer.task.TaskReader;
 import dev.warren.producer.web.FieldErrors;
+import dev.warren.producer.web.RequestBinder;
 import dev.warren.wire.TaskIds;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.WireFormat;
@@ -11,7 +12,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.JsonNode;
@@ -21,7 +21,11 @@ import tools.jackson.databind.node.ObjectNode;
 @Component
 final class ChangedCall {
 
-  static final Set<String> FIELDS = Set.of("task", "args", "kwargs");
+  /** The members that replace those of the dead letter's call. The result is bound as a task. */
+  record CallBody(
+      @Nullable String task,
+      @Nullable List<JsonNode> args,
+      @Nullable Map<String, JsonNode> kwargs) {}
 
   private final WireFormat wire;
   private final TaskReader reader;
@@ -36,7 +40,7 @@ final class ChangedCall {
    * the tasks that follow. A worker forwards it to the same queue, if it was to be forwarded. If
    * the message is not a task, it has only the id, if there is one, and the place of the reply.
    *
-   * @param change has some of {@link #FIELDS}. The others stay as they are
+   * @param change a {@link CallBody}
    * @throws dev.warren.producer.web.ProblemException {@code invalid-task} if a value is wrong, or
    *     is missing because the message is not a task
    * @throws dev.warren.WarrenException.EncodingException if the new body is too large
@@ -51,7 +55,7 @@ final class ChangedCall {
     }
     FieldErrors errors = new FieldErrors();
     change.properties().forEach(field -> call.set(field.getKey(), field.getValue()));
-    FIELDS.stream()
+    RequestBinder.names(CallBody.class).stream()
         .sorted()
         .filter(field -> !call.has(field))
         .forEach(field -> errors.add("/" + field, "is required: the message is not a task"));

@@ -6,6 +6,7 @@ import dev.warren.WarrenException.BrokerUnavailableException;
 import dev.warren.WarrenException.NoSuchQueueException;
 import dev.warren.producer.audit.AuditNote;
 import dev.warren.producer.audit.Audited;
+import dev.warren.producer.deadletter.ChangedCall.CallBody;
 import dev.warren.producer.deadletter.FoundLettersView.FoundLetterView;
 import dev.warren.producer.queue.QueueController;
 import dev.warren.producer.security.Scope;
@@ -14,6 +15,7 @@ import dev.warren.producer.web.Parameters;
 import dev.warren.producer.web.Problem;
 import dev.warren.producer.web.ProblemAdvice;
 import dev.warren.producer.web.ProblemException;
+import dev.warren.producer.web.RequestBinder;
 import dev.warren.producer.web.RequiredScope;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.deadletter.DeadLetter;
@@ -31,7 +33,6 @@ import java.security.Principal;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -75,9 +76,6 @@ public final class DeadLetterController {
 
   /** The oldest dead letters of a queue. */
   public record DeadLetterListView(String queue, List<DeadLetterView> messages) {}
-
-  /** The body of a requeue, for the API's document. */
-  record CallBody(String task, List<Object> args, Map<String, Object> kwargs) {}
 
   /**
    * The effect of a call.
@@ -185,7 +183,7 @@ public final class DeadLetterController {
               schema = @Schema(implementation = CallBody.class)))
   ResponseEntity<DoneView> requeue(
       @PathVariable String queue, @PathVariable String key, HttpServletRequest request) {
-    JsonNode change = body.read(request, ChangedCall.FIELDS);
+    JsonNode change = body.read(request, RequestBinder.names(CallBody.class));
     if (!change.isEmpty() && !Scope.ADMIN.isGranted()) {
       RequiredScope.require(Scope.SUBMIT); // another call is another task
     }

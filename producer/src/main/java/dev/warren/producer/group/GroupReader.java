@@ -2,14 +2,13 @@ package dev.warren.producer.group;
 
 import dev.warren.WarrenException.EncodingException;
 import dev.warren.WarrenSettings;
-import dev.warren.producer.store.TaskOptions;
 import dev.warren.producer.submit.GroupUpload;
 import dev.warren.producer.submit.NewGroup;
 import dev.warren.producer.task.TaskReader;
 import dev.warren.producer.web.FieldErrors;
-import dev.warren.producer.web.OptionsReader;
 import dev.warren.producer.web.Problem;
 import dev.warren.producer.web.ProblemException;
+import dev.warren.producer.web.RequestBinder;
 import dev.warren.producer.web.StrictJson;
 import java.io.InputStream;
 import java.io.InputStreamReader;
@@ -17,9 +16,12 @@ import java.io.Reader;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import tools.jackson.core.JacksonException;
@@ -48,24 +50,23 @@ import tools.jackson.databind.node.ObjectNode;
 public final class GroupReader {
 
   public static final int MAX_ITEMS = 100_000;
-  public static final int MAX_CHUNK = 1_000;
-  public static final int DEFAULT_CHUNK = 100;
 
   private static final String ITEMS = "items";
   private static final Set<String> FIELDS =
-      Set.of("task", "queue", "star", "chunkSize", "options", ITEMS);
+      Stream.concat(RequestBinder.names(GroupHeadBody.class).stream(), Stream.of(ITEMS))
+          .collect(Collectors.toUnmodifiableSet());
 
   /** The depth of an item in the body: an array in an object. */
   private static final int DEPTH_ABOVE = 2;
 
   private final TaskReader tasks;
-  private final OptionsReader options;
+  private final RequestBinder binder;
   private final int maxMessageBytes;
   private final JsonFactory factory;
 
-  GroupReader(TaskReader tasks, OptionsReader options, WarrenSettings settings) {
+  GroupReader(TaskReader tasks, RequestBinder binder, WarrenSettings settings) {
     this.tasks = tasks;
-    this.options = options;
+    this.binder = binder;
     this.maxMessageBytes = settings.maxMessageBytes();
     this.factory =
         JsonFactory.builder()
@@ -104,21 +105,13 @@ public final class GroupReader {
   }
 
   private NewGroup group(ObjectNode fields, FieldErrors errors) {
-    String task = TaskReader.itemsTask(fields, errors);
-    String queue = tasks.queue(fields, errors);
-    TaskOptions how = options.read(fields.path("options"), errors);
-    JsonNode star = fields.path("star");
-    if (!star.isMissingNode() && !star.isBoolean()) {
-      errors.add("/star", "must be true or false");
-    }
-    JsonNode size = fields.path("chunkSize");
-    int chunkSize = size.isMissingNode() ? DEFAULT_CHUNK : size.asInt(0);
-    if (!size.isMissingNode() && !size.isIntegralNumber()
-        || chunkSize < 1
-        || chunkSize > MAX_CHUNK) {
-      errors.add("/chunkSize", "must be an integer from 1 to " + MAX_CHUNK);
-    }
-    return new NewGroup(task, queue, how, star.asBoolean(false), chunkSize);
+    GroupHeadBody head = binder.bind(fields, GroupHeadBody.class, errors);
+    return new NewGroup(
+        TaskReader.itemsTask(head.task(), errors),
+        tasks.queue(head.queue(), errors),
+        tasks.options(head.options(), errors),
+        head.star(),
+        Objects.requireNonNullElse(head.chunkSize(), GroupHeadBody.DEFAULT_CHUNK));
   }
 
   /** Reads one group. */

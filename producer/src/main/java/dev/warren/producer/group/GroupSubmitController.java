@@ -9,7 +9,6 @@ import dev.warren.producer.web.Problem;
 import dev.warren.producer.web.ProblemAdvice;
 import dev.warren.producer.web.ProblemException;
 import dev.warren.producer.web.RequestBody;
-import dev.warren.producer.web.SchemaNames;
 import dev.warren.producer.web.SubmitsWork;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
@@ -62,10 +61,10 @@ final class GroupSubmitController {
       content = {
         @Content(
             mediaType = MediaType.APPLICATION_JSON_VALUE,
-            schema = @Schema(ref = SchemaNames.NEW_GROUP)),
+            schema = @Schema(implementation = GroupHeadBody.WithItems.class)),
         @Content(
             mediaType = MediaType.APPLICATION_NDJSON_VALUE,
-            schema = @Schema(ref = SchemaNames.GROUP_HEAD))
+            schema = @Schema(implementation = GroupHeadBody.class))
       })
   @SubmitsWork
   ResponseEntity<GroupView> submit(HttpServletRequest request) throws IOException {

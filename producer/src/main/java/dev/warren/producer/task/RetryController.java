@@ -12,7 +12,6 @@ import dev.warren.producer.web.Parameters;
 import dev.warren.producer.web.Problem;
 import dev.warren.producer.web.ProblemException;
 import dev.warren.producer.web.RequestBody;
-import dev.warren.producer.web.SchemaNames;
 import dev.warren.producer.web.StrictJson;
 import dev.warren.producer.web.SubmitsWork;
 import io.swagger.v3.oas.annotations.Operation;
@@ -64,7 +63,7 @@ final class RetryController {
       content =
           @Content(
               mediaType = MediaType.APPLICATION_JSON_VALUE,
-              schema = @Schema(ref = SchemaNames.CHANGED_TASK)))
+              schema = @Schema(implementation = RetryReader.ChangedTaskBody.class)))
   @SubmitsWork
   @Nullable TaskView retry(
       @PathVariable String id, HttpServletRequest request, HttpServletResponse response) {

@@ -9,7 +9,12 @@ import dev.warren.producer.submit.NewTask;
 import dev.warren.producer.submit.Resubmission;
 import dev.warren.producer.web.FieldErrors;
 import dev.warren.producer.web.ReadLimiter;
-import java.util.Set;
+import dev.warren.producer.web.RequestBinder;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.media.Schema.AdditionalPropertiesValue;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -18,8 +23,6 @@ import tools.jackson.databind.node.ObjectNode;
 /** Reads how a finished task is to run again. Thread-safe. */
 @Component
 final class RetryReader {
-
-  private static final Set<String> FIELDS = Set.of("args", "kwargs", "queue", "options");
 
   private final TaskReader reader;
   private final SubmissionStore store;
@@ -33,10 +36,18 @@ final class RetryReader {
     this.json = json;
   }
 
+  /** The members that replace those of the earlier call. The result is bound as a task. */
+  @Schema(name = "ChangedTask", additionalProperties = AdditionalPropertiesValue.FALSE)
+  record ChangedTaskBody(
+      @Schema(description = "positional arguments") @Nullable List<JsonNode> args,
+      @Schema(description = "keyword arguments") @Nullable Map<String, JsonNode> kwargs,
+      @Nullable JsonNode queue,
+      @Nullable OptionsBody options) {}
+
   /**
    * The new task. Blocks for the database if the change does not have all arguments.
    *
-   * @param change has some of {@link #FIELDS}. The others are as they were
+   * @param change a {@link ChangedTaskBody}
    * @throws dev.warren.producer.web.ProblemException {@code invalid-task}, or {@code
    *     arguments-removed} if the store no longer has the other arguments
    */
@@ -45,7 +56,7 @@ final class RetryReader {
     if (!change.isObject()) {
       errors.add("", "must be an object");
     }
-    errors.requireKnown(change, "", FIELDS);
+    errors.requireKnown(change, "", RequestBinder.names(ChangedTaskBody.class));
     errors.raise();
     ObjectNode call = json.createObjectNode().put("task", earlier.task());
     call.put("queue", earlier.queue());

@@ -10,7 +10,6 @@ import dev.warren.producer.web.IdempotencyKey;
 import dev.warren.producer.web.InflightBytes;
 import dev.warren.producer.web.Parameters;
 import dev.warren.producer.web.RequestBody;
-import dev.warren.producer.web.SchemaNames;
 import dev.warren.producer.web.StrictJson;
 import dev.warren.producer.web.SubmitsWork;
 import io.swagger.v3.oas.annotations.Operation;
@@ -70,7 +69,7 @@ final class SubmitController {
       content =
           @Content(
               mediaType = MediaType.APPLICATION_JSON_VALUE,
-              schema = @Schema(ref = SchemaNames.NEW_TASK)))
+              schema = @Schema(implementation = TaskBody.class)))
   @SubmitsWork
   @Nullable TaskView submit(
       @Parameter(

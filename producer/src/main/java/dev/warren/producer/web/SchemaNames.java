@@ -4,10 +4,6 @@ package dev.warren.producer.web;
 public final class SchemaNames {
 
   public static final String PROBLEM = "Problem";
-  public static final String NEW_TASK = "NewTask";
-  public static final String CHANGED_TASK = "ChangedTask";
-  public static final String NEW_GROUP = "NewGroup";
-  public static final String GROUP_HEAD = "NewGroupHead";
   public static final String ITEM = "Item";
   public static final String SCHEDULE = "Schedule";
   public static final String NEW_SCHEDULE = "NewSchedule";

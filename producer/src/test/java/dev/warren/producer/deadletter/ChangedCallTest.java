@@ -5,9 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.warren.WarrenException.EncodingException;
 import dev.warren.WarrenSettings;
+import dev.warren.producer.RequestFixture;
 import dev.warren.producer.TickingClock;
-import dev.warren.producer.task.TaskReader;
-import dev.warren.producer.web.OptionsReader;
 import dev.warren.producer.web.ProblemException;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.WireFormat;
@@ -25,8 +24,7 @@ class ChangedCallTest {
 
   private final WireFormat wire = new WireFormat(1000);
   private final ChangedCall changedCall =
-      new ChangedCall(
-          wire, new TaskReader(WarrenSettings.defaults(), new OptionsReader(new TickingClock())));
+      new ChangedCall(wire, RequestFixture.tasks(WarrenSettings.defaults(), new TickingClock()));
 
   private WireMessage changed(WireMessage letter, String json) {
     return changedCall.of(letter, wire.mapper().readTree(json.replace('\'', '"')));

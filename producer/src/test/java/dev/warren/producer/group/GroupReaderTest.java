@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.warren.QueueSettings;
 import dev.warren.WarrenSettings;
+import dev.warren.producer.RequestFixture;
 import dev.warren.producer.capacity.NotAcceptedException;
 import dev.warren.producer.store.StoredTask;
 import dev.warren.producer.store.TaskGroup;
@@ -15,8 +16,6 @@ import dev.warren.producer.submit.GroupUpload;
 import dev.warren.producer.submit.Groups;
 import dev.warren.producer.submit.GroupsFixture;
 import dev.warren.producer.submit.NewGroup;
-import dev.warren.producer.task.TaskReader;
-import dev.warren.producer.web.OptionsReader;
 import dev.warren.producer.web.ProblemException;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
@@ -272,7 +271,7 @@ class GroupReaderTest {
             null,
             null,
             null);
-    OptionsReader options = new OptionsReader(Clock.systemUTC());
-    return new GroupReader(new TaskReader(settings, options), options, settings);
+    return new GroupReader(
+        RequestFixture.tasks(settings, Clock.systemUTC()), RequestFixture.BINDER, settings);
   }
 }

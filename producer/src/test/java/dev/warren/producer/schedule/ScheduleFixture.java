@@ -1,6 +1,7 @@
 package dev.warren.producer.schedule;
 
 import dev.warren.WarrenSettings;
+import dev.warren.producer.RequestFixture;
 import dev.warren.producer.SchedulesProperties;
 import dev.warren.producer.capacity.TaskCapacity;
 import dev.warren.producer.store.ScheduleRun;
@@ -9,8 +10,6 @@ import dev.warren.producer.store.StoredTask;
 import dev.warren.producer.store.TaskQuery;
 import dev.warren.producer.store.TaskStore;
 import dev.warren.producer.store.jdbc.StoreFixture;
-import dev.warren.producer.task.TaskReader;
-import dev.warren.producer.web.OptionsReader;
 import dev.warren.wire.WireFormat;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -42,8 +41,7 @@ final class ScheduleFixture {
     store = StoreFixture.schedulesOn(source);
     reader =
         new ScheduleReader(
-            new TaskReader(WarrenSettings.defaults(), new OptionsReader(clock)),
-            SchedulesProperties.defaults());
+            RequestFixture.tasks(WarrenSettings.defaults(), clock), SchedulesProperties.defaults());
     schedules = new Schedules(store, reader, clock);
     TickTasks tickTasks = new TickTasks(new WireFormat(1_000_000).mapper());
     TaskCapacity capacity = new TaskCapacity(tasks, maxTasks);

@@ -4,10 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.warren.WarrenSettings;
+import dev.warren.producer.RequestFixture;
 import dev.warren.producer.SchedulesProperties;
 import dev.warren.producer.TickingClock;
-import dev.warren.producer.task.TaskReader;
-import dev.warren.producer.web.OptionsReader;
 import dev.warren.producer.web.ProblemException;
 import dev.warren.producer.web.StrictJson;
 import java.nio.charset.StandardCharsets;
@@ -24,8 +23,7 @@ class ScheduleReaderTest {
   private final TickingClock clock = new TickingClock(); // 2026-11-22T12:00:00Z, a Sunday
   private final ScheduleReader reader =
       new ScheduleReader(
-          new TaskReader(WarrenSettings.defaults(), new OptionsReader(clock)),
-          SchedulesProperties.defaults());
+          RequestFixture.tasks(WarrenSettings.defaults(), clock), SchedulesProperties.defaults());
 
   @Test
   void fieldsThatAreLeftOutHaveTheirDefaults() {

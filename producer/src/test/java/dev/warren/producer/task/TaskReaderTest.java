@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.warren.QueueSettings;
 import dev.warren.WarrenSettings;
+import dev.warren.producer.RequestFixture;
 import dev.warren.producer.TickingClock;
 import dev.warren.producer.store.TaskOptions;
 import dev.warren.producer.submit.NewTask;
-import dev.warren.producer.web.OptionsReader;
 import dev.warren.producer.web.ProblemException;
 import dev.warren.producer.web.StrictJson;
 import java.nio.charset.StandardCharsets;
@@ -23,9 +23,8 @@ class TaskReaderTest {
 
   private final TickingClock clock = new TickingClock(); // 2026-11-22T12:00:00Z
   private final TaskReader reader =
-      new TaskReader(
-          WarrenSettings.defaults().withQueue("fast", QueueSettings.bounded(10)),
-          new OptionsReader(clock));
+      RequestFixture.tasks(
+          WarrenSettings.defaults().withQueue("fast", QueueSettings.bounded(10)), clock);
 
   @Test
   void onlyTheTasksNameIsRequired() {

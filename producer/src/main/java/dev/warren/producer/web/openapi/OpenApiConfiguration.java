@@ -2,6 +2,8 @@ package dev.warren.producer.web.openapi;
 
 import dev.warren.WarrenSettings;
 import dev.warren.producer.security.SessionFilter;
+import io.swagger.v3.core.converter.ModelConverter;
+import io.swagger.v3.core.util.Json31;
 import io.swagger.v3.oas.models.Components;
 import io.swagger.v3.oas.models.OpenAPI;
 import io.swagger.v3.oas.models.info.Info;
@@ -13,11 +15,12 @@ import org.springdoc.core.customizers.OpenApiCustomizer;
 import org.springdoc.core.customizers.ServerBaseUrlCustomizer;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The API's document, {@code /api/v1/openapi}. It is generated from the controllers and their
  * annotations. {@link OpenApiOperations} adds names and scopes, {@link OpenApiProblems} the
- * problems, and {@link OpenApiSchemas} the request bodies.
+ * problems, and {@link OpenApiSchemas} the schemas that annotations cannot express.
  */
 @Configuration(proxyBeanMethods = false)
 class OpenApiConfiguration {
@@ -70,6 +73,15 @@ class OpenApiConfiguration {
     return (url, request) -> {
       String path = URI.create(url).getPath();
       return path.isEmpty() ? "/" : path;
+    };
+  }
+
+  /** Swagger uses Jackson 2, and would describe a node of Jackson 3 as a bean, not as any value. */
+  @Bean
+  ModelConverter jsonNodes() {
+    return (type, context, chain) -> {
+      boolean isNode = Json31.mapper().constructType(type.getType()).hasRawClass(JsonNode.class);
+      return chain.next().resolve(isNode ? type.type(Object.class) : type, context, chain);
     };
   }
 

@@ -3,14 +3,12 @@ package dev.warren.producer.web.openapi;
 import dev.warren.WarrenSettings;
 import dev.warren.producer.group.GroupReader;
 import dev.warren.producer.task.ArgumentsView;
-import dev.warren.producer.task.TaskReader;
 import dev.warren.producer.task.TaskView;
 import dev.warren.producer.web.Problem;
 import dev.warren.producer.web.SchemaNames;
 import dev.warren.producer.why.Reason;
 import io.swagger.v3.oas.models.Components;
 import io.swagger.v3.oas.models.media.ArraySchema;
-import io.swagger.v3.oas.models.media.BooleanSchema;
 import io.swagger.v3.oas.models.media.IntegerSchema;
 import io.swagger.v3.oas.models.media.NumberSchema;
 import io.swagger.v3.oas.models.media.ObjectSchema;
@@ -19,29 +17,24 @@ import io.swagger.v3.oas.models.media.StringSchema;
 import java.math.BigDecimal;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 
 /** Schemas of the values that the API reads or writes itself, and that no Java class describes. */
 final class OpenApiSchemas {
 
-  private static final String OPTIONS = "NewTaskOptions";
-  private static final String SECONDS_OR_TIMESTAMP =
-      "seconds from now, or a timestamp with an offset";
-
   private OpenApiSchemas() {}
 
   static void addTo(Components components, WarrenSettings settings) {
-    components
-        .addSchemas(SchemaNames.PROBLEM, problem())
-        .addSchemas(SchemaNames.NEW_TASK, newTask(settings))
-        .addSchemas(SchemaNames.CHANGED_TASK, changedTask(settings))
-        .addSchemas(SchemaNames.NEW_GROUP, newGroup(settings))
-        .addSchemas(SchemaNames.GROUP_HEAD, groupHead(settings))
-        .addSchemas(OPTIONS, options())
-        .addSchemas(SchemaNames.ITEM, item());
-    OpenApiSchedules.addTo(components, newTask(settings));
+    components.addSchemas(SchemaNames.PROBLEM, problem()).addSchemas(SchemaNames.ITEM, item());
+    for (String body : List.of("NewTask", "ChangedTask", "NewGroup", "NewGroupHead")) {
+      named(components, body).addProperty("queue", queue(settings));
+    }
+    property(named(components, "NewTaskOptions"), "labels")
+        .additionalProperties(new StringSchema().minLength(1).maxLength(200));
+    OpenApiSchedules.addTo(components, named(components, "NewTask"));
     OpenApiViews.complete(components);
-    addFields(Objects.requireNonNull(components.getSchemas().get(Reason.class.getSimpleName())));
+    addFields(named(components, Reason.class.getSimpleName()));
     components.getSchemas().remove("SseEmitter"); // from a signature; no answer has one
     Schema<?> task = components.getSchemas().get(TaskView.class.getSimpleName());
     if (task != null) { // a String in Java, but any JSON value in the answer
@@ -78,6 +71,15 @@ final class OpenApiSchemas {
     reason.addProperty("longest", new ArraySchema().items(any()));
   }
 
+  static Schema<?> named(Components components, String name) {
+    return Objects.requireNonNull(components.getSchemas().get(name), name);
+  }
+
+  static Schema<?> property(Schema<?> schema, String name) {
+    Map<String, ?> properties = schema.getProperties();
+    return (Schema<?>) Objects.requireNonNull(properties.get(name), name);
+  }
+
   static Schema<?> ref(String name) {
     return new Schema<>().$ref(name);
   }
@@ -88,86 +90,6 @@ final class OpenApiSchemas {
 
   private static Schema<?> any() {
     return new Schema<>();
-  }
-
-  private static Schema<?> newTask(WarrenSettings settings) {
-    return new ObjectSchema()
-        .addProperty("task", name())
-        .addProperty("args", new ArraySchema().items(any()).description("positional arguments"))
-        .addProperty(
-            "kwargs",
-            new ObjectSchema().additionalProperties(true).description("keyword arguments"))
-        .addProperty("queue", queue(settings))
-        .addProperty("options", ref(OPTIONS))
-        .addRequiredItem("task")
-        .additionalProperties(false);
-  }
-
-  /** What is missing stays as it was. */
-  private static Schema<?> changedTask(WarrenSettings settings) {
-    Schema<?> call = newTask(settings);
-    call.getProperties().remove("task");
-    call.setRequired(null);
-    return call;
-  }
-
-  private static Schema<?> newGroup(WarrenSettings settings) {
-    return groupHead(settings)
-        .description("items must be the last field")
-        .addProperty("items", new ArraySchema().items(any()).maxItems(GroupReader.MAX_ITEMS))
-        .addRequiredItem("items");
-  }
-
-  private static Schema<?> groupHead(WarrenSettings settings) {
-    return new ObjectSchema()
-        .description("the first line; each further line is an item")
-        .addProperty("task", name())
-        .addProperty("queue", queue(settings))
-        .addProperty(
-            "star",
-            new BooleanSchema()
-                .description("true: each item is a list of arguments. Default: false"))
-        .addProperty(
-            "chunkSize",
-            integer(1, GroupReader.MAX_CHUNK)
-                .description("items in one message. Default: " + GroupReader.DEFAULT_CHUNK))
-        .addProperty("options", ref(OPTIONS))
-        .addRequiredItem("task")
-        .additionalProperties(false);
-  }
-
-  private static Schema<?> options() {
-    return new ObjectSchema()
-        .addProperty("priority", integer(0, 255))
-        .addProperty(
-            "countdown",
-            new NumberSchema()
-                .minimum(BigDecimal.ZERO)
-                .description("seconds that it must not start before; not together with eta"))
-        .addProperty(
-            "eta",
-            new StringSchema().format("date-time").description("timestamp of the earliest start"))
-        .addProperty(
-            "expires",
-            new Schema<>()
-                .addOneOfItem(new NumberSchema())
-                .addOneOfItem(new StringSchema().format("date-time"))
-                .description(SECONDS_OR_TIMESTAMP + ", after which it does not start"))
-        .addProperty(
-            "softTimeLimit",
-            new NumberSchema()
-                .description("seconds that one attempt may take before it is interrupted"))
-        .addProperty(
-            "timeLimit", new NumberSchema().description("seconds that one attempt may take"))
-        .addProperty(
-            "maxRetries", integer(0, 100).description("how often it may fail and run again"))
-        .addProperty(
-            "labels",
-            new ObjectSchema()
-                .additionalProperties(new StringSchema().minLength(1).maxLength(200))
-                .maxProperties(10)
-                .description("names and values to find the task by"))
-        .additionalProperties(false);
   }
 
   private static Schema<?> item() {
@@ -223,10 +145,6 @@ final class OpenApiSchemas {
         .addProperty("detail", new StringSchema())
         .addRequiredItem("pointer")
         .addRequiredItem("detail");
-  }
-
-  private static Schema<?> name() {
-    return new StringSchema().pattern(TaskReader.NAME.pattern()).example("text.word_count");
   }
 
   private static Schema<?> queue(WarrenSettings settings) {

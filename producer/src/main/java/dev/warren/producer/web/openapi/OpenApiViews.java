@@ -49,7 +49,6 @@ import io.swagger.v3.oas.models.Components;
 import io.swagger.v3.oas.models.media.Schema;
 import java.lang.reflect.RecordComponent;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -153,7 +152,7 @@ final class OpenApiViews {
 
   /** A reference has no room for another type beside it. */
   private static void orNull(Schema<?> schema, String name) {
-    Schema<?> property = property(schema, name);
+    Schema<?> property = OpenApiSchemas.property(schema, name);
     if (property.get$ref() == null) {
       property.addType("null");
     } else {
@@ -166,11 +165,6 @@ final class OpenApiViews {
   private static String name(RecordComponent member) {
     JsonProperty named = member.getAccessor().getAnnotation(JsonProperty.class);
     return named == null ? member.getName() : named.value();
-  }
-
-  private static Schema<?> property(Schema<?> schema, String name) {
-    Map<String, ?> properties = schema.getProperties();
-    return (Schema<?>) Objects.requireNonNull(properties.get(name));
   }
 
   private static boolean isLeftOutIfNull(RecordComponent member) {

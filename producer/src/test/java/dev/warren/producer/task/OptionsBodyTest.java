@@ -1,10 +1,14 @@
-package dev.warren.producer.web;
+package dev.warren.producer.task;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import dev.warren.WarrenSettings;
+import dev.warren.producer.RequestFixture;
 import dev.warren.producer.TickingClock;
 import dev.warren.producer.store.TaskOptions;
+import dev.warren.producer.web.ProblemException;
+import dev.warren.producer.web.StrictJson;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -16,10 +20,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class OptionsReaderTest {
+class OptionsBodyTest {
 
-  private final OptionsReader reader =
-      new OptionsReader(new TickingClock()); // 2026-11-22T12:00:00Z
+  private final TaskReader reader =
+      RequestFixture.tasks(WarrenSettings.defaults(), new TickingClock()); // 2026-11-22T12:00:00Z
 
   @Test
   void noOptionsAreNone() {
@@ -193,12 +197,10 @@ class OptionsReaderTest {
   }
 
   private TaskOptions read(String json) {
-    FieldErrors errors = new FieldErrors();
-    TaskOptions options =
-        reader.read(
-            StrictJson.read(json.replace('\'', '"').getBytes(StandardCharsets.UTF_8)), errors);
-    errors.raise();
-    return options;
+    String body = "{'task':'t','options':" + json + "}";
+    return reader
+        .read(StrictJson.read(body.replace('\'', '"').getBytes(StandardCharsets.UTF_8)))
+        .options();
   }
 
   private String refused(String json) {

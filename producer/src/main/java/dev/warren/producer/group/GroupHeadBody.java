@@ -1,0 +1,49 @@
+package dev.warren.producer.group;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.warren.producer.task.OptionsBody;
+import dev.warren.producer.task.TaskBody;
+import dev.warren.producer.web.Expected;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.media.Schema.AdditionalPropertiesValue;
+import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.Min;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Pattern;
+import jakarta.validation.constraints.Size;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+/** The members of a posted group that precede its items. */
+@Schema(
+    name = "NewGroupHead",
+    description = "the first line; each further line is an item",
+    additionalProperties = AdditionalPropertiesValue.FALSE)
+record GroupHeadBody(
+    @NotNull(message = "is required, before the items")
+        @Pattern(regexp = TaskBody.NAME)
+        @Expected(TaskBody.NAME_RULE)
+        @Schema(example = "text.word_count")
+        @Nullable String task,
+    @Nullable JsonNode queue,
+    @Nullable OptionsBody options,
+    @Schema(description = "true: each item is a list of arguments. Default: false") boolean star,
+    @Min(1)
+        @Max(MAX_CHUNK)
+        @Expected("must be an integer from 1 to " + MAX_CHUNK)
+        @Schema(description = "items in one message. Default: " + DEFAULT_CHUNK)
+        @Nullable Integer chunkSize) {
+
+  static final int MAX_CHUNK = 1_000;
+  static final int DEFAULT_CHUNK = 100;
+
+  /** A whole group, for the API's document. {@link GroupReader} streams the items. */
+  @Schema(
+      name = "NewGroup",
+      description = "items must be the last field",
+      additionalProperties = AdditionalPropertiesValue.FALSE)
+  record WithItems(
+      @JsonUnwrapped GroupHeadBody head,
+      @NotNull @Size(max = GroupReader.MAX_ITEMS) List<Object> items) {}
+}

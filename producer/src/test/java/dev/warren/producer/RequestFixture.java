@@ -1,0 +1,20 @@
+package dev.warren.producer;
+
+import dev.warren.WarrenSettings;
+import dev.warren.producer.task.TaskReader;
+import dev.warren.producer.web.RequestBinder;
+import jakarta.validation.Validation;
+import java.time.Clock;
+
+/** Binds request bodies without Spring. */
+public final class RequestFixture {
+
+  public static final RequestBinder BINDER =
+      new RequestBinder(Validation.buildDefaultValidatorFactory().getValidator());
+
+  private RequestFixture() {}
+
+  public static TaskReader tasks(WarrenSettings settings, Clock clock) {
+    return new TaskReader(settings, BINDER, clock);
+  }
+}
