@@ -2,6 +2,7 @@ package dev.warren.producer.bulk;
 
 import dev.warren.producer.audit.AuditNote;
 import dev.warren.producer.audit.Audited;
+import dev.warren.producer.bulk.BulkRequest.BulkBody;
 import dev.warren.producer.security.Scope;
 import dev.warren.producer.store.BulkOperation;
 import dev.warren.producer.store.BulkOperation.Order;
@@ -76,22 +77,6 @@ public final class BulkController {
     this.clock = clock;
   }
 
-  /** The body of a request, for the API's document. */
-  record BulkBody(
-      @Schema(
-              requiredMode = Schema.RequiredMode.REQUIRED,
-              allowableValues = {"cancel", "retry", "delete"})
-          String action,
-      @Schema(description = "a search for tasks, such as state:failed task:mail.*") String filter,
-      @Schema(description = "must be true if the filter is empty") Boolean all,
-      @Schema(
-              description = "tasks per second. Default: " + BulkRequest.DEFAULT_RATE,
-              minimum = "1",
-              maximum = "" + BulkRequest.HIGHEST_RATE)
-          Integer rate,
-      @Schema(description = "true: count the tasks and change nothing") Boolean dryRun,
-      @Schema(description = "the token of the dry run, to start the operation") String token) {}
-
   /**
    * What an operation would do.
    *
@@ -128,7 +113,7 @@ public final class BulkController {
       content = @Content(schema = @Schema(implementation = BulkView.class)))
   ResponseEntity<?> post(HttpServletRequest request) {
     Instant now = DatabaseTime.micros(clock.instant());
-    BulkRequest wanted = BulkRequest.read(body.read(request, BulkRequest.MEMBERS), now);
+    BulkRequest wanted = BulkRequest.of(body.bind(request, BulkBody.class), now);
     AuditNote.unchanged(request); // until an operation begins
     Principal caller = request.getUserPrincipal();
     if (!wanted.scope().isGrantedTo(caller)) {

@@ -5,14 +5,18 @@ import dev.warren.producer.store.BulkOperation.Action;
 import dev.warren.producer.store.TaskFilter;
 import dev.warren.producer.store.TaskFilter.Field;
 import dev.warren.producer.task.TaskFilterReader;
+import dev.warren.producer.web.Expected;
 import dev.warren.producer.web.Parameters;
 import dev.warren.producer.web.Problem;
 import dev.warren.producer.web.ProblemException;
+import io.swagger.v3.oas.annotations.media.Schema;
+import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.Min;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Pattern;
 import java.time.Instant;
-import java.util.Arrays;
 import java.util.Locale;
-import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -25,32 +29,46 @@ import tools.jackson.databind.JsonNode;
  */
 record BulkRequest(Action action, String filter, int rate, @Nullable String token) {
 
-  static final Set<String> MEMBERS = Set.of("action", "filter", "all", "rate", "dryRun", "token");
-  static final int DEFAULT_RATE = 100;
-  static final int HIGHEST_RATE = 1000;
+  private static final int DEFAULT_RATE = 100;
+  private static final int HIGHEST_RATE = 1000;
+
+  record BulkBody(
+      @NotNull
+          @Pattern(regexp = "cancel|retry|delete")
+          @Expected("must be one of cancel, retry, delete")
+          @Schema(allowableValues = {"cancel", "retry", "delete"})
+          String action,
+      @Schema(description = "a search for tasks, such as state:failed task:mail.*")
+          @Nullable String filter,
+      @Schema(description = "must be true if the filter is empty") boolean all,
+      @Schema(description = "true: count the tasks and change nothing") boolean dryRun,
+      @Schema(
+              implementation = String.class,
+              description = "the token of the dry run, to start the operation")
+          @Nullable JsonNode token,
+      @Min(1)
+          @Max(HIGHEST_RATE)
+          @Expected("must be a whole number from 1 to " + HIGHEST_RATE)
+          @Schema(description = "tasks per second. Default: " + DEFAULT_RATE)
+          @Nullable Integer rate) {}
 
   /**
-   * Reads the body of a request.
+   * Checks the rules across the members of a body.
    *
    * @throws ProblemException {@code invalid-parameter}, or {@code token-required}
    */
-  static BulkRequest read(JsonNode body, Instant now) {
-    Action action = action(body.path("action").asString(""));
-    JsonNode text = body.path("filter");
-    if (!text.isMissingNode() && !text.isString()) {
-      throw Parameters.invalid("filter", "must be a string");
-    }
-    String filter = text.asString("").strip();
-    TaskFilter search = new TaskFilterReader("filter", now).readForCaller(filter);
-    requireIntent(action, search, Parameters.flag(body, "all"));
-    boolean isDryRun = Parameters.flag(body, "dryRun");
-    JsonNode token = body.path("token");
-    if (isDryRun == token.isString()) {
+  static BulkRequest of(BulkBody body, Instant now) {
+    Action action = Action.valueOf(body.action().toUpperCase(Locale.ROOT));
+    String filter = Objects.requireNonNullElse(body.filter(), "").strip();
+    requireIntent(action, new TaskFilterReader("filter", now).readForCaller(filter), body.all());
+    String token = body.token() == null ? null : body.token().stringValue(null);
+    if (body.dryRun() == (token != null)) {
       throw new ProblemException(
           Problem.TOKEN_REQUIRED,
           "send \"dryRun\": true first, and then the same request with the token of its answer");
     }
-    return new BulkRequest(action, filter, rate(body), isDryRun ? null : token.asString());
+    return new BulkRequest(
+        action, filter, Objects.requireNonNullElse(body.rate(), DEFAULT_RATE), token);
   }
 
   /** The search as it was at a timestamp, to which its durations refer. */
@@ -76,33 +94,8 @@ record BulkRequest(Action action, String filter, int rate, @Nullable String toke
     return action == Action.RETRY ? Scope.SUBMIT : Scope.CANCEL;
   }
 
-  private static Action action(String name) {
-    return Arrays.stream(Action.values())
-        .filter(action -> name(action).equals(name))
-        .findFirst()
-        .orElseThrow(
-            () ->
-                Parameters.invalid(
-                    "action",
-                    "must be one of "
-                        + Arrays.stream(Action.values())
-                            .map(BulkRequest::name)
-                            .collect(Collectors.joining(", "))));
-  }
-
   /** The action in requests and answers. */
   static String name(Action action) {
     return action.name().toLowerCase(Locale.ROOT);
-  }
-
-  private static int rate(JsonNode body) {
-    JsonNode rate = body.path("rate");
-    if (rate.isMissingNode()) {
-      return DEFAULT_RATE;
-    }
-    if (!rate.isInt() || rate.asInt() < 1 || rate.asInt() > HIGHEST_RATE) {
-      throw Parameters.invalid("rate", "must be a whole number from 1 to " + HIGHEST_RATE);
-    }
-    return rate.asInt();
   }
 }

@@ -3,6 +3,7 @@ package dev.warren.producer.console;
 import dev.warren.producer.security.RefusedException;
 import dev.warren.producer.security.SessionFilter;
 import dev.warren.producer.security.Sessions;
+import dev.warren.producer.web.FieldErrors;
 import dev.warren.producer.web.ObjectBody;
 import dev.warren.producer.web.Parameters;
 import dev.warren.producer.web.Problem;
@@ -19,7 +20,7 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Set;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
@@ -33,7 +34,6 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.util.WebUtils;
-import tools.jackson.databind.JsonNode;
 
 /**
  * Signs browsers in and out. The cookie is out of reach for scripts, and no other site can use it.
@@ -42,8 +42,6 @@ import tools.jackson.databind.JsonNode;
 @RestController
 @RequestMapping(path = "/api/v1/session", produces = MediaType.APPLICATION_JSON_VALUE)
 public final class SessionController {
-
-  private static final Set<String> FIELDS = Set.of("key", "token");
 
   /** Strangers may send a body here, so it is small. */
   private static final int LONGEST_BODY = 16 * 1024;
@@ -64,13 +62,10 @@ public final class SessionController {
     this.refusal = refusal;
   }
 
-  /**
-   * One of both, for the API's document.
-   *
-   * @param key an API key
-   * @param token an OAuth2 token
-   */
-  record CredentialsBody(@Nullable String key, @Nullable String token) {}
+  /** Has exactly one of both members. */
+  record CredentialsBody(
+      @Schema(description = "an API key") @Nullable String key,
+      @Schema(description = "an OAuth2 token") @Nullable String token) {}
 
   /** Answers with a cookie that authenticates this browser for up to 12 hours. */
   @PostMapping(consumes = MediaType.APPLICATION_JSON_VALUE)
@@ -86,14 +81,14 @@ public final class SessionController {
       headers = @Header(name = HttpHeaders.SET_COOKIE, schema = @Schema(type = "string")))
   void signIn(HttpServletRequest request, HttpServletResponse response)
       throws IOException, ServletException {
-    JsonNode credentials = credentials(request);
+    CredentialsBody credentials = credentials(request);
     Sessions.Opened session;
     try {
       String address = request.getRemoteAddr();
       session =
-          credentials.has("key")
-              ? sessions.openWithKey(credentials.path("key").asString(), address)
-              : sessions.openWithToken(credentials.path("token").asString(), address);
+          credentials.key() != null
+              ? sessions.openWithKey(credentials.key(), address)
+              : sessions.openWithToken(Objects.requireNonNull(credentials.token()), address);
     } catch (AuthenticationException e) {
       stranger.commence(request, response, e);
       return;
@@ -104,7 +99,7 @@ public final class SessionController {
     answer(request, response, session.value(), session.lifetime());
   }
 
-  private JsonNode credentials(HttpServletRequest request) {
+  private CredentialsBody credentials(HttpServletRequest request) {
     if (request.getContentLengthLong() > LONGEST_BODY
         || request.getHeader(HttpHeaders.TRANSFER_ENCODING) != null) {
       throw new ProblemException(
@@ -112,8 +107,9 @@ public final class SessionController {
               "the body must have a Content-Length of at most %d bytes".formatted(LONGEST_BODY))
           .closingConnection();
     }
-    JsonNode credentials = body.read(request, FIELDS);
-    if (credentials.size() != 1 || !credentials.iterator().next().isString()) {
+    FieldErrors errors = new FieldErrors();
+    CredentialsBody credentials = body.bind(request, CredentialsBody.class, errors);
+    if (!errors.isEmpty() || (credentials.key() == null) == (credentials.token() == null)) {
       throw Parameters.invalid("the body must have either a key or a token, which is a string");
     }
     return credentials;

@@ -15,7 +15,6 @@ import dev.warren.producer.web.Parameters;
 import dev.warren.producer.web.Problem;
 import dev.warren.producer.web.ProblemAdvice;
 import dev.warren.producer.web.ProblemException;
-import dev.warren.producer.web.RequestBinder;
 import dev.warren.producer.web.RequiredScope;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.deadletter.DeadLetter;
@@ -183,7 +182,7 @@ public final class DeadLetterController {
               schema = @Schema(implementation = CallBody.class)))
   ResponseEntity<DoneView> requeue(
       @PathVariable String queue, @PathVariable String key, HttpServletRequest request) {
-    JsonNode change = body.read(request, RequestBinder.names(CallBody.class));
+    JsonNode change = body.read(request, CallBody.class);
     if (!change.isEmpty() && !Scope.ADMIN.isGranted()) {
       RequiredScope.require(Scope.SUBMIT); // another call is another task
     }

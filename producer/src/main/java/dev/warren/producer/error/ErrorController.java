@@ -1,11 +1,14 @@
 package dev.warren.producer.error;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import dev.warren.producer.audit.AuditNote;
 import dev.warren.producer.audit.Audited;
 import dev.warren.producer.store.ErrorGroup;
 import dev.warren.producer.store.ErrorGroup.Failures;
 import dev.warren.producer.store.ErrorGroup.Status;
 import dev.warren.producer.store.jdbc.ErrorGroups;
+import dev.warren.producer.web.Expected;
 import dev.warren.producer.web.ObjectBody;
 import dev.warren.producer.web.Parameters;
 import dev.warren.producer.web.Problem;
@@ -61,10 +64,11 @@ public final class ErrorController {
   /** Groups, those that were seen last first. */
   public record ErrorListView(List<ErrorGroupView> errors) {}
 
-  /** The body of ignore, for the API's document. */
   record IgnoreBody(
-      @Schema(description = "when the group is open again; never without it")
-          OffsetDateTime until) {}
+      @JsonSetter(nulls = Nulls.SKIP)
+          @Expected(Parameters.UNTIL_RULE)
+          @Schema(description = "when the group is open again; never without it")
+          @Nullable OffsetDateTime until) {}
 
   @GetMapping
   @Operation(summary = "List groups of equal failures, those that were seen last first")
@@ -143,7 +147,7 @@ public final class ErrorController {
               mediaType = MediaType.APPLICATION_JSON_VALUE,
               schema = @Schema(implementation = IgnoreBody.class)))
   ErrorGroupView ignore(@PathVariable String fingerprint, HttpServletRequest request) {
-    Instant until = Parameters.until(body.read(request, Set.of("until")), clock.instant());
+    Instant until = Parameters.until(body.bind(request, IgnoreBody.class).until(), clock.instant());
     return decide(request, fingerprint, Status.IGNORED, until);
   }
 

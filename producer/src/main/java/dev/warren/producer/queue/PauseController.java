@@ -1,7 +1,10 @@
 package dev.warren.producer.queue;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import dev.warren.producer.audit.AuditNote;
 import dev.warren.producer.audit.Audited;
+import dev.warren.producer.web.Expected;
 import dev.warren.producer.web.ObjectBody;
 import dev.warren.producer.web.Parameters;
 import dev.warren.rabbit.Broker;
@@ -10,12 +13,12 @@ import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.parameters.RequestBody;
 import jakarta.servlet.http.HttpServletRequest;
+import jakarta.validation.constraints.Size;
 import java.security.Principal;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.Objects;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
@@ -24,7 +27,6 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
-import tools.jackson.databind.JsonNode;
 
 /** Lets operators pause and resume queues. A repeated call is no error. */
 @RestController
@@ -45,10 +47,15 @@ final class PauseController {
     this.clock = clock;
   }
 
-  /** The body of a pause, for the API's document. */
   record PauseBody(
-      @Schema(maxLength = LONGEST_REASON) String reason,
-      @Schema(description = "when the pause ends by itself") OffsetDateTime until) {}
+      @JsonSetter(nulls = Nulls.SKIP)
+          @Size(max = LONGEST_REASON, message = "must have at most {max} characters")
+          @Expected("must be a text")
+          @Nullable String reason,
+      @JsonSetter(nulls = Nulls.SKIP)
+          @Expected(Parameters.UNTIL_RULE)
+          @Schema(description = "when the pause ends by itself")
+          @Nullable OffsetDateTime until) {}
 
   /** Answers 202 while the broker is away: the workers learn of it later. */
   @PostMapping("/pause")
@@ -61,13 +68,9 @@ final class PauseController {
               schema = @Schema(implementation = PauseBody.class)))
   ResponseEntity<PauseView> pause(@PathVariable String name, HttpServletRequest request) {
     QueueController.requireKnown(broker, name);
-    JsonNode options = body.read(request, Set.of("reason", "until"));
-    String reason = text(options, "reason");
-    if (reason != null && reason.length() > LONGEST_REASON) {
-      throw Parameters.invalid(
-          "reason", "must have at most %d characters".formatted(LONGEST_REASON));
-    }
-    Instant until = Parameters.until(options, clock.instant());
+    PauseBody pause = body.bind(request, PauseBody.class);
+    String reason = pause.reason();
+    Instant until = Parameters.until(pause.until(), clock.instant());
     AuditNote.add(
         request,
         (until == null ? "" : "until " + until + " ") + Objects.requireNonNullElse(reason, ""));
@@ -86,17 +89,6 @@ final class PauseController {
   private static ResponseEntity<PauseView> answer(QueuePauses.Done done) {
     return ResponseEntity.status(done.workers() == null ? HttpStatus.ACCEPTED : HttpStatus.OK)
         .body(PauseView.of(done));
-  }
-
-  private static @Nullable String text(JsonNode options, String member) {
-    JsonNode value = options.path(member);
-    if (value.isMissingNode() || value.isNull()) {
-      return null;
-    }
-    if (!value.isString()) {
-      throw Parameters.invalid(member, "must be a text");
-    }
-    return value.asString();
   }
 
   private static String caller(HttpServletRequest request) {

@@ -1,5 +1,7 @@
 package dev.warren.producer.schedule;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import dev.warren.producer.audit.AuditNote;
 import dev.warren.producer.audit.Audited;
 import dev.warren.producer.schedule.Schedules.Put;
@@ -9,6 +11,7 @@ import dev.warren.producer.store.ScheduleStore.RunOfTask;
 import dev.warren.producer.store.StoredSchedule;
 import dev.warren.producer.store.StoredSchedule.Status;
 import dev.warren.producer.web.Cursor;
+import dev.warren.producer.web.Expected;
 import dev.warren.producer.web.InflightBytes;
 import dev.warren.producer.web.ObjectBody;
 import dev.warren.producer.web.Parameters;
@@ -24,12 +27,13 @@ import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
+import jakarta.validation.constraints.Size;
 import java.net.URI;
 import java.security.Principal;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
@@ -87,6 +91,16 @@ public final class ScheduleController {
    * @param next the cursor of the next page; null if this is the last one
    */
   public record ScheduleListView(List<JsonNode> schedules, @Nullable String next) {}
+
+  record NoteBody(
+      @JsonSetter(nulls = Nulls.SKIP)
+          @Size(max = LONGEST_NOTE)
+          @Expected("must be a string of at most " + LONGEST_NOTE + " characters")
+          @Schema(description = "why the schedule is paused")
+          @Nullable String note) {}
+
+  record ResumeBody(
+      @Schema(description = "true: catch up on the ticks of the pause") boolean catchUp) {}
 
   /** The schedules that match all filters, sorted by id. */
   @GetMapping
@@ -172,31 +186,33 @@ public final class ScheduleController {
         });
   }
 
-  /** Pauses a schedule; with {@code {"note": "…"}} others see why. */
   @PostMapping("/{id}/pause")
   @Audited("schedule.pause")
   @Operation(summary = "Pause a schedule")
+  @io.swagger.v3.oas.annotations.parameters.RequestBody(
+      content =
+          @Content(
+              mediaType = MediaType.APPLICATION_JSON_VALUE,
+              schema = @Schema(implementation = NoteBody.class)))
   @DescribesSchedule
   ResponseEntity<JsonNode> pause(@PathVariable String id, HttpServletRequest request) {
-    JsonNode note = objectBody.read(request, Set.of("note")).path("note");
-    if (!note.isMissingNode() && !note.isNull() && !note.isString()
-        || note.asString("").length() > LONGEST_NOTE) {
-      throw Parameters.invalid(
-          "note must be a string of at most %d characters".formatted(LONGEST_NOTE));
-    }
-    StoredSchedule paused =
-        readLimiter.call(() -> schedules.pause(id, note.isString() ? note.asString() : null));
-    AuditNote.add(request, note.asString(""));
+    String note = objectBody.bind(request, NoteBody.class).note();
+    StoredSchedule paused = readLimiter.call(() -> schedules.pause(id, note));
+    AuditNote.add(request, Objects.requireNonNullElse(note, ""));
     return answer(HttpStatus.OK, paused, request);
   }
 
-  /** Resumes a schedule; with {@code {"catchUp": true}} it catches up on the ticks of the pause. */
   @PostMapping("/{id}/resume")
   @Audited("schedule.resume")
   @Operation(summary = "Resume a paused schedule")
+  @io.swagger.v3.oas.annotations.parameters.RequestBody(
+      content =
+          @Content(
+              mediaType = MediaType.APPLICATION_JSON_VALUE,
+              schema = @Schema(implementation = ResumeBody.class)))
   @DescribesSchedule
   ResponseEntity<JsonNode> resume(@PathVariable String id, HttpServletRequest request) {
-    boolean catchUp = Parameters.flag(objectBody.read(request, Set.of("catchUp")), "catchUp");
+    boolean catchUp = objectBody.bind(request, ResumeBody.class).catchUp();
     StoredSchedule resumed = readLimiter.call(() -> schedules.resume(id, catchUp));
     AuditNote.add(request, catchUp ? "with catch-up" : "");
     return answer(HttpStatus.OK, resumed, request);

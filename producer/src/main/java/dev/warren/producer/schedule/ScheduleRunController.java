@@ -19,14 +19,18 @@ import dev.warren.producer.web.ReadLimiter;
 import dev.warren.producer.web.SubmitsWork;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
+import io.swagger.v3.oas.annotations.media.Content;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.parameters.RequestBody;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
+import jakarta.validation.constraints.NotNull;
 import java.net.URI;
 import java.time.Clock;
 import java.time.Instant;
+import java.time.OffsetDateTime;
 import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
@@ -36,7 +40,6 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
-import tools.jackson.databind.JsonNode;
 
 /** Lists the runs of a schedule, and runs it on demand. Blocks for the database. */
 @RestController
@@ -44,8 +47,6 @@ import tools.jackson.databind.JsonNode;
     path = ScheduleController.PATH + "/{id}",
     produces = MediaType.APPLICATION_JSON_VALUE)
 public final class ScheduleRunController {
-
-  private static final Set<String> BACKFILL = Set.of("from", "to", "dryRun", "again");
 
   private final Schedules schedules;
   private final ScheduleRuns runs;
@@ -75,6 +76,12 @@ public final class ScheduleRunController {
    * @param next the cursor of the next page; null if this is the last one
    */
   public record RunListView(List<RunView> runs, @Nullable String next) {}
+
+  record BackfillBody(
+      @NotNull OffsetDateTime from,
+      @NotNull OffsetDateTime to,
+      @Schema(description = "true: only count the ticks") boolean dryRun,
+      @Schema(description = "true: also submit the ticks that have run") boolean again) {}
 
   /** What became of the ticks. */
   @GetMapping("/runs")
@@ -120,21 +127,20 @@ public final class ScheduleRunController {
     return answer.body(TaskView.of(submitted.task()));
   }
 
-  /**
-   * Submits the tasks of past ticks: {@code {"from": "…", "to": "…"}}. Ticks that have run are
-   * skipped, unless {@code again} is true. With {@code dryRun} the ticks are only counted.
-   */
   @PostMapping("/backfill")
   @Audited("schedule.backfill")
   @Operation(summary = "Run the past ticks of a schedule")
+  @RequestBody(
+      required = true,
+      content =
+          @Content(
+              mediaType = MediaType.APPLICATION_JSON_VALUE,
+              schema = @Schema(implementation = BackfillBody.class)))
   BackfillView backfill(@PathVariable String id, HttpServletRequest request) {
-    JsonNode range = body.read(request, BACKFILL);
+    BackfillBody range = body.bind(request, BackfillBody.class);
     Backfill backfill =
         new Backfill(
-            Parameters.timestamp("from", range.path("from").asString(null)),
-            Parameters.timestamp("to", range.path("to").asString(null)),
-            Parameters.flag(range, "dryRun"),
-            Parameters.flag(range, "again"));
+            range.from().toInstant(), range.to().toInstant(), range.dryRun(), range.again());
     if (backfill.to().isBefore(backfill.from()) || backfill.to().isAfter(clock.instant())) {
       throw Parameters.invalid("to must not be before from, nor in the future")
           .with("parameter", "to");

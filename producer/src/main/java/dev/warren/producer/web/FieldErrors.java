@@ -71,6 +71,18 @@ public final class FieldErrors {
     }
   }
 
+  /**
+   * Throws if there are errors, for a body that has no nested objects.
+   *
+   * @throws ProblemException {@code invalid-parameter} that names the first wrong member
+   */
+  public void raiseAsParameter() {
+    if (!isEmpty()) {
+      FieldError first = all().get(0);
+      throw Parameters.invalid(first.pointer().substring(1), first.detail());
+    }
+  }
+
   /** The exception that {@link #raise} throws. There must be an error. */
   public ProblemException problem() {
     return problem(Problem.INVALID_TASK);

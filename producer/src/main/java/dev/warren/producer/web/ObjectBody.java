@@ -14,10 +14,12 @@ public final class ObjectBody {
 
   private final RequestBody body;
   private final InflightBytes inflight;
+  private final RequestBinder binder;
 
-  ObjectBody(RequestBody body, InflightBytes inflight) {
+  ObjectBody(RequestBody body, InflightBytes inflight, RequestBinder binder) {
     this.body = body;
     this.inflight = inflight;
+    this.binder = binder;
   }
 
   /** Whether a request has no body. */
@@ -27,13 +29,30 @@ public final class ObjectBody {
   }
 
   /**
+   * Binds the object that {@link #read} returns.
+   *
+   * @throws ProblemException also {@code invalid-parameter} that names the first wrong member
+   */
+  public <R extends Record> R bind(HttpServletRequest request, Class<R> type) {
+    FieldErrors errors = new FieldErrors();
+    R bound = bind(request, type, errors);
+    errors.raiseAsParameter();
+    return bound;
+  }
+
+  /** Binds the object that {@link #read} returns, and collects the errors of its members. */
+  public <R extends Record> R bind(HttpServletRequest request, Class<R> type, FieldErrors errors) {
+    return binder.bind(read(request, type), type, errors);
+  }
+
+  /**
    * The object; an empty one if there is no body. Blocks while the body arrives.
    *
-   * @param known the names of its members
+   * @param type the request record that names the members
    * @throws ProblemException {@code malformed-json}, or {@code invalid-parameter} if it is no
    *     object or has another member
    */
-  public JsonNode read(HttpServletRequest request, Set<String> known) {
+  public JsonNode read(HttpServletRequest request, Class<? extends Record> type) {
     if (isEmpty(request)) {
       return JsonNodeFactory.instance.objectNode();
     }
@@ -44,6 +63,7 @@ public final class ObjectBody {
     if (!object.isObject()) {
       throw Parameters.invalid("the body must be a JSON object");
     }
+    Set<String> known = RequestBinder.names(type);
     for (String name : object.propertyNames()) {
       if (!known.contains(name)) {
         throw Parameters.invalid(

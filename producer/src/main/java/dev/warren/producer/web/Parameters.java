@@ -20,7 +20,6 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.core.MethodParameter;
 import org.springframework.http.HttpMethod;
 import org.springframework.web.HttpRequestMethodNotSupportedException;
-import tools.jackson.databind.JsonNode;
 
 /** Converts parameters of a path or a query whose form Spring does not know. */
 public final class Parameters {
@@ -34,6 +33,9 @@ public final class Parameters {
   public static final int PAGE = 100;
 
   public static final int LARGEST_PAGE = 1000;
+
+  public static final String UNTIL_RULE =
+      "must be a future timestamp with an offset, as 2030-01-31T12:00:00Z";
 
   private static final Duration LONGEST_AHEAD = Duration.ofDays(3_650);
 
@@ -174,51 +176,27 @@ public final class Parameters {
   /**
    * A timestamp with an offset.
    *
-   * @throws ProblemException {@code invalid-parameter} if it is missing or something else
+   * @throws ProblemException {@code invalid-parameter} if it is something else
    */
-  public static Instant timestamp(String parameter, @Nullable String text) {
+  public static Instant timestamp(String parameter, String text) {
     try {
-      if (text != null) {
-        return OffsetDateTime.parse(text).toInstant();
-      }
+      return OffsetDateTime.parse(text).toInstant();
     } catch (DateTimeParseException e) {
-      // refused below
+      throw invalid(parameter, "must be a timestamp with an offset, such as 2026-01-31T12:00:00Z");
     }
-    throw invalid(parameter, "must be a timestamp with an offset, such as 2026-01-31T12:00:00Z");
   }
 
   /**
    * The member {@code until} of a body: when something ends by itself; null if it is missing.
    *
-   * @throws ProblemException {@code invalid-parameter} if it is no timestamp, or has passed
+   * @throws ProblemException {@code invalid-parameter} if it has passed, or is 10 years ahead
    */
-  public static @Nullable Instant until(JsonNode body, Instant now) {
-    JsonNode text = body.path("until");
-    if (text.isMissingNode() || text.isNull()) {
-      return null;
+  public static @Nullable Instant until(@Nullable OffsetDateTime timestamp, Instant now) {
+    Instant until = timestamp == null ? null : timestamp.toInstant();
+    if (until != null && !(until.isAfter(now) && until.isBefore(now.plus(LONGEST_AHEAD)))) {
+      throw invalid("until", UNTIL_RULE);
     }
-    try {
-      Instant until = OffsetDateTime.parse(text.asString("")).toInstant();
-      if (until.isAfter(now) && until.isBefore(now.plus(LONGEST_AHEAD))) {
-        return until;
-      }
-    } catch (DateTimeParseException e) {
-      // refused below, as a time that has passed
-    }
-    throw invalid("until", "must be a future timestamp with an offset, as 2030-01-31T12:00:00Z");
-  }
-
-  /**
-   * A boolean member of a body; false if it is missing.
-   *
-   * @throws ProblemException {@code invalid-parameter} if it is something else
-   */
-  public static boolean flag(JsonNode body, String member) {
-    JsonNode value = body.path(member);
-    if (!value.isMissingNode() && !value.isBoolean()) {
-      throw invalid(member, "must be true or false");
-    }
-    return value.asBoolean(false);
+    return until;
   }
 
   /** The problem of a parameter, or a member of a body, that breaks a rule. */

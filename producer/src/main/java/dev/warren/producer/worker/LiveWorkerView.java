@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -60,8 +61,7 @@ public record LiveWorkerView(
         // Celery adds the options of a task: "add [rate_limit=10/m]".
         WorkerView.texts(registered).stream().map(name -> name.replaceFirst(" \\[.*", "")).toList(),
         named(settings),
-        WorkerCommandBody.COMMANDS.stream()
-            .sorted()
+        Stream.of(WorkerCommandBody.COMMANDS.split("\\|"))
             .filter(one -> isAll || allowed.contains(one))
             .toList());
   }

@@ -13,7 +13,6 @@ import dev.warren.wire.codec.OneLine;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
-import io.swagger.v3.oas.annotations.media.Schema.RequiredMode;
 import io.swagger.v3.oas.annotations.parameters.RequestBody;
 import jakarta.servlet.http.HttpServletRequest;
 import java.time.Duration;
@@ -65,11 +64,6 @@ public final class WorkerController {
    */
   public record CommandView(String worker, String command, @Nullable Object answer) {}
 
-  /** The body of a command, for the API's document. */
-  record CommandBody(
-      @Schema(requiredMode = RequiredMode.REQUIRED) String command,
-      Map<String, Object> arguments) {}
-
   @GetMapping
   @Operation(summary = "List the workers")
   List<WorkerView> all() {
@@ -111,9 +105,9 @@ public final class WorkerController {
       content =
           @Content(
               mediaType = MediaType.APPLICATION_JSON_VALUE,
-              schema = @Schema(implementation = CommandBody.class)))
+              schema = @Schema(implementation = WorkerCommandBody.class)))
   CommandView command(@PathVariable String name, HttpServletRequest request) {
-    WorkerCommandBody order = WorkerCommandBody.read(body.read(request, WorkerCommandBody.FIELDS));
+    WorkerCommandBody order = body.bind(request, WorkerCommandBody.class);
     KnownWorker worker = find(name);
     if (broker.state() == Broker.State.DOWN) {
       throw new BrokerUnavailableException("the broker is not connected", (Throwable) null);

@@ -3,8 +3,10 @@ package dev.warren.producer.bulk;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.warren.producer.RequestFixture;
 import dev.warren.producer.store.BulkOperation.Action;
 import dev.warren.producer.store.BulkOperation.Matches;
+import dev.warren.producer.web.FieldErrors;
 import dev.warren.producer.web.ProblemException;
 import java.time.Duration;
 import java.time.Instant;
@@ -12,6 +14,7 @@ import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 class BulkRequestTest {
@@ -78,6 +81,11 @@ class BulkRequestTest {
   }
 
   private static BulkRequest read(String body) {
-    return BulkRequest.read(JsonMapper.shared().readTree(body.replace('\'', '"')), NOW);
+    FieldErrors errors = new FieldErrors();
+    JsonNode json = JsonMapper.shared().readTree(body.replace('\'', '"'));
+    BulkRequest.BulkBody bound =
+        RequestFixture.BINDER.bind(json, BulkRequest.BulkBody.class, errors);
+    errors.raiseAsParameter();
+    return BulkRequest.of(bound, NOW);
   }
 }
