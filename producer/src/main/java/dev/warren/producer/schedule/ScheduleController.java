@@ -156,7 +156,7 @@ public final class ScheduleController {
       content =
           @Content(
               mediaType = MediaType.APPLICATION_JSON_VALUE,
-              schema = @Schema(ref = SchemaNames.NEW_SCHEDULE)))
+              schema = @Schema(implementation = ScheduleBody.class)))
   @DescribesSchedule
   @ApiResponse(
       responseCode = "201",

@@ -6,7 +6,6 @@ import dev.warren.producer.web.InflightBytes;
 import dev.warren.producer.web.Parameters;
 import dev.warren.producer.web.ReadLimiter;
 import dev.warren.producer.web.RequestBody;
-import dev.warren.producer.web.SchemaNames;
 import dev.warren.producer.web.StrictJson;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
@@ -33,7 +32,7 @@ final class ScheduleForecastController {
 
   private static final Duration WEEK = Duration.ofDays(7);
   private static final Duration LONGEST = Duration.ofDays(31);
-  private static final int MOST = 100;
+  static final int MOST = 100;
   private static final int TICKS = 10;
 
   private final ScheduleForecast forecast;
@@ -66,7 +65,7 @@ final class ScheduleForecastController {
       content =
           @Content(
               mediaType = MediaType.APPLICATION_JSON_VALUE,
-              schema = @Schema(ref = SchemaNames.NEW_SCHEDULE)))
+              schema = @Schema(implementation = ScheduleBody.class)))
   PreviewView preview(HttpServletRequest request) {
     JsonNode definition;
     try (InflightBytes.Share memory = inflight.open()) {

@@ -1,26 +1,29 @@
 package dev.warren.producer.schedule;
 
 import dev.warren.producer.SchedulesProperties;
-import dev.warren.producer.schedule.SchedulePolicy.CatchUp;
-import dev.warren.producer.schedule.SchedulePolicy.Overlap;
 import dev.warren.producer.store.StoredSchedule;
 import dev.warren.producer.submit.NewTask;
+import dev.warren.producer.task.TaskBody;
 import dev.warren.producer.task.TaskReader;
 import dev.warren.producer.web.FieldErrors;
 import dev.warren.producer.web.Problem;
 import dev.warren.producer.web.ProblemException;
+import dev.warren.producer.web.RequestBinder;
 import dev.warren.producer.web.StrictJson;
 import dev.warren.schedule.CronFields;
+import dev.warren.schedule.DurationText;
 import dev.warren.schedule.ScheduleId;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -28,17 +31,19 @@ import tools.jackson.databind.node.ObjectNode;
 @Component
 public final class ScheduleReader {
 
-  private static final Set<String> CALL = Set.of("task", "args", "kwargs", "queue", "options");
-  private static final Set<String> POLICY =
-      Set.of("limit", "catchUp", "catchUpWindow", "overlap", "pauseAfterFailures");
-  private static final Duration DAY = Duration.ofHours(24);
+  private static final Set<String> KNOWN =
+      Stream.of(TicksBody.class, SchedulePolicy.class, TaskBody.class)
+          .flatMap(part -> RequestBinder.names(part).stream())
+          .collect(Collectors.toUnmodifiableSet());
   private static final int CHECKED_TICKS = 100;
 
   private final TaskReader tasks;
+  private final RequestBinder binder;
   private final ZoneId zone;
 
-  ScheduleReader(TaskReader tasks, SchedulesProperties properties) {
+  ScheduleReader(TaskReader tasks, RequestBinder binder, SchedulesProperties properties) {
     this.tasks = tasks;
+    this.binder = binder;
     this.zone = properties.zone();
   }
 
@@ -75,35 +80,26 @@ public final class ScheduleReader {
     if (!body.isObject()) {
       errors.add("", "must be an object");
     }
-    Set<String> known = new HashSet<>(CALL);
-    known.addAll(POLICY);
-    known.addAll(TicksReader.FIELDS);
-    errors.requireKnown(body, "", known);
+    errors.requireKnown(body, "", KNOWN);
     ObjectNode normal = JsonNodeFactory.instance.objectNode();
-    FieldReader fields = new FieldReader(body, normal, errors);
-    Ticks ticks = new TicksReader(id, fields, zone).read();
-    SchedulePolicy policy = policy(fields);
-    return new Schedule(id, normal, ticks, policy, call(fields));
+    TicksBody times = binder.bind(part(body, TicksBody.class), TicksBody.class, errors);
+    Ticks ticks = new TicksReader(id, binder, errors).read(times, zone, normal);
+    SchedulePolicy policy =
+        binder.bind(part(body, SchedulePolicy.class), SchedulePolicy.class, errors);
+    normal.setAll(JsonMapper.shared().<ObjectNode>valueToTree(policy));
+    normal.put("catchUpWindow", DurationText.of(policy.catchUpWindow()));
+    return new Schedule(
+        id, normal, ticks, policy, call(part(body, TaskBody.class), normal, errors));
   }
 
-  private static SchedulePolicy policy(FieldReader fields) {
-    return new SchedulePolicy(
-        fields.count("limit", Integer.MAX_VALUE),
-        fields.choice("catchUp", CatchUp.LAST),
-        fields.duration("catchUpWindow", Duration.ofSeconds(10), Duration.ofDays(366), DAY),
-        fields.choice("overlap", Overlap.SKIP),
-        fields.count("pauseAfterFailures", 1000));
+  /** The members of a request record. In a schedule, null selects the default. */
+  private static ObjectNode part(JsonNode body, Class<? extends Record> type) {
+    ObjectNode part = JsonNodeFactory.instance.objectNode();
+    body.forEachEntry(part::set);
+    return part.retain(RequestBinder.names(type)).removeNulls();
   }
 
-  private NewTask call(FieldReader fields) {
-    ObjectNode body = JsonNodeFactory.instance.objectNode();
-    for (String name : CALL) {
-      JsonNode value = fields.value(name);
-      if (value != null) {
-        body.set(name, value);
-      }
-    }
-    FieldErrors errors = fields.errors();
+  private NewTask call(ObjectNode body, ObjectNode normal, FieldErrors errors) {
     JsonNode options = body.path("options");
     for (String name : List.of("eta", "countdown")) {
       if (options.has(name)) {
@@ -116,12 +112,11 @@ public final class ScheduleReader {
     NewTask call = tasks.read(body, errors);
     Placeholders.check(body.path("args"), "/args", errors);
     Placeholders.check(body.path("kwargs"), "/kwargs", errors);
-    JsonNodeFactory nodes = JsonNodeFactory.instance;
-    fields.write("task", nodes.stringNode(call.task()));
-    fields.write("args", body.has("args") ? body.get("args") : nodes.arrayNode());
-    fields.write("kwargs", body.has("kwargs") ? body.get("kwargs") : nodes.objectNode());
-    fields.write("queue", nodes.stringNode(call.queue()));
-    fields.write("options", body.has("options") ? options : nodes.objectNode());
+    normal.put("task", call.task());
+    normal.putArray("args").addAll(call.args());
+    normal.putObject("kwargs").setAll(call.kwargs());
+    normal.put("queue", call.queue());
+    normal.set("options", body.has("options") ? options : normal.objectNode());
     return call;
   }
 

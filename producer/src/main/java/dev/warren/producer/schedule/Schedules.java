@@ -14,6 +14,7 @@ import dev.warren.producer.store.StoredSchedule.Revision;
 import dev.warren.producer.store.StoredSchedule.Status;
 import dev.warren.producer.web.Problem;
 import dev.warren.producer.web.ProblemException;
+import dev.warren.producer.web.RequestBinder;
 import dev.warren.producer.web.StrictJson;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
@@ -126,7 +127,7 @@ public final class Schedules {
     JsonNode old = json(before.definition().json());
     boolean hasSameTicks =
         before.progress().nextTick() != null
-            && TicksReader.FIELDS.stream()
+            && RequestBinder.names(TicksBody.class).stream()
                 .allMatch(name -> old.path(name).equals(schedule.fields().path(name)));
     Progress next =
         StoredSchedules.after(

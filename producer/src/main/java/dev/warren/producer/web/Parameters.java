@@ -182,7 +182,7 @@ public final class Parameters {
     try {
       return OffsetDateTime.parse(text).toInstant();
     } catch (DateTimeParseException e) {
-      throw invalid(parameter, "must be a timestamp with an offset, such as 2026-01-31T12:00:00Z");
+      throw invalid(parameter, RequestBinder.TIMESTAMP_RULE);
     }
   }
 

@@ -2,6 +2,7 @@ package dev.warren.producer.web;
 
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
+import dev.warren.schedule.DurationText;
 import jakarta.validation.Constraint;
 import jakarta.validation.ConstraintViolation;
 import jakarta.validation.Validator;
@@ -10,12 +11,14 @@ import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
 import java.time.DateTimeException;
+import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeanUtils;
@@ -49,6 +52,9 @@ import tools.jackson.databind.type.LogicalType;
 @Component
 public final class RequestBinder {
 
+  public static final String TIMESTAMP_RULE =
+      "must be a timestamp with an offset, such as 2026-01-31T12:00:00Z";
+
   private static final String OBJECT = "must be an object";
 
   /** The error texts of components without {@link Expected}. */
@@ -57,7 +63,7 @@ public final class RequestBinder {
           String.class, "must be a string",
           boolean.class, "must be true or false",
           List.class, "must be an array",
-          OffsetDateTime.class, "must be a timestamp with an offset, such as 2026-01-31T12:00:00Z");
+          OffsetDateTime.class, TIMESTAMP_RULE);
 
   private static final JsonMapper STRICT =
       JsonMapper.builder()
@@ -69,7 +75,10 @@ public final class RequestBinder {
                   text.setCoercion(CoercionInputShape.Integer, CoercionAction.Fail)
                       .setCoercion(CoercionInputShape.Float, CoercionAction.Fail)
                       .setCoercion(CoercionInputShape.Boolean, CoercionAction.Fail))
-          .addModule(new SimpleModule().addDeserializer(OffsetDateTime.class, new IsoTimestamp()))
+          .addModule(
+              new SimpleModule()
+                  .addDeserializer(OffsetDateTime.class, new FromText<>(OffsetDateTime::parse))
+                  .addDeserializer(Duration.class, new FromText<>(DurationText::parse)))
           .build();
 
   private static final ClassValue<Shape> SHAPES =
@@ -101,10 +110,12 @@ public final class RequestBinder {
    * @param errors receives the errors, in the order of the components
    */
   public <R extends Record> R bind(JsonNode body, Class<R> type, FieldErrors errors) {
-    return type.cast(bind(body, type, "", errors));
+    return bind(body, type, "", errors);
   }
 
-  private Object bind(JsonNode object, Class<?> type, String pointer, FieldErrors errors) {
+  /** Binds the object at a JSON pointer of a body. */
+  public <R extends Record> R bind(
+      JsonNode object, Class<R> type, String pointer, FieldErrors errors) {
     Shape shape = SHAPES.get(type);
     if (!object.isObject()) {
       errors.add(pointer, OBJECT);
@@ -122,12 +133,12 @@ public final class RequestBinder {
         isValid(null, member, at, errors);
       }
     }
-    return BeanUtils.instantiateClass(shape.constructor(), values);
+    return type.cast(BeanUtils.instantiateClass(shape.constructor(), values));
   }
 
   private @Nullable Object value(JsonNode node, Member member, String pointer, FieldErrors errors) {
     if (member.type().isRecord()) {
-      return bind(node, member.type(), pointer, errors);
+      return bind(node, member.type().asSubclass(Record.class), pointer, errors);
     }
     Object value = convert(node, member.type());
     if (value == null) {
@@ -151,7 +162,9 @@ public final class RequestBinder {
       return node.isObject() ? members : null;
     }
     try {
-      return STRICT.treeToValue(node, type);
+      Object value = STRICT.treeToValue(node, type);
+      // Jackson also finds a constant by its index, or with spaces around its name.
+      return type.isEnum() && !node.equals(STRICT.valueToTree(value)) ? null : value;
     } catch (JacksonException | DateTimeException e) {
       return null;
     }
@@ -194,12 +207,18 @@ public final class RequestBinder {
     }
   }
 
-  /** Jackson's own deserializer also accepts numbers, and spaces around the text. */
-  private static final class IsoTimestamp extends ValueDeserializer<OffsetDateTime> {
+  /** Jackson's own deserializers of times also accept numbers, and spaces around the text. */
+  private static final class FromText<T> extends ValueDeserializer<T> {
+
+    private final Function<String, @Nullable T> parse;
+
+    FromText(Function<String, @Nullable T> parse) {
+      this.parse = parse;
+    }
 
     @Override
-    public OffsetDateTime deserialize(JsonParser parser, DeserializationContext context) {
-      return OffsetDateTime.parse(parser.getString());
+    public @Nullable T deserialize(JsonParser parser, DeserializationContext context) {
+      return parse.apply(parser.getString());
     }
   }
 }

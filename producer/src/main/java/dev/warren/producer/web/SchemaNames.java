@@ -6,7 +6,6 @@ public final class SchemaNames {
   public static final String PROBLEM = "Problem";
   public static final String ITEM = "Item";
   public static final String SCHEDULE = "Schedule";
-  public static final String NEW_SCHEDULE = "NewSchedule";
 
   private SchemaNames() {}
 }

@@ -41,7 +41,9 @@ final class ScheduleFixture {
     store = StoreFixture.schedulesOn(source);
     reader =
         new ScheduleReader(
-            RequestFixture.tasks(WarrenSettings.defaults(), clock), SchedulesProperties.defaults());
+            RequestFixture.tasks(WarrenSettings.defaults(), clock),
+            RequestFixture.BINDER,
+            SchedulesProperties.defaults());
     schedules = new Schedules(store, reader, clock);
     TickTasks tickTasks = new TickTasks(new WireFormat(1_000_000).mapper());
     TaskCapacity capacity = new TaskCapacity(tasks, maxTasks);

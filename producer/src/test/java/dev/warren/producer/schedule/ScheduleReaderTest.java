@@ -23,7 +23,9 @@ class ScheduleReaderTest {
   private final TickingClock clock = new TickingClock(); // 2026-11-22T12:00:00Z, a Sunday
   private final ScheduleReader reader =
       new ScheduleReader(
-          RequestFixture.tasks(WarrenSettings.defaults(), clock), SchedulesProperties.defaults());
+          RequestFixture.tasks(WarrenSettings.defaults(), clock),
+          RequestFixture.BINDER,
+          SchedulesProperties.defaults());
 
   @Test
   void fieldsThatAreLeftOutHaveTheirDefaults() {

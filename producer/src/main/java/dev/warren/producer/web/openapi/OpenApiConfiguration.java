@@ -9,7 +9,9 @@ import io.swagger.v3.oas.models.OpenAPI;
 import io.swagger.v3.oas.models.info.Info;
 import io.swagger.v3.oas.models.security.SecurityScheme;
 import java.net.URI;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.springdoc.core.customizers.OpenApiCustomizer;
 import org.springdoc.core.customizers.ServerBaseUrlCustomizer;
@@ -76,12 +78,14 @@ class OpenApiConfiguration {
     };
   }
 
-  /** Swagger uses Jackson 2, and would describe a node of Jackson 3 as a bean, not as any value. */
+  /** Swagger would describe a node of Jackson 3 and a duration as beans. */
   @Bean
-  ModelConverter jsonNodes() {
+  ModelConverter plainTypes() {
+    Map<Class<?>, Class<?>> plain =
+        Map.of(JsonNode.class, Object.class, Duration.class, String.class);
     return (type, context, chain) -> {
-      boolean isNode = Json31.mapper().constructType(type.getType()).hasRawClass(JsonNode.class);
-      return chain.next().resolve(isNode ? type.type(Object.class) : type, context, chain);
+      Class<?> other = plain.get(Json31.mapper().constructType(type.getType()).getRawClass());
+      return chain.next().resolve(other == null ? type : type.type(other), context, chain);
     };
   }
 

@@ -27,12 +27,13 @@ final class OpenApiSchemas {
 
   static void addTo(Components components, WarrenSettings settings) {
     components.addSchemas(SchemaNames.PROBLEM, problem()).addSchemas(SchemaNames.ITEM, item());
-    for (String body : List.of("NewTask", "ChangedTask", "NewGroup", "NewGroupHead")) {
+    for (String body :
+        List.of("NewTask", "ChangedTask", "NewGroup", "NewGroupHead", "NewSchedule")) {
       named(components, body).addProperty("queue", queue(settings));
     }
     property(named(components, "NewTaskOptions"), "labels")
         .additionalProperties(new StringSchema().minLength(1).maxLength(200));
-    OpenApiSchedules.addTo(components, named(components, "NewTask"));
+    OpenApiSchedules.addTo(components);
     OpenApiViews.complete(components);
     addFields(named(components, Reason.class.getSimpleName()));
     components.getSchemas().remove("SseEmitter"); // from a signature; no answer has one
@@ -152,11 +153,11 @@ final class OpenApiSchemas {
         .description("Default: " + settings.defaultQueue());
   }
 
-  static Schema<?> integer(int least, int most) {
+  private static Schema<?> integer(int least, int most) {
     return new IntegerSchema().minimum(BigDecimal.valueOf(least)).maximum(BigDecimal.valueOf(most));
   }
 
-  private static Schema<?> words(String... words) {
+  static Schema<?> words(String... words) {
     StringSchema schema = new StringSchema();
     Arrays.stream(words).forEach(schema::addEnumItem);
     return schema;

@@ -151,7 +151,7 @@ final class OpenApiViews {
   }
 
   /** A reference has no room for another type beside it. */
-  private static void orNull(Schema<?> schema, String name) {
+  static void orNull(Schema<?> schema, String name) {
     Schema<?> property = OpenApiSchemas.property(schema, name);
     if (property.get$ref() == null) {
       property.addType("null");
