@@ -21,6 +21,7 @@ import dev.warren.producer.web.SchemaNames;
 import dev.warren.producer.web.StrictJson;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
+import io.swagger.v3.oas.annotations.media.ArraySchema;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
@@ -90,7 +91,9 @@ public final class ScheduleController {
    *
    * @param next the cursor of the next page; null if this is the last one
    */
-  public record ScheduleListView(List<JsonNode> schedules, @Nullable String next) {}
+  public record ScheduleListView(
+      @ArraySchema(schema = @Schema(ref = SchemaNames.SCHEDULE)) List<JsonNode> schedules,
+      @Nullable String next) {}
 
   record NoteBody(
       @JsonSetter(nulls = Nulls.SKIP)

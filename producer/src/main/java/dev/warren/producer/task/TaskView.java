@@ -13,6 +13,7 @@ import dev.warren.producer.store.TaskOrigin;
 import dev.warren.producer.store.TaskState;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.TraceHeaders;
+import io.swagger.v3.oas.annotations.media.Schema;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
@@ -41,7 +42,10 @@ public record TaskView(
     String queue,
     TaskState state,
     @JsonInclude(Include.NON_NULL) @Nullable String argsBrief,
-    @JsonRawValue @JsonInclude(Include.NON_NULL) @Nullable String result,
+    @JsonRawValue
+        @JsonInclude(Include.NON_NULL)
+        @Schema(implementation = Object.class, description = "there only if the task has succeeded")
+        @Nullable String result,
     @JsonInclude(Include.NON_NULL) @Nullable Boolean resultRemoved,
     @JsonInclude(Include.NON_NULL) @Nullable ErrorView error,
     @JsonInclude(Include.NON_NULL) @Nullable OptionsView options,

@@ -15,8 +15,10 @@ import java.util.Map;
 import java.util.Objects;
 import org.springdoc.core.customizers.OpenApiCustomizer;
 import org.springdoc.core.customizers.ServerBaseUrlCustomizer;
+import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerMapping;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -90,8 +92,11 @@ class OpenApiConfiguration {
   }
 
   @Bean
-  OpenApiCustomizer operations(WarrenSettings settings) {
+  OpenApiCustomizer operations(
+      WarrenSettings settings,
+      @Qualifier("requestMappingHandlerMapping") RequestMappingHandlerMapping mappings) {
     return document -> {
+      OpenApiViews.complete(document.getComponents(), OpenApiViews.of(mappings));
       OpenApiSchemas.addTo(document.getComponents(), settings);
       document
           .getPaths()

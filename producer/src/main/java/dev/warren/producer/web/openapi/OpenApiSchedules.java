@@ -24,8 +24,6 @@ final class OpenApiSchedules {
     Schema<?> definition =
         AnnotationsUtils.clone(OpenApiSchemas.named(components, "NewSchedule"), true);
     components.addSchemas(SchemaNames.SCHEDULE, schedule(definition));
-    OpenApiSchemas.named(components, "ScheduleListView")
-        .addProperty("schedules", OpenApiSchemas.listOf(SchemaNames.SCHEDULE));
   }
 
   /** A definition with all its defaults, and the state of the schedule. */

@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** Schemas of the values that the API reads or writes itself, and that no Java class describes. */
+/** The schemas and members that depend on settings, or that no Java class describes. */
 final class OpenApiSchemas {
 
   private OpenApiSchemas() {}
@@ -34,19 +34,11 @@ final class OpenApiSchemas {
     property(named(components, "NewTaskOptions"), "labels")
         .additionalProperties(new StringSchema().minLength(1).maxLength(200));
     OpenApiSchedules.addTo(components);
-    OpenApiViews.complete(components);
     addFields(named(components, Reason.class.getSimpleName()));
     components.getSchemas().remove("SseEmitter"); // from a signature; no answer has one
-    Schema<?> task = components.getSchemas().get(TaskView.class.getSimpleName());
-    if (task != null) { // a String in Java, but any JSON value in the answer
-      task.addProperty("result", any().description("there only if the task has succeeded"));
-    }
-    Schema<?> arguments = components.getSchemas().get(ArgumentsView.class.getSimpleName());
-    if (arguments != null) { // as well
-      arguments
-          .addProperty("args", orText(new ArraySchema().items(any())))
-          .addProperty("kwargs", orText(new ObjectSchema().additionalProperties(true)));
-    }
+    named(components, ArgumentsView.class.getSimpleName()) // raw JSON in a String
+        .addProperty("args", orText(new ArraySchema().items(any())))
+        .addProperty("kwargs", orText(new ObjectSchema().additionalProperties(true)));
   }
 
   /** The arguments of another program's task are texts. */
@@ -83,10 +75,6 @@ final class OpenApiSchemas {
 
   static Schema<?> ref(String name) {
     return new Schema<>().$ref(name);
-  }
-
-  static Schema<?> listOf(String name) {
-    return new ArraySchema().items(ref(name));
   }
 
   private static Schema<?> any() {

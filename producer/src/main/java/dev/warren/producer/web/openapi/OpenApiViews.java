@@ -4,53 +4,18 @@ import com.fasterxml.jackson.annotation.JsonAnyGetter;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import dev.warren.producer.audit.AuditController;
-import dev.warren.producer.bulk.BulkController;
-import dev.warren.producer.bulk.BulkView;
-import dev.warren.producer.console.CallerController.CallerView;
-import dev.warren.producer.deadletter.DeadLetterController;
-import dev.warren.producer.deadletter.DeadLetterView;
-import dev.warren.producer.deadletter.FoundLettersView;
-import dev.warren.producer.error.ErrorController;
-import dev.warren.producer.error.ErrorGroupView;
-import dev.warren.producer.group.GroupController;
-import dev.warren.producer.group.GroupView;
-import dev.warren.producer.load.QueueLoad;
-import dev.warren.producer.load.Work;
-import dev.warren.producer.overview.OverviewView;
-import dev.warren.producer.queue.PauseView;
-import dev.warren.producer.queue.QueueView;
-import dev.warren.producer.queue.TaskNamesView;
-import dev.warren.producer.schedule.RunView;
-import dev.warren.producer.schedule.ScheduleController;
-import dev.warren.producer.schedule.ScheduleForecast.CalendarView;
-import dev.warren.producer.schedule.ScheduleForecast.EntryView;
-import dev.warren.producer.schedule.ScheduleForecast.FrequentView;
-import dev.warren.producer.schedule.ScheduleForecast.PreviewView;
-import dev.warren.producer.schedule.ScheduleForecast.TickView;
-import dev.warren.producer.schedule.ScheduleRunController;
-import dev.warren.producer.schedule.ScheduleRuns.BackfillView;
-import dev.warren.producer.series.SeriesView;
-import dev.warren.producer.task.ArgumentsView;
-import dev.warren.producer.task.AttemptsView;
-import dev.warren.producer.task.RelatedController;
-import dev.warren.producer.task.SuggestController;
-import dev.warren.producer.task.TaskCountsController.CountView;
-import dev.warren.producer.task.TaskListController;
-import dev.warren.producer.task.TaskView;
-import dev.warren.producer.why.LogController;
-import dev.warren.producer.why.Reason;
-import dev.warren.producer.why.StackController;
-import dev.warren.producer.why.WhyController;
-import dev.warren.producer.worker.LiveWorkerView;
-import dev.warren.producer.worker.WorkerController;
-import dev.warren.producer.worker.WorkerView;
+import io.swagger.v3.oas.annotations.media.Content;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import io.swagger.v3.oas.models.Components;
 import io.swagger.v3.oas.models.media.Schema;
 import java.lang.reflect.RecordComponent;
-import java.util.List;
-import java.util.Objects;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.springframework.core.ResolvableType;
+import org.springframework.web.method.HandlerMethod;
+import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerMapping;
 
 /**
  * Adds to the API's document which members of an answer are always present, and which may be null,
@@ -58,80 +23,42 @@ import org.jspecify.annotations.Nullable;
  */
 final class OpenApiViews {
 
-  static final List<Class<? extends Record>> ALL =
-      List.of(
-          TaskView.class,
-          TaskView.ErrorView.class,
-          TaskView.OptionsView.class,
-          TaskView.ProgressView.class,
-          TaskView.PartView.class,
-          TaskListController.TaskListView.class,
-          CountView.class,
-          RelatedController.RelatedView.class,
-          SuggestController.SuggestView.class,
-          ArgumentsView.class,
-          AttemptsView.class,
-          AttemptsView.AttemptView.class,
-          GroupView.class,
-          GroupController.GroupListView.class,
-          ErrorController.ErrorListView.class,
-          ErrorGroupView.class,
-          QueueView.class,
-          TaskNamesView.class,
-          TaskNamesView.KnownTask.class,
-          PauseView.class,
-          PauseView.WorkersView.class,
-          ScheduleController.ScheduleListView.class,
-          ScheduleRunController.RunListView.class,
-          RunView.class,
-          BackfillView.class,
-          PreviewView.class,
-          TickView.class,
-          CalendarView.class,
-          EntryView.class,
-          FrequentView.class,
-          CallerView.class,
-          CallerView.FeaturesView.class,
-          BulkController.DryRunView.class,
-          BulkController.BulkListView.class,
-          BulkView.class,
-          BulkView.MatchesView.class,
-          AuditController.ChangeListView.class,
-          AuditController.ChangeView.class,
-          DeadLetterView.class,
-          DeadLetterController.DeadLetterListView.class,
-          DeadLetterController.DoneView.class,
-          FoundLettersView.class,
-          FoundLettersView.FoundLetterView.class,
-          WorkerView.class,
-          WorkerView.SlotsView.class,
-          WorkerView.QueueShareView.class,
-          WorkerView.ProcessView.class,
-          LiveWorkerView.class,
-          LiveWorkerView.HeldTaskView.class,
-          WorkerController.CommandView.class,
-          WhyController.WhyView.class,
-          LogController.LogView.class,
-          LogController.LogLineView.class,
-          StackController.StackView.class,
-          StackController.ThreadView.class,
-          Reason.class,
-          OverviewView.class,
-          OverviewView.TilesView.class,
-          OverviewView.ProblemView.class,
-          SeriesView.class,
-          SeriesView.LineView.class,
-          QueueLoad.class,
-          Work.Slots.class,
-          Work.Rate.class);
-
   private OpenApiViews() {}
 
-  static void complete(Components components) {
-    for (Class<? extends Record> view : ALL) {
-      Schema<?> schema = Objects.requireNonNull(components.getSchemas().get(view.getSimpleName()));
-      complete(schema, view);
+  /** The records that the controllers answer with, and the records inside them. */
+  static Set<Class<?>> of(RequestMappingHandlerMapping mappings) {
+    Set<Class<?>> views = new HashSet<>();
+    for (HandlerMethod handler : mappings.getHandlerMethods().values()) {
+      collect(ResolvableType.forMethodReturnType(handler.getMethod()), views);
+      for (ApiResponse response : handler.getMethod().getAnnotationsByType(ApiResponse.class)) {
+        for (Content content : response.content()) {
+          collect(ResolvableType.forClass(content.schema().implementation()), views);
+        }
+      }
     }
+    return views;
+  }
+
+  private static void collect(ResolvableType type, Set<Class<?>> views) {
+    if (!type.toClass().isRecord()) {
+      Arrays.stream(type.getGenerics()).forEach(element -> collect(element, views));
+    } else if (views.add(type.toClass())) {
+      collectMembers(type.toClass(), views);
+    }
+  }
+
+  private static void collectMembers(Class<?> view, Set<Class<?>> views) {
+    for (RecordComponent member : view.getRecordComponents()) {
+      if (member.getAccessor().isAnnotationPresent(JsonUnwrapped.class)) {
+        collectMembers(member.getType(), views); // an unwrapped record has no schema
+      } else {
+        collect(ResolvableType.forType(member.getGenericType()), views);
+      }
+    }
+  }
+
+  static void complete(Components components, Set<Class<?>> views) {
+    views.forEach(view -> complete(OpenApiSchemas.named(components, view.getSimpleName()), view));
   }
 
   private static void complete(Schema<?> schema, Class<?> view) {
@@ -153,9 +80,9 @@ final class OpenApiViews {
   /** A reference has no room for another type beside it. */
   static void orNull(Schema<?> schema, String name) {
     Schema<?> property = OpenApiSchemas.property(schema, name);
-    if (property.get$ref() == null) {
+    if (property.getTypes() != null) { // without types, any value is allowed
       property.addType("null");
-    } else {
+    } else if (property.get$ref() != null) {
       Schema<?> none = new Schema<>();
       none.addType("null");
       schema.addProperty(name, new Schema<>().addOneOfItem(property).addOneOfItem(none));

@@ -235,10 +235,16 @@ class OpenApiTest {
   }
 
   @Test
+  void aNullableMemberOfAnyTypeIsNotLimitedToNull() throws Exception {
+    assertThat(document().at("/components/schemas/CommandView/properties/answer"))
+        .hasToString("{}");
+  }
+
+  @Test
   void itKnowsTheOptionalMembersOfEveryAnswer() throws Exception {
     assertThat(document().at("/components/schemas").propertyNames())
         .filteredOn(name -> name.endsWith("View"))
-        .isSubsetOf(OpenApiViews.ALL.stream().map(Class::getSimpleName).toList());
+        .isSubsetOf(OpenApiViews.of(mappings).stream().map(Class::getSimpleName).toList());
   }
 
   /** The document names a schema by its simple name, so one record would replace the other. */
@@ -250,10 +256,10 @@ class OpenApiTest {
     scanner
         .findCandidateComponents("dev.warren.producer")
         .forEach(found -> views.add(String.valueOf(found.getBeanClassName())));
-    OpenApiViews.ALL.forEach(view -> views.add(view.getName()));
+    OpenApiViews.of(mappings).forEach(view -> views.add(view.getName()));
 
     assertThat(views)
-        .hasSizeGreaterThan(OpenApiViews.ALL.size())
+        .hasSizeGreaterThan(OpenApiViews.of(mappings).size())
         .map(name -> name.replaceAll(".*[.$]", ""))
         .doesNotHaveDuplicates();
   }
