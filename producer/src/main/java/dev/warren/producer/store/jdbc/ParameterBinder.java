@@ -23,9 +23,8 @@ final class ParameterBinder {
     return this;
   }
 
-  /** PostgreSQL has no NUL in texts. */
   ParameterBinder text(@Nullable String text) throws SQLException {
-    statement.setString(++index, text == null ? null : text.replace('\0', '\uFFFD'));
+    statement.setString(++index, SqlValues.text(text));
     return this;
   }
 

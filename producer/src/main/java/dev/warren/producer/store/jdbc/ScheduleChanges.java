@@ -86,10 +86,8 @@ final class ScheduleChanges {
           .param("id", id)
           .update();
     } else if (exists) {
-      database.batch(ScheduleRows.UPDATE, List.of(schedule), ScheduleRows::bind);
-    } else if (database
-        .changed(ScheduleRows.INSERT, List.of(schedule), ScheduleRows::bind)
-        .isEmpty()) {
+      ScheduleRows.bind(database.sql(ScheduleRows.UPDATE), schedule).update();
+    } else if (ScheduleRows.bind(database.sql(ScheduleRows.INSERT), schedule).update() == 0) {
       throw Database.lostRace("another caller has created the schedule meanwhile");
     }
     return writeRuns(Map.of(id, change));

@@ -6,6 +6,7 @@ import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.Collection;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.support.SqlArrayValue;
 
 /** Values of named parameters, in the types that H2 and PostgreSQL both accept. */
@@ -21,6 +22,11 @@ final class SqlValues {
 
   static OffsetDateTime time(Instant timestamp) {
     return DatabaseTime.micros(timestamp).atOffset(ZoneOffset.UTC);
+  }
+
+  /** PostgreSQL has no NUL in texts. */
+  static @Nullable String text(@Nullable String text) {
+    return text == null ? null : text.replace('\0', '\uFFFD');
   }
 
   /** For {@code = any(:ids)}: one statement for any number of ids. */
