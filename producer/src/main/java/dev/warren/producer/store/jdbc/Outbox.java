@@ -115,9 +115,6 @@ final class Outbox {
                       .param("limit", limit)
                       .query(Outbox::due)
                       .list();
-              if (due.isEmpty()) {
-                return new Claimed(List.of(), now);
-              }
               List<Due> fitting = fitting(due);
               boolean isAll = due.size() < limit && fitting.size() == due.size();
               return new Claimed(
@@ -136,6 +133,9 @@ final class Outbox {
   }
 
   private List<Claim> leased(List<UUID> due, Instant until) {
+    if (due.isEmpty()) {
+      return List.of(); // an idle relay runs only one query
+    }
     database.batch(
         "update task set publish_at = ?, accepted = true where id = ?",
         due,
