@@ -61,7 +61,6 @@ class CodeSizeTest {
           Map.entry("Chords#call", 45),
           Map.entry("ControlParts#assemble", 51),
           Map.entry("DelayedMessages#published", 45),
-          Map.entry("GroupResultsController#results", 45),
           Map.entry("TaskFormat#write", 50),
           Map.entry("WorkerProperties#new", 65),
           Map.entry("WorkerRuntime#new", 75));
@@ -77,11 +76,9 @@ class CodeSizeTest {
           Map.entry("Step", 17),
           Map.entry("StoredTask", 16),
           Map.entry("TaskGroup", 10),
-          Map.entry("TaskListController#list", 9),
           Map.entry("TaskMessage", 21),
           Map.entry("TaskMessage#new", 21),
           Map.entry("TaskUpdate", 10),
-          Map.entry("TaskUpdate#new", 9),
           Map.entry("TaskView", 17));
 
   private final Map<String, Integer> files = new TreeMap<>();

@@ -19,6 +19,8 @@ import jakarta.servlet.http.HttpServletResponse;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import java.io.IOException;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -61,14 +63,8 @@ final class GroupResultsController {
     this.maxWait = properties.maxWait();
   }
 
-  /**
-   * The items in their order, done or not, as a JSON array; or, if the caller asks for {@code
-   * application/x-ndjson}, each in a line as soon as it and all before it are done.
-   */
-  @GetMapping(
-      path = GroupController.PATH + "/{id}/results",
-      produces = {MediaType.APPLICATION_JSON_VALUE, MediaType.APPLICATION_NDJSON_VALUE})
-  @Operation(summary = "Read the results in the order of the items")
+  /** Documents an operation that answers with items, as an array or as lines. */
+  @Retention(RetentionPolicy.RUNTIME)
   @ApiResponse(
       responseCode = "200",
       description = "OK",
@@ -80,6 +76,17 @@ final class GroupResultsController {
             mediaType = MediaType.APPLICATION_NDJSON_VALUE,
             schema = @Schema(ref = SchemaNames.ITEM))
       })
+  @interface DescribesItems {}
+
+  /**
+   * The items in their order, done or not, as a JSON array; or, if the caller asks for {@code
+   * application/x-ndjson}, each in a line as soon as it and all before it are done.
+   */
+  @GetMapping(
+      path = GroupController.PATH + "/{id}/results",
+      produces = {MediaType.APPLICATION_JSON_VALUE, MediaType.APPLICATION_NDJSON_VALUE})
+  @Operation(summary = "Read the results in the order of the items")
+  @DescribesItems
   @Nullable ResponseEntity<String> results(
       @PathVariable String id,
       @Parameter(description = "the index of the first item. Default: 0")

@@ -140,7 +140,8 @@ public final class Results implements ReplyBatches.Handler {
         null,
         update.attempt(),
         null,
-        null);
+        null,
+        TaskUpdate.Extras.NONE);
   }
 
   /** A worker that missed the cancellation has started a revoked task, or is still running it. */

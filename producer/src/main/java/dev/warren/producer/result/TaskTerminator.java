@@ -34,7 +34,16 @@ public final class TaskTerminator {
   private void end(StoredTask task, TaskStatus status, int attempt, TaskError why) {
     TaskUpdate end =
         new TaskUpdate(
-            task.id(), task.generation(), status, null, why, null, attempt, null, clock.instant());
+            task.id(),
+            task.generation(),
+            status,
+            null,
+            why,
+            null,
+            attempt,
+            null,
+            clock.instant(),
+            TaskUpdate.Extras.NONE);
     store.apply(List.of(end), clock.instant()).tasks().forEach(taskWatch::changed);
   }
 }

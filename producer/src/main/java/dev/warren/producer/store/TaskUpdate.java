@@ -42,20 +42,6 @@ public record TaskUpdate(
    * @param log JSON text: the lines that the attempt has logged, or null
    */
   public record Extras(@Nullable Instant dueAt, @Nullable String log) {
-    private static final Extras NONE = new Extras(null, null);
-  }
-
-  /** A reply without extras. */
-  public TaskUpdate(
-      UUID id,
-      int generation,
-      TaskStatus status,
-      @Nullable String result,
-      @Nullable TaskError error,
-      @Nullable String worker,
-      int attempt,
-      @Nullable Instant startedAt,
-      @Nullable Instant doneAt) {
-    this(id, generation, status, result, error, worker, attempt, startedAt, doneAt, Extras.NONE);
+    public static final Extras NONE = new Extras(null, null);
   }
 }

@@ -27,10 +27,13 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.springdoc.core.annotations.ParameterObject;
 import org.springframework.http.MediaType;
 import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.InitBinder;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
+import org.springframework.web.servlet.support.ExtendedServletRequestDataBinder;
 
 /** Lists tasks, newest first, a page at a time. */
 @RestController
@@ -76,23 +79,33 @@ public final class TaskListController {
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Instant searchedTo,
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long dropped) {}
 
+  /** The query parameters that select tasks. */
+  record Filters(
+      @Parameter(description = STATES, schema = @Schema(type = "string")) String @Nullable [] state,
+      @Parameter(description = "the task's name", schema = @Schema(type = "string"))
+          @Nullable String task,
+      @Parameter(description = "the queue's name", schema = @Schema(type = "string"))
+          @Nullable String queue,
+      @Parameter(
+              description = "the id of the group that they are parts of",
+              schema = @Schema(type = "string"))
+          @Nullable String group,
+      @Parameter(
+              description = "a search, such as: mail error:*Timeout* submitted:<2h -queue:slow",
+              schema = @Schema(type = "string"))
+          @Nullable String q) {}
+
+  /** Spring would also fill {@link Filters} from headers of the same names. */
+  @InitBinder
+  void ignoreHeaders(ExtendedServletRequestDataBinder binder) {
+    binder.setHeaderPredicate(header -> false);
+  }
+
   /** The tasks that match all filters, without results. */
   @GetMapping(path = TaskController.PATH, produces = MediaType.APPLICATION_JSON_VALUE)
   @Operation(summary = "List tasks, the newest first, without their results")
   TaskListView list(
-      @Parameter(description = STATES, schema = @Schema(type = "string"))
-          @RequestParam(required = false)
-          String @Nullable [] state,
-      @Parameter(description = "the task's name") @RequestParam(required = false)
-          @Nullable String task,
-      @Parameter(description = "the queue's name") @RequestParam(required = false)
-          @Nullable String queue,
-      @Parameter(description = "the id of the group that they are parts of")
-          @RequestParam(required = false)
-          @Nullable String group,
-      @Parameter(description = "a search, such as: mail error:*Timeout* submitted:<2h -queue:slow")
-          @RequestParam(required = false)
-          @Nullable String q,
+      @ParameterObject Filters filters,
       @Parameter(description = "how many at most. Default: 100")
           @RequestParam(required = false)
           @Min(1)
@@ -108,11 +121,11 @@ public final class TaskListController {
     int size = limit == null ? Parameters.PAGE : limit;
     TaskQuery query =
         new TaskQuery(
-            Parameters.states(state),
-            Parameters.name("task", task),
-            Parameters.name("queue", queue),
-            group == null ? null : Parameters.id("group", group),
-            new TaskFilterReader("q", clock.instant()).readForCaller(q),
+            Parameters.states(filters.state()),
+            Parameters.name("task", filters.task()),
+            Parameters.name("queue", filters.queue()),
+            filters.group() == null ? null : Parameters.id("group", filters.group()),
+            new TaskFilterReader("q", clock.instant()).readForCaller(filters.q()),
             Cursor.read(cursor, TaskListController::place),
             size + 1); // an additional row shows that there is a next page
     return page(TaskSource.of(source), query, size, wantsArguments(args));

@@ -5,9 +5,11 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.lang.reflect.Parameter;
 import java.util.Arrays;
-import java.util.List;
+import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 import org.apache.tomcat.util.http.InvalidParameterException;
+import org.springdoc.core.annotations.ParameterObject;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.format.FormatterRegistry;
 import org.springframework.web.bind.annotation.RequestParam;
@@ -18,7 +20,8 @@ import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
 /**
  * Refuses what Spring would ignore or tolerate in a query: parameters that the operation does not
- * declare with {@link RequestParam}, repeated ones, and numbers in other forms than plain digits.
+ * declare with {@link RequestParam} or in a {@link ParameterObject} record, repeated ones, and
+ * numbers in other forms than plain digits.
  */
 @Configuration(proxyBeanMethods = false)
 class KnownParameters implements WebMvcConfigurer, HandlerInterceptor {
@@ -46,13 +49,23 @@ class KnownParameters implements WebMvcConfigurer, HandlerInterceptor {
       HttpServletRequest request, HttpServletResponse response, Object handler) {
     if (handler instanceof HandlerMethod method
         && request.getDispatcherType() == DispatcherType.REQUEST) {
-      require(
-          parameters(request),
-          Arrays.stream(method.getMethod().getParameters())
-              .filter(parameter -> parameter.isAnnotationPresent(RequestParam.class))
-              .toList());
+      require(parameters(request), declared(method));
     }
     return true;
+  }
+
+  /** The types of an operation's query parameters by name, in the order of their declaration. */
+  private static Map<String, Class<?>> declared(HandlerMethod method) {
+    Map<String, Class<?>> declared = new LinkedHashMap<>();
+    for (Parameter parameter : method.getMethod().getParameters()) {
+      if (parameter.isAnnotationPresent(RequestParam.class)) {
+        declared.put(parameter.getName(), parameter.getType());
+      } else if (parameter.isAnnotationPresent(ParameterObject.class)) {
+        Arrays.stream(parameter.getType().getRecordComponents())
+            .forEach(component -> declared.put(component.getName(), component.getType()));
+      }
+    }
+    return declared;
   }
 
   private static Map<String, String[]> parameters(HttpServletRequest request) {
@@ -63,16 +76,17 @@ class KnownParameters implements WebMvcConfigurer, HandlerInterceptor {
     }
   }
 
-  private static void require(Map<String, String[]> sent, List<Parameter> declared) {
-    List<String> known = declared.stream().map(Parameter::getName).toList();
+  private static void require(Map<String, String[]> sent, Map<String, Class<?>> declared) {
+    Set<String> known = declared.keySet();
     sent.forEach(
         (name, values) -> {
-          if (!known.contains(name)) {
+          Class<?> type = declared.get(name);
+          if (type == null) {
             throw Parameters.invalid(
                 "the query has a parameter that is not known; "
                     + (known.isEmpty() ? "none is" : "known are: " + String.join(", ", known)));
           }
-          if (values.length > 1 && !declared.get(known.indexOf(name)).getType().isArray()) {
+          if (values.length > 1 && !type.isArray()) {
             throw Parameters.invalid("the query has '%s' more than once".formatted(name));
           }
         });

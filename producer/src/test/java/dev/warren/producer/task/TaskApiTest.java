@@ -369,6 +369,15 @@ class TaskApiTest {
     assertThat(listed("group=" + part.group())).containsExactly(failed.id());
   }
 
+  @Test
+  void aHeaderDoesNotFilterAList() throws Exception {
+    StoredTask task = stored(Tasks.queued());
+
+    Answer answer = http.send(http.request("/api/v1/tasks").header("queue", "nope"));
+
+    assertThat(ids(answer)).containsExactly(task.id().toString());
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {

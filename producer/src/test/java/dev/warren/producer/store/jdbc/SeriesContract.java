@@ -87,7 +87,8 @@ public abstract class SeriesContract {
             "w",
             1,
             NOW.plusMillis(4),
-            NOW.plusMillis(12)); // by the worker's clock
+            NOW.plusMillis(12),
+            TaskUpdate.Extras.NONE); // by the worker's clock
     store.apply(List.of(Updates.started(id, 1), end, end), NOW.plusSeconds(9));
 
     assertThat(counts.take())

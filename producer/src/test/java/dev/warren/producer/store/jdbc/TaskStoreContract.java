@@ -758,7 +758,16 @@ public abstract class TaskStoreContract {
     store.apply(
         List.of(
             new TaskUpdate(
-                task.id(), 0, TaskStatus.FAILURE, null, error, "w", 1, NOW, NOW.plusSeconds(1))),
+                task.id(),
+                0,
+                TaskStatus.FAILURE,
+                null,
+                error,
+                "w",
+                1,
+                NOW,
+                NOW.plusSeconds(1),
+                TaskUpdate.Extras.NONE)),
         NOW);
 
     assertThat(other.find(task.id()))
@@ -1430,7 +1439,8 @@ public abstract class TaskStoreContract {
 
   private static TaskUpdate chunk(StoredTask part, TaskStatus status, @Nullable String result) {
     TaskError error = status == TaskStatus.FAILURE ? new TaskError("E", "m", null) : null;
-    return new TaskUpdate(part.id(), 0, status, result, error, "w", 1, null, null);
+    return new TaskUpdate(
+        part.id(), 0, status, result, error, "w", 1, null, null, TaskUpdate.Extras.NONE);
   }
 
   private static String list(int items) {

@@ -166,7 +166,9 @@ class PartStateMachineTest {
   @Test
   void manyItemsThatFailCostALittleEach() {
     TaskError huge = new TaskError("X", "m".repeat(100_000), "t".repeat(100_000));
-    TaskUpdate update = new TaskUpdate(ID, 0, TaskStatus.FAILURE, null, huge, "w", 1, null, null);
+    TaskUpdate update =
+        new TaskUpdate(
+            ID, 0, TaskStatus.FAILURE, null, huge, "w", 1, null, null, TaskUpdate.Extras.NONE);
 
     StoredTask failed = TaskStateMachine.after(part(1000, 0), update, NOW, () -> 0.5);
 
@@ -201,6 +203,15 @@ class PartStateMachineTest {
   private static TaskUpdate update(int generation, TaskStatus status, @Nullable String result) {
     boolean failed = status == TaskStatus.FAILURE || status == TaskStatus.REVOKED;
     return new TaskUpdate(
-        ID, generation, status, result, failed ? ERROR : null, "w", 1, null, null);
+        ID,
+        generation,
+        status,
+        result,
+        failed ? ERROR : null,
+        "w",
+        1,
+        null,
+        null,
+        TaskUpdate.Extras.NONE);
   }
 }

@@ -207,7 +207,10 @@ class TaskStateMachineTest {
     String huge = "x".repeat(1_000_000);
     TaskError error = new TaskError(huge, huge, huge);
     StoredTask retrying =
-        after(queued, new TaskUpdate(ID, 0, TaskStatus.RETRY, null, error, huge, 1, null, null));
+        after(
+            queued,
+            new TaskUpdate(
+                ID, 0, TaskStatus.RETRY, null, error, huge, 1, null, null, TaskUpdate.Extras.NONE));
 
     assertThat(retrying.toString()).hasSizeLessThan(3000);
   }
@@ -251,7 +254,8 @@ class TaskStateMachineTest {
   void whatNoWorkerKnowsIsNotRetried() {
     TaskError unknown = new TaskError("NotRegistered", "nobody knows it", null);
     TaskUpdate update =
-        new TaskUpdate(ID, 0, TaskStatus.FAILURE, null, unknown, "w", 1, null, null);
+        new TaskUpdate(
+            ID, 0, TaskStatus.FAILURE, null, unknown, "w", 1, null, null, TaskUpdate.Extras.NONE);
 
     assertThat(after(retryable, update).state()).isEqualTo(TaskState.FAILED);
   }
@@ -324,7 +328,8 @@ class TaskStateMachineTest {
 
   private static TaskUpdate update(
       TaskStatus status, String worker, int attempt, Instant began, Instant ended) {
-    return new TaskUpdate(ID, 0, status, "1", null, worker, attempt, began, ended);
+    return new TaskUpdate(
+        ID, 0, status, "1", null, worker, attempt, began, ended, TaskUpdate.Extras.NONE);
   }
 
   private static StoredTask task(int maxRetries) {

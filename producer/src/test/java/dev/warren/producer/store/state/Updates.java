@@ -61,11 +61,13 @@ public final class Updates {
         update.worker(),
         update.attempt(),
         update.startedAt(),
-        update.doneAt());
+        update.doneAt(),
+        TaskUpdate.Extras.NONE);
   }
 
   private static TaskUpdate update(
       UUID id, TaskStatus status, @Nullable String result, @Nullable TaskError error, int attempt) {
-    return new TaskUpdate(id, 0, status, result, error, "w" + attempt, attempt, null, null);
+    return new TaskUpdate(
+        id, 0, status, result, error, "w" + attempt, attempt, null, null, TaskUpdate.Extras.NONE);
   }
 }
