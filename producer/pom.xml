@@ -191,7 +191,7 @@
                 <include>dev/warren/producer/bulk/**</include>
                 <include>dev/warren/producer/observe/**</include>
                 <include>dev/warren/producer/schedule/**</include>
-                <include>dev/warren/producer/RequestFixture*</include>
+                <include>dev/warren/producer/task/RequestFixture*</include>
                 <include>dev/warren/producer/TickingClock*</include>
               </includes>
             </configuration>

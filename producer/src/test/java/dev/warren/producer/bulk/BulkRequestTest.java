@@ -3,9 +3,9 @@ package dev.warren.producer.bulk;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.warren.producer.RequestFixture;
 import dev.warren.producer.store.BulkOperation.Action;
 import dev.warren.producer.store.BulkOperation.Matches;
+import dev.warren.producer.task.RequestFixture;
 import dev.warren.producer.web.FieldErrors;
 import dev.warren.producer.web.ProblemException;
 import java.time.Duration;

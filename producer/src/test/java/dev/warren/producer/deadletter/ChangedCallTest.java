@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.warren.WarrenException.EncodingException;
 import dev.warren.WarrenSettings;
-import dev.warren.producer.RequestFixture;
 import dev.warren.producer.TickingClock;
+import dev.warren.producer.task.RequestFixture;
 import dev.warren.producer.web.ProblemException;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.WireFormat;

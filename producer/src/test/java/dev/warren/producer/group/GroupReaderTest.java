@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.warren.QueueSettings;
 import dev.warren.WarrenSettings;
-import dev.warren.producer.RequestFixture;
 import dev.warren.producer.capacity.NotAcceptedException;
 import dev.warren.producer.store.StoredTask;
 import dev.warren.producer.store.TaskGroup;
@@ -16,6 +15,7 @@ import dev.warren.producer.submit.GroupUpload;
 import dev.warren.producer.submit.Groups;
 import dev.warren.producer.submit.GroupsFixture;
 import dev.warren.producer.submit.NewGroup;
+import dev.warren.producer.task.RequestFixture;
 import dev.warren.producer.web.ProblemException;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;

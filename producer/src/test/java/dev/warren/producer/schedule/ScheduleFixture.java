@@ -1,7 +1,6 @@
 package dev.warren.producer.schedule;
 
 import dev.warren.WarrenSettings;
-import dev.warren.producer.RequestFixture;
 import dev.warren.producer.SchedulesProperties;
 import dev.warren.producer.capacity.TaskCapacity;
 import dev.warren.producer.store.ScheduleRun;
@@ -10,6 +9,7 @@ import dev.warren.producer.store.StoredTask;
 import dev.warren.producer.store.TaskQuery;
 import dev.warren.producer.store.TaskStore;
 import dev.warren.producer.store.jdbc.StoreFixture;
+import dev.warren.producer.task.RequestFixture;
 import dev.warren.wire.WireFormat;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.warren.WarrenSettings;
-import dev.warren.producer.RequestFixture;
 import dev.warren.producer.SchedulesProperties;
 import dev.warren.producer.TickingClock;
+import dev.warren.producer.task.RequestFixture;
 import dev.warren.producer.web.ProblemException;
 import dev.warren.producer.web.StrictJson;
 import java.nio.charset.StandardCharsets;

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.warren.WarrenSettings;
-import dev.warren.producer.RequestFixture;
 import dev.warren.producer.TickingClock;
 import dev.warren.producer.store.TaskOptions;
 import dev.warren.producer.web.ProblemException;

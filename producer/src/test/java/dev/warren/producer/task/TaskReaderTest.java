@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.warren.QueueSettings;
 import dev.warren.WarrenSettings;
-import dev.warren.producer.RequestFixture;
 import dev.warren.producer.TickingClock;
 import dev.warren.producer.store.TaskOptions;
 import dev.warren.producer.submit.NewTask;

@@ -1,7 +1,6 @@
-package dev.warren.producer;
+package dev.warren.producer.task;
 
 import dev.warren.WarrenSettings;
-import dev.warren.producer.task.TaskReader;
 import dev.warren.producer.web.RequestBinder;
 import jakarta.validation.Validation;
 import java.time.Clock;
