@@ -37,10 +37,8 @@ class CodeSizeTest {
   private static final int LINES_OF_A_METHOD = 40;
   private static final int PARAMETERS = 8;
 
-  /** Longer methods: assembly, and tables of fields. */
-  private static final Map<String, Integer> METHODS =
-      Map.ofEntries(
-          Map.entry("GroupResultsController#results", 45), Map.entry("WorkerProperties#new", 65));
+  /** A table of settings: 22 of its lines are parameters, and each setting has its default here. */
+  private static final Map<String, Integer> METHODS = Map.of("WorkerProperties#new", 65);
 
   /** Longer parameter lists: records that mirror a message or a row. Settings are exempt. */
   private static final Map<String, Integer> PARAMETER_LISTS =
@@ -51,11 +49,9 @@ class CodeSizeTest {
           Map.entry("Step", 17),
           Map.entry("StoredTask", 16),
           Map.entry("TaskGroup", 10),
-          Map.entry("TaskListController#list", 9),
           Map.entry("TaskMessage", 21),
           Map.entry("TaskMessage#new", 21),
           Map.entry("TaskUpdate", 10),
-          Map.entry("TaskUpdate#new", 9),
           Map.entry("TaskView", 17));
 
   private final Map<String, Integer> files = new TreeMap<>();

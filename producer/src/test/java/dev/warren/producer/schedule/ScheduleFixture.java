@@ -9,8 +9,7 @@ import dev.warren.producer.store.StoredTask;
 import dev.warren.producer.store.TaskQuery;
 import dev.warren.producer.store.TaskStore;
 import dev.warren.producer.store.jdbc.StoreFixture;
-import dev.warren.producer.task.TaskReader;
-import dev.warren.producer.web.OptionsReader;
+import dev.warren.producer.task.RequestFixture;
 import dev.warren.wire.WireFormat;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -42,7 +41,8 @@ final class ScheduleFixture {
     store = StoreFixture.schedulesOn(source);
     reader =
         new ScheduleReader(
-            new TaskReader(WarrenSettings.defaults(), new OptionsReader(clock)),
+            RequestFixture.tasks(WarrenSettings.defaults(), clock),
+            RequestFixture.BINDER,
             SchedulesProperties.defaults());
     schedules = new Schedules(store, reader, clock);
     TickTasks tickTasks = new TickTasks(new WireFormat(1_000_000).mapper());

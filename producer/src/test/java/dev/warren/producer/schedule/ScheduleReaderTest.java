@@ -6,8 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import dev.warren.WarrenSettings;
 import dev.warren.producer.SchedulesProperties;
 import dev.warren.producer.TickingClock;
-import dev.warren.producer.task.TaskReader;
-import dev.warren.producer.web.OptionsReader;
+import dev.warren.producer.task.RequestFixture;
 import dev.warren.producer.web.ProblemException;
 import dev.warren.producer.web.StrictJson;
 import java.nio.charset.StandardCharsets;
@@ -24,7 +23,8 @@ class ScheduleReaderTest {
   private final TickingClock clock = new TickingClock(); // 2026-11-22T12:00:00Z, a Sunday
   private final ScheduleReader reader =
       new ScheduleReader(
-          new TaskReader(WarrenSettings.defaults(), new OptionsReader(clock)),
+          RequestFixture.tasks(WarrenSettings.defaults(), clock),
+          RequestFixture.BINDER,
           SchedulesProperties.defaults());
 
   @Test
@@ -71,6 +71,9 @@ class ScheduleReaderTest {
         "{'when':[{'every':'1m','cron':'@daily'}],'task':'t'}                      | /when/0/cron",
         "{'when':[{'at':['2026-01-01']}],'task':'t'}                               | /when/0/at/0",
         "{'when':[{'cron':'@daily'}],'zone':'Mars','task':'t'}                     | /zone",
+        "{'when':[{'cron':'@daily'}],'except':['2026-12-25'],'task':'t'}           | /except",
+        "{'when':[{'cron':'@daily'}],'overlap':' skip','task':'t'}                 | /overlap",
+        "{'when':[{'cron':'@daily'}],'overlap':0,'task':'t'}                       | /overlap",
         "{'when':[{'cron':'@daily'}],'except':{'dates':['x']},'task':'t'}          | /except/dates/0",
         "{'when':[{'cron':'@daily'}],'except':{'cron':['x']},'task':'t'}           | /except/cron/0",
         "{'when':[{'cron':'@daily'}],'overlap':'QUEUE_ONE','task':'t'}             | /overlap",

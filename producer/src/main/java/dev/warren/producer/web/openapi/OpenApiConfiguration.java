@@ -2,22 +2,29 @@ package dev.warren.producer.web.openapi;
 
 import dev.warren.WarrenSettings;
 import dev.warren.producer.security.SessionFilter;
+import io.swagger.v3.core.converter.ModelConverter;
+import io.swagger.v3.core.util.Json31;
 import io.swagger.v3.oas.models.Components;
 import io.swagger.v3.oas.models.OpenAPI;
 import io.swagger.v3.oas.models.info.Info;
 import io.swagger.v3.oas.models.security.SecurityScheme;
 import java.net.URI;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.springdoc.core.customizers.OpenApiCustomizer;
 import org.springdoc.core.customizers.ServerBaseUrlCustomizer;
+import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerMapping;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The API's document, {@code /api/v1/openapi}. It is generated from the controllers and their
  * annotations. {@link OpenApiOperations} adds names and scopes, {@link OpenApiProblems} the
- * problems, and {@link OpenApiSchemas} the request bodies.
+ * problems, and {@link OpenApiSchemas} the schemas that annotations cannot express.
  */
 @Configuration(proxyBeanMethods = false)
 class OpenApiConfiguration {
@@ -73,9 +80,23 @@ class OpenApiConfiguration {
     };
   }
 
+  /** Swagger would describe a node of Jackson 3 and a duration as beans. */
   @Bean
-  OpenApiCustomizer operations(WarrenSettings settings) {
+  ModelConverter plainTypes() {
+    Map<Class<?>, Class<?>> plain =
+        Map.of(JsonNode.class, Object.class, Duration.class, String.class);
+    return (type, context, chain) -> {
+      Class<?> other = plain.get(Json31.mapper().constructType(type.getType()).getRawClass());
+      return chain.next().resolve(other == null ? type : type.type(other), context, chain);
+    };
+  }
+
+  @Bean
+  OpenApiCustomizer operations(
+      WarrenSettings settings,
+      @Qualifier("requestMappingHandlerMapping") RequestMappingHandlerMapping mappings) {
     return document -> {
+      OpenApiViews.complete(document.getComponents(), OpenApiViews.of(mappings));
       OpenApiSchemas.addTo(document.getComponents(), settings);
       document
           .getPaths()
