@@ -7,9 +7,6 @@ import java.util.List;
  * Tasks that run one after the other. Each task receives the result of the previous task as its
  * first argument. The equivalent of Celery's {@code chain}.
  *
- * <p>Tasks one after the other, each with the result of the one before it as its first argument;
- * Celery's {@code chain}.
- *
  * <pre>{@code
  * AsyncResult<Report> report =
  *     pool.applyAsync(Chain.of(FETCH.with(url)).then(PARSE.with()).then(RENDER.with("en")));

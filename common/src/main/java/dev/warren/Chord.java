@@ -7,10 +7,6 @@ import java.time.Duration;
  * results, in order, as its first argument. The equivalent of Celery's {@code chord}, which Celery
  * itself does not support over RabbitMQ.
  *
- * <p>A group of tasks, and a callback that is called once, with the list of all their results, in
- * order, as its first argument; Celery's {@code chord}, which Celery itself does not have over
- * RabbitMQ.
- *
  * <pre>{@code
  * pool.applyAsync(Chord.of(Group.of(pages), MERGE.with("book.pdf")));
  * }</pre>

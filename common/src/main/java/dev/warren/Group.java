@@ -8,9 +8,6 @@ import java.util.List;
  * task for many items, prefer {@link WorkerPool#map}, which is faster because it sends several
  * items per message.
  *
- * <p>Tasks side by side, of any kind; Celery's {@code group}. For one task over many items {@link
- * WorkerPool#map} is faster, because it sends several in a message.
- *
  * <pre>{@code
  * List<Integer> counts = pool.apply(Group.of(WORDS.with(text), LINES.with(text)));
  * }</pre>

@@ -4,9 +4,6 @@ package dev.warren;
  * A pool for the length of a block. The end of the block terminates the pool, as in Python's {@code
  * with} statement.
  *
- * <p>A pool for the length of a block: leaving it terminates the pool, as Python's {@code with}
- * does.
- *
  * <pre>{@code
  * try (PoolScope scope = warren.pool(4, MyTasks.class).scope()) {
  *   counts = scope.pool().map(WORD_COUNT, texts);

@@ -13,8 +13,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * One call of a task, ready to be submitted: its arguments and options.
  *
- * <p>One call of a task, ready to be submitted: its arguments and what the caller chose for it.
- *
  * <pre>{@code
  * pool.applyAsync(WORD_COUNT.with(text).kwarg("language", "en").onSuccess(total::addAndGet));
  * }</pre>

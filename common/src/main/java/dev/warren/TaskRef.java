@@ -12,9 +12,6 @@ import tools.jackson.databind.type.TypeFactory;
  * A task's name and the type of its result. Define one constant, and share it between the caller
  * and the worker.
  *
- * <p>A task's name with the type of its result: one constant, shared by the side that calls and the
- * side that runs it.
- *
  * <pre>{@code
  * static final TaskRef<Integer> WORD_COUNT = TaskRef.of("text.word_count", Integer.class);
  * }</pre>

@@ -33,8 +33,8 @@ import org.jspecify.annotations.Nullable;
  *       which does not answer, until its heartbeats fail.
  *   <li>S4: A worker that held a task and no longer answers still holds the task for {@link
  *       #MISSING_HOLDER}. It may have no consumers any more because it drains.
- *   <li>S5: Nothing is concluded while tasks wait in {@code .due} or {@code .delay}, while the
- *       queue is missing, or while tasks wait in a queue without a consumer.
+ *   <li>S5: Nothing is concluded while tasks wait in {@code .due} or {@code .delay}, or while the
+ *       queue is missing. The same holds while tasks wait in a queue without a consumer.
  *   <li>S6: Nothing is concluded about a delayed task while messages wait in the delay levels, or
  *       while a worker that moves them does not answer. For other tasks only the short levels
  *       count. If workers move the messages, the levels hold nothing that has been due for {@link
@@ -89,7 +89,7 @@ final class LostTaskSearch {
   /**
    * Begins a round.
    *
-   * @param now a timestamp before the look
+   * @param now a timestamp before the queue was inspected
    * @param look the state of the queue; null if there is none
    * @param levels the state of the delay levels
    * @param tasks the queue's silent tasks

@@ -81,9 +81,9 @@ public final class RemoteControl implements AutoCloseable {
    * Sends a command to one worker.
    *
    * @param arguments named arguments: any objects that Jackson can write
-   * @return completes with the worker's answer, which may be a JSON null; exceptionally with a
-   *     {@link TimeoutException} if there is none in time, or with a {@link
-   *     BrokerUnavailableException} if the command was not sent
+   * @return completes with the worker's answer, which may be a JSON null. Fails with a {@link
+   *     TimeoutException} if there is none in time, or with a {@link BrokerUnavailableException} if
+   *     the command was not sent
    */
   public CompletableFuture<JsonNode> ask(
       String worker, String command, Map<String, ?> arguments, Duration timeout) {

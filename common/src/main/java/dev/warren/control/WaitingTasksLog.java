@@ -15,7 +15,7 @@ public final class WaitingTasksLog {
 
   private final OncePerMinute causes = new OncePerMinute();
 
-  /** Notes how a queue looks in which tasks have been silent for a while. */
+  /** Records the state of a queue in which tasks have been silent for a while. */
   void silent(String queue, int tasks, QueueCounts counts) {
     if (counts.consumers() == 0 && counts.ready() > 0 && causes.tryAcquire("queue " + queue)) {
       log.warn(

@@ -38,7 +38,7 @@ import org.slf4j.LoggerFactory;
  *       #LINGER} before, no item waited in the queue. Items that waited earlier were then held by
  *       ends that have stopped consuming since, so they were acknowledged. An end that has just
  *       died or closed is the exception. The broker updates the two queues one after the other, so
- *       for a short time its items may be in neither. Therefore callers look twice, some time
+ *       for a short time its items may be in neither. Therefore callers check twice, some time
  *       apart.
  * </ul>
  *

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>N1: An item leaves the queue only for a waiting call. If the call has given up meanwhile
  *       the item is requeued.
- *   <li>N2: A call learns that the queue is empty only from a look that began after the call.
+ *   <li>N2: A call learns that the queue is empty only from a check that began after the call.
  *   <li>N3: Calls are served in the order of their arrival.
  *   <li>N4: While calls wait, failures are retried without a limit.
  * </ul>
@@ -131,7 +131,7 @@ abstract class ItemConsumer<T> implements QueueChannel.Owner, AutoCloseable {
     return waiting.size();
   }
 
-  /** Reports to all waiting calls that the queue was empty at a look that began after them. */
+  /** Reports to all waiting calls that the queue was empty in a check that began after them. */
   final void sawNothing() {
     waiting.forEach(PendingTake::sawNothing);
   }

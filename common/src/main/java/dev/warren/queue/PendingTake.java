@@ -10,9 +10,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One call that waits for an item. Exactly one party claims it and decides how it ends: its {@link
- * ItemConsumer}, with an item or "empty"; its caller, after a timeout or an interrupt; or the
- * closing of the queue. So no item is given to a call that has returned.
+ * One call that waits for an item. Exactly one party claims it and decides how it ends. Its {@link
+ * ItemConsumer} claims it with an item or "empty", and its caller after a timeout or an interrupt.
+ * Closing the queue claims it, too. So no item is given to a call that has returned.
  */
 final class PendingTake<T> implements PendingCall {
 
@@ -70,7 +70,7 @@ final class PendingTake<T> implements PendingCall {
     }
   }
 
-  /** Reports that the queue was empty at a look that began after this call. */
+  /** Reports that the queue was empty in a check that began after this call. */
   void sawNothing() {
     looked = true;
     if (limit.hasPassed() && claim()) {

@@ -16,7 +16,7 @@ public final class RabbitJoinableQueue<T> extends RabbitQueue<T> implements Join
   private static final Duration LONGEST_PAUSE = Duration.ofMillis(250);
   private static final Duration BEFORE_SECOND_LOOK = Duration.ofMillis(100);
 
-  /** The timeout of one look. */
+  /** The timeout of one check. */
   private static final Duration LOOK = Duration.ofSeconds(2);
 
   private final HoldingItemConsumer<T> intake;
@@ -63,7 +63,7 @@ public final class RabbitJoinableQueue<T> extends RabbitQueue<T> implements Join
   }
 
   /**
-   * Waits until all items are done at two looks in a row; {@link HoldingItemConsumer} explains why
+   * Waits until all items are done in two checks in a row; {@link HoldingItemConsumer} explains why
    * two.
    */
   private boolean joined(Deadline limit) throws InterruptedException {

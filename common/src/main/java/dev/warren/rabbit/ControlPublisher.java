@@ -56,8 +56,8 @@ public final class ControlPublisher implements AutoCloseable {
    * Publishes a message, soon and once.
    *
    * @param message makes the message, on the thread that publishes it
-   * @return completes when the broker has accepted the message, even if no queue receives it;
-   *     exceptionally if that is unknown after some seconds, or if the message cannot be written
+   * @return completes when the broker has accepted the message, even if no queue receives it. Fails
+   *     if that is unknown after some seconds, or if the message cannot be written
    */
   public CompletableFuture<Void> publish(
       String exchange, String routingKey, Supplier<WireMessage> message) {

@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Receives the events that workers, Warren's and Celery's, send about themselves. The queue is
- * deleted with its connection, so events are missed while the broker is away. Thread-safe.
+ * deleted with its connection, so events are missed while the broker is unavailable. Thread-safe.
  */
 public final class WorkerEventListener implements AutoCloseable {
 

@@ -1,6 +1,6 @@
 /**
- * What Warren tells tracing systems. Only this package knows Micrometer, which an application may
- * lack: {@code WarrenTelemetry} does not need it.
+ * The spans that Warren reports to tracing systems. Only this package knows Micrometer, which an
+ * application may lack: {@code WarrenTelemetry} does not need it.
  */
 @NullMarked
 package dev.warren.telemetry;

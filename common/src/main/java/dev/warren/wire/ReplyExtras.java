@@ -12,6 +12,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record ReplyExtras(@Nullable Instant dueAt, List<LogLine> log) {
 
-  /** Nothing of this. */
+  /** No extras. */
   public static final ReplyExtras NONE = new ReplyExtras(null, List.of());
 }

@@ -1,6 +1,6 @@
 /**
  * The producer accepts tasks over REST, publishes them to a bounded queue, and answers with their
- * results. {@code api} speaks HTTP, {@code dispatch} speaks to the broker, {@code store} is the
+ * results. {@code web} has the shared HTTP code, {@code outbox} publishes, and {@code store} is the
  * database.
  */
 @NullMarked

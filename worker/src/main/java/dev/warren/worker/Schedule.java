@@ -9,7 +9,7 @@ import java.lang.annotation.Target;
 
 /**
  * Runs a {@link Task} method by the clock. The producers of the virtual host take the schedule over
- * from the workers, and submit the task at each of its ticks, once for all workers.
+ * from the workers. They submit the task at each of its ticks, once for all workers.
  *
  * <pre>{@code
  * @Task("report.daily")

@@ -7,8 +7,8 @@ import java.net.ConnectException;
 import java.time.Duration;
 
 /**
- * Decides whether a submission is sent again, and waits before that: 0.2 s, then twice as long each
- * time up to 2 s, or as long as the producer asks. Not thread-safe.
+ * Decides whether a submission is sent again, and waits before that. The back-off doubles from 0.2
+ * s up to 2 s, unless the producer asks for another wait. Not thread-safe.
  */
 final class SubmitRetries {
 

@@ -12,7 +12,7 @@ public record Finding(Level level, String what, String remedy) {
   public enum Level {
     /** All is well. */
     OK,
-    /** Work goes on, but somebody should look. */
+    /** Tasks still run, but an operator should check. */
     WARN,
     /** Some tasks do not run. */
     FAIL

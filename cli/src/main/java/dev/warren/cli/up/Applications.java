@@ -86,7 +86,10 @@ final class Applications {
     }
   }
 
-  /** Shows warnings about an unreachable broker from now on. During its start, they are no news. */
+  /**
+   * Shows warnings about an unreachable broker from now on. During the broker's start, they are
+   * expected.
+   */
   void brokerHasStarted() {
     isBrokerStarting = false;
   }

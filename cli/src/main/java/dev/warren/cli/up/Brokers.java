@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Chooses the stack's broker: a private node of an installed {@code rabbitmq-server}; else a
- * container; else, as root on Debian or Ubuntu, the distribution's package is installed.
+ * Chooses the stack's broker: a private node of an installed {@code rabbitmq-server}, or else a
+ * container. Without either, installs the distribution's package, as root on Debian or Ubuntu.
  */
 final class Brokers {
 
@@ -55,7 +55,7 @@ final class Brokers {
 
   /**
    * Installs the package. It would start a system service with a guest account, now and at every
-   * boot, which nobody has asked for: a policy prevents that while the package is installed.
+   * boot. A policy prevents that during the installation.
    */
   private void install() throws IOException, InterruptedException {
     log.say(

@@ -24,7 +24,10 @@ final class Leftovers {
     this.log = log;
   }
 
-  /** Notes the processes of this stack. The time of its start tells a process from a later one. */
+  /**
+   * Notes the processes of this stack. The start time distinguishes a process from a later one with
+   * the same id.
+   */
   void note(List<Service> services) {
     checkout.write(
         FILE,

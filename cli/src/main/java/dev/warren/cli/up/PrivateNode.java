@@ -99,8 +99,9 @@ final class PrivateNode extends OwnBroker {
   }
 
   /**
-   * Returns the largest message above Warren's own limit (warren.max-message-bytes) with room to
-   * spare. RabbitMQ 3 accepts 128 MiB, which a worker would have to hold once per slot.
+   * Returns the broker's configuration. Its maximum message size is well above Warren's own limit
+   * (warren.max-message-bytes). RabbitMQ 3 accepts 128 MiB, which a worker would have to hold once
+   * per slot.
    */
   private String configuration() {
     return """

@@ -139,7 +139,10 @@ final class Stack {
     awaitReady(service, limitSeconds);
   }
 
-  /** While the stack starts, a process that ends stops all: the others lack the same. */
+  /**
+   * While the stack starts, a process that ends stops the stack, because the others would fail for
+   * the same reason.
+   */
   private void awaitReady(Service service, int limitSeconds) throws InterruptedException {
     long deadline = seconds() + limitSeconds;
     while (service.state() != Service.State.READY) {
@@ -225,7 +228,7 @@ final class Stack {
   }
 
   /**
-   * Stops each part when the parts that need it have ended: the workers finish their tasks, the
+   * Stops each part when the parts that need it have ended. The workers finish their tasks, the
    * producer takes the replies, and the broker ends last.
    */
   private void stop() throws IOException {
@@ -259,7 +262,7 @@ final class Stack {
       try {
         Thread.sleep(50);
       } catch (InterruptedException e) {
-        // another signal, which the loop looks at
+        // another signal, which the loop checks
       }
     }
   }

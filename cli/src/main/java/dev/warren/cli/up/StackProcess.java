@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A process of the stack, in a process group of its own, so that Ctrl-C reaches the launcher only.
  *
- * <p>A guard in the group waits on a pipe to the launcher. When the pipe closes, because the
- * launcher asks for it or has died, the guard sends SIGTERM, and after {@link #STOP_LIMIT} seconds
+ * <p>A guard in the group waits on a pipe to the launcher. The pipe closes when the launcher
+ * requests a stop or dies. The guard then sends SIGTERM, and after {@link #STOP_LIMIT} seconds
  * SIGKILL to the whole group. So a process never outlives its launcher.
  */
 final class StackProcess {

@@ -27,8 +27,8 @@ import org.jspecify.annotations.Nullable;
 public final class MapResult<R> extends FutureResult<List<@Nullable R>> {
 
   /**
-   * How many chunks may be on their way to the queue at once: enough to keep the queue busy, and
-   * few while the queue is full.
+   * How many chunks may be on their way to the queue at once. The number keeps the queue busy, and
+   * is small while the queue is full.
    */
   private static final int MOST_UNACCEPTED = 64;
 

@@ -31,8 +31,8 @@ public final class ChannelErrors {
   }
 
   /**
-   * Whether the broker closed the channel because a queue that exists cannot be reached right now:
-   * its home node is down, or its process has crashed. Its messages may come back.
+   * Whether the broker closed the channel because a queue that exists cannot be reached right now.
+   * Its home node is down, or its process has crashed. Its messages may come back.
    */
   public static boolean isInaccessible(Exception e) {
     return isChannelError(e, AMQP.NOT_FOUND) && !reportsNoQueue(e);

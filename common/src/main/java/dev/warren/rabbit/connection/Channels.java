@@ -49,8 +49,9 @@ public final class Channels {
 
   /**
    * Leaves a channel open whose call has no answer. The broker still works on the call and would
-   * not answer the close either; the client would then reuse the channel's number, which costs the
-   * whole connection. After {@value #MOST_UNANSWERED} such calls the connection is replaced.
+   * not answer the close either. The client would then reuse the channel's number, and the broker
+   * would close the whole connection. After {@value #MOST_UNANSWERED} such calls the connection is
+   * replaced.
    */
   private static void leaveOpen(Connection connection) {
     int count = UNANSWERED.merge(connection, 1, Integer::sum);

@@ -5,7 +5,7 @@ import java.io.IOException;
 
 /**
  * Reads the bytes of a message's properties without creating objects, and decides whether the AMQP
- * client can certainly read them. The walk may be wrong in one way only: it may be unsure of
+ * client can certainly read them. The walk may be wrong in one way only. It may be unsure of
  * readable properties, because they are nested deep or have bytes to spare.
  *
  * <p>AMQP 0-9-1 and RabbitMQ name two types of integers differently. The AMQP client knows only

@@ -76,7 +76,7 @@ public final class QueueArguments {
   }
 
   /**
-   * Reading dead letters must not use them up: from RabbitMQ 4.0 on a quorum queue drops messages
+   * Reading dead letters must not use them up. From RabbitMQ 4.0 on, a quorum queue drops messages
    * that were delivered 20 times, unless it has another limit.
    */
   static Map<String, Object> dead(QueueType type) {

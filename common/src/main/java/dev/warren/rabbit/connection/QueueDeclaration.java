@@ -50,7 +50,8 @@ final class QueueDeclaration {
       if (!ChannelErrors.isRefused(e) || !QueueInspection.exists(connection, queue)) {
         throw explain(queue, e);
       }
-      // A producer may lack the right to declare the workers' queues, which includes deleting them.
+      // A producer may lack the permission to declare the workers' queues, which includes deleting
+      // them.
       log.info("queue '{}' may not be declared by this user; using it as it is", queue);
     }
   }

@@ -60,7 +60,7 @@ final class DeadLetterScan implements AutoCloseable {
 
   /**
    * Waits until the queue has no consumers. A quorum queue counts a reader as a consumer for a
-   * short time after its look.
+   * short time after its scan.
    */
   private static AMQP.Queue.DeclareOk unconsumed(Channel channel, String dead) throws IOException {
     Deadline afterglow = Deadline.in(AFTERGLOW);
@@ -77,7 +77,7 @@ final class DeadLetterScan implements AutoCloseable {
     return found;
   }
 
-  /** Reads the next message; null if there is none, or if a limit of this look is reached. */
+  /** Reads the next message; null if there is none, or if a limit of this scan is reached. */
   @Nullable GetResponse next() throws IOException {
     if (taken >= DeadLetters.MOST || deadline.hasPassed()) {
       return null;
@@ -102,7 +102,7 @@ final class DeadLetterScan implements AutoCloseable {
   /**
    * Reads the next message that matches. Messages that arrived after the scan began do not count.
    *
-   * @return null if there is none, or if a limit of this look is reached
+   * @return null if there is none, or if a limit of this scan is reached
    */
   @Nullable GetResponse next(Predicate<DeadLetter> filter) throws IOException {
     while (taken < atBegin) {

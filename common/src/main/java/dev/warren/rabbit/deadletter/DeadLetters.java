@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * <ol>
  *   <li><b>I1</b> A message is acknowledged only when it is to be dropped, or when the broker has
  *       confirmed its copy. A crash leaves two copies rather than none.
- *   <li><b>I2</b> All other messages return to their queue, in their order; in a quorum queue with
+ *   <li><b>I2</b> All other messages return to their queue, in their order. In a quorum queue with
  *       more than {@value #MOST} messages they may return behind the others. The broker marks them
  *       as redelivered, which has no effect: a requeued task is a new message.
  *   <li><b>I3</b> In this process one call at a time reads the dead letters of a queue. Messages

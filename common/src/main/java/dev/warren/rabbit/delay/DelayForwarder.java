@@ -26,9 +26,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides when each held message leaves its level, and sends it on: to a shorter level, to the
- * {@code .due} of its queue, or back to the broker. {@link DelayMover} states the rules D1 to D5.
- * Thread-safe; never waits for the broker.
+ * Decides when each held message leaves its level, and sends it on. The message goes to a shorter
+ * level, to the {@code .due} of its queue, or back to the broker. {@link DelayMover} states the
+ * rules D1 to D5. Thread-safe; never waits for the broker.
  */
 final class DelayForwarder {
 

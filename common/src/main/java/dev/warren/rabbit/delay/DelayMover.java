@@ -36,9 +36,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Consumes the levels of {@link DelayQueues} and sends each message on when it leaves its level: to
- * a shorter level, or to the {@code .due} of its queue. Every worker has a mover, whatever its
- * queues are, and all movers share the work. Thread-safe.
+ * Consumes the levels of {@link DelayQueues} and sends each message on when it leaves its level.
+ * The message goes to a shorter level, or to the {@code .due} of its queue. Every worker has a
+ * mover, whatever its queues are, and all movers share the work. Thread-safe.
  *
  * <ul>
  *   <li>D1: A message is acknowledged after the broker has confirmed its copy. A mover that dies in
@@ -71,7 +71,7 @@ public final class DelayMover implements AutoCloseable {
   private static final Duration LONGEST_PAUSE = Duration.ofMinutes(5);
 
   /**
-   * The pause after a look at {@value DelayQueues#DEAD}, as a multiple of the time that the look
+   * The pause after a scan of {@value DelayQueues#DEAD}, as a multiple of the time that the scan
    * took.
    */
   private static final int PAUSE_FOR_LOOK = 50;

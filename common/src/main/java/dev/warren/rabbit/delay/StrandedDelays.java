@@ -33,7 +33,7 @@ final class StrandedDelays {
 
   private static final Logger log = LoggerFactory.getLogger(StrandedDelays.class);
 
-  /** The largest number of messages in one look. */
+  /** The largest number of messages in one scan. */
   private static final int MOST = 100_000;
 
   private static final Duration CONFIRM_TIMEOUT = Duration.ofSeconds(10);

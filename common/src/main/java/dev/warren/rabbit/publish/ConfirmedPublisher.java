@@ -96,9 +96,9 @@ public final class ConfirmedPublisher implements AutoCloseable {
    * Publishes one message to a queue, through the default exchange.
    *
    * @param properties without delivery mode and message id, which are set here
-   * @return the broker's answer; or {@link BrokerUnavailableException}, at once if the connection
-   *     is down or blocked, later if the message was not written in time; or {@link
-   *     EncodingException} if the properties can never be written
+   * @return the broker's answer. Fails with {@link BrokerUnavailableException}: at once if the
+   *     connection is down or blocked, later if the message was not written in time. Fails with
+   *     {@link EncodingException} if the properties can never be written
    */
   public CompletableFuture<PublishOutcome> publish(
       String queue, BasicProperties properties, byte[] body) {

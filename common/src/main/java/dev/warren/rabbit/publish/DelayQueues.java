@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
  * Holds delayed messages on the broker until a {@link DelayMover} puts them into a {@code
  * <queue>.due}. Thread-safe; never blocks.
  *
- * <p>There are {@value DelayLevels#LEVELS} levels, each a quorum queue that is named after the time
+ * <p>There are {@value DelayLevels#LEVELS} levels. Each is a quorum queue, named after the time
  * that a message stays in it: {@code warren.delay.1s}, {@code warren.delay.2s}, {@code
  * warren.delay.4s} and so on. A message enters the longest level that is not longer than the rest
  * of its delay, and then shorter ones. So the messages of a level leave it in the order of their
@@ -179,7 +179,7 @@ public final class DelayQueues {
       if (!ChannelErrors.isRefused(e)) {
         throw e;
       }
-      // A client may lack the right to declare shared queues, which includes deleting them.
+      // A client may lack the permission to declare shared queues, which includes deleting them.
       if (!QueueInspection.exists(connection, DelayLevels.queue(DelayLevels.LEVELS - 1))) {
         throw new AccessRefusedException(
             "the broker does not let this user declare the delay levels, "
@@ -193,7 +193,7 @@ public final class DelayQueues {
   }
 
   /**
-   * Each look at the queue returns its messages. By default, RabbitMQ 4 drops a message that was
+   * Each scan of the queue requeues its messages. By default, RabbitMQ 4 drops a message that was
    * returned 20 times.
    */
   private static void declareDead(Connection connection) throws IOException, TimeoutException {

@@ -180,7 +180,7 @@ public final class ChordReplies implements AutoCloseable {
     }
     Deadline deadline = Deadline.in(LONGEST_LOOK);
     long bytes = 0;
-    // No more than were ready: messages that arrive meanwhile are for the next look.
+    // No more than were ready: messages that arrive meanwhile are for the next check.
     for (int i = 0; i < ready && replies.size() < parts.size(); i++) {
       Arrival next = arrivals.poll(deadline.leftNanos(), TimeUnit.NANOSECONDS);
       if (next == null || next.body() == null) {

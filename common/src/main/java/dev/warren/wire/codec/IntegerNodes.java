@@ -14,7 +14,7 @@ import tools.jackson.databind.node.IntNode;
 
 /**
  * The elements of a JSON array that begins with integers. They stay in an {@code int[]} until the
- * list is changed, so the garbage collector copies one object for a map's chunk, not one for each
+ * list is changed. So the garbage collector copies one object for a map's chunk, not one for each
  * item.
  */
 final class IntegerNodes extends AbstractList<JsonNode> implements RandomAccess {

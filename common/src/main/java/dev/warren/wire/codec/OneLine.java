@@ -12,8 +12,8 @@ public final class OneLine {
 
   /**
    * Characters that fake another line, control a terminal, or change the order of the displayed
-   * text: control characters except the tab, line separators, unpaired surrogates and bidirectional
-   * marks.
+   * text. These are control characters except the tab, line separators, unpaired surrogates and
+   * bidirectional marks.
    */
   private static final Pattern HARMFUL =
       Pattern.compile(

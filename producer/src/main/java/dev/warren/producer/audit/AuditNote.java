@@ -7,8 +7,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the audit cannot know from the path of an {@link Audited} operation. Without a note, a call
- * that succeeds has changed one thing.
+ * Details that the audit cannot derive from the path of an {@link Audited} operation. Without a
+ * note, a call that succeeds has changed one thing.
  *
  * @param parameters what the caller chose; never arguments of tasks
  * @param count how many tasks, groups or messages were changed
@@ -35,7 +35,7 @@ public record AuditNote(String parameters, long count) {
 
   /**
    * Makes a change, and returns its result. If the broker or the database fails meanwhile, the call
-   * is recorded as one with an unknown outcome: a part of the change may have happened.
+   * is recorded as one with an unknown outcome. A part of the change may have happened.
    */
   public static <T extends @Nullable Object> T during(
       HttpServletRequest request, Supplier<T> change) {

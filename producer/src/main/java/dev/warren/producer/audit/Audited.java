@@ -6,8 +6,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Records the calls of an operation in the audit. Each operation that a scope other than {@code
- * submit} lets change something has it. A call that the producer refuses is not recorded.
+ * Records the calls of an operation in the audit. Annotate each operation that changes something
+ * and needs a scope other than {@code submit}. A call that the producer refuses is not recorded.
  */
 @Target(ElementType.METHOD)
 @Retention(RetentionPolicy.RUNTIME)

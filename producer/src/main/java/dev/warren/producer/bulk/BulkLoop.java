@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class BulkLoop implements AutoCloseable {
 
-  /** So many operations run at a time; the others wait for them. */
+  /** This many operations run at a time; the others wait for them. */
   private static final int MOST_AT_A_TIME = 4;
 
   private static final Duration POLL = Duration.ofSeconds(1);
@@ -103,7 +103,7 @@ public final class BulkLoop implements AutoCloseable {
     }
   }
 
-  /** Retries that wait for room do not delay a cancellation that makes some. */
+  /** Retries that wait for room do not delay a cancellation that makes room. */
   private List<BulkOperation> running() {
     List<BulkOperation> all = operations.running(MOST_AT_A_TIME, null);
     return all.stream().anyMatch(BulkLoop::isRetry) && !hasRoom()

@@ -13,7 +13,7 @@ public final class NotAcceptedException extends WarrenException {
     QUEUE_FULL,
     /** The queue is missing on the broker; it is being declared again. */
     NO_SUCH_QUEUE,
-    /** As many tasks are unfinished as may (warren.producer.max-tasks). */
+    /** The number of unfinished tasks has reached its limit (warren.producer.max-tasks). */
     STORE_FULL,
     /** The idempotency key was used with another request. */
     IDEMPOTENCY_MISMATCH,
@@ -26,7 +26,7 @@ public final class NotAcceptedException extends WarrenException {
   private final Reason reason;
 
   /**
-   * @param message says so to people
+   * @param message the reason, for people
    */
   public NotAcceptedException(Reason reason, String message) {
     super(message);

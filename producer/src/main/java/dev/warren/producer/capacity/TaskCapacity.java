@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 public final class TaskCapacity {
 
-  /** Counting takes at most one part in this many of the time. */
+  /** Counting takes at most 1/n of the time, where n is this value. */
   private static final int SHARE = 20;
 
   private final SubmissionStore store;

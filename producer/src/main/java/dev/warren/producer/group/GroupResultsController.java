@@ -62,8 +62,8 @@ final class GroupResultsController {
   }
 
   /**
-   * The items in their order, done or not, as a JSON array; or, if the caller asks for {@code
-   * application/x-ndjson}, each in a line as soon as it and all before it are done.
+   * The items in their order, done or not, as a JSON array. With {@code application/x-ndjson}, each
+   * item is a line, sent as soon as it and all earlier items are done.
    */
   @GetMapping(
       path = GroupController.PATH + "/{id}/results",

@@ -32,7 +32,7 @@ import org.springframework.web.servlet.mvc.method.annotation.SseEmitter;
  *
  * <ol>
  *   <li><b>I1</b> At most {@code warren.producer.max-group-streams} streams are open.
- *   <li><b>I2</b> Results are written on the thread of their call: a client that does not read
+ *   <li><b>I2</b> Results are written on the thread of their call. A client that does not read
  *       blocks nobody else, and memory does not grow with the number of items.
  *   <li><b>I3</b> A stream ends with its group, its client or this producer. A heartbeat detects a
  *       client that has gone.

@@ -3,7 +3,7 @@ package dev.warren.producer.outbox;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
-/** What a future failed with, without what futures wrap it in. */
+/** Unwraps the exception that a future failed with. */
 public final class Failures {
 
   private Failures() {}

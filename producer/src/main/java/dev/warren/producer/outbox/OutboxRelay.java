@@ -26,13 +26,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Publishes the tasks that are due in the store: those with an eta, retries, parts of groups, and
- * tasks whose producer died or did not receive the broker's answer.
+ * Publishes the tasks that are due in the store. These are tasks with an eta, retries, parts of
+ * groups, and tasks whose producer died or did not receive the broker's answer.
  *
  * <ol>
  *   <li><b>I1</b> An accepted task is published until the broker has it. After a full queue refuses
- *       a task, the relay leaves it alone for {@link #FULL_PAUSE} and then tries a few tasks, so
- *       that other queues are not delayed.
+ *       a task, the relay leaves it alone for {@link #FULL_PAUSE} and then tries a few tasks. So
+ *       other queues are not delayed.
  *   <li><b>I2</b> At most {@value #MOST_IN_FLIGHT_KB} kB wait for a confirm.
  *   <li><b>I3</b> While the broker is unavailable or blocked, no task is claimed. No task of a
  *       paused queue is claimed.

@@ -52,7 +52,10 @@ public final class TaskPublisher implements AutoCloseable {
   private static final Duration RENEW_EVERY = Duration.ofMillis(500);
   private static final Duration RENEW_BEFORE = Duration.ofMillis(2500);
 
-  /** Clocks that differ by no more show the same time: the broker tells whole seconds. */
+  /**
+   * Clocks that differ by at most this much count as equal, because the broker reports whole
+   * seconds.
+   */
   private static final Duration SAME_TIME = Duration.ofSeconds(2);
 
   private static final Duration LONGEST_TRACE = Duration.ofHours(1);
@@ -161,7 +164,7 @@ public final class TaskPublisher implements AutoCloseable {
 
   /**
    * The trace that the task belongs to. A task that is sent much later than it was accepted begins
-   * a trace with a link: tracing systems do not expect spans of an old trace.
+   * a trace with a link. Tracing systems do not expect spans of an old trace.
    */
   private Map<String, @Nullable Object> trace(StoredTask task) {
     String parent = task.options().origin().traceParent();

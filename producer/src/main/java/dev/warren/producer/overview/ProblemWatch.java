@@ -24,9 +24,9 @@ import org.jspecify.annotations.Nullable;
  * Finds what needs an operator, and remembers since when. Thread-safe.
  *
  * <ul>
- *   <li>W1: A problem is reported once it has lasted for as long as its kind says, so that nobody
- *       looks into what passes.
- *   <li>W2: What is unknown is no problem. That the broker is away is one.
+ *   <li>W1: A problem is reported once it has lasted for the time that its kind requires. So nobody
+ *       investigates a transient problem.
+ *   <li>W2: An unknown value is not a problem, but an unavailable broker is.
  *   <li>W3: A single failed read of a queue forgets nothing about it.
  * </ul>
  */
@@ -38,7 +38,7 @@ final class ProblemWatch {
   private static final Duration LONG_WAIT = Duration.ofMinutes(10);
   private static final Duration RECENT = Duration.ofHours(1);
 
-  /** Who reads dead letters hides them from the count for a moment. */
+  /** A reader of dead letters briefly hides them from the count. */
   private static final Duration HIDDEN = Duration.ofMinutes(1);
 
   private static final double CLOCK_SECONDS = 5;
@@ -79,7 +79,7 @@ final class ProblemWatch {
     latest = new Observation(situation).problems();
   }
 
-  /** One look at the situation. What it does not find again is forgotten. */
+  /** One check of the situation. Problems that the check does not find again are forgotten. */
   private final class Observation {
     private final Situation is;
     private final Map<String, Instant> stillThere = new HashMap<>();
@@ -144,7 +144,10 @@ final class ProblemWatch {
       }
     }
 
-    /** While the broker is away, workers are away as well, so what lasts begins anew. */
+    /**
+     * While the broker is unavailable, workers cannot report either, so the duration of a problem
+     * restarts.
+     */
     private void keep(String queue) {
       for (String code : List.of(NO_WORKER_CODE, FULL_CODE, DEAD_CODE)) {
         String key = code + " " + queue;

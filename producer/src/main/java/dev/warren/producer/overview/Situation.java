@@ -40,8 +40,8 @@ record Situation(
       @Nullable QueuePause pause) {}
 
   /**
-   * Whether certainly no worker serves a queue. Its consumers do not tell: a worker closes them
-   * while it is busy.
+   * Whether certainly no worker serves a queue. The consumer count does not show that, because a
+   * worker closes its consumers while it is busy.
    */
   boolean lacksWorker(String queue) {
     return knowsWorkers

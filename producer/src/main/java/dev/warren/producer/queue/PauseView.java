@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param by the caller who paused or resumed the queue
  * @param until when the pause ends by itself; null if it does not
- * @param workers the answers of the workers; missing in a list, and while the broker is away
- * @param pending true while the broker is away, so that workers do not know the change yet
+ * @param workers the answers of the workers; missing in a list, and while the broker is unavailable
+ * @param pending true while the broker is unavailable, so that workers do not know the change yet
  */
 public record PauseView(
     String queue,

@@ -34,7 +34,8 @@ import org.springframework.context.SmartLifecycle;
  *       delivers nothing to the watchers that have seen the change.
  *   <li><b>I4</b> This class calls watchers without its own lock. Watchers must not block.
  *   <li><b>I5</b> A registration ends with its timeout, with the deletion of a value that it has
- *       seen, or with {@link #stop}, which runs before the web server waits for open requests.
+ *       seen, or with {@link #stop}. That method runs before the web server waits for open
+ *       requests.
  * </ol>
  *
  * Fields are guarded by {@code this}, those of a {@link Registration} by the registration. A thread

@@ -26,7 +26,7 @@ public final class CodeDeclarations {
 
   static final Duration ROLLBACK = Duration.ofMinutes(15);
 
-  /** A declaration that stays the same is noted so often. */
+  /** The interval at which an unchanged declaration is recorded again. */
   static final Duration NOTED_EVERY = Duration.ofMinutes(1);
 
   /** The definition of a schedule that the code switches off. */

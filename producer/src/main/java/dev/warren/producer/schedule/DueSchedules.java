@@ -38,7 +38,7 @@ public final class DueSchedules {
 
   static final int MOST_IN_A_PASS = 500;
 
-  /** A pass with so many tasks leaves the other schedules to the next one. */
+  /** A pass with this many tasks leaves the other schedules to the next one. */
   private static final int MOST_TASKS = 10_000;
 
   private static final Logger log = LoggerFactory.getLogger(DueSchedules.class);

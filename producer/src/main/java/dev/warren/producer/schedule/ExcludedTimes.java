@@ -22,7 +22,7 @@ final class ExcludedTimes {
   private final List<Rule> rules;
   private final ZoneId zone;
 
-  /** An expression that excludes each unit of local time whose begin it matches. */
+  /** An expression that excludes each unit of local time whose start it matches. */
   private record Rule(CronExpression expression, CronTicks ticks, ChronoUnit unit, ZoneId zone) {
 
     static Rule of(CronFields cron, ZoneId zone) {

@@ -23,8 +23,8 @@ public enum Scope {
   /** Send commands to workers; read the audit; read, requeue and drop dead letters. */
   ADMIN,
   /**
-   * Pause and resume queues; change, pause and run schedules; start and stop bulk operations;
-   * decide about errors; see stacks of running tasks; list, requeue and drop dead letters.
+   * Pause and resume queues; change, pause and run schedules; start and stop bulk operations.
+   * Decide about errors; see stacks of running tasks; list, requeue and drop dead letters.
    */
   OPERATE,
   /** Read arguments and logs of tasks, and headers and bodies of dead letters. */

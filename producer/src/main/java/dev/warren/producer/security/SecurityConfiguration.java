@@ -36,7 +36,7 @@ class SecurityConfiguration {
       "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self';"
           + " img-src 'self' data:; frame-ancestors 'none'; base-uri 'none'; form-action 'self'";
 
-  /** An observation of each filter and each decision would cost more than it tells. */
+  /** An observation of each filter and each decision would cost more than it is worth. */
   @Bean
   SecurityObservationSettings securityObservations() {
     return SecurityObservationSettings.noObservations();
@@ -106,8 +106,8 @@ class SecurityConfiguration {
   }
 
   /**
-   * Methods and headers are left to those who read them, and answer better: a method that a path
-   * does not have is 405. Tomcat has already refused what is not HTTP.
+   * Methods and headers are left to the code that reads them, which gives better errors: 405 for a
+   * path's unsupported method. Tomcat has already refused what is not HTTP.
    */
   @Bean
   HttpFirewall firewall() {

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The points of a chart. They begin at multiples of the step, and all of them are complete.
  *
- * @param from the begin of the first point, in seconds since 1970
+ * @param from the start of the first point, in seconds since 1970
  * @param to the end of the last point, in seconds since 1970
  * @param step the seconds between two points
  */

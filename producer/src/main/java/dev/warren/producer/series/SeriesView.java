@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Numbers over time.
  *
- * @param from the begin of the first point
+ * @param from the start of the first point
  * @param stepSeconds the seconds between two points
  * @param series those with most tasks, the largest first
  * @param others all other tasks together; null if there are none

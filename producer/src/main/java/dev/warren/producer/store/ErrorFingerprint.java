@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param message the message with {@code ?} for each id, number, path and quoted text; at most 200
  *     characters
  * @param frames up to five methods of the application on the stack, as {@code class.method} or
- *     {@code file:function}, in the order of the trace; empty if there is no trace
+ *     {@code file:function}, in the order of the trace. Empty if there is no trace
  */
 public record ErrorFingerprint(String id, String type, String message, List<String> frames) {
 

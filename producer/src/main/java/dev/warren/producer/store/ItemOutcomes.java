@@ -7,9 +7,9 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.core.io.JsonStringEncoder;
 
 /**
- * The outcomes of a part's items, as {@link StoredTask#result} of a part has them: a JSON array
- * with an element for each item that has an outcome, in order. An element is {@code {"v":value}} or
- * {@code {"e":{"type":…,"message":…,"trace":…}}}, where {@code trace} is optional.
+ * The outcomes of a part's items, as {@link StoredTask#result} of a part has them. They form a JSON
+ * array with an element for each item that has an outcome, in order. An element is {@code
+ * {"v":value}} or {@code {"e":{"type":…,"message":…,"trace":…}}}, where {@code trace} is optional.
  *
  * <p>Values are copied and never parsed. So numbers keep their digits, and the cost of a failing
  * item does not grow with the number of items.

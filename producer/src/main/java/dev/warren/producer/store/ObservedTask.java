@@ -73,7 +73,10 @@ public record ObservedTask(
             .thenComparing(Step::state)
             .thenComparing(Step::toString);
 
-    /** A final state wins, of two the earlier one; of other states the later one. */
+    /**
+     * A final state wins. Of two final states the earlier one wins, and of two others the later
+     * one.
+     */
     private Step merge(Step other) {
       boolean isFinal = state.isFinished();
       if (isFinal != other.state.isFinished()) {
@@ -108,8 +111,8 @@ public record ObservedTask(
   }
 
   /**
-   * Fills an empty field. Events of a task hardly ever differ in a field; if they do, the order of
-   * the values decides, because the order of the events must not.
+   * Fills an empty field. Events of a task hardly ever differ in a field. If they do, the order of
+   * the values decides, so that the result does not depend on the order of the events.
    */
   private static <T extends Comparable<T>> @Nullable T greater(@Nullable T one, @Nullable T other) {
     if (one == null || other == null) {

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param startedAt when the latest attempt began, by the worker's clock; null if that is unknown
  * @param finishedAt when it reached its final state, by the database's clock; null before
  * @param progress the latest progress of a running attempt, or null
- * @param result the value as JSON text (a task that returned nothing has the text "null"); for a
+ * @param result the value as JSON text (a task that returned nothing has the text "null"). For a
  *     part of a group, the outcomes of its items so far ({@link ItemOutcomes}); null if there is
  *     none
  * @param error why the task, or its latest attempt, has no result; null otherwise

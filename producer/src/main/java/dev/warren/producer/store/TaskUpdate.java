@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
  * @param id the task's id in the store
  * @param generation the {@link GroupPart#generation} that it belongs to; 0 if the task belongs to
  *     no group
- * @param result JSON text: the value of a SUCCESS, {@code {"current":…,"total":…}} of a PROGRESS,
- *     the list of values before the failed item of a chunk's FAILURE if the worker sent them; else
- *     null
+ * @param result JSON text: the value of a SUCCESS, {@code {"current":…,"total":…}} of a PROGRESS.
+ *     For a chunk's FAILURE: the list of values before the failed item, if the worker sent them.
+ *     Otherwise null
  * @param error why, for RETRY, FAILURE and REVOKED; null otherwise
  * @param worker the worker's name, or null
  * @param attempt the number of the execution; 1 is the first, 0 unknown

@@ -52,7 +52,7 @@ public final class AsyncSubmissionStore implements AutoCloseable {
   /**
    * Adds a task.
    *
-   * @return the earlier request with its idempotency key, or empty if the task was added; fails
+   * @return the earlier request with its idempotency key, or empty if the task was added. Fails
    *     with {@link OutcomeUnknownException} if a commit may have failed and the database does not
    *     say
    */

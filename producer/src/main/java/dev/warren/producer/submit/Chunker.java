@@ -27,7 +27,7 @@ final class Chunker {
 
   private final int chunkSize;
   private final int maxBytes;
-  private final int aroundOne; // bytes of a message but for its items
+  private final int aroundOne; // bytes of a message without its items
   private final int aroundMany;
   private final Consumer<Part> parts;
   private final StringBuilder args = new StringBuilder();

@@ -75,7 +75,9 @@ public final class FirstPublish implements AutoCloseable {
   CompletableFuture<Submitted> publish(Claim claim, WireMessage message) {
     StoredTask task = claim.task();
     Caller caller = new Caller(new CompletableFuture<>(), new AtomicBoolean(), counts);
-    if (!clock.instant().isBefore(claim.leaseUntil())) { // the database was slow: the relay's now
+    if (!clock
+        .instant()
+        .isBefore(claim.leaseUntil())) { // the database was slow: the relay takes over
       accept(task, caller);
       return caller.answer;
     }

@@ -3,7 +3,9 @@ package dev.warren.producer.submit;
 import dev.warren.WarrenException;
 import java.util.UUID;
 
-/** Nobody knows whether a task was accepted: the database went away in the middle of it. */
+/**
+ * Nobody knows whether a task was accepted: the database became unavailable during the submission.
+ */
 public final class OutcomeUnknownException extends WarrenException {
 
   private static final long serialVersionUID = 1L;

@@ -9,7 +9,7 @@ import dev.warren.producer.store.TaskOrigin;
 import java.time.Instant;
 import java.util.UUID;
 
-/** A call that is submitted once more keeps how it is run, but not when. */
+/** A call that is submitted once more keeps its options, except those for its timing. */
 public final class Resubmission {
 
   private Resubmission() {}

@@ -30,7 +30,7 @@ record Facts(
    * What the broker says.
    *
    * @param since when its state began, as far as this producer knows
-   * @param queue the task's queue; null if it is missing, or if the broker is away
+   * @param queue the task's queue; null if it is missing, or if the broker is unavailable
    */
   record BrokerFacts(Broker.State state, Instant since, @Nullable QueueStatus queue) {}
 

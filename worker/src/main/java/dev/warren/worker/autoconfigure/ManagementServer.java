@@ -20,8 +20,8 @@ import org.springframework.context.SmartLifecycle;
  * Serves health checks and metrics of a worker without a web server:
  *
  * <ul>
- *   <li>{@code /livez}: 200 while the worker's main loop turns, else 503. A broker that is away
- *       does not change it.
+ *   <li>{@code /livez}: 200 while the worker's main loop turns, else 503. An unavailable broker
+ *       does not change the answer.
  *   <li>{@code /readyz}: 200 while the worker takes tasks, else 503 with the reason.
  *   <li>{@code /metrics}: the meters in Prometheus' text format; 404 without a registry for it.
  * </ul>

@@ -22,7 +22,7 @@ final class MapTask implements TaskHandler {
   static final String STARMAP = "celery.starmap";
 
   /**
-   * A large chunk reports its progress in so many steps: a report costs as much as a small item.
+   * A large chunk reports its progress in this many steps: a report costs as much as a small item.
    */
   private static final int MOST_REPORTS = 1000;
 

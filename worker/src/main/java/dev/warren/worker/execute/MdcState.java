@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.MDC;
 
 /**
- * The {@link MDC} of a thread at one moment, so that later changes can be undone. Used by that
- * thread only.
+ * The {@link MDC} of a thread at one point in time, so that later changes can be undone. Used by
+ * that thread only.
  *
  * <p>A chunk asks for this after each item, so it must cost next to nothing if nothing changed.
  * Logback answers with the same map until somebody changes the MDC. Other libraries make a copy

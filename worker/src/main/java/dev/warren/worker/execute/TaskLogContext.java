@@ -4,7 +4,7 @@ import dev.warren.wire.TaskMessage;
 import java.util.List;
 import org.slf4j.MDC;
 
-/** What each line says that a thread logs for a task, as SLF4J's {@link MDC}. */
+/** The fields of each line that a thread logs for a task, in SLF4J's {@link MDC}. */
 public final class TaskLogContext {
 
   static final String ID = "task";

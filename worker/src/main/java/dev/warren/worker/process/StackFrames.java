@@ -12,7 +12,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Encodes the stacks of a child as text: a line with the state and the name of a thread, then one
+ * Encodes the stacks of a child as text. Each thread has a line with its state and name, then one
  * line per frame, which begins with a tab.
  */
 final class StackFrames {

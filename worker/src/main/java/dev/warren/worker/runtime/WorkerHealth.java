@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  *   <li>H1: A worker is alive while its main loop turns. That loop settles tasks and enforces their
- *       time limits. It calls no broker, so a broker that is away or hangs does not stop it.
+ *       time limits. It calls no broker, so a broker that is unavailable or hangs does not stop it.
  *   <li>H2: A worker is ready while tasks reach every slot, and their replies can go out.
  * </ul>
  */

@@ -229,7 +229,7 @@ public final class Chords {
     return null;
   }
 
-  /** The task that a callback without a call of its own follows. */
+  /** The task that precedes a callback that has no call of its own. */
   private static TaskMessage header(ChordMessage chord, TaskMessage task) {
     String last = chord.parts().get(chord.parts().size() - 1);
     return TaskMessage.of(last, task.task(), List.of(), Map.of())

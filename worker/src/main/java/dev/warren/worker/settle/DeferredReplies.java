@@ -179,7 +179,7 @@ final class DeferredReplies {
     try {
       Topology.declareDeferredReplies(connection);
     } catch (AccessRefusedException e) {
-      // A pool's own processes may lack the right to use shared queues.
+      // A pool's own processes may lack the permission to use shared queues.
       log.info("Replies are dropped when their queue is unavailable for 30 s: {}", e.getMessage());
       return null;
     }

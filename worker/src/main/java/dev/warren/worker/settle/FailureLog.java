@@ -10,7 +10,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Logs the failures of tasks. The first failure of a task with an exception type is a warning with
- * the stack trace; further ones within a minute are one line each at level INFO.
+ * the stack trace. Further failures within a minute are one line each at level INFO.
  *
  * <p>The logger is {@value #LOGGER}: set its level to ERROR to log no failures. Thread-safe.
  */

@@ -15,7 +15,7 @@ public final class WaitTime {
 
   /**
    * Returns the time between a task's due time and its start. The due time is the task's {@code
-   * eta}, the time that a producer has set, or the time in the task's id: producers and Java
+   * eta}, the time that a producer has set, or the time in the task's id. Producers and Java
    * clients use UUIDs of version 7.
    *
    * @param headers of the task's message

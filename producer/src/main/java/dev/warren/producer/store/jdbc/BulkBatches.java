@@ -32,7 +32,7 @@ final class BulkBatches {
 
   private static final int MOST_TASKS = 100;
 
-  /** A batch ends early once it has read so many characters of arguments. */
+  /** A batch ends early once it has read this many characters of arguments. */
   private static final int MOST_CHARACTERS = 8_000_000;
 
   private static final String PART = "part-of-group";

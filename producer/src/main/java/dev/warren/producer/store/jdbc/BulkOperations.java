@@ -71,7 +71,7 @@ public final class BulkOperations {
    * exists, it stays as it is.
    *
    * @param most how many may run, with this one
-   * @return false if so many run already
+   * @return false if that many run already
    */
   public boolean add(BulkOperation operation, int most) {
     return database.write(

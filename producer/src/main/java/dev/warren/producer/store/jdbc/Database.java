@@ -37,8 +37,8 @@ import org.springframework.transaction.support.TransactionTemplate;
  *   <li><b>I1</b> A failure is a {@link StoreUnavailableException}, which is certain unless COMMIT
  *       was sent. If the database will never accept the values, it is a {@link
  *       DataIntegrityViolationException}.
- *   <li><b>I2</b> A transaction that fails because of another one (a deadlock, a serialization
- *       failure, a row lock) is retried up to three times within 3 s.
+ *   <li><b>I2</b> A transaction that conflicts with another (deadlock, serialization failure, row
+ *       lock) is retried up to three times within 3 s.
  *   <li><b>I3</b> A statement takes at most 3 s.
  * </ol>
  */

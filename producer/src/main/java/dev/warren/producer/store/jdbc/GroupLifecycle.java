@@ -30,7 +30,7 @@ final class GroupLifecycle {
 
   private static final int BATCH = 2000;
 
-  /** A producer that lives puts the parts of a group into the outbox in less time. */
+  /** A running producer puts the parts of a group into the outbox in less time. */
   private static final Duration SEALER_IS_DEAD = Duration.ofSeconds(3);
 
   private static final String UNRELEASED =

@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DuplicateKeyException;
 
 /**
- * The tasks that other programs have submitted, as far as events of workers tell, shared by all
- * producers. Thread-safe; blocks for the database, and throws {@link
+ * The tasks that other programs have submitted, as the events of workers describe them, shared by
+ * all producers. Thread-safe; blocks for the database, and throws {@link
  * dev.warren.producer.store.StoreUnavailableException} if that fails.
  */
 public final class ObservedTasks implements OldRows {

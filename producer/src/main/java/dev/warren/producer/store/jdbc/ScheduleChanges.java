@@ -31,7 +31,7 @@ final class ScheduleChanges {
 
   private static final int MOST_RUNS = 1000;
 
-  /** Surplus runs are removed at one of so many changes. */
+  /** Surplus runs are removed once in this many changes. */
   private static final int TRIM_EACH = 50;
 
   private static final String DUE =

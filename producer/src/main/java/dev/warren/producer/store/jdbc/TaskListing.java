@@ -21,7 +21,7 @@ import org.springframework.jdbc.core.RowMapper;
 /** Lists and counts the tasks of a table, which has an index of state, timestamp and id. */
 final class TaskListing {
 
-  /** A search without an index ends after so many steps, */
+  /** A search without an index ends after this many steps, */
   private static final int MOST_STEPS = 20;
 
   /** or after this time. */

@@ -137,7 +137,7 @@ public final class TaskSeries implements OldRows {
                 .list());
   }
 
-  /** Unites a query for each range of the index that I2 names. One statement sees one moment. */
+  /** Unites a query for each range of the index that I2 names. One statement sees one snapshot. */
   private static String eachCountOnce(int step, long from, long to, UnaryOperator<String> query) {
     List<Integer> fitting = STEPS.stream().filter(one -> step % one == 0).toList();
     return Stream.concat(
@@ -189,7 +189,7 @@ public final class TaskSeries implements OldRows {
 
   // --- retention ---------------------------------------------------------------------------------
 
-  /** The begin of the oldest rows of short steps, in seconds since 1970. */
+  /** The start of the oldest rows of short steps, in seconds since 1970. */
   public static long detailedSince(Instant now) {
     return now.minus(DETAILED).getEpochSecond() / MERGED_STEP * MERGED_STEP;
   }

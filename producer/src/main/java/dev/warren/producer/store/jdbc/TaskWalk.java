@@ -21,10 +21,10 @@ import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
  */
 final class TaskWalk {
 
-  /** A step reads no more rows of a state. */
+  /** The most rows of one state that a step reads. */
   private static final int MOST_ROWS = 5000;
 
-  /** Nor the arguments of more tasks. */
+  /** The most tasks whose arguments a step reads. */
   private static final int MOST_PARSED = 1000;
 
   private static final String NEWEST_FIRST = "submitted_at desc, id desc";

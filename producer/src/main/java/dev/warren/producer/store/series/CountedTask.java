@@ -12,7 +12,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something that has become of a task.
+ * An outcome of a task, to be counted.
  *
  * @param worker the worker's name; empty if no worker had the task
  * @param ranFor how long the last attempt ran; null if that is unknown, or the task neither

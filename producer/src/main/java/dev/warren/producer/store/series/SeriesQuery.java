@@ -10,7 +10,7 @@ import java.util.Set;
  * @param by each value of it has a series of its own
  * @param filter conditions on queue, task and worker
  * @param outcomes which tasks count
- * @param from the begin of the first point, in seconds since 1970
+ * @param from the start of the first point, in seconds since 1970
  * @param to the end of the last point, in seconds since 1970
  * @param step the seconds between two points
  */

@@ -55,8 +55,8 @@ public final class TaskStateMachine {
   /**
    * Applies a reply to a task; returns the same object if nothing changes.
    *
-   * @param now the end of a task that finishes, and the begin of the delay before a retry; not by a
-   *     worker's clock, which may be days off
+   * @param now the end of a task that finishes, and the start of the delay before a retry. Never
+   *     from a worker's clock, which may be days off
    * @param jitter from 0 to 1, for {@link RetryBackoff}
    */
   public static StoredTask after(
