@@ -67,6 +67,14 @@ class CodeSizeTest {
     assertThatOnly(PARAMETER_LISTS, parameters, "parameters");
   }
 
+  @Test
+  void aFileNameMeansOneThing() throws IOException {
+    assertThat(sources())
+        .extracting(CodeSizeTest::name)
+        .filteredOn(name -> !name.equals("package-info"))
+        .doesNotHaveDuplicates();
+  }
+
   private static void assertThatOnly(
       Map<String, Integer> exceptions, Map<String, Integer> found, String what) {
     assertThat(exceptions.keySet()).as("exceptions that are not needed").isSubsetOf(found.keySet());

@@ -1,8 +1,8 @@
 package dev.warren.producer.group;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.warren.producer.task.NewTaskBody;
 import dev.warren.producer.task.OptionsBody;
-import dev.warren.producer.task.TaskBody;
 import dev.warren.producer.web.Expected;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.media.Schema.AdditionalPropertiesValue;
@@ -22,8 +22,8 @@ import tools.jackson.databind.JsonNode;
     additionalProperties = AdditionalPropertiesValue.FALSE)
 record GroupHeadBody(
     @NotNull(message = "is required, before the items")
-        @Pattern(regexp = TaskBody.NAME)
-        @Expected(TaskBody.NAME_RULE)
+        @Pattern(regexp = NewTaskBody.NAME)
+        @Expected(NewTaskBody.NAME_RULE)
         @Schema(example = "text.word_count")
         @Nullable String task,
     @Nullable JsonNode queue,

@@ -10,7 +10,7 @@ import java.util.UUID;
 /**
  * Cancels tasks in the store, which is final for those that have not started. Then it asks all
  * workers to skip or stop them. A worker that connects later receives the request again when it
- * reports the start of such a task ({@link Results}).
+ * reports the start of such a task ({@link ReplyRecorder}).
  */
 public final class StoredCancellations implements Cancellations {
 

@@ -13,9 +13,9 @@ import dev.warren.producer.outbox.PublishedMarker;
 import dev.warren.producer.outbox.Reconciler;
 import dev.warren.producer.outbox.TaskPublisher;
 import dev.warren.producer.pause.PausedQueues;
+import dev.warren.producer.result.ReplyRecorder;
 import dev.warren.producer.result.ResultConsumer;
 import dev.warren.producer.result.ResultQueue;
-import dev.warren.producer.result.Results;
 import dev.warren.producer.result.StoredCancellations;
 import dev.warren.producer.result.TaskRevoker;
 import dev.warren.producer.result.TaskTerminator;
@@ -240,14 +240,14 @@ class TaskConfiguration {
   }
 
   @Bean
-  Results results(
+  ReplyRecorder results(
       ResultStore store,
       TaskWatch taskWatch,
       TaskRevoker revocations,
       WireFormat wire,
       Clock clock,
       MeterRegistry metrics) {
-    return new Results(store, taskWatch, revocations, wire.mapper(), clock, metrics);
+    return new ReplyRecorder(store, taskWatch, revocations, wire.mapper(), clock, metrics);
   }
 
   /** Creates the search for lost tasks beside a consumer of results. */
@@ -270,7 +270,7 @@ class TaskConfiguration {
       Broker broker,
       WireFormat wire,
       ResultQueue queue,
-      Results results,
+      ReplyRecorder results,
       Function<ReplyBatches, LostTaskDetector> lostTasks,
       ProducerProperties properties) {
     QueueType type = properties.resultQueueTypeBeside(broker.settings().queues().values());

@@ -57,7 +57,7 @@ public final class CodeDeclarations {
    */
   void declare(String id, @Nullable JsonNode definition, Instant build, boolean isBinding) {
     Instant now = DatabaseTime.micros(clock.instant());
-    Schedule schedule = definition == null ? null : reader.read(id, definition, now);
+    ScheduleDefinition schedule = definition == null ? null : reader.read(id, definition, now);
     Declaration declaration =
         new Declaration(
             schedule == null ? OFF : schedule.fields().toString(),
@@ -96,7 +96,7 @@ public final class CodeDeclarations {
   private static StoredSchedule changed(
       StoredSchedule before,
       @Nullable Declaration known,
-      @Nullable Schedule schedule,
+      @Nullable ScheduleDefinition schedule,
       Declaration declaration) {
     Instant now = declaration.seenAt();
     StoredSchedule declared =
@@ -127,7 +127,7 @@ public final class CodeDeclarations {
   }
 
   private static StoredSchedule switchedOn(
-      StoredSchedule schedule, Schedule definition, Instant now) {
+      StoredSchedule schedule, ScheduleDefinition definition, Instant now) {
     Progress next = StoredSchedules.after(now, definition, schedule.progress());
     return StoredSchedules.revised(StoredSchedules.at(schedule, next), now);
   }

@@ -99,7 +99,7 @@ public final class DueSchedules {
     return !isComplete && fired.changed() > 0;
   }
 
-  private record Handled(Schedule schedule, Decision decision) {}
+  private record Handled(ScheduleDefinition schedule, Decision decision) {}
 
   private void report(Handled handled) {
     String id = handled.schedule.id();
@@ -145,7 +145,7 @@ public final class DueSchedules {
     private @Nullable ScheduleChange change(LockedSchedule locked) {
       StoredSchedule before = locked.schedule();
       try {
-        Schedule schedule = reader.stored(before);
+        ScheduleDefinition schedule = reader.stored(before);
         Situation situation = new Situation(locked.isRunning(), locked.buffered());
         Decision decision =
             Firing.decide(schedule.ticks(), schedule.policy(), before.progress(), situation, now);
@@ -173,7 +173,7 @@ public final class DueSchedules {
       }
     }
 
-    private List<NewRow> tasks(Schedule schedule, Progress before, Decision decision) {
+    private List<NewRow> tasks(ScheduleDefinition schedule, Progress before, Decision decision) {
       List<NewRow> rows = new ArrayList<>();
       Instant previous = before.lastTick();
       for (ScheduleRun run : decision.runs()) {
@@ -186,7 +186,7 @@ public final class DueSchedules {
       return rows;
     }
 
-    private @Nullable String failures(Schedule schedule, StoredSchedule before) {
+    private @Nullable String failures(ScheduleDefinition schedule, StoredSchedule before) {
       Integer most = schedule.policy().pauseAfterFailures();
       UUID last =
           most == null

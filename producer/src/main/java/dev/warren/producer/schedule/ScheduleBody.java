@@ -1,7 +1,7 @@
 package dev.warren.producer.schedule;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import dev.warren.producer.task.TaskBody;
+import dev.warren.producer.task.NewTaskBody;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.media.Schema.AdditionalPropertiesValue;
 import jakarta.validation.constraints.Max;
@@ -12,7 +12,7 @@ import jakarta.validation.constraints.Min;
 record ScheduleBody(
     @JsonUnwrapped TicksBody ticks,
     @JsonUnwrapped SchedulePolicy policy,
-    @JsonUnwrapped TaskBody call,
+    @JsonUnwrapped NewTaskBody call,
     @Schema(description = "only for a preview") String id,
     @Min(1) @Max(ScheduleForecastController.MOST) @Schema(description = "only for a preview")
         int n) {}

@@ -47,7 +47,7 @@ public final class ScheduleForecast {
   public record PreviewView(List<TickView> ticks, @Nullable String words, List<String> warnings) {}
 
   PreviewView preview(String id, JsonNode definition, int ticks, Instant now) {
-    Schedule schedule = reader.read(id, definition, now);
+    ScheduleDefinition schedule = reader.read(id, definition, now);
     ZoneId zone = ZoneId.of(schedule.fields().path("zone").asString());
     List<TickView> next =
         schedule.ticks().next(now, ticks).stream()
@@ -63,7 +63,7 @@ public final class ScheduleForecast {
   }
 
   private static List<String> warnings(
-      Schedule schedule, List<TickView> ticks, ZoneId zone, Instant now) {
+      ScheduleDefinition schedule, List<TickView> ticks, ZoneId zone, Instant now) {
     List<String> warnings = new ArrayList<>();
     if (ticks.isEmpty()) {
       warnings.add("there are no further ticks");

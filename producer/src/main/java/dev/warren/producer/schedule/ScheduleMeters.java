@@ -32,7 +32,7 @@ public final class ScheduleMeters {
   }
 
   /** Records a decision whose transaction is committed. */
-  void record(Schedule schedule, Decision decision) {
+  void record(ScheduleDefinition schedule, Decision decision) {
     if (decision.runs().isEmpty()) {
       return;
     }

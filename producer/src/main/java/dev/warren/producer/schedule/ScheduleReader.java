@@ -3,7 +3,7 @@ package dev.warren.producer.schedule;
 import dev.warren.producer.SchedulesProperties;
 import dev.warren.producer.store.StoredSchedule;
 import dev.warren.producer.submit.NewTask;
-import dev.warren.producer.task.TaskBody;
+import dev.warren.producer.task.NewTaskBody;
 import dev.warren.producer.task.TaskReader;
 import dev.warren.producer.web.FieldErrors;
 import dev.warren.producer.web.Problem;
@@ -32,7 +32,7 @@ import tools.jackson.databind.node.ObjectNode;
 public final class ScheduleReader {
 
   private static final Set<String> KNOWN =
-      Stream.of(TicksBody.class, SchedulePolicy.class, TaskBody.class)
+      Stream.of(TicksBody.class, SchedulePolicy.class, NewTaskBody.class)
           .flatMap(part -> RequestBinder.names(part).stream())
           .collect(Collectors.toUnmodifiableSet());
   private static final int CHECKED_TICKS = 100;
@@ -54,12 +54,12 @@ public final class ScheduleReader {
    * @throws ProblemException {@code invalid-schedule} that names each wrong field by a JSON
    *     pointer, or {@code never-fires}
    */
-  public Schedule read(String id, JsonNode body, Instant now) {
+  public ScheduleDefinition read(String id, JsonNode body, Instant now) {
     FieldErrors errors = new FieldErrors();
     if (!ScheduleId.isValid(id)) {
       errors.add("/id", ScheduleId.RULE);
     }
-    Schedule schedule = read(id, body, errors);
+    ScheduleDefinition schedule = read(id, body, errors);
     errors.raise(Problem.INVALID_SCHEDULE);
     requireRuns(schedule, now);
     requireSmallJitter(schedule, now, errors);
@@ -71,12 +71,12 @@ public final class ScheduleReader {
    * Reads a definition that the database has. A field that is not valid any more, such as a queue
    * that is not configured here, keeps its value.
    */
-  public Schedule stored(StoredSchedule stored) {
+  public ScheduleDefinition stored(StoredSchedule stored) {
     JsonNode body = StrictJson.read(stored.definition().json().getBytes(StandardCharsets.UTF_8));
     return read(stored.id(), body, new FieldErrors());
   }
 
-  private Schedule read(String id, JsonNode body, FieldErrors errors) {
+  private ScheduleDefinition read(String id, JsonNode body, FieldErrors errors) {
     if (!body.isObject()) {
       errors.add("", "must be an object");
     }
@@ -88,8 +88,8 @@ public final class ScheduleReader {
         binder.bind(part(body, SchedulePolicy.class), SchedulePolicy.class, errors);
     normal.setAll(JsonMapper.shared().<ObjectNode>valueToTree(policy));
     normal.put("catchUpWindow", DurationText.of(policy.catchUpWindow()));
-    return new Schedule(
-        id, normal, ticks, policy, call(part(body, TaskBody.class), normal, errors));
+    return new ScheduleDefinition(
+        id, normal, ticks, policy, call(part(body, NewTaskBody.class), normal, errors));
   }
 
   /** The members of a request record. In a schedule, null selects the default. */
@@ -121,7 +121,7 @@ public final class ScheduleReader {
   }
 
   /** Refuses expressions that are correct, but never match, such as February 30. */
-  private void requireRuns(Schedule schedule, Instant now) {
+  private void requireRuns(ScheduleDefinition schedule, Instant now) {
     JsonNode when = schedule.fields().path("when");
     for (int i = 0; i < when.size(); i++) {
       if (when.get(i).has("cron")) {
@@ -135,7 +135,8 @@ public final class ScheduleReader {
     }
   }
 
-  private static void requireSmallJitter(Schedule schedule, Instant now, FieldErrors errors) {
+  private static void requireSmallJitter(
+      ScheduleDefinition schedule, Instant now, FieldErrors errors) {
     Duration jitter = schedule.ticks().jitter();
     List<Instant> next = jitter.isZero() ? List.of() : schedule.ticks().next(now, CHECKED_TICKS);
     for (int i = 1; i < next.size(); i++) {

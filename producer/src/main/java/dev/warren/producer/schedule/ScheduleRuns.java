@@ -113,7 +113,7 @@ public final class ScheduleRuns {
    * @throws ProblemException {@code too-many-ticks}
    */
   BackfillView backfill(String id, Backfill request) {
-    Schedule schedule = reader.stored(schedules.find(id));
+    ScheduleDefinition schedule = reader.stored(schedules.find(id));
     List<Instant> ticks = schedule.ticks().next(request.from().minusNanos(1), MOST_TICKS + 1);
     ticks.removeIf(tick -> tick.isAfter(request.to()));
     if (ticks.size() > MOST_TICKS) {
@@ -140,7 +140,7 @@ public final class ScheduleRuns {
   }
 
   private ScheduleChange backfill(
-      StoredSchedule stored, Schedule schedule, List<Instant> ticks, boolean again) {
+      StoredSchedule stored, ScheduleDefinition schedule, List<Instant> ticks, boolean again) {
     Instant now = clock.instant();
     List<ScheduleRun> runs = new ArrayList<>();
     List<NewRow> rows = new ArrayList<>();

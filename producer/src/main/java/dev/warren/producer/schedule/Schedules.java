@@ -67,7 +67,7 @@ public final class Schedules {
    */
   Put put(String id, JsonNode body, @Nullable String match) {
     Instant now = now();
-    Schedule schedule = reader.read(id, body, now);
+    ScheduleDefinition schedule = reader.read(id, body, now);
     Put[] put = new Put[1];
     store.change(
         id,
@@ -98,7 +98,8 @@ public final class Schedules {
   }
 
   /** A new schedule. */
-  StoredSchedule created(Schedule schedule, @Nullable Declaration declaration, Instant now) {
+  StoredSchedule created(
+      ScheduleDefinition schedule, @Nullable Declaration declaration, Instant now) {
     if (store.count() >= MOST) {
       throw new NotAcceptedException(
           Reason.STORE_FULL, "there are %d schedules, which is the limit".formatted(MOST));
@@ -119,7 +120,7 @@ public final class Schedules {
    * A schedule with another definition. If its times are the same, it keeps its next tick, which
    * may be due. Otherwise the next tick is the first one from now on.
    */
-  static StoredSchedule replaced(StoredSchedule before, Schedule schedule, Instant now) {
+  static StoredSchedule replaced(StoredSchedule before, ScheduleDefinition schedule, Instant now) {
     Definition definition = definition(schedule);
     if (definition.json().equals(before.definition().json())) {
       return before;
@@ -147,7 +148,7 @@ public final class Schedules {
         now);
   }
 
-  private static Definition definition(Schedule schedule) {
+  private static Definition definition(ScheduleDefinition schedule) {
     return new Definition(
         schedule.call().task(), schedule.fields().toString(), TimeZoneData.VERSION);
   }
@@ -191,7 +192,7 @@ public final class Schedules {
           if (before.status() != Status.PAUSED) {
             return null;
           }
-          Schedule schedule = reader.stored(before);
+          ScheduleDefinition schedule = reader.stored(before);
           Progress since = before.progress();
           Progress active =
               new Progress(

@@ -47,7 +47,7 @@ final class StoredSchedules {
   }
 
   /** The progress of a schedule whose next tick is the first one after a timestamp. */
-  static Progress after(Instant timestamp, Schedule schedule, Progress before) {
+  static Progress after(Instant timestamp, ScheduleDefinition schedule, Progress before) {
     Integer limit = schedule.policy().limit();
     boolean isExhausted = limit != null && before.fired() + before.buffered() >= limit;
     Instant next = isExhausted ? null : schedule.ticks().next(timestamp);

@@ -31,7 +31,7 @@ public final class TickTasks {
    * @param now when it is submitted; tasks are published in this order
    */
   NewRow task(
-      Schedule schedule,
+      ScheduleDefinition schedule,
       UUID id,
       Instant tick,
       @Nullable Instant previous,

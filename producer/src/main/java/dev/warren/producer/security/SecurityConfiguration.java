@@ -56,12 +56,12 @@ class SecurityConfiguration {
   }
 
   @Bean
-  Admission admission(
+  AuthenticationMode authentication(
       ApiKeys keys,
       ServerProperties server,
       ObjectProvider<JwtDecoder> tokens,
       Environment environment) {
-    return Admission.of(keys, server.getAddress(), tokens.getIfAvailable(), environment);
+    return AuthenticationMode.of(keys, server.getAddress(), tokens.getIfAvailable(), environment);
   }
 
   /**
@@ -72,24 +72,24 @@ class SecurityConfiguration {
   @Order(0)
   SecurityFilterChain managementChain(
       HttpSecurity http,
-      Admission admission,
+      AuthenticationMode authentication,
       AuthenticationEntryPoint stranger,
       AccessDeniedHandler refusal) {
     http.securityMatcher(EndpointRequest.toAnyEndpoint())
         .authorizeHttpRequests(rules -> rules.anyRequest().permitAll());
-    return secured(http, admission, stranger, refusal);
+    return secured(http, authentication, stranger, refusal);
   }
 
   @Bean
   @Order(1)
   SecurityFilterChain apiChain(
       HttpSecurity http,
-      Admission admission,
+      AuthenticationMode authentication,
       SecuritySettings settings,
       ObjectProvider<Sessions> sessions,
       AuthenticationEntryPoint stranger,
       AccessDeniedHandler refusal) {
-    if (admission.needsCredentials()) {
+    if (authentication.needsCredentials()) {
       http.addFilterBefore(
           new SessionFilter(sessions::getObject, stranger, refusal),
           SecurityContextHolderAwareRequestFilter.class);
@@ -102,7 +102,7 @@ class SecurityConfiguration {
       http.addFilterAfter(new ReadOnlyFilter(refusal), AuthorizationFilter.class);
     }
     http.authorizeHttpRequests(AccessRules::apply);
-    return secured(http, admission, stranger, refusal);
+    return secured(http, authentication, stranger, refusal);
   }
 
   /**
@@ -121,7 +121,7 @@ class SecurityConfiguration {
 
   private static SecurityFilterChain secured(
       HttpSecurity http,
-      Admission admission,
+      AuthenticationMode authentication,
       AuthenticationEntryPoint stranger,
       AccessDeniedHandler refusal) {
     // SessionFilter refuses changes that another site makes with the console's cookie.
@@ -135,7 +135,7 @@ class SecurityConfiguration {
         .exceptionHandling(
             failures -> failures.authenticationEntryPoint(stranger).accessDeniedHandler(refusal))
         .headers(SecurityConfiguration::headers);
-    admission.apply(http, stranger, refusal, SecurityContextHolderAwareRequestFilter.class);
+    authentication.apply(http, stranger, refusal, SecurityContextHolderAwareRequestFilter.class);
     return http.build();
   }
 

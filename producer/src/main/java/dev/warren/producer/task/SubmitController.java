@@ -69,7 +69,7 @@ final class SubmitController {
       content =
           @Content(
               mediaType = MediaType.APPLICATION_JSON_VALUE,
-              schema = @Schema(implementation = TaskBody.class)))
+              schema = @Schema(implementation = NewTaskBody.class)))
   @SubmitsWork
   @Nullable TaskView submit(
       @Parameter(

@@ -16,8 +16,8 @@ import org.springframework.stereotype.Component;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Turns a {@link TaskBody} into a task. Applies the defaults, and the rules that need settings, the
- * clock or several members. Thread-safe.
+ * Turns a {@link NewTaskBody} into a task. Applies the defaults, and the rules that need settings,
+ * the clock or several members. Thread-safe.
  */
 @Component
 public final class TaskReader {
@@ -56,7 +56,7 @@ public final class TaskReader {
    * @return the task, whose wrong fields are empty
    */
   public NewTask read(JsonNode body, FieldErrors errors) {
-    TaskBody call = binder.bind(body, TaskBody.class, errors);
+    NewTaskBody call = binder.bind(body, NewTaskBody.class, errors);
     NewTask task =
         new NewTask(
             name(call.task(), errors),

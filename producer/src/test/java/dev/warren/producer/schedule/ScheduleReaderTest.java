@@ -29,7 +29,7 @@ class ScheduleReaderTest {
 
   @Test
   void fieldsThatAreLeftOutHaveTheirDefaults() {
-    Schedule schedule = read("{'when':[{'cron':'0 2 * * *'}],'task':'report'}");
+    ScheduleDefinition schedule = read("{'when':[{'cron':'0 2 * * *'}],'task':'report'}");
 
     assertThat(schedule.fields().toString().replace('"', '\''))
         .isEqualTo(
@@ -43,7 +43,7 @@ class ScheduleReaderTest {
 
   @Test
   void theNormalFormIsReadAsTheSameSchedule() {
-    Schedule schedule =
+    ScheduleDefinition schedule =
         read(
             "{'when':[{'cron':'H 2 * * *'},{'every':'PT90M'},{'at':['2026-12-24T18:00:00+01:00']}],"
                 + "'except':{'dates':['2026-12-25'],'cron':['* * * * SUN']},'zone':'Europe/Berlin',"
@@ -51,7 +51,7 @@ class ScheduleReaderTest {
                 + "'limit':5,'catchUp':'all','catchUpWindow':'PT36H','overlap':'queueOne',"
                 + "'pauseAfterFailures':3,'task':'report','args':['${tick}'],'options':{'expires':60}}");
 
-    Schedule again = read(schedule.fields().toString());
+    ScheduleDefinition again = read(schedule.fields().toString());
 
     assertThat(again.fields()).isEqualTo(schedule.fields());
     assertThat(again.policy()).isEqualTo(schedule.policy());
@@ -110,7 +110,7 @@ class ScheduleReaderTest {
         "{'cron':['0 15 * * SUN']}      | 23T09, 23T15",
       })
   void excludedTimesHaveNoTicks(String except, String next) {
-    Schedule schedule =
+    ScheduleDefinition schedule =
         read("{'when':[{'cron':'0 9,15 * * *'}],'except':" + except + ",'task':'t'}");
 
     List<Instant> ticks = schedule.ticks().next(Instant.parse("2026-11-22T14:00:00Z"), 2);
@@ -138,7 +138,7 @@ class ScheduleReaderTest {
         "{'cron':'0 9-17/2 * * *'}       |",
       })
   void commonShapesHaveWords(String when, String words) {
-    Schedule schedule = read("{'when':[" + when + "],'zone':'Europe/Berlin','task':'t'}");
+    ScheduleDefinition schedule = read("{'when':[" + when + "],'zone':'Europe/Berlin','task':'t'}");
 
     assertThat(TicksInWords.of("any", schedule.fields())).isEqualTo(words);
   }
@@ -157,7 +157,7 @@ class ScheduleReaderTest {
                 + "{\"k\":[\"2026-11-22T12:00:00Z\",1.50]}]");
   }
 
-  private Schedule read(String body) {
+  private ScheduleDefinition read(String body) {
     return reader.read("any", json(body), clock.instant());
   }
 

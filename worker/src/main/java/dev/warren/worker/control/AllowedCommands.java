@@ -22,7 +22,7 @@ public final class AllowedCommands {
 
   /** Whether this worker obeys pauses of queues. */
   public boolean containsPauses() {
-    return contains(QueuePauses.PAUSE) && contains(QueuePauses.RESUME);
+    return contains(WorkerPauses.PAUSE) && contains(WorkerPauses.RESUME);
   }
 
   boolean contains(String command) {

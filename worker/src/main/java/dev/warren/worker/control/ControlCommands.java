@@ -32,8 +32,8 @@ public final class ControlCommands {
           "pool_shrink",
           "add_consumer",
           "cancel_consumer",
-          QueuePauses.PAUSE,
-          QueuePauses.RESUME);
+          WorkerPauses.PAUSE,
+          WorkerPauses.RESUME);
 
   private static final int LONGEST = 10_000;
 
@@ -45,7 +45,7 @@ public final class ControlCommands {
   private final Replies replies;
   private final Events events;
   private final TaskEvents taskEvents;
-  private final QueuePauses pauses;
+  private final WorkerPauses pauses;
   private final StackCommand stacks;
   private final LogCommand logs;
   private final Runnable shutdown;
@@ -57,7 +57,7 @@ public final class ControlCommands {
       ControlSubjects subjects,
       Events events,
       TaskEvents taskEvents,
-      QueuePauses pauses,
+      WorkerPauses pauses,
       Runnable shutdown) {
     this.revocations = subjects.revocations();
     this.registry = subjects.registry();
@@ -85,8 +85,8 @@ public final class ControlCommands {
     table.put("pool_shrink", arguments -> resize(-positive(arguments), "pool will shrink"));
     table.put("add_consumer", this::addConsumer);
     table.put("cancel_consumer", this::cancelConsumer);
-    table.put(QueuePauses.PAUSE, this::changePause);
-    table.put(QueuePauses.RESUME, this::changePause);
+    table.put(WorkerPauses.PAUSE, this::changePause);
+    table.put(WorkerPauses.RESUME, this::changePause);
     table.put("autoscale", arguments -> notSupported("autoscale", "use pool_grow, pool_shrink"));
     table.put("pool_restart", arguments -> notSupported("pool_restart", "start the worker again"));
     table.put("shutdown", arguments -> shutDown());
@@ -108,7 +108,8 @@ public final class ControlCommands {
     CommandArguments arguments = new CommandArguments(command);
     switch (command.method()) {
       case "revoke" -> revoke(arguments);
-      case QueuePauses.PAUSE, QueuePauses.RESUME -> pauses.note(QueuePauses.Change.of(arguments));
+      case WorkerPauses.PAUSE, WorkerPauses.RESUME ->
+          pauses.note(WorkerPauses.Change.of(arguments));
       default -> log.debug("Command {} cannot be replayed; ignored", OneLine.of(command.method()));
     }
   }
@@ -232,7 +233,7 @@ public final class ControlCommands {
   }
 
   private Object changePause(CommandArguments arguments) {
-    QueuePauses.Change change = QueuePauses.Change.of(arguments);
+    WorkerPauses.Change change = WorkerPauses.Change.of(arguments);
     pauses.note(change);
     pauses.enforce();
     return ok("queue " + change.queue() + (change.isPause() ? " paused" : " resumed"));

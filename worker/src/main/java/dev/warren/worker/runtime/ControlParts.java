@@ -12,8 +12,8 @@ import dev.warren.worker.control.ControlConsumer;
 import dev.warren.worker.control.ControlSubjects;
 import dev.warren.worker.control.HeldTasks;
 import dev.warren.worker.control.InspectCommands;
-import dev.warren.worker.control.QueuePauses;
 import dev.warren.worker.control.RequestInfo;
+import dev.warren.worker.control.WorkerPauses;
 import dev.warren.worker.control.WorkerStats;
 import dev.warren.worker.event.Events;
 import dev.warren.worker.event.TaskEvents;
@@ -46,8 +46,8 @@ record ControlParts(ControlConsumer consumer, List<CommandLog> logs, ControlAnsw
             context.worker(),
             subjects.replies()::isAllowed,
             lamport);
-    QueuePauses pauses =
-        new QueuePauses(subjects.consumers(), context.clock(), context.timer(), background);
+    WorkerPauses pauses =
+        new WorkerPauses(subjects.consumers(), context.clock(), context.timer(), background);
     ControlCommands control = new ControlCommands(subjects, events, taskEvents, pauses, shutdown);
     AllowedCommands allowed = new AllowedCommands(context.properties().control().allow());
     InspectCommands inspect = inspect(context, subjects, events, taskEvents, allowed);
@@ -91,7 +91,10 @@ record ControlParts(ControlConsumer consumer, List<CommandLog> logs, ControlAnsw
   }
 
   private static List<CommandLog> logs(
-      WorkerContext context, ControlCommands control, QueuePauses pauses, AllowedCommands allowed) {
+      WorkerContext context,
+      ControlCommands control,
+      WorkerPauses pauses,
+      AllowedCommands allowed) {
     CommandLog revocations =
         new CommandLog(
             context.broker(),

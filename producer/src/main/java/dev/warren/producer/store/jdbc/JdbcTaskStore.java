@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
 /**
  * The store in H2 or PostgreSQL. Thread-safe.
  *
- * <p>{@link TaskInserts} inserts tasks, {@link Outbox} provides them for publishing, {@link
+ * <p>{@link TaskInserts} inserts tasks, {@link OutboxClaims} provides them for publishing, {@link
  * ResultUpdates} applies replies, and {@link Retention} deletes old tasks. Operations on all parts
  * of a group, and pruning, take several transactions. Any producer can continue after each of them.
  */
@@ -41,7 +41,7 @@ final class JdbcTaskStore implements TaskStore {
   private final TaskReads reads;
   private final TaskListing listing;
   private final TaskInserts intake;
-  private final Outbox outbox;
+  private final OutboxClaims outbox;
   private final ResultUpdates update;
   private final CancelStatements cancels;
   private final AttemptLogs logs;
@@ -54,7 +54,7 @@ final class JdbcTaskStore implements TaskStore {
     this.reads = new TaskReads(database);
     this.listing = new TaskListing(database, "task", TaskRows.BRIEF, Set.of(), TaskRows::task);
     this.intake = new TaskInserts(database, reads);
-    this.outbox = new Outbox(database);
+    this.outbox = new OutboxClaims(database);
     this.update = new ResultUpdates(database, reads);
     this.cancels = new CancelStatements(database, reads);
     this.logs = new AttemptLogs(database);

@@ -29,7 +29,7 @@ class H2ScansTest {
     Map<String, Object> values =
         Map.of("queue", "q", "limit", 10, "now", now, "soon", now, "attempt", now, "before", now);
 
-    for (String query : List.of(Backlogs.COUNTS, Backlogs.OLDEST, Outbox.SILENT)) {
+    for (String query : List.of(Backlogs.COUNTS, Backlogs.OLDEST, OutboxClaims.SILENT)) {
       String plan =
           database.sql("explain analyze " + query).params(values).query(String.class).single();
 

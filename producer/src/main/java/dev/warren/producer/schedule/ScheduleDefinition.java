@@ -12,5 +12,5 @@ import tools.jackson.databind.node.ObjectNode;
  * @param policy what becomes of a tick
  * @param call the task of a tick, before the placeholders in its arguments are replaced
  */
-public record Schedule(
+public record ScheduleDefinition(
     String id, ObjectNode fields, Ticks ticks, SchedulePolicy policy, NewTask call) {}

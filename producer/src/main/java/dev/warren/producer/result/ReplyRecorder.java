@@ -40,9 +40,9 @@ import tools.jackson.databind.json.JsonMapper;
  *
  * One thread; blocks for the database.
  */
-public final class Results implements ReplyBatches.Handler {
+public final class ReplyRecorder implements ReplyBatches.Handler {
 
-  private static final Logger log = LoggerFactory.getLogger(Results.class);
+  private static final Logger log = LoggerFactory.getLogger(ReplyRecorder.class);
 
   /** Characters that a text column cannot hold: half of a surrogate pair, and NUL. */
   private static final Pattern UNFIT = Pattern.compile("[\\x{D800}-\\x{DFFF}\\x00]");
@@ -57,7 +57,7 @@ public final class Results implements ReplyBatches.Handler {
   private final Counter late;
   private final Counter unknown;
 
-  public Results(
+  public ReplyRecorder(
       ResultStore store,
       TaskWatch taskWatch,
       TaskRevoker revocations,

@@ -26,12 +26,12 @@ import org.slf4j.LoggerFactory;
  *   <li>P2: A pause with an end ends by this worker's clock, also without a producer.
  * </ul>
  */
-public final class QueuePauses {
+public final class WorkerPauses {
 
   static final String PAUSE = "pause_queue";
   static final String RESUME = "resume_queue";
 
-  private static final Logger log = LoggerFactory.getLogger(QueuePauses.class);
+  private static final Logger log = LoggerFactory.getLogger(WorkerPauses.class);
 
   private static final Duration LONGEST = Duration.ofDays(3_650);
   private static final long MILLIS = 1_000;
@@ -78,7 +78,7 @@ public final class QueuePauses {
    * @param timer for short actions that call no broker
    * @param background runs what blocks for the broker
    */
-  public QueuePauses(
+  public WorkerPauses(
       Consumers consumers, Clock clock, ScheduledExecutorService timer, Executor background) {
     this.consumers = consumers;
     this.clock = clock;

@@ -28,14 +28,14 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-class ResultsTest {
+class ReplyRecorderTest {
 
   private final TaskStore store = StoreFixture.memory();
   private final TaskWatch taskWatch = new TaskWatch(ProducerProperties.defaults(), store);
   private final List<String> revoked = new ArrayList<>();
   private final SimpleMeterRegistry metrics = new SimpleMeterRegistry();
-  private final Results results =
-      new Results(
+  private final ReplyRecorder results =
+      new ReplyRecorder(
           store,
           taskWatch,
           revoked::addAll,

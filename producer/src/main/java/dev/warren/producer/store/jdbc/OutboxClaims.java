@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  *       producer.
  * </ol>
  */
-final class Outbox {
+final class OutboxClaims {
 
   /** The most bytes of arguments that are claimed at a time, unless a single task has more. */
   private static final long MOST_CLAIMED_BYTES = 4_000_000;
@@ -67,7 +67,7 @@ final class Outbox {
   /** Claimed tasks. No other due task has an earlier {@code publish_at} than {@code reached}. */
   private record Claimed(List<Claim> claims, Instant reached) {}
 
-  Outbox(Database database) {
+  OutboxClaims(Database database) {
     this.database = database;
   }
 
@@ -113,7 +113,7 @@ final class Outbox {
                       .param("now", SqlValues.time(now))
                       .param("queue", queue)
                       .param("limit", limit)
-                      .query(Outbox::due)
+                      .query(OutboxClaims::due)
                       .list();
               List<Due> fitting = fitting(due);
               boolean isAll = due.size() < limit && fitting.size() == due.size();
@@ -211,7 +211,7 @@ final class Outbox {
         .param("queue", queue)
         .param("before", SqlValues.time(before))
         .param("limit", limit)
-        .query(Outbox::silent)
+        .query(OutboxClaims::silent)
         .list();
   }
 

@@ -7,7 +7,7 @@ import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.when;
 
 import dev.warren.worker.consume.Consumers;
-import dev.warren.worker.control.QueuePauses.Change;
+import dev.warren.worker.control.WorkerPauses.Change;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -15,14 +15,14 @@ import java.util.concurrent.ScheduledExecutorService;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-class QueuePausesTest {
+class WorkerPausesTest {
 
   private static final Instant NOW = Instant.parse("2026-12-01T12:00:00Z");
 
   private final Consumers consumers = mock(Consumers.class);
   private boolean isPaused;
-  private final QueuePauses pauses =
-      new QueuePauses(
+  private final WorkerPauses pauses =
+      new WorkerPauses(
           consumers,
           Clock.fixed(NOW, ZoneOffset.UTC),
           mock(ScheduledExecutorService.class),

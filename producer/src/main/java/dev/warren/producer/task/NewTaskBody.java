@@ -12,7 +12,7 @@ import tools.jackson.databind.JsonNode;
 
 /** The body of a posted task. {@link TaskReader} applies the defaults and the remaining rules. */
 @Schema(name = "NewTask", additionalProperties = AdditionalPropertiesValue.FALSE)
-public record TaskBody(
+public record NewTaskBody(
     @NotNull(message = "is required")
         @Pattern(regexp = NAME)
         @Expected(NAME_RULE)

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.mock.env.MockEnvironment;
 import org.springframework.security.oauth2.jwt.JwtDecoder;
 
-class AdmissionTest {
+class AuthenticationModeTest {
 
   private static final ApiKeys NONE = new ApiKeys(Map.of());
   private static final ApiKeys ONE =
@@ -79,7 +79,7 @@ class AdmissionTest {
 
   private void admission(ApiKeys keys, @Nullable String address, @Nullable JwtDecoder tokens)
       throws UnknownHostException {
-    Admission.of(
+    AuthenticationMode.of(
         keys, address == null ? null : InetAddress.getByName(address), tokens, environment);
   }
 }

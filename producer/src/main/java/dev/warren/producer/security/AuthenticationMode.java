@@ -22,7 +22,7 @@ import org.springframework.security.web.access.AccessDeniedHandler;
  * issued for this service. A3 Without authentication, no proxy may forward requests of other
  * machines.
  */
-public final class Admission {
+public final class AuthenticationMode {
 
   private static final String AUDIENCES = "spring.security.oauth2.resourceserver.jwt.audiences";
 
@@ -31,7 +31,7 @@ public final class Admission {
   private final ApiKeys keys;
   private final @Nullable JwtDecoder tokens;
 
-  private Admission(ApiKeys keys, @Nullable JwtDecoder tokens) {
+  private AuthenticationMode(ApiKeys keys, @Nullable JwtDecoder tokens) {
     this.keys = keys;
     this.tokens = tokens;
   }
@@ -40,7 +40,7 @@ public final class Admission {
    * @param address where the API listens; null for all addresses
    * @throws ConfigurationException if that would admit strangers
    */
-  static Admission of(
+  static AuthenticationMode of(
       ApiKeys keys,
       @Nullable InetAddress address,
       @Nullable JwtDecoder tokens,
@@ -70,7 +70,7 @@ public final class Admission {
               + " and .scopes, or configure OAuth2, or set %s=none".formatted(FORWARDED),
           null);
     }
-    return new Admission(keys, tokens);
+    return new AuthenticationMode(keys, tokens);
   }
 
   /**
