@@ -33,15 +33,11 @@ final class GracefulStop {
   private final Duration drainTimeout;
   private final Duration publishTimeout;
 
-  GracefulStop(
-      SlotParts slot,
-      UnsettledDeliveries unsettled,
-      Duration drainTimeout,
-      Duration publishTimeout) {
+  GracefulStop(WorkerContext context, SlotParts slot, UnsettledDeliveries unsettled) {
     this.slot = slot;
     this.unsettled = unsettled;
-    this.drainTimeout = drainTimeout;
-    this.publishTimeout = publishTimeout;
+    this.drainTimeout = context.properties().drainTimeout();
+    this.publishTimeout = context.broker().settings().publishTimeout();
   }
 
   /**

@@ -7,9 +7,12 @@ import dev.warren.wire.WireFormat;
 import dev.warren.wire.celery.LamportClock;
 import dev.warren.worker.ConsumedQueue;
 import dev.warren.worker.WorkerProperties;
+import dev.warren.worker.event.Events;
 import java.time.Clock;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.Supplier;
 
 /**
  * The objects that all parts of a worker share.
@@ -42,6 +45,11 @@ record WorkerContext(
         timer,
         new LamportClock(),
         telemetry.on(() -> BrokerNode.address(broker)));
+  }
+
+  /** Creates the sender of the worker's events, each of which carries these fields. */
+  Events events(Supplier<Map<String, Object>> heartbeat) {
+    return new Events(broker, wire.mapper(), worker(), lamport, heartbeat);
   }
 
   /** The broker's time. */

@@ -68,13 +68,7 @@ public final class WorkerRuntime {
       WarrenTelemetry spans) {
     this.broker = broker;
     this.context = WorkerContext.of(broker, sharedWire, properties, timer, spans);
-    this.events =
-        new Events(
-            broker,
-            context.wire().mapper(),
-            context.worker(),
-            context.lamport(),
-            () -> heartbeat().fields());
+    this.events = context.events(() -> heartbeat().fields());
     TaskEvents taskEvents = new TaskEvents(events, context.clock(), properties.events(), telemetry);
     this.settle = SettlementParts.assemble(context, taskEvents);
     this.slot =
@@ -98,12 +92,7 @@ public final class WorkerRuntime {
             taskEvents,
             upkeep,
             () -> spent.complete(null));
-    this.gracefulStop =
-        new GracefulStop(
-            slot,
-            consume.unsettled(),
-            properties.drainTimeout(),
-            broker.settings().publishTimeout());
+    this.gracefulStop = new GracefulStop(context, slot, consume.unsettled());
   }
 
   /** Returns how many tasks run now. */
