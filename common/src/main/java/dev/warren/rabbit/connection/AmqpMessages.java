@@ -49,7 +49,7 @@ public final class AmqpMessages {
    * encodes nothing. If it returns false, {@link #size} gives the exact answer.
    */
   public static boolean surelyFits(BasicProperties properties, int mostBytes) {
-    return PropertiesBound.of(properties) <= mostBytes;
+    return PropertiesSize.of(properties) <= mostBytes;
   }
 
   private static int utf8(String text) {

@@ -181,7 +181,7 @@ public final class FrameGuard implements FrameHandler {
   /** Returns the frame, or a frame with those of its properties that can be read. */
   static Frame readable(Frame frame) throws IOException {
     byte[] payload = frame.getPayload();
-    if (PropertiesWalk.makeReadable(payload)) {
+    if (PropertiesValidator.makeReadable(payload)) {
       return frame;
     }
     try {
@@ -206,7 +206,7 @@ public final class FrameGuard implements FrameHandler {
   /** The properties without the headers; none if these cannot be read either. */
   private static BasicProperties withoutHeaders(byte[] payload) {
     try {
-      return read(PropertiesWalk.withoutHeaders(payload));
+      return read(PropertiesValidator.withoutHeaders(payload));
     } catch (IOException | RuntimeException e) {
       return new BasicProperties();
     }

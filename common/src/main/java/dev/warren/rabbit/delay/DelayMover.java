@@ -88,7 +88,7 @@ public final class DelayMover implements AutoCloseable {
   private final ScheduledExecutorService upkeep = Threads.scheduler("warren-delays-upkeep");
 
   private final DelayedMessages messages = new DelayedMessages();
-  private final DelayForwarder forwarder;
+  private final DelayedMessageRouter forwarder;
   private volatile @Nullable Channel channel; // written by upkeep
   private volatile boolean stopping;
   private final AtomicBoolean closed = new AtomicBoolean();
@@ -115,7 +115,7 @@ public final class DelayMover implements AutoCloseable {
       Consumer<String> released) {
     this.broker = broker;
     this.forwarder =
-        new DelayForwarder(messages, broker, clock, longestHold, isRevoked, released, timer);
+        new DelayedMessageRouter(messages, broker, clock, longestHold, isRevoked, released, timer);
   }
 
   /** Starts on this and each later connection. Never blocks. */

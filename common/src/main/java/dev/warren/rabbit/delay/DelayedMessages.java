@@ -22,8 +22,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The delayed messages that this worker holds unacknowledged. Only this class acknowledges or
- * requeues them; {@link DelayForwarder} decides when. It counts the bytes for rule D4 of {@link
- * DelayMover}. Thread-safe; never waits for the broker, except in {@link #awaitMoved}.
+ * requeues them; {@link DelayedMessageRouter} decides when. It counts the bytes for rule D4 of
+ * {@link DelayMover}. Thread-safe; never waits for the broker, except in {@link #awaitMoved}.
  */
 final class DelayedMessages {
 

@@ -5,7 +5,7 @@ import dev.warren.producer.store.BulkOperation.Action;
 import dev.warren.producer.store.TaskFilter;
 import dev.warren.producer.store.TaskFilter.Field;
 import dev.warren.producer.task.TaskFilterReader;
-import dev.warren.producer.web.Expected;
+import dev.warren.producer.web.ErrorDetail;
 import dev.warren.producer.web.Parameters;
 import dev.warren.producer.web.Problem;
 import dev.warren.producer.web.ProblemException;
@@ -35,7 +35,7 @@ record BulkRequest(Action action, String filter, int rate, @Nullable String toke
   record BulkBody(
       @NotNull
           @Pattern(regexp = "cancel|retry|delete")
-          @Expected("must be one of cancel, retry, delete")
+          @ErrorDetail("must be one of cancel, retry, delete")
           @Schema(allowableValues = {"cancel", "retry", "delete"})
           String action,
       @Schema(description = "a search for tasks, such as state:failed task:mail.*")
@@ -48,7 +48,7 @@ record BulkRequest(Action action, String filter, int rate, @Nullable String toke
           @Nullable JsonNode token,
       @Min(1)
           @Max(HIGHEST_RATE)
-          @Expected("must be a whole number from 1 to " + HIGHEST_RATE)
+          @ErrorDetail("must be a whole number from 1 to " + HIGHEST_RATE)
           @Schema(description = "tasks per second. Default: " + DEFAULT_RATE)
           @Nullable Integer rate) {}
 

@@ -8,7 +8,7 @@ import dev.warren.producer.store.ErrorGroup;
 import dev.warren.producer.store.ErrorGroup.Failures;
 import dev.warren.producer.store.ErrorGroup.Status;
 import dev.warren.producer.store.jdbc.ErrorGroups;
-import dev.warren.producer.web.Expected;
+import dev.warren.producer.web.ErrorDetail;
 import dev.warren.producer.web.ObjectBody;
 import dev.warren.producer.web.Parameters;
 import dev.warren.producer.web.Problem;
@@ -66,7 +66,7 @@ public final class ErrorController {
 
   record IgnoreBody(
       @JsonSetter(nulls = Nulls.SKIP)
-          @Expected(Parameters.UNTIL_RULE)
+          @ErrorDetail(Parameters.UNTIL_RULE)
           @Schema(description = "when the group is open again; never without it")
           @Nullable OffsetDateTime until) {}
 

@@ -3,7 +3,7 @@ package dev.warren.producer.group;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.warren.producer.task.NewTaskBody;
 import dev.warren.producer.task.OptionsBody;
-import dev.warren.producer.web.Expected;
+import dev.warren.producer.web.ErrorDetail;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.media.Schema.AdditionalPropertiesValue;
 import jakarta.validation.constraints.Max;
@@ -23,7 +23,7 @@ import tools.jackson.databind.JsonNode;
 record GroupHeadBody(
     @NotNull(message = "is required, before the items")
         @Pattern(regexp = NewTaskBody.NAME)
-        @Expected(NewTaskBody.NAME_RULE)
+        @ErrorDetail(NewTaskBody.NAME_RULE)
         @Schema(example = "text.word_count")
         @Nullable String task,
     @Nullable JsonNode queue,
@@ -31,7 +31,7 @@ record GroupHeadBody(
     @Schema(description = "true: each item is a list of arguments. Default: false") boolean star,
     @Min(1)
         @Max(MAX_CHUNK)
-        @Expected("must be an integer from 1 to " + MAX_CHUNK)
+        @ErrorDetail("must be an integer from 1 to " + MAX_CHUNK)
         @Schema(description = "items in one message. Default: " + DEFAULT_CHUNK)
         @Nullable Integer chunkSize) {
 

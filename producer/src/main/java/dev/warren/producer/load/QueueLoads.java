@@ -44,8 +44,8 @@ public final class QueueLoads implements AutoCloseable {
   private final Throughput throughput;
   private final PausedQueues paused;
   private final Clock clock;
-  private final Refreshed<Map<String, QueueStatus>> queues;
-  private final Refreshed<Stored> stored;
+  private final RefreshedValue<Map<String, QueueStatus>> queues;
+  private final RefreshedValue<Stored> stored;
   private final Map<String, Growth> growth = new ConcurrentHashMap<>();
 
   /** What the database knows: the outbox by queue, and the oldest published task of each queue. */
@@ -69,11 +69,11 @@ public final class QueueLoads implements AutoCloseable {
     this.paused = paused;
     this.clock = clock;
     this.queues =
-        new Refreshed<>(
+        new RefreshedValue<>(
             this::readQueues,
             late -> new BrokerUnavailableException("the broker did not answer in time", late));
     this.stored =
-        new Refreshed<>(
+        new RefreshedValue<>(
             this::readStored,
             late ->
                 new StoreUnavailableException("the database did not answer in time", late, true));

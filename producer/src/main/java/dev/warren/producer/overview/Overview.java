@@ -1,7 +1,7 @@
 package dev.warren.producer.overview;
 
 import dev.warren.QueueStatus;
-import dev.warren.producer.load.Refreshed;
+import dev.warren.producer.load.RefreshedValue;
 import dev.warren.producer.load.Work;
 import dev.warren.producer.overview.OverviewView.ProblemView;
 import dev.warren.producer.overview.OverviewView.TilesView;
@@ -39,8 +39,8 @@ final class Overview implements AutoCloseable {
   private final ScheduleStore schedules;
   private final ProblemWatch problems = new ProblemWatch();
   private final ScheduledExecutorService thread = Threads.scheduler("warren-overview");
-  private final Refreshed<OverviewView> latest =
-      new Refreshed<>(
+  private final RefreshedValue<OverviewView> latest =
+      new RefreshedValue<>(
           this::read,
           late -> new StoreUnavailableException("the database did not answer in time", late, true));
 

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import dev.warren.producer.audit.AuditNote;
 import dev.warren.producer.audit.Audited;
-import dev.warren.producer.web.Expected;
+import dev.warren.producer.web.ErrorDetail;
 import dev.warren.producer.web.ObjectBody;
 import dev.warren.producer.web.Parameters;
 import dev.warren.rabbit.Broker;
@@ -50,10 +50,10 @@ final class PauseController {
   record PauseBody(
       @JsonSetter(nulls = Nulls.SKIP)
           @Size(max = LONGEST_REASON, message = "must have at most {max} characters")
-          @Expected("must be a text")
+          @ErrorDetail("must be a text")
           @Nullable String reason,
       @JsonSetter(nulls = Nulls.SKIP)
-          @Expected(Parameters.UNTIL_RULE)
+          @ErrorDetail(Parameters.UNTIL_RULE)
           @Schema(description = "when the pause ends by itself")
           @Nullable OffsetDateTime until) {}
 

@@ -86,7 +86,8 @@ public abstract class Watch<V> implements SmartLifecycle {
    * @param timeout ends the registration; null is never
    * @throws TooManyWaitersException if the limit is reached
    */
-  public Registration register(UUID id, @Nullable Duration timeout, Watcher<? super V> watcher) {
+  public Registration register(
+      UUID id, @Nullable Duration timeout, WatchListener<? super V> watcher) {
     Registration registration = new Registration(id, watcher);
     synchronized (this) {
       if (timeouts != null) {
@@ -213,13 +214,13 @@ public abstract class Watch<V> implements SmartLifecycle {
   /** One watcher of one value. Thread-safe. */
   public final class Registration {
     private final UUID id;
-    private final Watcher<? super V> watcher;
+    private final WatchListener<? super V> watcher;
     private volatile @Nullable Future<?> timeout; // set once, before the registration is published
     private @Nullable Object latest;
     private int changes;
     private boolean over;
 
-    private Registration(UUID id, Watcher<? super V> watcher) {
+    private Registration(UUID id, WatchListener<? super V> watcher) {
       this.id = id;
       this.watcher = watcher;
     }

@@ -11,7 +11,7 @@ import dev.warren.producer.store.ScheduleStore.RunOfTask;
 import dev.warren.producer.store.StoredSchedule;
 import dev.warren.producer.store.StoredSchedule.Status;
 import dev.warren.producer.web.Cursor;
-import dev.warren.producer.web.Expected;
+import dev.warren.producer.web.ErrorDetail;
 import dev.warren.producer.web.InflightBytes;
 import dev.warren.producer.web.ObjectBody;
 import dev.warren.producer.web.Parameters;
@@ -98,7 +98,7 @@ public final class ScheduleController {
   record NoteBody(
       @JsonSetter(nulls = Nulls.SKIP)
           @Size(max = LONGEST_NOTE)
-          @Expected("must be a string of at most " + LONGEST_NOTE + " characters")
+          @ErrorDetail("must be a string of at most " + LONGEST_NOTE + " characters")
           @Schema(description = "why the schedule is paused")
           @Nullable String note) {}
 

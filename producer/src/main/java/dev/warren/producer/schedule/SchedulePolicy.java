@@ -1,7 +1,7 @@
 package dev.warren.producer.schedule;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import dev.warren.producer.web.Expected;
+import dev.warren.producer.web.ErrorDetail;
 import io.swagger.v3.oas.annotations.media.Schema;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
@@ -22,17 +22,17 @@ import org.jspecify.annotations.Nullable;
  */
 public record SchedulePolicy(
     @Min(1)
-        @Expected("must be an integer from 1 to " + Integer.MAX_VALUE)
+        @ErrorDetail("must be an integer from 1 to " + Integer.MAX_VALUE)
         @Schema(description = "how many ticks fire")
         @Nullable Integer limit,
-    @Expected("must be one of none, last, all") CatchUp catchUp,
+    @ErrorDetail("must be one of none, last, all") CatchUp catchUp,
     @DurationMin(seconds = 10)
         @DurationMax(days = 366)
-        @Expected("must be a duration from 10s to 366d" + TicksBody.EXAMPLES)
+        @ErrorDetail("must be a duration from 10s to 366d" + TicksBody.EXAMPLES)
         @Schema(example = "15m")
         Duration catchUpWindow,
-    @Expected("must be one of skip, queueOne, queueAll, cancelRunning, allow") Overlap overlap,
-    @Min(1) @Max(1000) @Expected("must be an integer from 1 to 1000")
+    @ErrorDetail("must be one of skip, queueOne, queueAll, cancelRunning, allow") Overlap overlap,
+    @Min(1) @Max(1000) @ErrorDetail("must be an integer from 1 to 1000")
         @Nullable Integer pauseAfterFailures) {
 
   public SchedulePolicy {

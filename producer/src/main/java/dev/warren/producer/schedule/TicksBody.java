@@ -1,7 +1,7 @@
 package dev.warren.producer.schedule;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import dev.warren.producer.web.Expected;
+import dev.warren.producer.web.ErrorDetail;
 import io.swagger.v3.oas.annotations.media.ArraySchema;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.media.Schema.AdditionalPropertiesValue;
@@ -21,7 +21,7 @@ import tools.jackson.databind.JsonNode;
 record TicksBody(
     @NotNull
         @Size(min = 1, max = 10)
-        @Expected("must be a list of 1 to 10 of {\"cron\": …}, {\"every\": …} and {\"at\": […]}")
+        @ErrorDetail("must be a list of 1 to 10 of {\"cron\": …}, {\"every\": …} and {\"at\": […]}")
         @ArraySchema(
             arraySchema = @Schema(description = "all apply"),
             schema = @Schema(implementation = TimeBody.class))
@@ -32,7 +32,7 @@ record TicksBody(
     @Schema(description = "no tick is later") @Nullable OffsetDateTime end,
     @DurationMin
         @DurationMax(hours = 24)
-        @Expected("must be a duration from 0s to 24h" + EXAMPLES)
+        @ErrorDetail("must be a duration from 0s to 24h" + EXAMPLES)
         @Schema(example = "15m", description = "ticks fire up to so much later")
         @Nullable Duration jitter) {
 
@@ -47,14 +47,14 @@ record TicksBody(
   record CronOrAtBody(
       @Schema(maxLength = 200, example = "0 2 * * *") @Nullable String cron,
       @Size(min = 1, max = 100)
-          @Expected("must be a list of 1 to 100 timestamps")
+          @ErrorDetail("must be a list of 1 to 100 timestamps")
           @ArraySchema(schema = @Schema(implementation = OffsetDateTime.class))
           @Nullable List<JsonNode> at) {}
 
   record EveryBody(
       @DurationMin(seconds = 1)
           @DurationMax(days = 366)
-          @Expected("must be a duration from 1s to 366d" + EXAMPLES)
+          @ErrorDetail("must be a duration from 1s to 366d" + EXAMPLES)
           @Schema(example = "15m")
           @Nullable Duration every,
       @Schema(description = "one of the ticks of every") @Nullable OffsetDateTime anchor) {}
@@ -64,11 +64,11 @@ record TicksBody(
       additionalProperties = AdditionalPropertiesValue.FALSE)
   record ExceptBody(
       @Size(max = 400)
-          @Expected("must be a list of at most 400")
+          @ErrorDetail("must be a list of at most 400")
           @ArraySchema(schema = @Schema(implementation = LocalDate.class))
           List<JsonNode> dates,
       @Size(max = 10)
-          @Expected("must be a list of at most 10")
+          @ErrorDetail("must be a list of at most 10")
           @ArraySchema(schema = @Schema(implementation = String.class, maxLength = 200))
           List<JsonNode> cron) {
 

@@ -3,7 +3,7 @@ package dev.warren.producer.task;
 import dev.warren.producer.result.TaskWatch;
 import dev.warren.producer.result.TooManyWaitersException;
 import dev.warren.producer.result.Watch;
-import dev.warren.producer.result.Watcher;
+import dev.warren.producer.result.WatchListener;
 import dev.warren.producer.store.StoredTask;
 import dev.warren.producer.submit.Submitted;
 import dev.warren.rabbit.connection.Deadline;
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * The task of a caller who submits it and waits for its end in one request. The watch begins before
  * the task can run, so no read of the database is needed.
  */
-final class AwaitedTask implements Watcher<StoredTask> {
+final class AwaitedTask implements WatchListener<StoredTask> {
 
   private final TaskWatch watch;
   private final Duration wait;

@@ -1,6 +1,6 @@
 package dev.warren.producer.task;
 
-import dev.warren.producer.web.Expected;
+import dev.warren.producer.web.ErrorDetail;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.media.Schema.AdditionalPropertiesValue;
 import jakarta.validation.constraints.NotNull;
@@ -15,7 +15,7 @@ import tools.jackson.databind.JsonNode;
 public record NewTaskBody(
     @NotNull(message = "is required")
         @Pattern(regexp = NAME)
-        @Expected(NAME_RULE)
+        @ErrorDetail(NAME_RULE)
         @Schema(example = "text.word_count")
         @Nullable String task,
     @Schema(description = "positional arguments") @Nullable List<JsonNode> args,

@@ -3,7 +3,7 @@ package dev.warren.producer.task;
 import dev.warren.producer.store.DatabaseTime;
 import dev.warren.producer.store.TaskOptions;
 import dev.warren.producer.store.TaskOrigin;
-import dev.warren.producer.web.Expected;
+import dev.warren.producer.web.ErrorDetail;
 import dev.warren.producer.web.FieldErrors;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.media.Schema.AdditionalPropertiesValue;
@@ -29,12 +29,12 @@ import tools.jackson.databind.JsonNode;
 public record OptionsBody(
     @Min(0)
         @Max(YEAR)
-        @Expected("must be seconds from 0 to " + YEAR)
+        @ErrorDetail("must be seconds from 0 to " + YEAR)
         @Schema(description = "seconds that it must not start before; not together with eta")
         @Nullable BigDecimal countdown,
     @Schema(implementation = OffsetDateTime.class, description = "timestamp of the earliest start")
         @Nullable JsonNode eta,
-    @Min(0) @Max(255) @Expected("must be an integer from 0 to 255") @Nullable Integer priority,
+    @Min(0) @Max(255) @ErrorDetail("must be an integer from 0 to 255") @Nullable Integer priority,
     @Schema(
             oneOf = {BigDecimal.class, OffsetDateTime.class},
             description =
@@ -42,20 +42,20 @@ public record OptionsBody(
         @Nullable JsonNode expires,
     @DecimalMin("0.001")
         @Max(WEEK)
-        @Expected(LIMIT_RULE)
+        @ErrorDetail(LIMIT_RULE)
         @Schema(description = "seconds that one attempt may take before it is interrupted")
         @Nullable BigDecimal softTimeLimit,
     @DecimalMin("0.001")
         @Max(WEEK)
-        @Expected(LIMIT_RULE)
+        @ErrorDetail(LIMIT_RULE)
         @Schema(description = "seconds that one attempt may take")
         @Nullable BigDecimal timeLimit,
     @Min(0)
         @Max(100)
-        @Expected("must be an integer from 0 to 100")
+        @ErrorDetail("must be an integer from 0 to 100")
         @Schema(description = "how often it may fail and run again")
         @Nullable Integer maxRetries,
-    @Expected(LABELS_RULE)
+    @ErrorDetail(LABELS_RULE)
         @Schema(description = "names and values to find the task by", maxProperties = MOST_LABELS)
         @Nullable Map<String, JsonNode> labels) {
 

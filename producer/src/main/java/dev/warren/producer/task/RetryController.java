@@ -37,7 +37,7 @@ final class RetryController {
   private final InflightBytes inflight;
   private final RequestBody body;
   private final TaskLookup tasks;
-  private final RetryReader reader;
+  private final RetryBodyReader reader;
   private final Submissions submissions;
   private final SubmitAnswers answers;
 
@@ -45,7 +45,7 @@ final class RetryController {
       InflightBytes inflight,
       RequestBody body,
       TaskLookup tasks,
-      RetryReader reader,
+      RetryBodyReader reader,
       Submissions submissions,
       SubmitAnswers answers) {
     this.inflight = inflight;
@@ -63,7 +63,7 @@ final class RetryController {
       content =
           @Content(
               mediaType = MediaType.APPLICATION_JSON_VALUE,
-              schema = @Schema(implementation = RetryReader.ChangedTaskBody.class)))
+              schema = @Schema(implementation = RetryBodyReader.ChangedTaskBody.class)))
   @SubmitsWork
   @Nullable TaskView retry(
       @PathVariable String id, HttpServletRequest request, HttpServletResponse response) {

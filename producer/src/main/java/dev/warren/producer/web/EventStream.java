@@ -1,6 +1,6 @@
 package dev.warren.producer.web;
 
-import dev.warren.producer.result.Watcher;
+import dev.warren.producer.result.WatchListener;
 import java.io.IOException;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
@@ -23,7 +23,7 @@ import org.springframework.web.servlet.mvc.method.annotation.SseEmitter;
  *
  * Thread-safe; the fields are guarded by {@code this}.
  */
-final class EventStream<V> implements Watcher<V> {
+final class EventStream<V> implements WatchListener<V> {
 
   private static final Logger log = LoggerFactory.getLogger(EventStream.class);
 

@@ -3,7 +3,7 @@ package dev.warren.producer.web;
 import dev.warren.producer.FailPoint;
 import dev.warren.producer.result.TooManyWaitersException;
 import dev.warren.producer.result.Watch;
-import dev.warren.producer.result.Watcher;
+import dev.warren.producer.result.WatchListener;
 import jakarta.servlet.http.HttpServletRequest;
 import java.time.Duration;
 import java.util.UUID;
@@ -90,7 +90,7 @@ public final class LongPolls<V, A> {
   }
 
   /** One waiting call. When its time is over it answers with the latest known value. */
-  private final class Poll implements Watcher<V> {
+  private final class Poll implements WatchListener<V> {
 
     private final DeferredResult<ResponseEntity<A>> answer;
     private @Nullable V latest; // guarded by this, as over

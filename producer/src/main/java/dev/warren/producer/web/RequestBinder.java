@@ -57,7 +57,7 @@ public final class RequestBinder {
 
   private static final String OBJECT = "must be an object";
 
-  /** The error texts of components without {@link Expected}. */
+  /** The error texts of components without {@link ErrorDetail}. */
   private static final Map<Class<?>, String> EXPECTED =
       Map.of(
           String.class, "must be a string",
@@ -194,7 +194,7 @@ public final class RequestBinder {
 
     static Member of(RecordComponent component) {
       Method accessor = component.getAccessor();
-      Expected expected = component.getAnnotation(Expected.class);
+      ErrorDetail expected = component.getAnnotation(ErrorDetail.class);
       JsonSetter setter = accessor.getAnnotation(JsonSetter.class);
       return new Member(
           component.getDeclaringRecord(),

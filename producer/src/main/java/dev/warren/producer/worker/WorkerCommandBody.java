@@ -1,6 +1,6 @@
 package dev.warren.producer.worker;
 
-import dev.warren.producer.web.Expected;
+import dev.warren.producer.web.ErrorDetail;
 import io.swagger.v3.oas.annotations.media.Schema;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Pattern;
@@ -13,7 +13,7 @@ import tools.jackson.databind.JsonNode;
 record WorkerCommandBody(
     @NotNull
         @Pattern(regexp = COMMANDS)
-        @Expected(
+        @ErrorDetail(
             "must be one of add_consumer, cancel_consumer, pool_grow, pool_shrink, rate_limit,"
                 + " shutdown, time_limit")
         String command,

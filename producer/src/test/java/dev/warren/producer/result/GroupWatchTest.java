@@ -67,7 +67,7 @@ class GroupWatchTest {
     watch.register(
         group,
         null,
-        new Watcher<TaskGroup>() {
+        new WatchListener<TaskGroup>() {
           @Override
           public void onChange(TaskGroup value, boolean isLast) {
             calls.add(isLast ? "finished" : "running");

@@ -37,7 +37,7 @@ class TaskWatchTest {
     taskWatch.register(
         queued.id(),
         null,
-        new Watcher<StoredTask>() {
+        new WatchListener<StoredTask>() {
           @Override
           public void onChange(StoredTask task, boolean isLast) {
             Progress progress = task.progress();

@@ -253,8 +253,8 @@ class WatchTest {
     return new Value(ID, text);
   }
 
-  private Watcher<Value> watcher(String name) {
-    return new Watcher<>() {
+  private WatchListener<Value> watcher(String name) {
+    return new WatchListener<>() {
       @Override
       public void onChange(Value value, boolean isLast) {
         calls.add(name + " " + (isLast ? "!" : value.text()));
@@ -267,8 +267,8 @@ class WatchTest {
     };
   }
 
-  private static Watcher<Value> watcher(Consumer<Value> onChange) {
-    return new Watcher<>() {
+  private static WatchListener<Value> watcher(Consumer<Value> onChange) {
+    return new WatchListener<>() {
       @Override
       public void onChange(Value value, boolean isLast) {
         onChange.accept(value);

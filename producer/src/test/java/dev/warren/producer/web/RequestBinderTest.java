@@ -23,12 +23,12 @@ class RequestBinderTest {
   private record Order(
       @NotNull(message = "is required") @Size(max = 3, message = "is too long")
           @Nullable String name,
-      @Min(1) @Expected("must be a count") @Nullable Integer count,
+      @Min(1) @ErrorDetail("must be a count") @Nullable Integer count,
       boolean urgent,
       @Nullable Address address,
       @Nullable List<JsonNode> items,
       @JsonSetter(nulls = Nulls.SKIP) @Nullable OffsetDateTime until,
-      @Expected("must be a number") @Nullable BigDecimal price) {}
+      @ErrorDetail("must be a number") @Nullable BigDecimal price) {}
 
   private record Address(@Nullable String city, @Nullable JsonNode extra) {}
 

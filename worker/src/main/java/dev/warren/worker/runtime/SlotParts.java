@@ -9,7 +9,7 @@ import dev.warren.worker.slot.MaxTasks;
 import dev.warren.worker.slot.Revocations;
 import dev.warren.worker.slot.SlotPool;
 import dev.warren.worker.slot.SlotThreads;
-import dev.warren.worker.slot.TaskReports;
+import dev.warren.worker.slot.TaskReporter;
 import dev.warren.worker.slot.TaskRunner;
 import java.util.concurrent.ThreadFactory;
 
@@ -49,7 +49,7 @@ record SlotParts(
             revocations,
             settle.chords(),
             settle.settlement(),
-            new TaskReports(settle.replies(), events, executor, context.telemetry()),
+            new TaskReporter(settle.replies(), events, executor, context.telemetry()),
             new MaxTasks(context.properties().maxTasks(), beforeLast),
             threads,
             context.clock());

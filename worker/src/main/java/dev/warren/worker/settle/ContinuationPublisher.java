@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>U3: follow-up tasks for this worker's own queues go ahead of new tasks, and are not subject
  *       to the queue's bound. A full queue must not keep its own tasks from ending.
  *   <li>U4: follow-up tasks for another queue never wait in this worker for room (see {@link
- *       Overflow}).
+ *       ContinuationOverflow}).
  * </ul>
  */
 final class ContinuationPublisher {
@@ -33,7 +33,7 @@ final class ContinuationPublisher {
   private final Replies replies;
   private final Set<String> ownQueues;
   private final SharedQueues shared;
-  private final Overflow overflow;
+  private final ContinuationOverflow overflow;
   private final ScheduledExecutorService timer;
 
   ContinuationPublisher(
@@ -41,7 +41,7 @@ final class ContinuationPublisher {
       Replies replies,
       Set<String> ownQueues,
       SharedQueues shared,
-      Overflow overflow,
+      ContinuationOverflow overflow,
       ScheduledExecutorService timer) {
     this.broker = broker;
     this.replies = replies;
@@ -65,7 +65,7 @@ final class ContinuationPublisher {
     return sendToOthers(
         delivery,
         task,
-        new Overflow.Message(queue, AmqpMessages.properties(message), message.body()));
+        new ContinuationOverflow.Message(queue, AmqpMessages.properties(message), message.body()));
   }
 
   /**
@@ -84,7 +84,7 @@ final class ContinuationPublisher {
    * silent task for lost.
    */
   CompletableFuture<Void> sendToOthers(
-      Delivery delivery, @Nullable TaskMessage task, Overflow.Message message) {
+      Delivery delivery, @Nullable TaskMessage task, ContinuationOverflow.Message message) {
     AtomicReference<@Nullable Instant> until = new AtomicReference<>();
     return RetryingRepublish.to(
             message.target(),

@@ -43,7 +43,7 @@ public final class Continuations {
   private final Replies replies;
   private final Clock clock;
   private final WarrenTelemetry telemetry;
-  private final Overflow overflow;
+  private final ContinuationOverflow overflow;
   private final ContinuationPublisher publisher;
   private final CeleryChordQueues chordQueues;
   private final boolean inheritsPriority;
@@ -67,7 +67,7 @@ public final class Continuations {
     this.replies = replies;
     this.clock = broker.clock();
     this.telemetry = telemetry;
-    this.overflow = new Overflow(broker, clock);
+    this.overflow = new ContinuationOverflow(broker, clock);
     this.publisher = new ContinuationPublisher(broker, replies, ownQueues, shared, overflow, timer);
     this.chordQueues = new CeleryChordQueues(broker);
   }
@@ -209,8 +209,8 @@ public final class Continuations {
    * @param target the target queue
    */
   CompletableFuture<Void> forward(Delivery delivery, @Nullable TaskMessage task, String target) {
-    Overflow.Message message =
-        new Overflow.Message(target, delivery.properties(), delivery.message().body());
+    ContinuationOverflow.Message message =
+        new ContinuationOverflow.Message(target, delivery.properties(), delivery.message().body());
     CompletableFuture<Void> sent = publisher.sendToOthers(delivery, task, message);
     return task == null
         ? sent

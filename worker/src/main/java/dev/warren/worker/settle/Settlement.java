@@ -173,7 +173,7 @@ public final class Settlement {
    * dead-lettered, and its caller gets a failure.
    */
   public void forward(Delivery delivery) {
-    String target = Objects.requireNonNull(Overflow.target(delivery));
+    String target = Objects.requireNonNull(ContinuationOverflow.target(delivery));
     TaskMessage task = wire.readTask(delivery.message()).value();
     if (continuations.mayWait(delivery)) {
       delivery.willComeAgain();
@@ -181,12 +181,13 @@ public final class Settlement {
       return;
     }
     String detail =
-        "its queue '%s' had no room for it in %s".formatted(OneLine.of(target), Overflow.LONGEST);
+        "its queue '%s' had no room for it in %s"
+            .formatted(OneLine.of(target), ContinuationOverflow.LONGEST);
     log.warn("dead-lettering a task: {}", detail);
     delivery.ackAfter(
         // An operator who requeues the message restarts its timeout.
         deadLetters
-            .publish(delivery, "queue-full", detail, Map.of(Overflow.UNTIL, ""))
+            .publish(delivery, "queue-full", detail, Map.of(ContinuationOverflow.UNTIL, ""))
             .thenCompose(
                 kept ->
                     task == null

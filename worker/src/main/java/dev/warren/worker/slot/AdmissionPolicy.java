@@ -4,9 +4,9 @@ import dev.warren.wire.TaskMessage;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.codec.Decoded;
 import dev.warren.worker.execute.Outcome;
+import dev.warren.worker.settle.ContinuationOverflow;
 import dev.warren.worker.settle.Delivery;
 import dev.warren.worker.settle.DeliveryHistory;
-import dev.warren.worker.settle.Overflow;
 import java.time.Clock;
 import java.time.Instant;
 
@@ -63,7 +63,7 @@ public final class AdmissionPolicy {
     if (lostAttempts.mustWait(delivery)) { // A4
       return AdmissionDecision.of(AdmissionDecision.Kind.WAIT);
     }
-    if (Overflow.target(delivery) != null) { // A5
+    if (ContinuationOverflow.target(delivery) != null) { // A5
       return AdmissionDecision.of(AdmissionDecision.Kind.FORWARD);
     }
     Decoded<TaskMessage> decoded = wire.readTask(delivery.message());

@@ -39,7 +39,7 @@ public final class TaskRunner {
   private final Revocations revocations;
   private final Chords chords;
   private final Settlement settlement;
-  private final TaskReports reports;
+  private final TaskReporter reports;
   private final MaxTasks limit;
   private final SlotThreads threads;
   private final Clock clock;
@@ -51,7 +51,7 @@ public final class TaskRunner {
       Revocations revocations,
       Chords chords,
       Settlement settlement,
-      TaskReports reports,
+      TaskReporter reports,
       MaxTasks limit,
       SlotThreads threads,
       Clock clock) {
@@ -149,7 +149,7 @@ public final class TaskRunner {
     AtomicBoolean settled = new AtomicBoolean();
     Consumer<Outcome> settle =
         outcome -> {
-          TaskReports.ended(attempt, outcome);
+          TaskReporter.ended(attempt, outcome);
           settlement.settle(delivery, task, outcome, startedAt);
         };
     Outcome outcome = execute(delivery, task, startedAt, settled, settle);

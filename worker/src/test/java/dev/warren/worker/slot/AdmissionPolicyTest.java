@@ -9,8 +9,8 @@ import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.connection.Threads;
 import dev.warren.wire.WireFormat;
 import dev.warren.worker.execute.Outcome;
+import dev.warren.worker.settle.ContinuationOverflow;
 import dev.warren.worker.settle.Delivery;
-import dev.warren.worker.settle.Overflow;
 import dev.warren.worker.settle.Republisher;
 import dev.warren.worker.settle.SharedQueues;
 import dev.warren.worker.settle.TestDeliveries;
@@ -110,7 +110,7 @@ class AdmissionPolicyTest {
   private Delivery closing(Set<Gate> gates) {
     Map<String, Object> headers = gates.contains(Gate.A2_DEAD_LETTERED) ? dead("rejected") : task();
     if (gates.contains(Gate.A5_ON_ITS_WAY)) {
-      headers.put(Overflow.TARGET, "other");
+      headers.put(ContinuationOverflow.TARGET, "other");
     }
     if (gates.contains(Gate.A7_EXPIRED)) {
       headers.put("expires", NOW.minusSeconds(1).toString());

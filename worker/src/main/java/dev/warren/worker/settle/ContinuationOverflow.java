@@ -35,7 +35,7 @@ import org.slf4j.LoggerFactory;
  *       {@link #LONGEST} the task goes to the dead-letter queue, and its caller gets a failure.
  * </ul>
  */
-public final class Overflow {
+public final class ContinuationOverflow {
 
   /** How long a task waits for room in a queue of other workers. */
   static final Duration LONGEST = Duration.ofHours(1);
@@ -49,7 +49,7 @@ public final class Overflow {
   /** Header that counts how often the target queue was full. */
   private static final String TIMES = "warren_forward_times";
 
-  private static final Logger log = LoggerFactory.getLogger(Overflow.class);
+  private static final Logger log = LoggerFactory.getLogger(ContinuationOverflow.class);
 
   private static final Backoff BACKOFF = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(32));
 
@@ -57,7 +57,7 @@ public final class Overflow {
   private final Clock clock;
   private final OncePerMinute fullQueues = new OncePerMinute();
 
-  Overflow(Broker broker, Clock clock) {
+  ContinuationOverflow(Broker broker, Clock clock) {
     this.broker = broker;
     this.clock = clock;
   }

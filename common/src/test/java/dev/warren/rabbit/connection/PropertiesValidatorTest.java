@@ -18,7 +18,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /** What is said of a message's properties without reading or writing them is so. */
-class PropertiesWalkTest {
+class PropertiesValidatorTest {
 
   private static final int MESSAGES = 2_500;
   private static final int MUTANTS = 20;
@@ -64,8 +64,8 @@ class PropertiesWalkTest {
     TaskMessage task = TaskMessage.of("id", "t", List.of(), Map.of()).replyingTo("q");
     BasicProperties properties = AmqpMessages.properties(wire.writeTask(task));
 
-    assertThat(PropertiesWalk.makeReadable(frame(properties))).isTrue();
-    assertThat(PropertiesWalk.makeReadable(frame(new BasicProperties()))).isTrue();
+    assertThat(PropertiesValidator.makeReadable(frame(properties))).isTrue();
+    assertThat(PropertiesValidator.makeReadable(frame(new BasicProperties()))).isTrue();
     assertThat(AmqpMessages.surelyFits(properties, SMALL)).isTrue();
   }
 
@@ -77,7 +77,7 @@ class PropertiesWalkTest {
     }
     BasicProperties properties = new BasicProperties.Builder().headers(headers).build();
 
-    assertThat(PropertiesWalk.makeReadable(frame(properties))).isFalse();
+    assertThat(PropertiesValidator.makeReadable(frame(properties))).isFalse();
   }
 
   @Test
@@ -112,7 +112,7 @@ class PropertiesWalkTest {
 
   /** Whether the walk was sure; fails if it was and ought not to have been. */
   private static boolean isRightOf(byte[] frame) throws IOException {
-    boolean sure = PropertiesWalk.makeReadable(frame);
+    boolean sure = PropertiesValidator.makeReadable(frame);
     if (sure) {
       AMQImpl.readContentHeaderFrom(new DataInputStream(new ByteArrayInputStream(frame)));
     }

@@ -22,14 +22,14 @@ import java.util.Locale;
  * Reports the progress of tasks: to callers by replies, to monitors by events, to tracing systems
  * by spans. Thread-safe; never blocks.
  */
-public final class TaskReports {
+public final class TaskReporter {
 
   private final Replies replies;
   private final TaskEvents events;
   private final TaskExecutor executor;
   private final WarrenTelemetry telemetry;
 
-  public TaskReports(
+  public TaskReporter(
       Replies replies, TaskEvents events, TaskExecutor executor, WarrenTelemetry telemetry) {
     this.replies = replies;
     this.events = events;

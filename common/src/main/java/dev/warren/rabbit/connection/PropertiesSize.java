@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * Computes the largest possible size of a message's properties on the wire, without writing them.
  * Values of unknown types have no bound, and neither have values that the client could refuse.
  */
-final class PropertiesBound {
+final class PropertiesSize {
 
   /** Means that there is no bound. More than any limit, but sums of it do not overflow. */
   private static final long NONE = 1L << 40;
@@ -27,7 +27,7 @@ final class PropertiesBound {
   private static final int TYPE = 1;
   private static final int DEEPEST = 8;
 
-  private PropertiesBound() {}
+  private PropertiesSize() {}
 
   /** The largest possible number of bytes; a very large number if there is no bound. */
   static long of(BasicProperties properties) {

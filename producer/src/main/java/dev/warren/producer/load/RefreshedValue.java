@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>F3: Reads take a tenth of the time at most, so that a slow source is not overloaded.
  * </ul>
  */
-public final class Refreshed<T> implements AutoCloseable {
+public final class RefreshedValue<T> implements AutoCloseable {
 
   private static final Duration FRESH = Duration.ofSeconds(2);
   private static final Duration TIMEOUT = Duration.ofMillis(1_800);
@@ -39,7 +39,7 @@ public final class Refreshed<T> implements AutoCloseable {
   /**
    * @param late the exception for callers if the source does not answer in time
    */
-  public Refreshed(Supplier<T> source, Function<TimeoutException, RuntimeException> late) {
+  public RefreshedValue(Supplier<T> source, Function<TimeoutException, RuntimeException> late) {
     this.source = source;
     this.late = late;
     this.thread = Executors.newSingleThreadExecutor(Threads.named("warren-load"));

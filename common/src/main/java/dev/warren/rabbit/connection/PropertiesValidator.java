@@ -5,7 +5,7 @@ import java.io.IOException;
 
 /**
  * Reads the bytes of a message's properties without creating objects, and decides whether the AMQP
- * client can certainly read them. The walk may be wrong in one way only. It may be unsure of
+ * client can certainly read them. The validator may be wrong in one way only. It may be unsure of
  * readable properties, because they are nested deep or have bytes to spare.
  *
  * <p>AMQP 0-9-1 and RabbitMQ name two types of integers differently. The AMQP client knows only
@@ -13,7 +13,7 @@ import java.io.IOException;
  *
  * @see <a href="https://www.rabbitmq.com/amqp-0-9-1-errata#section_3">RabbitMQ's field types</a>
  */
-final class PropertiesWalk {
+final class PropertiesValidator {
 
   private static final int BASIC = 60;
   private static final int FLAGS_AT = 12;
@@ -36,7 +36,7 @@ final class PropertiesWalk {
 
   private final byte[] bytes;
 
-  private PropertiesWalk(byte[] bytes) {
+  private PropertiesValidator(byte[] bytes) {
     this.bytes = bytes;
   }
 
@@ -46,7 +46,7 @@ final class PropertiesWalk {
    * @param payload the frame's payload; the names of types in it are changed
    */
   static boolean makeReadable(byte[] payload) {
-    return payload.length >= VALUES_AT && new PropertiesWalk(payload).isReadable();
+    return payload.length >= VALUES_AT && new PropertiesValidator(payload).isReadable();
   }
 
   /**
@@ -54,7 +54,7 @@ final class PropertiesWalk {
    * begins with its length, so that nothing in the table has to be understood.
    */
   static byte[] withoutHeaders(byte[] payload) throws IOException {
-    PropertiesWalk walk = new PropertiesWalk(payload);
+    PropertiesValidator walk = new PropertiesValidator(payload);
     int flags = payload.length < VALUES_AT ? 0 : walk.unsignedShort(FLAGS_AT);
     int from = VALUES_AT;
     for (int flag = HIGHEST; flag > HEADERS && from != UNSURE; flag >>= 1) {

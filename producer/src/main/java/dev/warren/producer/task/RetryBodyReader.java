@@ -22,14 +22,15 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Reads how a finished task is to run again. Thread-safe. */
 @Component
-final class RetryReader {
+final class RetryBodyReader {
 
   private final TaskReader reader;
   private final SubmissionStore store;
   private final ReadLimiter readLimiter;
   private final JsonMapper json;
 
-  RetryReader(TaskReader reader, SubmissionStore store, ReadLimiter readLimiter, JsonMapper json) {
+  RetryBodyReader(
+      TaskReader reader, SubmissionStore store, ReadLimiter readLimiter, JsonMapper json) {
     this.reader = reader;
     this.store = store;
     this.readLimiter = readLimiter;

@@ -30,9 +30,9 @@ import org.slf4j.LoggerFactory;
  * level, to the {@code .due} of its queue, or back to the broker. {@link DelayMover} states the
  * rules D1 to D5. Thread-safe; never waits for the broker.
  */
-final class DelayForwarder {
+final class DelayedMessageRouter {
 
-  private static final Logger log = LoggerFactory.getLogger(DelayForwarder.class);
+  private static final Logger log = LoggerFactory.getLogger(DelayedMessageRouter.class);
 
   /** A message that is due within this time stays in its level. */
   private static final long LAST_MILLIS = 2_000;
@@ -53,7 +53,7 @@ final class DelayForwarder {
   private volatile boolean stopping;
 
   /** For the other parameters see {@link DelayMover}. */
-  DelayForwarder(
+  DelayedMessageRouter(
       DelayedMessages held,
       Broker broker,
       Clock clock,

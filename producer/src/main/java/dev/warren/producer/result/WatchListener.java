@@ -5,7 +5,7 @@ package dev.warren.producer.result;
  *
  * @param <V> the watched values
  */
-public interface Watcher<V> {
+public interface WatchListener<V> {
   /**
    * The value has changed.
    *
