@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /** A {@link LoadClient}, or a program that understands the same lines, in another process. */
 final class RemoteClient implements AutoCloseable {
@@ -67,10 +68,14 @@ final class RemoteClient implements AutoCloseable {
 
   /** Measures; blocks until it is done. */
   Round round(String queue, int size, Duration time) throws IOException {
-    OutputStream orders = process.getOutputStream();
-    orders.write(
-        "%s %d %d%n".formatted(queue, size, time.toMillis()).getBytes(StandardCharsets.UTF_8));
-    orders.flush();
+    try {
+      OutputStream orders = process.getOutputStream();
+      orders.write(
+          "%s %d %d%n".formatted(queue, size, time.toMillis()).getBytes(StandardCharsets.UTF_8));
+      orders.flush();
+    } catch (IOException e) {
+      throw ended(e);
+    }
     for (String line = answers.readLine(); line != null; line = answers.readLine()) {
       String[] words = line.split(" ");
       if (words[0].equals(RESULT)) {
@@ -82,7 +87,11 @@ final class RemoteClient implements AutoCloseable {
             Long.parseLong(words[5]));
       }
     }
-    throw new IllegalStateException("a client has ended; see " + log);
+    throw ended(null);
+  }
+
+  private IllegalStateException ended(@Nullable IOException cause) {
+    return new IllegalStateException("a client has ended; see " + log, cause);
   }
 
   ProcessHandle process() {
