@@ -16,6 +16,7 @@ import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.time.Duration;
@@ -71,6 +72,10 @@ final class SubmitController {
               mediaType = MediaType.APPLICATION_JSON_VALUE,
               schema = @Schema(implementation = NewTaskBody.class)))
   @SubmitsWork
+  @ApiResponse(
+      responseCode = "200",
+      description = "It has finished within the wait",
+      useReturnTypeSchema = true)
   @Nullable TaskView submit(
       @Parameter(
               description =

@@ -133,6 +133,18 @@ class OpenApiTest {
   }
 
   @Test
+  void anOperationThatCanWaitDeclaresItsFinishedAnswer() throws Exception {
+    assertThat(operations())
+        .filteredOn(one -> one.node.path("parameters").findValuesAsString("name").contains("wait"))
+        .isNotEmpty()
+        .allSatisfy(
+            one ->
+                assertThat(one.node.at("/responses/200/content/application~1json/schema"))
+                    .as("200 of %s", one)
+                    .isNotEmpty());
+  }
+
+  @Test
   void eachOperationTellsItsProblemsAndTheirForm() throws Exception {
     for (Operation operation : operations()) {
       JsonNode responses = operation.node.path("responses");
