@@ -3,6 +3,7 @@ package dev.warren.rabbit.connection;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -38,6 +39,15 @@ public final class Threads {
     scheduler.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
     scheduler.setRemoveOnCancelPolicy(true);
     return scheduler;
+  }
+
+  /** Runs a job after some milliseconds, unless the timer is shut down. Never blocks. */
+  public static void later(ScheduledExecutorService timer, long millis, Runnable job) {
+    try {
+      timer.schedule(job, millis, TimeUnit.MILLISECONDS);
+    } catch (RejectedExecutionException e) {
+      log.debug("A timer is shut down; its job does not run");
+    }
   }
 
   /** A job that logs everything that it throws, so that the thread that runs it survives. */

@@ -1,6 +1,8 @@
 package dev.warren.rabbit.publish;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
+import dev.warren.rabbit.connection.Backoff;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -34,6 +36,7 @@ public final class DelayHeaders {
   static final String AT_LEAST = "warren_delay_at_least";
 
   private static final long CLOCKS_DIFFER_MILLIS = 1_000;
+  private static final Duration FIRST_STAY = Duration.ofSeconds(1);
   private static final int MOST_DOUBLINGS = 6;
 
   private DelayHeaders() {}
@@ -52,7 +55,8 @@ public final class DelayHeaders {
     headers.put(LEAVES, DelayLevels.leaves(level, now, now + millis));
     long early = timesEarly(properties, now);
     headers.put(EARLY, early);
-    headers.put(AT_LEAST, early == 0 ? 0L : Math.min(millis, 500L << early));
+    headers.put(
+        AT_LEAST, new Backoff(FIRST_STAY, Duration.ofMillis(millis)).after(early).toMillis());
     return withHeaders(properties, headers);
   }
 

@@ -35,7 +35,16 @@ public final class HostFacts {
 
   /** The resident memory of this process in bytes; null on systems without {@code /proc}. */
   public static @Nullable Long residentBytes() {
-    try (Stream<String> lines = Files.lines(STATUS)) {
+    return residentBytes(STATUS);
+  }
+
+  /** The resident memory of another process in bytes; null if it cannot be read. */
+  public static @Nullable Long residentBytes(long pid) {
+    return residentBytes(Path.of("/proc/" + pid + "/status"));
+  }
+
+  private static @Nullable Long residentBytes(Path status) {
+    try (Stream<String> lines = Files.lines(status)) {
       return lines
           .filter(line -> line.startsWith("VmRSS:"))
           .map(line -> Long.parseLong(line.replaceAll("[^0-9]", "")) * KILOBYTE)

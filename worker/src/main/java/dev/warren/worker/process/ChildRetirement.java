@@ -1,17 +1,12 @@
 package dev.warren.worker.process;
 
 import dev.warren.rabbit.connection.Deadline;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import dev.warren.rabbit.connection.Threads;
+import dev.warren.worker.event.HostFacts;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Decides when a child has reached a limit of tasks, age or memory, and ends children. Thread-safe.
@@ -19,7 +14,6 @@ import org.slf4j.LoggerFactory;
 final class ChildRetirement {
 
   private static final Duration END_LIMIT = Duration.ofSeconds(5);
-  private static final Logger log = LoggerFactory.getLogger(ChildRetirement.class);
 
   private final ChildSettings settings;
   private final ScheduledExecutorService timer;
@@ -41,8 +35,8 @@ final class ChildRetirement {
       return "it is older than " + settings.maxAge();
     }
     if (settings.maxMemory() != null) {
-      long resident = residentBytes(child.pid());
-      if (resident > settings.maxMemory()) {
+      Long resident = HostFacts.residentBytes(child.pid());
+      if (resident != null && resident > settings.maxMemory()) {
         return "it has %d MB of memory, more than %d"
             .formatted(resident >> 20, settings.maxMemory() >> 20);
       }
@@ -54,29 +48,10 @@ final class ChildRetirement {
     return settings.maxAge() != null && child.age().compareTo(settings.maxAge()) >= 0;
   }
 
-  /** The resident memory of a process; 0 if unknown. */
-  private static long residentBytes(long pid) {
-    try {
-      for (String line : Files.readAllLines(Path.of("/proc/" + pid + "/status"))) {
-        if (line.startsWith("VmRSS:")) {
-          return Long.parseLong(line.replaceAll("\\D", "")) << 10;
-        }
-      }
-    } catch (IOException e) {
-      log.debug("Failed to read the memory of process {}", pid, e);
-    }
-    return 0;
-  }
-
   /** Ends an idle child gracefully, and kills it after a timeout. */
   void retire(Child child) {
     child.end();
-    try {
-      timer.schedule(
-          () -> child.kill("it did not end in time"), END_LIMIT.toMillis(), TimeUnit.MILLISECONDS);
-    } catch (RejectedExecutionException e) {
-      log.debug("the worker has stopped");
-    }
+    Threads.later(timer, END_LIMIT.toMillis(), () -> child.kill("it did not end in time"));
   }
 
   /**

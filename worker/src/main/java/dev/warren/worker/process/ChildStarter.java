@@ -1,19 +1,14 @@
 package dev.warren.worker.process;
 
+import dev.warren.rabbit.connection.Threads;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Starts children in the background, and kills a child that is not ready in time. Thread-safe. */
 final class ChildStarter {
-
-  private static final Logger log = LoggerFactory.getLogger(ChildStarter.class);
 
   /** Starts a child. */
   @FunctionalInterface
@@ -40,7 +35,7 @@ final class ChildStarter {
    * shut down. Never blocks.
    */
   void startIn(long millis, Consumer<Child> onReady, Consumer<ChildStartException> onFailure) {
-    later(() -> start(onReady, onFailure), millis);
+    Threads.later(timer, millis, () -> start(onReady, onFailure));
   }
 
   private void start(Consumer<Child> onReady, Consumer<ChildStartException> onFailure) {
@@ -51,13 +46,14 @@ final class ChildStarter {
       onFailure.accept(new ChildStartException("a child could not be started: " + e.getMessage()));
       return;
     }
-    later(
+    Threads.later(
+        timer,
+        timeout.toMillis(),
         () -> {
           if (!child.ready().isDone()) {
             child.kill("it did not take tasks within " + timeout);
           }
-        },
-        timeout.toMillis());
+        });
     child
         .ready()
         .whenComplete(
@@ -75,13 +71,5 @@ final class ChildStarter {
     return cause instanceof ChildStartException start
         ? start
         : new ChildStartException(String.valueOf((cause == null ? failure : cause).getMessage()));
-  }
-
-  private void later(Runnable work, long millis) {
-    try {
-      timer.schedule(work, millis, TimeUnit.MILLISECONDS);
-    } catch (RejectedExecutionException e) {
-      log.debug("the worker has stopped");
-    }
   }
 }
