@@ -75,17 +75,17 @@ public final class ControlSender implements AutoCloseable {
    * revoke any number of tasks one by one.
    */
   public void revoke(Collection<String> ids) {
-    int untold;
+    int unsent;
     int messages;
     synchronized (revoked) {
       int room = MOST_REVOKED - revoked.size();
-      untold = Math.max(0, ids.size() - room);
+      unsent = Math.max(0, ids.size() - room);
       ids.stream().limit(room).forEach(revoked::add);
       messages = (revoked.size() + BATCH - 1) / BATCH - waiting;
       waiting += messages;
     }
-    if (untold > 0) {
-      logUntold(untold, MOST_REVOKED + " wait for the broker already");
+    if (unsent > 0) {
+      logUnsent(unsent, MOST_REVOKED + " wait for the broker already");
     }
     for (int i = 0; i < messages; i++) {
       publishRevoked(new ArrayList<>(), 1);
@@ -122,7 +122,7 @@ public final class ControlSender implements AutoCloseable {
   /** Publishes the ids again after a pause, because the broker may be unavailable for a while. */
   private void again(List<String> batch, int attempt, Throwable failure) {
     if (attempt >= ATTEMPTS || closed || awaitingRetry.get() >= MOST_REVOKED) {
-      logUntold(batch.size(), failure.toString());
+      logUnsent(batch.size(), failure.toString());
       return;
     }
     awaitingRetry.addAndGet(batch.size());
@@ -181,7 +181,7 @@ public final class ControlSender implements AutoCloseable {
     return ControlRequest.toAll("revoke", arguments, null);
   }
 
-  private static void logUntold(int tasks, String why) {
+  private static void logUnsent(int tasks, String why) {
     log.warn("failed to notify workers of {} revoked tasks: {}", tasks, why);
   }
 

@@ -101,7 +101,7 @@ final class LostTaskSearch {
     silent = tasks.stream().filter(task -> !mayBeDelayed(now, task, levels)).toList();
     before = counts;
     forgetAllBut(silent);
-    if (counts == null || tellsNothing(counts)) {
+    if (counts == null || isInconclusive(counts)) {
       forgetMisses();
       return List.of();
     }
@@ -119,7 +119,7 @@ final class LostTaskSearch {
   }
 
   /** Whether tasks may wait where no question finds them. */
-  private static boolean tellsNothing(QueueCounts counts) {
+  private static boolean isInconclusive(QueueCounts counts) {
     return counts.delayed() > 0 || (counts.ready() > 0 && counts.consumers() == 0);
   }
 
@@ -175,7 +175,7 @@ final class LostTaskSearch {
    */
   synchronized @Nullable String probe(long now) {
     QueueCounts counts = before;
-    if (counts == null || tellsNothing(counts) || counts.ready() == 0) {
+    if (counts == null || isInconclusive(counts) || counts.ready() == 0) {
       return null;
     }
     if (asked(now).allMatch(this::isGone)) {
@@ -263,7 +263,7 @@ final class LostTaskSearch {
     return answers.heard()
         && counts != null
         && after != null
-        && !tellsNothing(after)
+        && !isInconclusive(after)
         && answers.consumers() >= Math.max(counts.consumers(), after.consumers());
   }
 

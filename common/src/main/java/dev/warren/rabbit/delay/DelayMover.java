@@ -88,7 +88,7 @@ public final class DelayMover implements AutoCloseable {
   private final ScheduledExecutorService upkeep = Threads.scheduler("warren-delays-upkeep");
 
   private final DelayedMessages messages = new DelayedMessages();
-  private final DelayedMessageRouter forwarder;
+  private final DelayedMessageRouter router;
   private volatile @Nullable Channel channel; // written by upkeep
   private volatile boolean stopping;
   private final AtomicBoolean closed = new AtomicBoolean();
@@ -114,7 +114,7 @@ public final class DelayMover implements AutoCloseable {
       Predicate<String> isRevoked,
       Consumer<String> released) {
     this.broker = broker;
-    this.forwarder =
+    this.router =
         new DelayedMessageRouter(messages, broker, clock, longestHold, isRevoked, released, timer);
   }
 
@@ -144,7 +144,7 @@ public final class DelayMover implements AutoCloseable {
 
   /** Sends the messages of revoked tasks on at once. */
   public void revoked(Collection<String> ids) {
-    forwarder.revoked(ids);
+    router.revoked(ids);
   }
 
   /**
@@ -157,7 +157,7 @@ public final class DelayMover implements AutoCloseable {
       return;
     }
     stopping = true;
-    forwarder.stop();
+    router.stop();
     broker.delays().onDeclared(null);
     broker.consuming().forget(opener);
     Deadline deadline = Deadline.in(STOP_TIMEOUT);
@@ -258,7 +258,7 @@ public final class DelayMover implements AutoCloseable {
     @Override
     public void handleDelivery(
         String consumerTag, Envelope envelope, BasicProperties properties, byte[] body) {
-      forwarder.arrived(getChannel(), level, envelope.getDeliveryTag(), properties, body);
+      router.arrived(getChannel(), level, envelope.getDeliveryTag(), properties, body);
     }
 
     /** A level was deleted, or its node is gone: all of them are opened again. */

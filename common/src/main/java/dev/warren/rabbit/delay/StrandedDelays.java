@@ -54,12 +54,12 @@ final class StrandedDelays {
     if (QueueInspection.ready(connection, DelayQueues.DEAD) == 0) {
       return;
     }
-    Channel check = Channels.open(connection, fresh -> {});
+    Channel channel = Channels.open(connection, fresh -> {});
     int sent = 0;
     try {
-      sent = sendOn(check);
+      sent = sendOn(channel);
     } finally {
-      Channels.abortQuietly(check);
+      Channels.abortQuietly(channel);
     }
     if (sent > 0) {
       log.info(
@@ -67,11 +67,11 @@ final class StrandedDelays {
     }
   }
 
-  private int sendOn(Channel check) throws IOException, InterruptedException {
+  private int sendOn(Channel channel) throws IOException, InterruptedException {
     Set<String> missing = new HashSet<>();
     int sent = 0;
     for (int i = 0; i < MOST && !stopping.getAsBoolean(); i++) {
-      GetResponse next = check.basicGet(DelayQueues.DEAD, false);
+      GetResponse next = channel.basicGet(DelayQueues.DEAD, false);
       if (next == null) {
         break;
       }
@@ -80,7 +80,7 @@ final class StrandedDelays {
         continue;
       }
       if (publish(next, queue)) {
-        check.basicAck(next.getEnvelope().getDeliveryTag(), false);
+        channel.basicAck(next.getEnvelope().getDeliveryTag(), false);
         sent++;
       } else {
         missing.add(queue); // skips its other messages in this check

@@ -78,14 +78,14 @@ public final class QueueFullCheck implements AutoCloseable {
   private Verdict ask(String queue, QueueSettings settings, long now) {
     CompletableFuture<PublishOutcome> outcome = new CompletableFuture<>();
     try {
-      thread.execute(() -> outcome.complete(counter(queue, settings)));
+      thread.execute(() -> outcome.complete(check(queue, settings)));
     } catch (RejectedExecutionException e) {
       outcome.complete(PublishOutcome.UNKNOWN);
     }
     return new Verdict(now, outcome);
   }
 
-  private PublishOutcome counter(String queue, QueueSettings settings) {
+  private PublishOutcome check(String queue, QueueSettings settings) {
     try {
       int ready = counter.ready(queue);
       Integer bound = settings.isBounded() ? settings.maxLength() : null;
