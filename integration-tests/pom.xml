@@ -17,6 +17,8 @@
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.install.skip>true</maven.install.skip>
+    <!-- They read the code of all modules, and start nothing. -->
+    <unit.tests>**/ArchitectureTest.java,**/CodeSizeTest.java</unit.tests>
     <!-- Tags of the tests to run, and of those to leave out: -Dit.groups=each-pass -->
     <it.groups/>
     <it.forks>5</it.forks><!-- classes at a time; they often wait for what must not happen -->
@@ -121,6 +123,9 @@
           <includes>
             <include>**/*Test.java</include>
           </includes>
+          <excludes>
+            <exclude>${unit.tests}</exclude>
+          </excludes>
           <groups>${it.groups}</groups>
           <!-- Unit tests, tutorials and the compose stack verify the same classes. -->
           <argLine>${argLine} -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</argLine>
@@ -157,8 +162,10 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <!-- Everything here needs the packaged jars: it runs in the integration-test phase. -->
-          <skip>true</skip>
+          <!-- All else here needs the packaged jars: it runs in the integration-test phase. -->
+          <includes>
+            <include>${unit.tests}</include>
+          </includes>
         </configuration>
       </plugin>
     </plugins>

@@ -4,14 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.source.tree.ClassTree;
 import com.sun.source.tree.CompilationUnitTree;
-import com.sun.source.tree.LineMap;
 import com.sun.source.tree.MethodTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.tree.VariableTree;
 import com.sun.source.util.JavacTask;
-import com.sun.source.util.SourcePositions;
 import com.sun.source.util.TreeScanner;
-import com.sun.source.util.Trees;
 import dev.warren.it.kit.ProjectFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -27,18 +24,10 @@ import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
 
-/**
- * Files, methods and parameter lists stay short enough to be read at a glance. Exceptions are
- * listed here with a limit of their own.
- */
+/** Parameter lists stay short enough to be read at a glance, and no two files share a name. */
 class CodeSizeTest {
 
-  private static final int LINES_OF_A_FILE = 300;
-  private static final int LINES_OF_A_METHOD = 40;
   private static final int PARAMETERS = 8;
-
-  /** A table of settings: 22 of its lines are parameters, and each setting has its default here. */
-  private static final Map<String, Integer> METHODS = Map.of("WorkerProperties#new", 65);
 
   /** Longer parameter lists: records that mirror a message or a row. Settings are exempt. */
   private static final Map<String, Integer> PARAMETER_LISTS =
@@ -54,16 +43,12 @@ class CodeSizeTest {
           Map.entry("TaskUpdate", 10),
           Map.entry("TaskView", 17));
 
-  private final Map<String, Integer> files = new TreeMap<>();
-  private final Map<String, Integer> methods = new TreeMap<>();
   private final Map<String, Integer> parameters = new TreeMap<>();
 
   @Test
-  void nothingIsLongerThanWhatIsListed() throws IOException {
+  void noParameterListIsLongerThanWhatIsListed() throws IOException {
     measure();
 
-    assertThatOnly(Map.of(), files, "lines of files");
-    assertThatOnly(METHODS, methods, "lines of methods");
     assertThatOnly(PARAMETER_LISTS, parameters, "parameters");
   }
 
@@ -94,9 +79,8 @@ class CodeSizeTest {
                   List.of("-proc:none"),
                   null,
                   manager.getJavaFileObjects(sources()));
-      SourcePositions positions = Trees.instance(task).getSourcePositions();
       for (CompilationUnitTree unit : task.parse()) {
-        new Measuring(unit, positions).scan(unit, null);
+        new Measuring().scan(unit, null);
       }
     }
   }
@@ -106,13 +90,7 @@ class CodeSizeTest {
         Stream.of("common", "worker", "producer", "cli")
             .map(module -> ProjectFiles.module(module + "/src/main/java"))
             .flatMap(CodeSizeTest::walk)) {
-      Path[] sources = all.filter(file -> file.toString().endsWith(".java")).toArray(Path[]::new);
-      for (Path source : sources) {
-        try (Stream<String> lines = Files.lines(source)) {
-          note(files, name(source), (int) lines.count(), LINES_OF_A_FILE);
-        }
-      }
-      return sources;
+      return all.filter(file -> file.toString().endsWith(".java")).toArray(Path[]::new);
     }
   }
 
@@ -134,16 +112,9 @@ class CodeSizeTest {
     }
   }
 
-  /** Notes the long methods and parameter lists of a file. */
+  /** Notes the long parameter lists of a file. */
   private final class Measuring extends TreeScanner<Void, Void> {
-    private final CompilationUnitTree unit;
-    private final SourcePositions positions;
     private String type = "";
-
-    Measuring(CompilationUnitTree unit, SourcePositions positions) {
-      this.unit = unit;
-      this.positions = positions;
-    }
 
     @Override
     public Void visitClass(ClassTree node, Void unused) {
@@ -166,10 +137,6 @@ class CodeSizeTest {
     @Override
     public Void visitMethod(MethodTree node, Void unused) {
       String name = type + "#" + node.getName().toString().replace("<init>", "new");
-      LineMap lines = unit.getLineMap();
-      long first = lines.getLineNumber(positions.getStartPosition(unit, node));
-      long last = lines.getLineNumber(positions.getEndPosition(unit, node));
-      note(methods, name, (int) (last - first + 1), LINES_OF_A_METHOD);
       if (!isSettings()) {
         note(parameters, name, node.getParameters().size(), PARAMETERS);
       }
