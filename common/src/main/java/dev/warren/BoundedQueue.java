@@ -171,8 +171,12 @@ public interface BoundedQueue<T> extends AutoCloseable {
    *
    * @throws WarrenException.BrokerUnavailableException if the broker did not answer; the queue may
    *     still exist
+   * @throws UnsupportedOperationException in an implementation other than Warren's that does not
+   *     override this method
    */
-  void delete();
+  default void delete() {
+    throw new UnsupportedOperationException(getClass().getName() + " cannot delete its queue");
+  }
 
   /**
    * Closes this handle; the items stay in the queue. Calls that wait for room or for an item fail

@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param processes the maximum number of processes; each runs one task at a time. Default: the
  *     number of processors available to this JVM
  * @param taskClasses Spring components or configurations that define the {@link TaskRef tasks} of
- *     the processes. They must be on this JVM's class path. A pool needs at least one
+ *     the processes. They must be on this JVM's class path. Default: the tasks of the demo worker,
+ *     if its classes are on the class path
  * @param maxTasksPerChild how many messages (calls, and chunks of maps) a process handles before it
  *     is replaced. Default: null, which means no limit
  * @param initializer a task that every process runs once, before it takes other tasks; positional

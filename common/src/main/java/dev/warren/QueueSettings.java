@@ -2,6 +2,7 @@ package dev.warren;
 
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.bind.ConstructorBinding;
 
 /**
  * How Warren declares a queue of tasks or a {@link BoundedQueue}.
@@ -34,6 +35,7 @@ public record QueueSettings(
   private static final Duration SHORTEST_EXPIRY = Duration.ofSeconds(1);
 
   /** Checks the values. */
+  @ConstructorBinding
   public QueueSettings {
     if (maxPriority != null && (maxPriority < 1 || maxPriority > HIGHEST_PRIORITY)) {
       throw new IllegalArgumentException(
@@ -49,12 +51,33 @@ public record QueueSettings(
     }
   }
 
+  /**
+   * Makes settings for a queue that never expires.
+   *
+   * @deprecated use {@link #bounded} or {@link #AS_IT_IS}, and the {@code with…} methods
+   */
+  @Deprecated
+  public QueueSettings(
+      @Nullable Integer maxLength, @Nullable QueueType type, @Nullable Integer maxPriority) {
+    this(maxLength, type, maxPriority, null);
+  }
+
   /** Uses an existing queue with any arguments, or declares a classic unbounded queue. */
   public static final QueueSettings AS_IT_IS = new QueueSettings(null, null, null, null);
 
   /** Returns settings for a classic queue in which at most {@code maxLength} tasks wait. */
   public static QueueSettings bounded(int maxLength) {
     return new QueueSettings(maxLength, null, null, null);
+  }
+
+  /** Returns these settings with another bound; 0 or less means unbounded. */
+  public QueueSettings withMaxLength(int most) {
+    return new QueueSettings(most, type, maxPriority, expiry);
+  }
+
+  /** Returns these settings with another type of queue. */
+  public QueueSettings withType(QueueType queueType) {
+    return new QueueSettings(maxLength, queueType, maxPriority, expiry);
   }
 
   /** Returns these settings with a highest priority of 1 to 255. */

@@ -104,11 +104,26 @@ public interface Warren extends AutoCloseable {
   <T> JoinableQueue<T> joinableQueue(String name, QueueSettings settings, TypeReference<T> type);
 
   /**
+   * Returns a pool with its own worker processes that run the tasks of the demo worker. For tasks
+   * of your own, use {@link #pool(int, Class...)}.
+   *
+   * @param processes the maximum number of processes
+   * @throws IllegalArgumentException if {@code processes} is less than 1, or the demo worker's
+   *     classes are not on the class path
+   * @throws WarrenException.ConfigurationException for the same reasons as {@link
+   *     #pool(ProcessPoolSettings)}
+   */
+  default WorkerPool pool(int processes) {
+    return pool(ProcessPoolSettings.of(processes));
+  }
+
+  /**
    * Returns a pool with its own worker processes, like Python's {@code Pool(4)}.
    *
    * @param processes the maximum number of processes
    * @param taskClasses see {@link ProcessPoolSettings#taskClasses}
-   * @throws IllegalArgumentException if {@code processes} is less than 1, or no class is given
+   * @throws IllegalArgumentException if {@code processes} is less than 1, or no class is given and
+   *     the demo worker's are not on the class path
    * @throws WarrenException.ConfigurationException for the same reasons as {@link
    *     #pool(ProcessPoolSettings)}
    */
@@ -135,7 +150,8 @@ public interface Warren extends AutoCloseable {
    * of this application. The logger {@code dev.warren.pool.output} logs the output of the
    * processes.
    *
-   * @throws IllegalArgumentException if the settings name no task class
+   * @throws IllegalArgumentException if the settings name no task class and the demo worker's are
+   *     not on the class path
    * @throws WarrenException.ConfigurationException if no process can be started here: the worker
    *     ({@code warren-worker}) is not on the class path, or there is no {@code java}
    */

@@ -5,13 +5,17 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.ConstructorBinding;
 
 /**
  * Warren's settings, for plain Java and for Spring ({@code warren.*}). A null value gets its
  * default here. An invalid value throws an {@link IllegalArgumentException} that names the
  * property.
+ *
+ * <p>Begin with {@link #defaults()} and change single values with the {@code with…} methods.
  *
  * @param defaultQueue the queue for tasks that name no queue. Default: tasks
  * @param queues the task queues that this application knows, by name; always includes the default
@@ -62,6 +66,7 @@ public record WarrenSettings(
   private static final int LONGEST_QUEUE_NAME = 255 - 6;
 
   /** Sets defaults for null values and checks the others. */
+  @ConstructorBinding
   public WarrenSettings(
       @Nullable String defaultQueue,
       @Nullable Map<String, QueueSettings> queues,
@@ -83,81 +88,115 @@ public record WarrenSettings(
     this.events = events == null ? new Events(null) : events;
   }
 
+  /**
+   * Sets the 7 given values, and the defaults for the others.
+   *
+   * @deprecated use {@link #defaults()} and the {@code with…} methods
+   */
+  @Deprecated
+  public WarrenSettings(
+      @Nullable String defaultQueue,
+      @Nullable Map<String, QueueSettings> queues,
+      @Nullable Duration publishTimeout,
+      @Nullable Duration confirmTimeout,
+      @Nullable Integer maxPending,
+      @Nullable Integer maxMessageBytes,
+      @Nullable Boolean coalesceReplies) {
+    this(
+        defaultQueue,
+        queues,
+        publishTimeout,
+        confirmTimeout,
+        maxPending,
+        maxMessageBytes,
+        coalesceReplies,
+        null,
+        null);
+  }
+
   /** Returns settings with all defaults. */
   public static WarrenSettings defaults() {
     return new WarrenSettings(null, null, null, null, null, null, null, null, null);
   }
 
+  /**
+   * Returns these settings with another default queue. The former one stays known if it has
+   * settings.
+   */
+  public WarrenSettings withDefaultQueue(String name) {
+    return with(
+        draft -> {
+          draft.queues.remove(defaultQueue, QueueSettings.AS_IT_IS);
+          draft.defaultQueue = name;
+        });
+  }
+
   /** Returns these settings with another queue, or with other settings for a known queue. */
   public WarrenSettings withQueue(String name, QueueSettings settings) {
-    Map<String, QueueSettings> more = new LinkedHashMap<>(queues);
-    more.put(name, settings);
-    return new WarrenSettings(
-        defaultQueue,
-        more,
-        publishTimeout,
-        confirmTimeout,
-        maxPending,
-        maxMessageBytes,
-        coalesceReplies,
-        callTimeout,
-        events);
+    return with(draft -> draft.queues.put(name, settings));
   }
 
   /** Returns these settings with another publish timeout. */
   public WarrenSettings withPublishTimeout(Duration timeout) {
-    return new WarrenSettings(
-        defaultQueue,
-        queues,
-        timeout,
-        confirmTimeout,
-        maxPending,
-        maxMessageBytes,
-        coalesceReplies,
-        callTimeout,
-        events);
+    return with(draft -> draft.publishTimeout = timeout);
+  }
+
+  /** Returns these settings with another {@link #confirmTimeout()}. */
+  public WarrenSettings withConfirmTimeout(Duration value) {
+    return with(draft -> draft.confirmTimeout = value);
+  }
+
+  /** Returns these settings with another {@link #maxPending()}. */
+  public WarrenSettings withMaxPending(int value) {
+    return with(draft -> draft.maxPending = value);
+  }
+
+  /** Returns these settings with another {@link #maxMessageBytes()}. */
+  public WarrenSettings withMaxMessageBytes(int value) {
+    return with(draft -> draft.maxMessageBytes = value);
   }
 
   /** Returns these settings with coalesced replies switched on or off. */
   public WarrenSettings withCoalescedReplies(boolean coalesced) {
-    return new WarrenSettings(
-        defaultQueue,
-        queues,
-        publishTimeout,
-        confirmTimeout,
-        maxPending,
-        maxMessageBytes,
-        coalesced,
-        callTimeout,
-        events);
+    return with(draft -> draft.coalesceReplies = coalesced);
   }
 
   /** Returns these settings with a limit for the blocking calls of a pool. */
   public WarrenSettings withCallTimeout(Duration timeout) {
-    return new WarrenSettings(
-        defaultQueue,
-        queues,
-        publishTimeout,
-        confirmTimeout,
-        maxPending,
-        maxMessageBytes,
-        coalesceReplies,
-        timeout,
-        events);
+    return with(draft -> draft.callTimeout = timeout);
   }
 
   /** Returns these settings with an event for each task that is sent, or without. */
   public WarrenSettings withSentEvents(boolean sent) {
+    return with(draft -> draft.events = new Events(sent));
+  }
+
+  private WarrenSettings with(Consumer<Draft> change) {
+    Draft draft = new Draft();
+    change.accept(draft);
     return new WarrenSettings(
-        defaultQueue,
-        queues,
-        publishTimeout,
-        confirmTimeout,
-        maxPending,
-        maxMessageBytes,
-        coalesceReplies,
-        callTimeout,
-        new Events(sent));
+        draft.defaultQueue,
+        draft.queues,
+        draft.publishTimeout,
+        draft.confirmTimeout,
+        draft.maxPending,
+        draft.maxMessageBytes,
+        draft.coalesceReplies,
+        draft.callTimeout,
+        draft.events);
+  }
+
+  /** A copy of these settings that one value is changed in. */
+  private final class Draft {
+    String defaultQueue = defaultQueue();
+    Map<String, QueueSettings> queues = new LinkedHashMap<>(queues());
+    Duration publishTimeout = publishTimeout();
+    Duration confirmTimeout = confirmTimeout();
+    Integer maxPending = maxPending();
+    Integer maxMessageBytes = maxMessageBytes();
+    Boolean coalesceReplies = coalesceReplies();
+    @Nullable Duration callTimeout = callTimeout();
+    Events events = events();
   }
 
   /** Returns the settings of a queue. A queue that is not configured is used with any arguments. */

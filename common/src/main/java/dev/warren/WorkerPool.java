@@ -1,5 +1,7 @@
 package dev.warren;
 
+import static java.util.Objects.requireNonNull;
+
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
@@ -32,7 +34,10 @@ public interface WorkerPool {
    * @throws WarrenException for the same reasons as {@link AsyncResult#get()}
    * @throws InterruptedException if interrupted while waiting; the task continues
    */
-  <R> @Nullable R apply(TaskRef<R> task, @Nullable Object... args) throws InterruptedException;
+  default <R> @Nullable R apply(TaskRef<R> task, @Nullable Object... args)
+      throws InterruptedException {
+    return applyAsync(task, args).get();
+  }
 
   /**
    * Like {@link #apply(TaskRef, Object...)}, with a timeout.
@@ -50,7 +55,9 @@ public interface WorkerPool {
    * Like {@link #apply(TaskRef, Object...)}, with keyword arguments and the other options of a
    * call.
    */
-  <R> @Nullable R apply(TaskCall<R> call) throws InterruptedException;
+  default <R> @Nullable R apply(TaskCall<R> call) throws InterruptedException {
+    return applyAsync(call).get();
+  }
 
   /**
    * Submits a task and returns at once. Later failures, such as a full queue, complete the handle
@@ -81,7 +88,9 @@ public interface WorkerPool {
   <R> AsyncResult<R> applyAsync(Chain<R> chain);
 
   /** Like {@link #applyAsync(Chain)}, but waits for the result like {@link AsyncResult#get()}. */
-  <R> @Nullable R apply(Chain<R> chain) throws InterruptedException;
+  default <R> @Nullable R apply(Chain<R> chain) throws InterruptedException {
+    return applyAsync(chain).get();
+  }
 
   /**
    * Submits tasks that run side by side. The handle returns all results in the order of the calls.
@@ -92,7 +101,9 @@ public interface WorkerPool {
   <R> AsyncResult<List<@Nullable R>> applyAsync(Group<R> group);
 
   /** Like {@link #applyAsync(Group)}, but waits for the results like {@link AsyncResult#get()}. */
-  <R> List<@Nullable R> apply(Group<R> group) throws InterruptedException;
+  default <R> List<@Nullable R> apply(Group<R> group) throws InterruptedException {
+    return requireNonNull(applyAsync(group).get());
+  }
 
   /**
    * Submits tasks that run side by side and a callback task that receives all their results. The
@@ -105,7 +116,9 @@ public interface WorkerPool {
   <R> AsyncResult<R> applyAsync(Chord<R> chord);
 
   /** Like {@link #applyAsync(Chord)}, but waits for the result like {@link AsyncResult#get()}. */
-  <R> @Nullable R apply(Chord<R> chord) throws InterruptedException;
+  default <R> @Nullable R apply(Chord<R> chord) throws InterruptedException {
+    return applyAsync(chord).get();
+  }
 
   // --- one task for many items -------------------------------------------------------------------
 
@@ -124,8 +137,10 @@ public interface WorkerPool {
    * @throws WarrenException the first failure that arrived, once all chunks have ended
    * @throws InterruptedException if interrupted while waiting; submitted chunks continue
    */
-  <R> List<@Nullable R> map(TaskRef<R> task, Iterable<? extends @Nullable Object> items)
-      throws InterruptedException;
+  default <R> List<@Nullable R> map(TaskRef<R> task, Iterable<? extends @Nullable Object> items)
+      throws InterruptedException {
+    return requireNonNull(mapAsync(task, items).get());
+  }
 
   /**
    * Like {@link #map(TaskRef, Iterable)}, with a chunk size.
@@ -133,9 +148,11 @@ public interface WorkerPool {
    * @param chunkSize items per message, at least 1
    * @throws IllegalArgumentException if {@code chunkSize} is less than 1
    */
-  <R> List<@Nullable R> map(
+  default <R> List<@Nullable R> map(
       TaskRef<R> task, Iterable<? extends @Nullable Object> items, int chunkSize)
-      throws InterruptedException;
+      throws InterruptedException {
+    return requireNonNull(mapAsync(task, items, chunkSize, Callbacks.none()).get());
+  }
 
   /**
    * Like {@link #map(TaskRef, Iterable)}, but returns at once. Blocks only while this client reads
@@ -162,16 +179,20 @@ public interface WorkerPool {
       Callbacks<? super List<@Nullable R>> callbacks);
 
   /** Like {@link #map(TaskRef, Iterable)}, where each item is the argument list of one call. */
-  <R> List<@Nullable R> starmap(
+  default <R> List<@Nullable R> starmap(
       TaskRef<R> task, Iterable<? extends List<? extends @Nullable Object>> items)
-      throws InterruptedException;
+      throws InterruptedException {
+    return requireNonNull(starmapAsync(task, items).get());
+  }
 
   /**
    * Like {@link #map(TaskRef, Iterable, int)}, where each item is the argument list of one call.
    */
-  <R> List<@Nullable R> starmap(
+  default <R> List<@Nullable R> starmap(
       TaskRef<R> task, Iterable<? extends List<? extends @Nullable Object>> items, int chunkSize)
-      throws InterruptedException;
+      throws InterruptedException {
+    return requireNonNull(starmapAsync(task, items, chunkSize, Callbacks.none()).get());
+  }
 
   /**
    * Like {@link #mapAsync(TaskRef, Iterable)}, where each item is the argument list of one call.

@@ -144,8 +144,7 @@ public final class RabbitWarren implements Warren, ClientContext {
   public WorkerPool pool(ProcessPoolSettings settings) {
     requireOpen();
     if (settings.taskClasses().isEmpty()) {
-      throw new IllegalArgumentException(
-          "name the classes that have the pool's tasks: warren.pool(4, MyTasks.class)");
+      return pool(settings.running(demoTasks()));
     }
     if (Boolean.getBoolean(ProcessOrders.STARTING)) {
       throw new ConfigurationException(
@@ -163,6 +162,17 @@ public final class RabbitWarren implements Warren, ClientContext {
       throw e instanceof RejectedExecutionException ? closed() : e;
     }
     return new ProcessPool(pool, broker.settings().callTimeout());
+  }
+
+  private static Class<?> demoTasks() {
+    try {
+      return Class.forName(
+          "dev.warren.demo.AllDemoTasks", false, Thread.currentThread().getContextClassLoader());
+    } catch (ClassNotFoundException e) {
+      throw new IllegalArgumentException(
+          "name the classes that have the pool's tasks: warren.pool(4, MyTasks.class); for the demo tasks, put examples/demo-worker/target/classes on the class path",
+          e);
+    }
   }
 
   OwnedPools owned() {

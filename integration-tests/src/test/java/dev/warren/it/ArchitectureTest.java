@@ -18,6 +18,7 @@ import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvent;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
+import dev.warren.QueueSettings;
 import dev.warren.Warren;
 import dev.warren.WarrenSettings;
 import java.util.Set;
@@ -97,7 +98,7 @@ class ArchitectureTest {
               "dev.warren.queue",
               "dev.warren.client..");
 
-  /** The annotation makes the same record the settings of Spring; plain Java never loads it. */
+  /** Annotations make the same records the settings of Spring; plain Java never loads them. */
   @ArchTest
   static final ArchRule theClientNeedsNoSpring =
       classes()
@@ -222,11 +223,14 @@ class ArchitectureTest {
   }
 
   private static boolean isTheAnnotationOfTheSettings(Dependency dependency) {
-    return dependency.getOriginClass().isEquivalentTo(WarrenSettings.class)
-        && dependency
-            .getTargetClass()
+    JavaClass origin = dependency.getOriginClass();
+    JavaClass target = dependency.getTargetClass();
+    return (origin.isEquivalentTo(WarrenSettings.class)
+            || origin.isEquivalentTo(QueueSettings.class))
+        && target
             .getName()
-            .equals("org.springframework.boot.context.properties.ConfigurationProperties");
+            .matches(
+                "org.springframework.boot.context.properties.(ConfigurationProperties|bind.ConstructorBinding)");
   }
 
   private static ConditionEvent violated(JavaClass type, String message) {

@@ -57,6 +57,7 @@ class CodeSizeTest {
     assertThat(sources())
         .extracting(CodeSizeTest::name)
         .filteredOn(name -> !name.equals("package-info"))
+        .filteredOn(name -> !name.equals("HostName")) // the deprecated one stands for the other
         .doesNotHaveDuplicates();
   }
 

@@ -26,8 +26,10 @@ import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.ClientProcess;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.PackagedPool;
+import dev.warren.it.kit.ProjectFiles;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.WorkerProcess;
+import dev.warren.it.process.DemoPoolClient;
 import dev.warren.it.process.PoolClient;
 import dev.warren.it.process.PoolMaker;
 import dev.warren.it.process.ProcessTasks;
@@ -67,6 +69,18 @@ class OwnedPoolTest {
     assertThatThrownBy(() -> warren.pool(1))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("warren.pool(4, MyTasks.class)");
+  }
+
+  @Test
+  void aPoolWithoutTaskClassesRunsTheDemoTasksOfTheClassPath() {
+    String demo = ProjectFiles.module("examples/demo-worker/target/classes").toString();
+    try (ClientProcess client =
+        ClientProcess.start(
+            own -> Stream.concat(own.stream(), Stream.of(demo)).toList(),
+            DemoPoolClient.class,
+            uri)) {
+      assertThat(client.awaitLine("words ")).isEqualTo("3");
+    }
   }
 
   @Test

@@ -3,6 +3,7 @@ package dev.warren.worker;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,5 +49,55 @@ public record CeleryProperties(
       throw new IllegalArgumentException(
           "warren.worker.celery.delayed-delivery must be classic or quorum: " + delayedDelivery);
     }
+  }
+
+  /** Returns settings with all defaults. */
+  public static CeleryProperties defaults() {
+    return new CeleryProperties(null, null, null, null, null);
+  }
+
+  /** Returns these settings with another {@link #timeZone()}. */
+  public CeleryProperties withTimeZone(ZoneId value) {
+    return with(draft -> draft.timeZone = value);
+  }
+
+  /** Returns these settings with another {@link #inheritPriority()}. */
+  public CeleryProperties withInheritPriority(boolean value) {
+    return with(draft -> draft.inheritPriority = value);
+  }
+
+  /** Returns these settings with another {@link #exceptions()}. */
+  public CeleryProperties withExceptions(Map<String, String> value) {
+    return with(draft -> draft.exceptions = value);
+  }
+
+  /** Returns these settings with another {@link #delayedDelivery()}. */
+  public CeleryProperties withDelayedDelivery(@Nullable String value) {
+    return with(draft -> draft.delayedDelivery = value);
+  }
+
+  /** Returns these settings with another {@link #sharedQueues()}. */
+  public CeleryProperties withSharedQueues(List<String> value) {
+    return with(draft -> draft.sharedQueues = value);
+  }
+
+  private CeleryProperties with(Consumer<Draft> change) {
+    Draft draft = new Draft();
+    change.accept(draft);
+    return new CeleryProperties(
+        draft.timeZone,
+        draft.inheritPriority,
+        draft.exceptions,
+        draft.delayedDelivery,
+        draft.sharedQueues);
+  }
+
+  /** A copy of these settings that one value is changed in. */
+  private final class Draft {
+    ZoneId timeZone = timeZone();
+    Boolean inheritPriority = inheritPriority();
+    Map<String, String> exceptions = exceptions();
+    @Nullable String delayedDelivery = delayedDelivery();
+    List<String> sharedQueues = sharedQueues();
   }
 }

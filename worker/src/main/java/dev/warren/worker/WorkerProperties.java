@@ -10,14 +10,19 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.NestedConfigurationProperty;
+import org.springframework.boot.context.properties.bind.ConstructorBinding;
 import org.springframework.util.unit.DataSize;
 
 /**
  * The worker's settings, {@code warren.worker.*}. An unset value (null) gets its default here, and
  * nowhere else. An invalid value stops the start with an error that names the property.
+ *
+ * <p>In code, begin with {@link #defaults()} and change single values with the {@code with…}
+ * methods.
  *
  * @param concurrency the number of slots, that is, how many tasks run at once. More slots than
  *     processors help with tasks that wait. Default: the machine's processors
@@ -96,6 +101,7 @@ public record WorkerProperties(
   private static final Duration SHORTEST_RENEWAL = Duration.ofSeconds(1);
 
   /** Sets the defaults and checks the values. */
+  @ConstructorBinding
   public WorkerProperties(
       @Nullable Integer concurrency,
       @Nullable String name,
@@ -150,15 +156,233 @@ public record WorkerProperties(
     this.softTimeLimit = positive("warren.worker.soft-time-limit", softTimeLimit);
     this.timeLimit = positive("warren.worker.time-limit", timeLimit);
     this.stackAt = share("warren.worker.stack-at", stackAt == null ? 0.8 : stackAt);
-    this.child =
-        child == null
-            ? new ChildProperties(null, null, null, null, null, null, null, null, null)
-            : child;
+    this.child = child == null ? ChildProperties.defaults() : child;
     this.events = events != null && events;
     this.declareSchedules = declareSchedules == null || declareSchedules;
     this.captureLogs = captureLogs == null ? CaptureLogs.FAILED : captureLogs;
     this.control = control == null ? new ControlProperties(null) : control;
-    this.celery = celery == null ? new CeleryProperties(null, null, null, null, null) : celery;
+    this.celery = celery == null ? CeleryProperties.defaults() : celery;
+  }
+
+  /**
+   * Sets the 18 given values, and the defaults for the others.
+   *
+   * @deprecated use {@link #defaults()} and the {@code with…} methods
+   */
+  @Deprecated
+  public WorkerProperties(
+      @Nullable Integer concurrency,
+      @Nullable String name,
+      @Nullable String queue,
+      @Nullable List<String> queues,
+      @Nullable Duration drainTimeout,
+      @Nullable Duration unknownTaskTtl,
+      @Nullable Integer maxLostAttempts,
+      @Nullable Duration renewAfter,
+      @Nullable Path readyFile,
+      @Nullable Integer maxTasks,
+      @Nullable String initializer,
+      @Nullable String initializerArgs,
+      @Nullable Isolation isolation,
+      @Nullable Duration softTimeLimit,
+      @Nullable Duration timeLimit,
+      @Nullable ChildProperties child,
+      @Nullable Boolean events,
+      @Nullable ControlProperties control) {
+    this(
+        concurrency,
+        name,
+        queue,
+        queues,
+        drainTimeout,
+        unknownTaskTtl,
+        maxLostAttempts,
+        renewAfter,
+        readyFile,
+        maxTasks,
+        initializer,
+        initializerArgs,
+        isolation,
+        softTimeLimit,
+        timeLimit,
+        null,
+        child,
+        events,
+        null,
+        null,
+        control,
+        null);
+  }
+
+  /** Returns settings with all defaults. */
+  public static WorkerProperties defaults() {
+    return new WorkerProperties(
+        null, null, null, null, null, null, null, null, null, null, null, null, null, null, null,
+        null, null, null, null, null, null, null);
+  }
+
+  /** Returns these settings with another {@link #concurrency()}. */
+  public WorkerProperties withConcurrency(int value) {
+    return with(draft -> draft.concurrency = value);
+  }
+
+  /** Returns these settings with another {@link #name()}. */
+  public WorkerProperties withName(String value) {
+    return with(draft -> draft.name = value);
+  }
+
+  /** Returns these settings with another {@link #queue()}. */
+  public WorkerProperties withQueue(@Nullable String value) {
+    return with(draft -> draft.queue = value);
+  }
+
+  /** Returns these settings with another {@link #queues()}. */
+  public WorkerProperties withQueues(List<String> value) {
+    return with(draft -> draft.queues = value);
+  }
+
+  /** Returns these settings with another {@link #drainTimeout()}. */
+  public WorkerProperties withDrainTimeout(Duration value) {
+    return with(draft -> draft.drainTimeout = value);
+  }
+
+  /** Returns these settings with another {@link #unknownTaskTtl()}. */
+  public WorkerProperties withUnknownTaskTtl(Duration value) {
+    return with(draft -> draft.unknownTaskTtl = value);
+  }
+
+  /** Returns these settings with another {@link #maxLostAttempts()}. */
+  public WorkerProperties withMaxLostAttempts(int value) {
+    return with(draft -> draft.maxLostAttempts = value);
+  }
+
+  /** Returns these settings with another {@link #renewAfter()}. */
+  public WorkerProperties withRenewAfter(Duration value) {
+    return with(draft -> draft.renewAfter = value);
+  }
+
+  /** Returns these settings with another {@link #readyFile()}. */
+  public WorkerProperties withReadyFile(@Nullable Path value) {
+    return with(draft -> draft.readyFile = value);
+  }
+
+  /** Returns these settings with another {@link #maxTasks()}. */
+  public WorkerProperties withMaxTasks(@Nullable Integer value) {
+    return with(draft -> draft.maxTasks = value);
+  }
+
+  /** Returns these settings with another {@link #initializer()}. */
+  public WorkerProperties withInitializer(@Nullable String value) {
+    return with(draft -> draft.initializer = value);
+  }
+
+  /** Returns these settings with another {@link #initializerArgs()}. */
+  public WorkerProperties withInitializerArgs(@Nullable String value) {
+    return with(draft -> draft.initializerArgs = value);
+  }
+
+  /** Returns these settings with another {@link #isolation()}. */
+  public WorkerProperties withIsolation(Isolation value) {
+    return with(draft -> draft.isolation = value);
+  }
+
+  /** Returns these settings with another {@link #softTimeLimit()}. */
+  public WorkerProperties withSoftTimeLimit(@Nullable Duration value) {
+    return with(draft -> draft.softTimeLimit = value);
+  }
+
+  /** Returns these settings with another {@link #timeLimit()}. */
+  public WorkerProperties withTimeLimit(@Nullable Duration value) {
+    return with(draft -> draft.timeLimit = value);
+  }
+
+  /** Returns these settings with another {@link #stackAt()}. */
+  public WorkerProperties withStackAt(double value) {
+    return with(draft -> draft.stackAt = value);
+  }
+
+  /** Returns these settings with another {@link #child()}. */
+  public WorkerProperties withChild(ChildProperties value) {
+    return with(draft -> draft.child = value);
+  }
+
+  /** Returns these settings with another {@link #events()}. */
+  public WorkerProperties withEvents(boolean value) {
+    return with(draft -> draft.events = value);
+  }
+
+  /** Returns these settings with another {@link #declareSchedules()}. */
+  public WorkerProperties withDeclareSchedules(boolean value) {
+    return with(draft -> draft.declareSchedules = value);
+  }
+
+  /** Returns these settings with another {@link #captureLogs()}. */
+  public WorkerProperties withCaptureLogs(CaptureLogs value) {
+    return with(draft -> draft.captureLogs = value);
+  }
+
+  /** Returns these settings with another {@link #control()}. */
+  public WorkerProperties withControl(ControlProperties value) {
+    return with(draft -> draft.control = value);
+  }
+
+  /** Returns these settings with another {@link #celery()}. */
+  public WorkerProperties withCelery(CeleryProperties value) {
+    return with(draft -> draft.celery = value);
+  }
+
+  private WorkerProperties with(Consumer<Draft> change) {
+    Draft draft = new Draft();
+    change.accept(draft);
+    return new WorkerProperties(
+        draft.concurrency,
+        draft.name,
+        draft.queue,
+        draft.queues,
+        draft.drainTimeout,
+        draft.unknownTaskTtl,
+        draft.maxLostAttempts,
+        draft.renewAfter,
+        draft.readyFile,
+        draft.maxTasks,
+        draft.initializer,
+        draft.initializerArgs,
+        draft.isolation,
+        draft.softTimeLimit,
+        draft.timeLimit,
+        draft.stackAt,
+        draft.child,
+        draft.events,
+        draft.declareSchedules,
+        draft.captureLogs,
+        draft.control,
+        draft.celery);
+  }
+
+  /** A copy of these settings that one value is changed in. */
+  private final class Draft {
+    Integer concurrency = concurrency();
+    String name = name();
+    @Nullable String queue = queue();
+    List<String> queues = queues();
+    Duration drainTimeout = drainTimeout();
+    Duration unknownTaskTtl = unknownTaskTtl();
+    Integer maxLostAttempts = maxLostAttempts();
+    Duration renewAfter = renewAfter();
+    @Nullable Path readyFile = readyFile();
+    @Nullable Integer maxTasks = maxTasks();
+    @Nullable String initializer = initializer();
+    @Nullable String initializerArgs = initializerArgs();
+    Isolation isolation = isolation();
+    @Nullable Duration softTimeLimit = softTimeLimit();
+    @Nullable Duration timeLimit = timeLimit();
+    Double stackAt = stackAt();
+    ChildProperties child = child();
+    Boolean events = events();
+    Boolean declareSchedules = declareSchedules();
+    CaptureLogs captureLogs = captureLogs();
+    ControlProperties control = control();
+    CeleryProperties celery = celery();
   }
 
   private void checkQueues() {
@@ -247,6 +471,7 @@ public record WorkerProperties(
       Boolean exposeOutput) {
 
     /** Sets the defaults and checks the values. */
+    @ConstructorBinding
     public ChildProperties(
         @Nullable Integer maxTasks,
         @Nullable Duration maxAge,
@@ -273,6 +498,102 @@ public record WorkerProperties(
       this.environment = environment == null ? List.of() : List.copyOf(environment);
       this.cache = cache == null ? homeCache() : cache;
       this.exposeOutput = exposeOutput != null && exposeOutput;
+    }
+
+    /**
+     * Sets the 8 given values, and the defaults for the others.
+     *
+     * @deprecated use {@link #defaults()} and the {@code with…} methods
+     */
+    @Deprecated
+    public ChildProperties(
+        @Nullable Integer maxTasks,
+        @Nullable Duration maxAge,
+        @Nullable DataSize maxMemory,
+        @Nullable Duration startTimeout,
+        @Nullable Duration silence,
+        @Nullable List<String> jvmArgs,
+        @Nullable List<String> environment,
+        @Nullable Path cache) {
+      this(maxTasks, maxAge, maxMemory, startTimeout, silence, jvmArgs, environment, cache, null);
+    }
+
+    /** Returns settings with all defaults. */
+    public static ChildProperties defaults() {
+      return new ChildProperties(null, null, null, null, null, null, null, null, null);
+    }
+
+    /** Returns these settings with another {@link #maxTasks()}. */
+    public ChildProperties withMaxTasks(@Nullable Integer value) {
+      return with(draft -> draft.maxTasks = value);
+    }
+
+    /** Returns these settings with another {@link #maxAge()}. */
+    public ChildProperties withMaxAge(@Nullable Duration value) {
+      return with(draft -> draft.maxAge = value);
+    }
+
+    /** Returns these settings with another {@link #maxMemory()}. */
+    public ChildProperties withMaxMemory(@Nullable DataSize value) {
+      return with(draft -> draft.maxMemory = value);
+    }
+
+    /** Returns these settings with another {@link #startTimeout()}. */
+    public ChildProperties withStartTimeout(Duration value) {
+      return with(draft -> draft.startTimeout = value);
+    }
+
+    /** Returns these settings with another {@link #silence()}. */
+    public ChildProperties withSilence(Duration value) {
+      return with(draft -> draft.silence = value);
+    }
+
+    /** Returns these settings with another {@link #jvmArgs()}. */
+    public ChildProperties withJvmArgs(List<String> value) {
+      return with(draft -> draft.jvmArgs = value);
+    }
+
+    /** Returns these settings with another {@link #environment()}. */
+    public ChildProperties withEnvironment(List<String> value) {
+      return with(draft -> draft.environment = value);
+    }
+
+    /** Returns these settings with another {@link #cache()}. */
+    public ChildProperties withCache(@Nullable Path value) {
+      return with(draft -> draft.cache = value);
+    }
+
+    /** Returns these settings with another {@link #exposeOutput()}. */
+    public ChildProperties withExposeOutput(boolean value) {
+      return with(draft -> draft.exposeOutput = value);
+    }
+
+    private ChildProperties with(Consumer<ChildDraft> change) {
+      ChildDraft draft = new ChildDraft();
+      change.accept(draft);
+      return new ChildProperties(
+          draft.maxTasks,
+          draft.maxAge,
+          draft.maxMemory,
+          draft.startTimeout,
+          draft.silence,
+          draft.jvmArgs,
+          draft.environment,
+          draft.cache,
+          draft.exposeOutput);
+    }
+
+    /** A copy of these settings that one value is changed in. */
+    private final class ChildDraft {
+      @Nullable Integer maxTasks = maxTasks();
+      @Nullable Duration maxAge = maxAge();
+      @Nullable DataSize maxMemory = maxMemory();
+      Duration startTimeout = startTimeout();
+      Duration silence = silence();
+      List<String> jvmArgs = jvmArgs();
+      List<String> environment = environment();
+      @Nullable Path cache = cache();
+      Boolean exposeOutput = exposeOutput();
     }
 
     private static @Nullable Path homeCache() {

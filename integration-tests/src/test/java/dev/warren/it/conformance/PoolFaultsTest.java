@@ -26,7 +26,6 @@ import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -243,17 +242,7 @@ class PoolFaultsTest {
   @Test
   void aStreamDoesNotReadItsWholeBufferToOfferItToAFullQueueAgainAndAgain() throws Exception {
     CountingInput input = CountingInput.endless();
-    WarrenSettings bounded =
-        new WarrenSettings(
-            null,
-            Map.of(queue, QueueSettings.bounded(3)),
-            null,
-            null,
-            null,
-            null,
-            null,
-            null,
-            null);
+    WarrenSettings bounded = WarrenSettings.defaults().withQueue(queue, QueueSettings.bounded(3));
     try (Warren warren = Warren.connect(broker.uri(), bounded);
         ResultStream<Long> stream = warren.pool(queue).imap(SQUARE, input)) {
       assertThatThrownBy(() -> stream.next(Duration.ofSeconds(3)))

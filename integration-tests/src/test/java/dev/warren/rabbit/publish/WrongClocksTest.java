@@ -105,8 +105,6 @@ class WrongClocksTest {
   }
 
   private WorkerProperties properties() {
-    return new WorkerProperties(
-        1, null, queue, null, null, null, null, null, null, null, null, null, null, null, null,
-        null, null, null, null, null, null, null);
+    return WorkerProperties.defaults().withConcurrency(1).withQueue(queue);
   }
 }

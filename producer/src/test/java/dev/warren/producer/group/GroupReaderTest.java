@@ -261,16 +261,9 @@ class GroupReaderTest {
 
   private static GroupReader reader() {
     WarrenSettings settings =
-        new WarrenSettings(
-            null,
-            Map.of("fast", QueueSettings.AS_IT_IS),
-            null,
-            null,
-            null,
-            MAX_BYTES,
-            null,
-            null,
-            null);
+        WarrenSettings.defaults()
+            .withQueue("fast", QueueSettings.AS_IT_IS)
+            .withMaxMessageBytes(MAX_BYTES);
     return new GroupReader(
         RequestFixture.tasks(settings, Clock.systemUTC()), RequestFixture.BINDER, settings);
   }

@@ -94,10 +94,7 @@ class ApplicationOriginTest {
   }
 
   private ProcessOrders orders(String... args) {
-    WorkerProperties properties =
-        new WorkerProperties(
-            null, null, null, null, null, null, null, null, null, null, null, null, null, null,
-            null, null, null, null, null, null, null, null);
+    WorkerProperties properties = WorkerProperties.defaults();
     return origin(args).orders(properties, 1024);
   }
 }
