@@ -32,8 +32,11 @@ final class DockerBroker implements TestBroker {
     container.setPortBindings(List.of("127.0.0.1:" + port + ":" + AMQP));
   }
 
-  static TestBroker started() {
-    DockerBroker broker = new DockerBroker(new RabbitMQContainer(IMAGE));
+  static TestBroker started(String moreConfiguration) {
+    RabbitMQContainer container = new RabbitMQContainer(IMAGE);
+    container.withCopyToContainer(
+        Transferable.of(moreConfiguration), "/etc/rabbitmq/conf.d/90-test.conf");
+    DockerBroker broker = new DockerBroker(container);
     broker.launch();
     return broker;
   }

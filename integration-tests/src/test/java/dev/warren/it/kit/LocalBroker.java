@@ -20,11 +20,13 @@ import org.springframework.util.FileSystemUtils;
  * cookie and data; nothing of the system's node is read or written.
  *
  * <p>It calls the server's own launcher, because a distribution's wrapper insists on its own user.
+ * The system property {@code warren.test.rabbitmq-server} names the launcher of another version.
  */
 final class LocalBroker implements TestBroker {
 
   private static final int CTL_SECONDS = 60;
   private static final String STARTED = "Server startup complete";
+  private static final String LAUNCHER = System.getProperty("warren.test.rabbitmq-server", "");
 
   private final Path home = launcherHome();
   private final Path base;
@@ -69,7 +71,8 @@ final class LocalBroker implements TestBroker {
     Distribution(boolean ofOneNode) {
       this.ofOneNode = ofOneNode;
       ProcessBuilder builder =
-          new ProcessBuilder("epmd", "-address", "127.0.0.1", "-port", String.valueOf(port));
+          new ProcessBuilder(
+              onPath("epmd"), "-address", "127.0.0.1", "-port", String.valueOf(port));
       builder.environment().put("PATH", path());
       builder.redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD);
       try {
@@ -93,8 +96,9 @@ final class LocalBroker implements TestBroker {
     return findHome() != null;
   }
 
-  static TestBroker started() {
-    LocalBroker broker = new LocalBroker(new Distribution(true), "warren-test@localhost", "");
+  static TestBroker started(String moreConfiguration) {
+    LocalBroker broker =
+        new LocalBroker(new Distribution(true), "warren-test@localhost", moreConfiguration);
     try {
       broker.start();
     } catch (RuntimeException | Error e) {
@@ -113,6 +117,9 @@ final class LocalBroker implements TestBroker {
   }
 
   private static @Nullable Path findHome() {
+    if (!LAUNCHER.isEmpty()) {
+      return Path.of(LAUNCHER).getParent();
+    }
     Stream<Path> onPath =
         Stream.of(System.getenv("PATH").split(":")).filter(d -> !d.isEmpty()).map(Path::of);
     return Stream.concat(Stream.of(Path.of("/usr/lib/rabbitmq/bin")), onPath)
@@ -122,7 +129,20 @@ final class LocalBroker implements TestBroker {
   }
 
   private static String path() {
-    return System.getenv().getOrDefault("PATH", "/usr/bin:/bin") + ":/usr/sbin:/sbin";
+    String usual = System.getenv().getOrDefault("PATH", "/usr/bin:/bin") + ":/usr/sbin:/sbin";
+    // A launcher in PREFIX/lib/rabbitmq/sbin has its own Erlang in PREFIX/bin.
+    return LAUNCHER.isEmpty()
+        ? usual
+        : Path.of(LAUNCHER).resolve("../../../../bin").normalize() + ":" + usual;
+  }
+
+  private static String onPath(String program) {
+    return Stream.of(path().split(":"))
+        .map(folder -> Path.of(folder, program))
+        .filter(Files::isExecutable)
+        .findFirst()
+        .map(Path::toString)
+        .orElse(program);
   }
 
   private String configuration() {

@@ -36,6 +36,12 @@ public interface TestBroker extends TestServer {
     return TestServers.BROKERS.own();
   }
 
+  /** As {@link #own()}, with more lines for {@code rabbitmq.conf}. */
+  static TestBroker own(String configuration) {
+    return TestServers.BROKERS.own(
+        () -> DockerBroker.started(configuration), () -> LocalBroker.started(configuration));
+  }
+
   /** A name that no other test uses, for a queue, a virtual host or a user. */
   static String uniqueName(String prefix) {
     return prefix + "-" + UUID.randomUUID().toString().substring(0, 8);

@@ -19,9 +19,9 @@ final class TestServers<T extends TestServers.Closable> {
           "broker",
           "warren.test.broker",
           "rabbitmq-server",
-          DockerBroker::started,
+          () -> DockerBroker.started(""),
           LocalBroker::isInstalled,
-          LocalBroker::started);
+          () -> LocalBroker.started(""));
 
   static final TestServers<TestCluster> CLUSTERS =
       new TestServers<>(
@@ -96,6 +96,11 @@ final class TestServers<T extends TestServers.Closable> {
   }
 
   T own() {
+    return own(inDocker, locally);
+  }
+
+  /** As {@link #own()}, started in another way. */
+  T own(Supplier<? extends T> inDocker, Supplier<? extends T> locally) {
     return switch (kind()) {
       case DOCKER -> inDocker.get();
       case LOCAL -> locally.get();
