@@ -182,7 +182,11 @@ public final class DeadLetterController {
               schema = @Schema(implementation = CallBody.class)))
   ResponseEntity<DoneView> requeue(
       @PathVariable String queue, @PathVariable String key, HttpServletRequest request) {
-    JsonNode change = body.read(request, CallBody.class);
+    return requeueWith(body.read(request, CallBody.class), queue, key, request);
+  }
+
+  ResponseEntity<DoneView> requeueWith(
+      JsonNode change, String queue, String key, HttpServletRequest request) {
     if (!change.isEmpty() && !Scope.ADMIN.isGranted()) {
       RequiredScope.require(Scope.SUBMIT); // another call is another task
     }

@@ -28,6 +28,8 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.NullNode;
 
 /** Submits the call of a finished task again, as a new task. The finished task never changes. */
 @RestController
@@ -71,9 +73,10 @@ final class RetryController {
     InflightBytes.Share memory = inflight.open();
     try {
       byte[] bytes = ObjectBody.isEmpty(request) ? new byte[0] : body.read(request, memory);
-      Idempotency idempotency = IdempotencyKey.of(request, bytes);
+      JsonNode change = bytes.length == 0 ? NullNode.getInstance() : StrictJson.read(bytes);
+      Idempotency idempotency = IdempotencyKey.of(request, change.isNull() ? new byte[0] : bytes);
       StoredTask earlier = finished(task);
-      NewTask changed = bytes.length == 0 ? null : reader.read(earlier, StrictJson.read(bytes));
+      NewTask changed = change.isNull() ? null : reader.read(earlier, change);
       CompletableFuture<Submitted> submitted =
           changed == null ? again(earlier, idempotency) : submissions.submit(changed, idempotency);
       submitted.whenComplete((done, failure) -> memory.close());

@@ -42,6 +42,9 @@ public final class TaskListController {
   private static final String STATES = "one or more, with commas between them, or several times";
   private static final String ARGS = "true adds argsBrief; needs the scope read-args";
 
+  /** More tasks than are submitted within one millisecond. */
+  private static final int SAME_MILLISECOND = 1000;
+
   private final QueryStore store;
   private final ObservedTasks observed;
   private final Observer observer;
@@ -119,6 +122,7 @@ public final class TaskListController {
           @RequestParam(required = false)
           @Nullable String args) {
     int size = limit == null ? Parameters.PAGE : limit;
+    UUID lastId = Cursor.idIn(cursor);
     TaskQuery query =
         new TaskQuery(
             Parameters.states(filters.state()),
@@ -126,9 +130,22 @@ public final class TaskListController {
             Parameters.name("queue", filters.queue()),
             filters.group() == null ? null : Parameters.id("group", filters.group()),
             new TaskFilterReader("q", clock.instant()).readForCaller(filters.q()),
-            Cursor.read(cursor, TaskListController::place),
-            size + 1); // an additional row shows that there is a next page
-    return page(TaskSource.of(source), query, size, wantsArguments(args));
+            lastId == null ? Cursor.read(cursor, TaskListController::place) : placeBefore(lastId),
+            size + (lastId == null ? 1 : SAME_MILLISECOND)); // a further row shows a next page
+    return page(TaskSource.of(source), query, lastId, size, wantsArguments(args));
+  }
+
+  /**
+   * A place before all tasks with smaller ids, for a cursor that is only an id. Ids of the same
+   * millisecond have a random order, but the parts of a group share one timestamp.
+   */
+  private Place placeBefore(UUID id) {
+    Instant created = Instant.ofEpochMilli(id.getMostSignificantBits() >>> 16);
+    return readLimiter
+        .call(() -> store.find(id))
+        .filter(task -> task.part() != null)
+        .map(Place::of)
+        .orElseGet(() -> Place.upTo(created.plusNanos(999_000)));
   }
 
   private static boolean wantsArguments(@Nullable String args) {
@@ -142,10 +159,14 @@ public final class TaskListController {
     return true;
   }
 
-  private TaskListView page(TaskSource source, TaskQuery query, int size, boolean args) {
+  private TaskListView page(
+      TaskSource source, TaskQuery query, @Nullable UUID lastId, int size, boolean args) {
     Found found = readLimiter.call(() -> find(source, query, args));
-    Cursor.Page<TaskView> page =
-        Cursor.pageByText(found.tasks(), size, last -> cursor(placeOf(last)));
+    List<TaskView> tasks =
+        found.tasks().stream()
+            .filter(task -> lastId == null || task.id().toString().compareTo(lastId.toString()) < 0)
+            .toList();
+    Cursor.Page<TaskView> page = Cursor.pageByText(tasks, size, last -> cursor(placeOf(last)));
     long dropped = source == TaskSource.REST ? 0 : observer.dropped();
     Place end = page.next() == null ? found.end() : null;
     return new TaskListView(

@@ -6,6 +6,7 @@ import dev.warren.producer.submit.NewTask;
 import dev.warren.producer.web.FieldErrors;
 import dev.warren.producer.web.ProblemException;
 import dev.warren.producer.web.RequestBinder;
+import dev.warren.wire.ChordMessage;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +23,7 @@ import tools.jackson.databind.JsonNode;
 @Component
 public final class TaskReader {
 
-  private static final String OWN = "warren.";
+  private static final String OWN = ChordMessage.TASK;
 
   /** Celery's tasks that run another task for each of many items. */
   private static final Set<String> CHUNKS = Set.of("celery.map", "celery.starmap");
@@ -78,8 +79,8 @@ public final class TaskReader {
   }
 
   private static String name(@Nullable String name, FieldErrors errors) {
-    if (name != null && name.startsWith(OWN)) {
-      errors.add("/task", "must not begin with '" + OWN + "': such tasks are Warren's own");
+    if (OWN.equals(name)) {
+      errors.add("/task", "must not be '" + OWN + "': that task is Warren's own");
     }
     return name == null ? "" : name;
   }
@@ -95,7 +96,7 @@ public final class TaskReader {
       signature = task.args().get(0);
     }
     String inner = signature == null ? "" : signature.path("task").asString("");
-    if (CHUNKS.contains(inner) || inner.startsWith(OWN)) {
+    if (CHUNKS.contains(inner) || inner.equals(OWN)) {
       errors.add(
           isNamed ? "/kwargs/task/task" : "/args/0/task",
           "must be the task that runs each item, not " + inner);

@@ -98,6 +98,15 @@ public final class Cursor {
    * @throws ProblemException {@code invalid-parameter} if {@link #behind} did not create it
    */
   public static @Nullable UUID read(@Nullable String text) {
+    UUID id = idIn(text);
+    if (id == null && text != null) {
+      throw invalid();
+    }
+    return id;
+  }
+
+  /** The id in a cursor that {@link #behind} created; null for any other text, and without one. */
+  public static @Nullable UUID idIn(@Nullable String text) {
     if (text == null) {
       return null;
     }
@@ -111,9 +120,9 @@ public final class Cursor {
         }
       }
     } catch (IllegalArgumentException e) {
-      // refused below, as any other text
+      // not even Base64
     }
-    throw invalid();
+    return null;
   }
 
   private static ProblemException invalid() {

@@ -37,6 +37,7 @@ public enum Problem {
   NOT_RUNNING(409, "not-running", "The task does not run"),
   PART_OF_GROUP(409, "part-of-group", "The task is a part of a group"),
   DEAD_LETTERS_BUSY(409, "dead-letters-busy", "Another call reads the queue's dead letters"),
+  QUARANTINE_BUSY(409, "quarantine-busy", "Another call reads the queue's quarantine"),
   COMMAND_REFUSED(409, "command-refused", "The worker refuses the command"),
   NOT_DECLARED(409, "not-declared", "No code declares the schedule"),
   MANAGED_BY_CODE(409, "managed-by-code", "The code of workers declares the schedule"),

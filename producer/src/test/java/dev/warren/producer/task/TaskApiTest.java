@@ -8,6 +8,7 @@ import dev.warren.producer.store.Attempt;
 import dev.warren.producer.store.GroupPart;
 import dev.warren.producer.store.ScheduledTick;
 import dev.warren.producer.store.StoredTask;
+import dev.warren.producer.store.TaskId;
 import dev.warren.producer.store.TaskOptions;
 import dev.warren.producer.store.TaskOrigin;
 import dev.warren.producer.store.TaskQuery.Place;
@@ -24,7 +25,10 @@ import java.io.IOException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Base64;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.ExecutorService;
@@ -309,6 +313,26 @@ class TaskApiTest {
   // --- lists ---------------------------------------------------------------------------------
 
   @Test
+  void aCursorThatIsOnlyAnIdContinuesWithAllSmallerIds() throws Exception {
+    List<String> ids = new ArrayList<>();
+    for (int i = 0; i < 30; i++) { // ten in each millisecond, whose ids have a random order
+      Instant at = Tasks.NOON.plusNanos(i * 100_000L);
+      UUID id = TaskId.next(at.toEpochMilli());
+      stored(StoredTask.submitted(id, "t", "tasks", TaskOptions.NONE, at, null));
+      ids.add(id.toString());
+    }
+    ids.sort(null);
+    byte[] last = HexFormat.of().parseHex(ids.get(15).replace("-", ""));
+    String cursor = Base64.getUrlEncoder().withoutPadding().encodeToString(last);
+
+    Answer first = http.get("/api/v1/tasks?limit=10&cursor=" + cursor);
+    Answer second = http.get("/api/v1/tasks?cursor=" + first.json().path("next").asString());
+
+    assertThat(ids(first)).hasSize(10);
+    assertThat(ids(first, second)).containsExactlyInAnyOrderElementsOf(ids.subList(0, 15));
+  }
+
+  @Test
   void tasksAreListedNewestFirstAPageAtATime() throws Exception {
     List<String> ids = new ArrayList<>();
     for (int i = 0; i < 5; i++) {
@@ -492,6 +516,14 @@ class TaskApiTest {
     assertThat(changed.task()).isEqualTo(task.task());
     assertThat(changed.args()).hasToString("[12345678901234567890]");
     assertThat(changed.options().origin().retryOf()).isEqualTo(task.id());
+  }
+
+  @Test
+  void aRetryWithTheBodyNullIsARetryWithoutABody() throws Exception {
+    StoredTask task = stored(Tasks.failed(Tasks.queued(), "planned"));
+
+    assertThat(retry(task, "null").status()).isEqualTo(202);
+    assertThat(dispatch.sent.get(0).earlier()).isEqualTo(task.id());
   }
 
   @Test

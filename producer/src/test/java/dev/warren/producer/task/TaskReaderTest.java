@@ -96,12 +96,18 @@ class TaskReaderTest {
         "{'task':'t','queue':'slow'} | /queue must be one of the queues that this producer knows (warren.queues.<name>.max-length): tasks, fast",
         "{'task':'t','queue':1} | /queue must be one of the queues",
         "{'task':'t','queue':null} | /queue must be one of the queues",
-        "{'task':'warren.chord'} | /task must not begin with 'warren.'",
+        "{'task':'warren.chord'} | /task must not be 'warren.chord'",
         "{'task':'celery.map','args':[{'task':'celery.starmap'},[]]} | /args/0/task must be the task that runs each item",
         "{'task':'celery.map','kwargs':{'task':{'task':'warren.chord'}}} | /kwargs/task/task must be the task that runs each item"
       })
   void whatIsWrongIsNamed(String json, String expected) {
     assertThat(refused(json)).contains(expected);
+  }
+
+  @Test
+  void theNameOfAUsersTaskMayBeginWithWarren() {
+    assertThat(read("{'task':'warren.mail'}").task()).isEqualTo("warren.mail");
+    assertThat(read("{'task':'celery.map','args':[{'task':'warren.mail'},[]]}").args()).hasSize(2);
   }
 
   @Test

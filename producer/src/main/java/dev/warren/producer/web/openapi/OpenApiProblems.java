@@ -43,13 +43,13 @@ final class OpenApiProblems {
               Problem.HTTP_VERSION),
           new Rule(
               "PUT .*/schedules/.*|POST .*/(tasks|groups|retry|commands|pause|ignore|bulk|session"
-                  + "|\\{key}/requeue|schedules/(preview|.*/(backfill|resume)))",
+                  + "|\\{queue}/\\{key}/requeue|schedules/(preview|.*/(backfill|resume)))",
               Problem.MALFORMED_JSON,
               Problem.JSON_LIMITS,
               Problem.REQUEST_TIMEOUT,
               Problem.PAYLOAD_TOO_LARGE,
               Problem.UNSUPPORTED_MEDIA_TYPE),
-          new Rule("POST .*/(tasks|groups|retry|\\{key}/requeue)", Problem.INVALID_TASK),
+          new Rule("POST .*/(tasks|groups|retry|\\{queue}/\\{key}/requeue)", Problem.INVALID_TASK),
           new Rule(
               "POST .*/(tasks|groups|retry)",
               Problem.IN_PROGRESS,
@@ -108,8 +108,9 @@ final class OpenApiProblems {
               Problem.BROKER_UNAVAILABLE,
               Problem.WORKER_SILENT),
           new Rule(".*/dead-letters.*", Problem.DEAD_LETTERS_BUSY),
-          new Rule(".*/dead-letters/[^/]*/\\{key}.*", Problem.MESSAGE_NOT_FOUND),
-          new Rule("POST .*/dead-letters/.*", Problem.BROKER_BLOCKED),
+          new Rule(".*/quarantine.*", Problem.QUARANTINE_BUSY),
+          new Rule(".*/\\{key}.*", Problem.MESSAGE_NOT_FOUND),
+          new Rule("POST .*/requeue", Problem.BROKER_BLOCKED),
           new Rule("(POST|PUT|DELETE) .*", Problem.READ_ONLY),
           new Rule(".*/bulk/.*", Problem.OPERATION_NOT_FOUND),
           new Rule(
