@@ -41,7 +41,8 @@ class UnknownSettings implements SmartInitializingSingleton {
    */
   private static final Pattern OTHERS =
       Pattern.compile(
-          "warren\\.(producer\\.data|worker\\.(enabled|role)|fail-at|(test|fuzz|crash)\\..*"
+          "warren\\.(producer\\.data|worker\\.(enabled|role|management\\.address)|fail-at"
+              + "|pool\\.process\\.starting|(test|fuzz|crash)\\..*"
               + "|(.*\\.)?(service\\.(host|port)|port)([.\\[].*)?)");
 
   private static final String CHILD = "warren.worker.role";

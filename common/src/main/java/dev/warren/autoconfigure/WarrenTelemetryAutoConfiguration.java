@@ -25,8 +25,12 @@ import org.springframework.core.annotation.Order;
 /** Records the spans of tasks if the application traces. */
 @AutoConfiguration(
     before = WarrenAutoConfiguration.class,
-    afterName =
-        "org.springframework.boot.micrometer.tracing.autoconfigure.MicrometerTracingAutoConfiguration")
+    afterName = {
+      "org.springframework.boot.micrometer.tracing.autoconfigure.MicrometerTracingAutoConfiguration",
+      // Spring Boot 3
+      "org.springframework.boot.actuate.autoconfigure.tracing.MicrometerTracingAutoConfiguration",
+      "org.springframework.boot.actuate.autoconfigure.observation.ObservationAutoConfiguration"
+    })
 @ConditionalOnClass({ObservationRegistry.class, Tracer.class})
 @ConditionalOnBooleanProperty(name = "management.opentelemetry.enabled", matchIfMissing = true)
 @ConditionalOnBean({ObservationRegistry.class, Tracer.class, Propagator.class})

@@ -11,7 +11,6 @@ import dev.warren.WarrenSettings;
 import dev.warren.rabbit.connection.BrokerLink;
 import dev.warren.rabbit.connection.ConnectionProperties;
 import dev.warren.rabbit.connection.ErrorText;
-import dev.warren.rabbit.connection.FrameGuard;
 import dev.warren.rabbit.connection.QueueCounts;
 import dev.warren.rabbit.connection.QueueDeletion;
 import dev.warren.rabbit.connection.QueueInspection;
@@ -85,7 +84,6 @@ public final class Broker implements AutoCloseable {
       WarrenSettings settings,
       String name,
       Clock machine) {
-    FrameGuard.requireSupportedClient();
     ConnectionFactory prepared = ConnectionFactories.prepare(factory);
     this.settings = settings;
     this.connectionProperties = ConnectionProperties.of(factory, addresses);

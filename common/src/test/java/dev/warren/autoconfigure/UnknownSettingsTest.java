@@ -53,6 +53,8 @@ class UnknownSettingsTest {
         "warren.worker.concurrency=5",
         "warren.worker.name=me",
         "warren.worker.enabled=false",
+        "warren.worker.management.address=0.0.0.0", // read only where there is a port
+        "warren.pool.process.starting=true", // set in each process of a pool
         "warren.producer.max-waiters=5", // of another process with the same configuration
         "warren.producer.service.port=8080", // made by Kubernetes
         "warren.port[5672].tcp.addr=10.0.0.1",

@@ -50,7 +50,7 @@ public final class TopCommand extends ApiCommand {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    if (!Terminal.current().interactive()) {
+    if (!Terminal.current().interactive() || !Keys.areAvailable()) {
       output().line(frame());
       return ExitCode.DONE;
     }

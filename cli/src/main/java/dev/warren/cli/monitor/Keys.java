@@ -2,6 +2,8 @@ package dev.warren.cli.monitor;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 
 /** Single keys from the terminal, without Enter. For one thread. */
@@ -14,6 +16,11 @@ public final class Keys implements AutoCloseable {
 
   private Keys(String settings) {
     this.settings = settings;
+  }
+
+  /** Whether this system has a terminal that {@code stty} can set. Windows has none. */
+  public static boolean areAvailable() {
+    return Files.exists(Path.of("/dev/tty"));
   }
 
   /** Lets the terminal pass on each key at once, until this is closed or the process ends. */

@@ -39,7 +39,17 @@ final class Checkout implements AutoCloseable {
     if (root == null) {
       throw new CliException(ExitCode.USAGE, "this command needs a checkout: start it as ./warren");
     }
-    Checkout checkout = new Checkout(Path.of(root));
+    return at(Path.of(root));
+  }
+
+  /** All commands that start processes begin here, and so may count on a POSIX system. */
+  static Checkout at(Path root) {
+    if (!root.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+      throw new CliException(
+          ExitCode.FAILED,
+          "this command needs Linux or macOS; on Windows, run it in WSL, or use docker compose up");
+    }
+    Checkout checkout = new Checkout(root);
     try {
       Files.createDirectories(checkout.state);
       Files.setPosixFilePermissions(checkout.state, PosixFilePermissions.fromString("rwx------"));

@@ -5,7 +5,6 @@ import com.rabbitmq.client.ConnectionFactory;
 import dev.warren.WarrenException;
 import dev.warren.wire.codec.OneLine;
 import java.io.ByteArrayOutputStream;
-import java.net.URISyntaxException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -15,6 +14,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -207,9 +207,10 @@ public record BrokerUris(
   public ConnectionFactory factory() {
     ConnectionFactory factory = new ConnectionFactory();
     try {
-      factory.setUri(tls ? "amqps://localhost" : "amqp://localhost");
-    } catch (URISyntaxException e) {
-      throw new IllegalStateException(e);
+      if (tls) { // not by setUri, with which older clients trust every certificate
+        factory.useSslProtocol(SSLContext.getDefault());
+        factory.enableHostnameVerification();
+      }
     } catch (GeneralSecurityException e) {
       throw new WarrenException("TLS cannot be set up: " + e.getMessage(), e);
     }

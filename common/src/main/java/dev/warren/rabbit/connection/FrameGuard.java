@@ -5,23 +5,23 @@ import com.rabbitmq.client.AMQP.BasicProperties;
 import com.rabbitmq.client.Address;
 import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.ConnectionFactory;
-import com.rabbitmq.client.WriteListener;
 import com.rabbitmq.client.impl.AMQConnection;
 import com.rabbitmq.client.impl.AMQImpl;
-import com.rabbitmq.client.impl.ClientVersion;
 import com.rabbitmq.client.impl.ConnectionParams;
 import com.rabbitmq.client.impl.Frame;
 import com.rabbitmq.client.impl.FrameHandler;
 import com.rabbitmq.client.impl.FrameHandlerFactory;
-import dev.warren.WarrenException.ConfigurationException;
+import com.rabbitmq.client.impl.ValueReader;
 import dev.warren.wire.WireFormat;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
+import java.lang.reflect.Field;
+import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
-import java.net.InetAddress;
-import java.net.SocketException;
+import java.lang.reflect.Proxy;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,8 +39,11 @@ import org.slf4j.LoggerFactory;
  * client sees them. The only header is then one that holds the original properties as bytes. The
  * message arrives without a task's name, and becomes a dead letter like any other message that is
  * no task. Its reply queue and correlation id stay, so that its sender receives an answer.
+ *
+ * <p>The guard is a proxy, because each version of Spring Boot chooses another version of the AMQP
+ * client, and {@link FrameHandler} has other methods in each.
  */
-public final class FrameGuard implements FrameHandler {
+public final class FrameGuard implements InvocationHandler {
 
   private static final Logger log = LoggerFactory.getLogger(FrameGuard.class);
 
@@ -50,31 +53,22 @@ public final class FrameGuard implements FrameHandler {
   /** The connection to which this thread writes several messages with one flush. */
   private static final ThreadLocal<@Nullable Connection> WRITTEN_TOGETHER = new ThreadLocal<>();
 
+  private static final Field TYPE = frameField("type");
+  private static final Field CHANNEL = frameField("channel");
+
+  /**
+   * Whether the client can be given any properties to try. An older one follows every nesting and
+   * every length, until the stack or the heap is full.
+   */
+  private static final boolean CLIENT_HAS_LIMITS =
+      Arrays.stream(ValueReader.class.getDeclaredFields())
+          .anyMatch(field -> field.getName().equals("MAX_FIELD_VALUE_NESTING_DEPTH"));
+
   private final FrameHandler handler;
   private volatile @Nullable AMQConnection connection; // written once, before it is used
 
   private FrameGuard(FrameHandler handler) {
     this.handler = handler;
-  }
-
-  /**
-   * Requires a supported AMQP client. An older client would fail later, with the stack trace of a
-   * missing method.
-   *
-   * @throws ConfigurationException if the AMQP client on the class path is too old
-   */
-  public static void requireSupportedClient() {
-    try {
-      Frame.class.getMethod("getType");
-    } catch (NoSuchMethodException e) {
-      throw new ConfigurationException(
-          "Warren needs com.rabbitmq:amqp-client 5.37.0 or newer, but the class path has "
-              + ClientVersion.VERSION
-              + ", as Spring Boot chooses; set"
-              + " <rabbit-amqp-client.version>5.37.0</rabbit-amqp-client.version> in the properties"
-              + " of your pom.xml",
-          e);
-    }
   }
 
   /** As {@link ConnectionFactory#newConnection(List, String)}, without automatic recovery. */
@@ -101,7 +95,12 @@ public final class FrameGuard implements FrameHandler {
 
   private static Connection connect(ConnectionParams params, FrameHandler handler)
       throws IOException, TimeoutException {
-    AMQConnection connection = new AMQConnection(params, new FrameGuard(handler));
+    Object guarded =
+        Proxy.newProxyInstance(
+            FrameHandler.class.getClassLoader(),
+            new Class<?>[] {FrameHandler.class},
+            new FrameGuard(handler));
+    AMQConnection connection = new AMQConnection(params, (FrameHandler) guarded);
     try {
       connection.start();
       return connection;
@@ -173,9 +172,31 @@ public final class FrameGuard implements FrameHandler {
   }
 
   @Override
-  public @Nullable Frame readFrame() throws IOException {
-    Frame frame = handler.readFrame();
-    return frame == null || frame.getType() != AMQP.FRAME_HEADER ? frame : readable(frame);
+  public @Nullable Object invoke(Object proxy, Method method, Object @Nullable [] arguments)
+      throws Throwable {
+    @Nullable Object argument = arguments == null ? null : arguments[0];
+    switch (method.getName()) {
+      case "readFrame" -> {
+        Frame frame = handler.readFrame();
+        return frame == null || TYPE.getInt(frame) != AMQP.FRAME_HEADER ? frame : readable(frame);
+      }
+      case "writeFrame" -> {
+        handler.writeFrame((Frame) argument);
+        return null;
+      }
+      case "flush" -> {
+        if (argument == null && connection != null && isCorked(connection)) {
+          return null;
+        }
+      }
+      case "initialize" -> connection = (AMQConnection) argument;
+      default -> {}
+    }
+    try {
+      return method.invoke(handler, arguments);
+    } catch (InvocationTargetException e) {
+      throw e.getTargetException();
+    }
   }
 
   /** Returns the frame, or a frame with those of its properties that can be read. */
@@ -184,17 +205,39 @@ public final class FrameGuard implements FrameHandler {
     if (PropertiesValidator.makeReadable(payload)) {
       return frame;
     }
+    String reason = "they are malformed or nested too deep";
     try {
-      read(payload);
-      return frame;
+      if (CLIENT_HAS_LIMITS) {
+        read(payload);
+        return frame;
+      }
     } catch (IOException | RuntimeException e) {
-      log.warn(
-          "Failed to read the headers of a message; it is delivered without them: {}",
-          e.toString());
-      BasicProperties instead =
-          withoutHeaders(payload).builder().headers(Map.of(WireFormat.UNREADABLE, payload)).build();
-      byte[] replaced = instead.toFrame(frame.getChannel(), bodySize(payload)).getPayload();
-      return new Frame(AMQP.FRAME_HEADER, frame.getChannel(), replaced);
+      reason = e.toString();
+    }
+    log.warn("Failed to read the headers of a message; it is delivered without them: {}", reason);
+    BasicProperties instead =
+        withoutHeaders(payload).builder().headers(Map.of(WireFormat.UNREADABLE, payload)).build();
+    int channel = channelOf(frame);
+    byte[] replaced = instead.toFrame(channel, bodySize(payload)).getPayload();
+    return new Frame(AMQP.FRAME_HEADER, channel, replaced);
+  }
+
+  private static int channelOf(Frame frame) {
+    try {
+      return CHANNEL.getInt(frame);
+    } catch (IllegalAccessException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  /** Older clients have a public field where newer ones have a getter. */
+  private static Field frameField(String name) {
+    try {
+      Field field = Frame.class.getDeclaredField(name);
+      field.setAccessible(true);
+      return field;
+    } catch (NoSuchFieldException e) {
+      throw new IllegalStateException("this version of the AMQP client is not supported", e);
     }
   }
 
@@ -216,85 +259,5 @@ public final class FrameGuard implements FrameHandler {
     DataInputStream in = new DataInputStream(new ByteArrayInputStream(payload));
     in.skipNBytes(BODY_SIZE_AT);
     return in.readLong();
-  }
-
-  // --- everything else as it is ----------------------------------------------------------------
-
-  @Override
-  public boolean internalHearbeat() {
-    return handler.internalHearbeat();
-  }
-
-  @Override
-  public void setTimeout(int timeoutMs) throws SocketException {
-    handler.setTimeout(timeoutMs);
-  }
-
-  @Override
-  public int getTimeout() throws SocketException {
-    return handler.getTimeout();
-  }
-
-  @Override
-  public void sendHeader() throws IOException {
-    handler.sendHeader();
-  }
-
-  @Override
-  public void initialize(AMQConnection connection) {
-    this.connection = connection;
-    handler.initialize(connection);
-  }
-
-  @Override
-  public void startProcessing() {
-    handler.startProcessing();
-  }
-
-  @Override
-  public void finishConnectionNegotiation() {
-    handler.finishConnectionNegotiation();
-  }
-
-  @Override
-  public void setFrameMax(int frameMax) {
-    handler.setFrameMax(frameMax);
-  }
-
-  @Override
-  public void writeFrame(Frame frame) throws IOException {
-    handler.writeFrame(frame);
-  }
-
-  @Override
-  public void flush(@Nullable WriteListener listener) throws IOException {
-    if (listener != null || connection == null || !isCorked(connection)) {
-      handler.flush(listener);
-    }
-  }
-
-  @Override
-  public void close() {
-    handler.close();
-  }
-
-  @Override
-  public InetAddress getLocalAddress() {
-    return handler.getLocalAddress();
-  }
-
-  @Override
-  public int getLocalPort() {
-    return handler.getLocalPort();
-  }
-
-  @Override
-  public InetAddress getAddress() {
-    return handler.getAddress();
-  }
-
-  @Override
-  public int getPort() {
-    return handler.getPort();
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.rabbitmq.client.ConnectionFactory;
 import dev.warren.TaskRef;
 import dev.warren.Warren;
+import dev.warren.WorkerPool;
 import dev.warren.autoconfigure.WarrenAutoConfiguration;
 import dev.warren.it.kit.FreePort;
 import dev.warren.it.kit.TestBroker;
@@ -112,6 +113,48 @@ class SpringBootFitTest {
             "spring.rabbitmq.addresses=amqp://127.0.0.1:" + FreePort.next(),
             "warren.worker.enabled=false")
         .run(context -> assertThat(context).hasNotFailed().hasSingleBean(Warren.class));
+  }
+
+  @Test
+  void thePoolOfTheDefaultQueueIsABean() {
+    application
+        .withBean(Greeter.class)
+        .withPropertyValues("spring.rabbitmq.addresses=" + uri)
+        .run(
+            context ->
+                assertThat(context.getBean(WorkerPool.class).apply(HELLO, "you"))
+                    .isEqualTo("Hello you"));
+  }
+
+  /** A pool of the application's own. */
+  @Configuration(proxyBeanMethods = false)
+  static class OwnPool {
+
+    @Bean
+    WorkerPool workerPool(Warren warren) {
+      return warren.pool(TestBroker.uniqueName("own"));
+    }
+  }
+
+  @Test
+  void anApplicationKeepsItsOwnPool() {
+    application
+        .withUserConfiguration(OwnPool.class)
+        .withPropertyValues("spring.rabbitmq.addresses=" + uri, "warren.worker.enabled=false")
+        .run(
+            context -> {
+              assertThat(context).hasSingleBean(WorkerPool.class);
+              assertThat(context.getBean(WorkerPool.class).queue().name()).contains("own");
+            });
+  }
+
+  @Test
+  void anApplicationWithTwoEqualBrokersStartsWithoutAPool() {
+    application
+        .withBean("one", Warren.class, () -> Warren.connect(uri))
+        .withBean("two", Warren.class, () -> Warren.connect(uri))
+        .withPropertyValues("spring.rabbitmq.addresses=" + uri, "warren.worker.enabled=false")
+        .run(context -> assertThat(context).hasNotFailed().doesNotHaveBean(WorkerPool.class));
   }
 
   /** A second broker, beside the one of {@code spring.rabbitmq.*}. */

@@ -16,8 +16,9 @@ final class ChildImportFilter implements AutoConfigurationImportFilter, Environm
 
   private static final Pattern PROCESS_METERS =
       Pattern.compile(
-          "org\\.springframework\\.boot\\.micrometer\\.metrics\\.autoconfigure"
-              + "\\.(jvm|system|logging|ssl|startup|task)\\..*");
+          "org\\.springframework\\.boot\\.(micrometer\\.metrics\\.autoconfigure"
+              + "\\.(jvm|system|logging|ssl|startup|task)\\."
+              + "|actuate\\.autoconfigure\\.metrics\\.(Jvm|System|Logback|Log4J2|startup|task)).*");
 
   private boolean isChild;
 

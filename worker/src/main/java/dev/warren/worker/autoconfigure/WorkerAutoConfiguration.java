@@ -38,7 +38,6 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.autoconfigure.context.LifecycleAutoConfiguration;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.info.BuildProperties;
-import org.springframework.boot.thread.Threading;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -117,9 +116,12 @@ public class WorkerAutoConfiguration {
      * for a socket, which does not suit a virtual thread.
      */
     private static ThreadFactory slotThreads(WorkerProperties properties, Environment environment) {
+      boolean isWanted = environment.getProperty(VIRTUAL_THREADS, Boolean.class, false);
       boolean isVirtual =
-          Threading.VIRTUAL.isActive(environment) && properties.isolation() == Isolation.THREAD;
-      if (!isVirtual && environment.getProperty(VIRTUAL_THREADS, Boolean.class, false)) {
+          isWanted
+              && Runtime.version().feature() >= 21
+              && properties.isolation() == Isolation.THREAD;
+      if (isWanted && !isVirtual) {
         log.warn(
             "{} has no effect on tasks: {}",
             VIRTUAL_THREADS,

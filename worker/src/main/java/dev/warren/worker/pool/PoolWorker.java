@@ -1,9 +1,7 @@
 package dev.warren.worker.pool;
 
 import dev.warren.WarrenException.ConfigurationException;
-import dev.warren.autoconfigure.WarrenAutoConfiguration;
 import dev.warren.process.ProcessOrders;
-import dev.warren.worker.autoconfigure.WorkerAutoConfiguration;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -14,10 +12,7 @@ import java.util.List;
 import java.util.Map;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.WebApplicationType;
-import org.springframework.boot.amqp.autoconfigure.RabbitAutoConfiguration;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
-import org.springframework.boot.autoconfigure.context.PropertyPlaceholderAutoConfiguration;
-import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
 
 /**
  * A worker process of a pool that owns its processes: a Spring application with only the pool's
@@ -27,13 +22,7 @@ import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
  * <p>The first line of the standard input is a {@link ProcessOrders}. When that input ends, the
  * pool's own process is gone, and this process halts at once.
  */
-@ImportAutoConfiguration({
-  PropertyPlaceholderAutoConfiguration.class,
-  SslAutoConfiguration.class,
-  RabbitAutoConfiguration.class,
-  WarrenAutoConfiguration.class,
-  WorkerAutoConfiguration.class
-})
+@ImportAutoConfiguration // lists them in META-INF/spring/dev.warren.worker.pool.PoolWorker.imports
 public final class PoolWorker {
 
   /** The exit code after the pool's own process is gone. */

@@ -10,13 +10,10 @@ import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.PosixFilePermission;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -42,8 +39,6 @@ final class ChildLauncher implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(ChildLauncher.class);
 
   private static final String MAIN = "dev.warren.worker.process.ChildMain";
-  private static final Set<PosixFilePermission> OWNER_ONLY =
-      PosixFilePermissions.fromString("rwx------");
 
   /**
    * A shell in the child's process group waits for the end of an input that only the worker can
@@ -187,8 +182,8 @@ final class ChildLauncher implements AutoCloseable {
 
   private Child start(List<String> sharing) throws IOException {
     Path own =
-        Files.createDirectory(folder.path().resolve(String.valueOf(number.incrementAndGet())));
-    Files.setPosixFilePermissions(own, OWNER_ONLY);
+        ChildRunDirectory.createPrivate(
+            folder.path().resolve(String.valueOf(number.incrementAndGet())));
     Path socket = own.resolve("socket");
     ServerSocketChannel door = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
     try {

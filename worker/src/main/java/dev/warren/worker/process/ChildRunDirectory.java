@@ -46,10 +46,10 @@ final class ChildRunDirectory implements AutoCloseable {
   private static final Set<Path> OURS = ConcurrentHashMap.newKeySet();
 
   /**
-   * The maximum length of the path. The system's limit for a socket is 108 or less, and a child
-   * adds its number and the socket's name.
+   * The maximum length of the path. The system's limit for a socket is 104 or more, and a child
+   * adds its number and the socket's name. In macOS's own temporary folder, the path has 85.
    */
-  private static final int LONGEST = 80;
+  private static final int LONGEST = 86;
 
   /** A younger folder may not be locked yet. */
   private static final Duration YOUNG = Duration.ofMinutes(1);
@@ -86,6 +86,15 @@ final class ChildRunDirectory implements AutoCloseable {
 
   Path path() {
     return path;
+  }
+
+  /** Creates a folder for this user alone. Without POSIX permissions, it inherits its parent's. */
+  static Path createPrivate(Path folder) throws IOException {
+    Files.createDirectory(folder);
+    if (folder.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+      Files.setPosixFilePermissions(folder, OWNER_ONLY);
+    }
+    return folder;
   }
 
   private void removeOrphans(Path place) {
