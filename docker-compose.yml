@@ -22,7 +22,7 @@
 #   WARREN_AMQP_PORT             port of the broker, for programs outside. Default: 5672
 #   WARREN_PROMETHEUS_PORT, WARREN_GRAFANA_PORT
 #                                ports of the profile "observability". Default: 9090 and 3000
-#   WARREN_QUEUES_TASKS_MAXLENGTH  tasks that may wait in the queue; 0: unbounded. Default: 10000
+#   WARREN_QUEUES_TASKS_MAXLENGTH  tasks that may wait in the queue; 0: unbounded. Default: 10000 for a new queue
 #   WARREN_QUEUES_TASKS_TYPE, WARREN_WORKER_CONCURRENCY
 #                                Warren's settings of these names; the defaults are Warren's
 
@@ -44,9 +44,10 @@ x-application: &application
 
 x-settings: &settings
   SPRING_RABBITMQ_ADDRESSES: rabbitmq:5672
-  # A queue that exists keeps its bound: give the same, or delete the queue once it is empty.
-  WARREN_QUEUES_TASKS_MAXLENGTH: ${WARREN_QUEUES_TASKS_MAXLENGTH:-10000}
+  # For a new queue. One that exists keeps its bound.
+  WARREN_QUEUES_TASKS_DEFAULTMAXLENGTH: 10000
   # Without a value here: passed on if set, left out if not.
+  WARREN_QUEUES_TASKS_MAXLENGTH:
   WARREN_QUEUES_TASKS_TYPE:
 
 services:

@@ -24,12 +24,16 @@ import org.springframework.boot.context.properties.bind.ConstructorBinding;
  * @param expiry how long a queue of items exists, with its items, after the last handle was closed;
  *     at least a second. Task queues do not support this setting. Default: absent, which means for
  *     ever
+ * @param defaultMaxLength the bound of a task queue that does not exist yet, if {@code maxLength}
+ *     is absent. An existing queue with another bound, or with none, is used as it is. Default:
+ *     absent
  */
 public record QueueSettings(
     @Nullable Integer maxLength,
     @Nullable QueueType type,
     @Nullable Integer maxPriority,
-    @Nullable Duration expiry) {
+    @Nullable Duration expiry,
+    @Nullable Integer defaultMaxLength) {
 
   private static final int HIGHEST_PRIORITY = 255;
   private static final Duration SHORTEST_EXPIRY = Duration.ofSeconds(1);
@@ -62,6 +66,15 @@ public record QueueSettings(
     this(maxLength, type, maxPriority, null);
   }
 
+  /** Makes settings without a default bound. */
+  public QueueSettings(
+      @Nullable Integer maxLength,
+      @Nullable QueueType type,
+      @Nullable Integer maxPriority,
+      @Nullable Duration expiry) {
+    this(maxLength, type, maxPriority, expiry, null);
+  }
+
   /** Uses an existing queue with any arguments, or declares a classic unbounded queue. */
   public static final QueueSettings AS_IT_IS = new QueueSettings(null, null, null, null);
 
@@ -72,27 +85,32 @@ public record QueueSettings(
 
   /** Returns these settings with another bound; 0 or less means unbounded. */
   public QueueSettings withMaxLength(int most) {
-    return new QueueSettings(most, type, maxPriority, expiry);
+    return new QueueSettings(most, type, maxPriority, expiry, defaultMaxLength);
   }
 
   /** Returns these settings with another type of queue. */
   public QueueSettings withType(QueueType queueType) {
-    return new QueueSettings(maxLength, queueType, maxPriority, expiry);
+    return new QueueSettings(maxLength, queueType, maxPriority, expiry, defaultMaxLength);
+  }
+
+  /** Returns these settings with a bound that applies only to a task queue that is new. */
+  public QueueSettings withDefaultMaxLength(int most) {
+    return new QueueSettings(maxLength, type, maxPriority, expiry, most);
   }
 
   /** Returns these settings with a highest priority of 1 to 255. */
   public QueueSettings withMaxPriority(int highest) {
-    return new QueueSettings(maxLength, type, highest, expiry);
+    return new QueueSettings(maxLength, type, highest, expiry, defaultMaxLength);
   }
 
   /**
    * Returns these settings for a queue of items that disappears when it is unused for this long.
    */
   public QueueSettings expiringAfter(Duration unused) {
-    return new QueueSettings(maxLength, type, maxPriority, unused);
+    return new QueueSettings(maxLength, type, maxPriority, unused, defaultMaxLength);
   }
 
-  /** Returns whether any queue argument is set. */
+  /** Returns whether any queue argument is set that an existing queue must have. */
   public boolean isDemanding() {
     return maxLength != null || type != null || maxPriority != null || expiry != null;
   }

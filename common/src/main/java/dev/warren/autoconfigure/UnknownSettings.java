@@ -80,6 +80,7 @@ class UnknownSettings implements SmartInitializingSingleton {
     for (Reader reader : readers) {
       for (ConfigurationProperty property : reader.unread) {
         if (readers.stream().noneMatch(other -> other.reads(property))
+            && !"".equals(property.getValue()) // unsets a setting, and is bound to nothing
             && !isElsewhere(property.getName(), readers)) {
           unknown.put(property.getName().toString(), property);
         }

@@ -2,6 +2,7 @@ package dev.warren.rabbit;
 
 import com.rabbitmq.client.Address;
 import com.rabbitmq.client.ConnectionFactory;
+import dev.warren.QueueSettings;
 import dev.warren.QueueStatus;
 import dev.warren.QueueType;
 import dev.warren.WarrenException;
@@ -135,6 +136,14 @@ public final class Broker implements AutoCloseable {
     return connectionProperties;
   }
 
+  /**
+   * The settings of a task queue, with its default bound unless the queue is known to have another.
+   * A user who may not declare the queue cannot find that out.
+   */
+  public QueueSettings settingsInEffect(String queue) {
+    return queues.settingsInEffect(queue);
+  }
+
   /** Publishes on the publishing connection. */
   public ConfirmedPublisher publisher() {
     return publisher;
@@ -205,7 +214,8 @@ public final class Broker implements AutoCloseable {
    */
   public QueueStatus queueStatus(String queue) {
     return QueueInspection.sizeOf(
-        queue, () -> QueueInspection.status(consuming.connection(), queue, settings.queue(queue)));
+        queue,
+        () -> QueueInspection.status(consuming.connection(), queue, settingsInEffect(queue)));
   }
 
   /**

@@ -1,11 +1,13 @@
 package dev.warren.rabbit;
 
+import dev.warren.QueueSettings;
 import dev.warren.WarrenException;
 import dev.warren.WarrenException.BrokerUnavailableException;
 import dev.warren.WarrenSettings;
 import dev.warren.rabbit.connection.BrokerLink;
 import dev.warren.rabbit.connection.Topology;
 import dev.warren.rabbit.publish.DelayQueues;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
@@ -22,6 +24,9 @@ final class DeclaredQueues {
   private final ConcurrentMap<String, Declaration> declared = new ConcurrentHashMap<>();
   private final ConcurrentMap<String, CompletableFuture<Void>> redeclaring =
       new ConcurrentHashMap<>();
+
+  /** The queues that existed with another bound than their default one. */
+  private final Set<String> withOwnBound = ConcurrentHashMap.newKeySet();
 
   /** A queue that is kept declared. */
   private record Declaration(BrokerLink.Opener opener, CompletableFuture<Void> first) {}
@@ -61,9 +66,22 @@ final class DeclaredQueues {
 
   private BrokerLink.Opener declaring(String queue) {
     return connection -> {
-      Topology.declareTaskQueue(connection, queue, settings.queue(queue));
+      if (Topology.declareTaskQueue(connection, queue, settings.queue(queue))) {
+        withOwnBound.remove(queue);
+      } else {
+        withOwnBound.add(queue);
+      }
       delays.queueDeclared();
     };
+  }
+
+  /** As {@link Broker#settingsInEffect}. */
+  QueueSettings settingsInEffect(String queue) {
+    QueueSettings given = settings.queue(queue);
+    Integer bound = given.defaultMaxLength();
+    return given.maxLength() != null || bound == null || withOwnBound.contains(queue)
+        ? given
+        : given.withMaxLength(bound);
   }
 
   /** Whether a queue is kept declared. */

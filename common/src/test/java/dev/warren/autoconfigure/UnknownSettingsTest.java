@@ -52,6 +52,7 @@ class UnknownSettingsTest {
         "warren.queues.tasks.maxLength=5",
         "warren.worker.concurrency=5",
         "warren.worker.name=me",
+        "warren.worker.concurrency=",
         "warren.worker.enabled=false",
         "warren.worker.management.address=0.0.0.0", // read only where there is a port
         "warren.pool.process.starting=true", // set in each process of a pool

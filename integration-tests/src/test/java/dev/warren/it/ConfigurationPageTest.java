@@ -56,6 +56,7 @@ class ConfigurationPageTest {
       | property | type | |
       | --- | --- | --- |
       | `warren.queues.<name>.max-length` | integer | how many tasks may wait |
+      | `warren.queues.<name>.default-max-length` | integer | the bound of a new queue, if `max-length` is absent; an existing queue keeps its own |
       | `warren.queues.<name>.type` | `classic` or `quorum` | the type of the queue |
       | `warren.queues.<name>.max-priority` | integer | the highest priority, 1 to 255; classic queues only |
       """;

@@ -35,8 +35,8 @@ import org.springframework.util.unit.DataSize;
  *     from closing the stream, and show after two intervals that a client is gone. At most 1m.
  *     Default: 5s
  * @param resultQueueType the type of the result queue, whose name begins with warren.results. An
- *     existing queue must have this type. Default: quorum if one of warren.queues.* is a quorum
- *     queue, otherwise classic
+ *     existing queue must have this type. Default: that of an existing queue; a new one is quorum
+ *     if one of warren.queues.* is a quorum queue, otherwise classic
  */
 @ConfigurationProperties("warren.producer")
 public record ProducerProperties(

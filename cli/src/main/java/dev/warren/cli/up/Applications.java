@@ -48,6 +48,10 @@ final class Applications {
     if (options.maxLength != null) { // both sides declare the queue, so both need its settings
       environment.put("WARREN_QUEUES_TASKS_MAXLENGTH", String.valueOf(options.maxLength));
     }
+    if (options.defaultMaxLength != null) {
+      environment.put(
+          "WARREN_QUEUES_TASKS_DEFAULTMAXLENGTH", String.valueOf(options.defaultMaxLength));
+    }
     if (options.queueType != null) {
       environment.put("WARREN_QUEUES_TASKS_TYPE", options.queueType.name().toLowerCase());
     }

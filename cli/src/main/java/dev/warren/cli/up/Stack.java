@@ -124,7 +124,12 @@ final class Stack {
 
   private void describeQueue() {
     Integer bound = options.maxLength;
-    if (bound == null) {
+    if (options.defaultMaxLength != null) {
+      log.say(
+          "queue 'tasks' is bounded: at most %d tasks wait (--max-length), unless it existed with"
+              + " another bound",
+          options.defaultMaxLength);
+    } else if (bound == null) {
       log.say("queue 'tasks' is taken as it is; a new one is unbounded");
     } else if (bound == 0) {
       log.say("queue 'tasks' is unbounded (--max-length 0)");

@@ -57,7 +57,7 @@ final class UpOptions {
       paramLabel = "N",
       description =
           "Tasks that may wait in the queue; 0 is unbounded, as-is takes the queue as it is."
-              + " Default: WARREN_QUEUES_TASKS_MAXLENGTH, else 10000")
+              + " Default: WARREN_QUEUES_TASKS_MAXLENGTH, else 10000 for a new queue")
   private @Nullable String givenLength;
 
   @Option(
@@ -86,6 +86,9 @@ final class UpOptions {
   /** The bound of the queue; null takes the queue as it is. */
   @Nullable Integer maxLength;
 
+  /** The bound of a new queue, if the user has chosen none. */
+  @Nullable Integer defaultMaxLength;
+
   /**
    * Completes the options from the environment and checks them.
    *
@@ -104,7 +107,8 @@ final class UpOptions {
     }
     String length =
         givenLength == null ? System.getenv("WARREN_QUEUES_TASKS_MAXLENGTH") : givenLength;
-    maxLength = AS_IS.equals(length) ? null : number(length == null ? "10000" : length);
+    maxLength = length == null || AS_IS.equals(length) ? null : number(length);
+    defaultMaxLength = length == null ? 10_000 : null;
   }
 
   /** The options of the applications' JVMs. */

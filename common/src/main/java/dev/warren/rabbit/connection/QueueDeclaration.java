@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +22,10 @@ final class QueueDeclaration {
       Pattern.compile(
           "inequivalent arg '([^']+)' for queue '([^']+)'.*received (.+?) but current is (.+?)(?:, class-id.*)?$",
           Pattern.DOTALL);
+
+  /** The parts of the message that {@link #explain} writes. */
+  private static final Pattern DIFFERENCE =
+      Pattern.compile("exists with (\\S+) = (.*), but the configuration asks for (.*?); if ");
 
   private static final Logger log = LoggerFactory.getLogger(QueueDeclaration.class);
 
@@ -53,6 +58,38 @@ final class QueueDeclaration {
       // A producer may lack the permission to declare the workers' queues, which includes deleting
       // them.
       log.info("queue '{}' may not be declared by this user; using it as it is", queue);
+    }
+  }
+
+  /**
+   * Declares a durable queue, some of whose arguments are defaults. A default applies to a new
+   * queue; an existing queue that differs in one is used as it is.
+   *
+   * @param isDefault whether the argument of a name is a default
+   * @return false if the queue is known to differ
+   * @throws TopologyMismatchException if an existing queue differs in another argument
+   */
+  static boolean declareWithDefaults(
+      Connection connection,
+      String queue,
+      Map<String, Object> arguments,
+      Predicate<String> isDefault)
+      throws IOException, TimeoutException {
+    try {
+      declare(connection, queue, arguments, true);
+      return true;
+    } catch (TopologyMismatchException e) {
+      Matcher difference = DIFFERENCE.matcher(String.valueOf(e.getMessage()));
+      if (!difference.find() || !isDefault.test(difference.group(1))) {
+        throw e;
+      }
+      log.info(
+          "queue '{}' exists with {} = {} and is used as it is; a new one would get {}",
+          queue,
+          difference.group(1),
+          difference.group(2),
+          difference.group(3));
+      return false;
     }
   }
 

@@ -144,17 +144,31 @@ public final class Topology {
   /**
    * Declares a task queue and the queues beside it.
    *
+   * @return false if the queue is known to have another bound than the default one
    * @throws TopologyMismatchException if one exists with other arguments
    */
-  public static void declareTaskQueue(Connection connection, String queue, QueueSettings settings)
+  public static boolean declareTaskQueue(
+      Connection connection, String queue, QueueSettings settings)
       throws IOException, TimeoutException {
     QueueType type = settings.type() == null ? QueueType.CLASSIC : settings.type();
     boolean insist = settings.isDemanding();
-    QueueDeclaration.declare(connection, queue, QueueArguments.task(queue, type, settings), insist);
+    boolean fits = true;
+    if (settings.maxLength() == null && settings.defaultMaxLength() != null) {
+      fits =
+          QueueDeclaration.declareWithDefaults(
+              connection,
+              queue,
+              QueueArguments.task(queue, type, settings.withMaxLength(settings.defaultMaxLength())),
+              name -> !insist || name.equals("x-max-length") || name.equals("x-overflow"));
+    } else {
+      QueueDeclaration.declare(
+          connection, queue, QueueArguments.task(queue, type, settings), insist);
+    }
     QueueDeclaration.declare(
         connection, due(queue), QueueArguments.due(queue, type, settings), insist);
     QueueDeclaration.declare(connection, delay(queue), QueueArguments.delay(queue), insist);
     QueueDeclaration.declare(connection, dead(queue), QueueArguments.dead(type), insist);
+    return fits;
   }
 
   /**
@@ -201,16 +215,18 @@ public final class Topology {
   /**
    * Declares a queue of replies that several processes share; it never expires.
    *
-   * @throws TopologyMismatchException if it exists with other arguments
+   * @param isDefault whether the type applies only to a new queue
+   * @throws TopologyMismatchException if it exists with other arguments, and must not
    */
-  public static void declareSharedReplyQueue(Connection connection, String queue, QueueType type)
+  public static void declareSharedReplyQueue(
+      Connection connection, String queue, QueueType type, boolean isDefault)
       throws IOException, TimeoutException {
     Map<String, Object> arguments = new LinkedHashMap<>();
     arguments.put("x-queue-type", type.argument());
     if (type == QueueType.QUORUM) {
       arguments.put("x-delivery-limit", UNLIMITED_DELIVERIES);
     }
-    QueueDeclaration.declare(connection, queue, arguments, true);
+    QueueDeclaration.declareWithDefaults(connection, queue, arguments, name -> isDefault);
   }
 
   /**

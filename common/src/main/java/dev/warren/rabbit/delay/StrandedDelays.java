@@ -51,6 +51,7 @@ final class StrandedDelays {
 
   /** Sends on the messages whose queue exists now. The others return to their place at the end. */
   void sendOn(Connection connection) throws IOException, TimeoutException, InterruptedException {
+    takeOverEarlierOnes(connection);
     if (QueueInspection.ready(connection, DelayQueues.DEAD) == 0) {
       return;
     }
@@ -67,6 +68,32 @@ final class StrandedDelays {
     }
   }
 
+  /**
+   * Moves all messages of {@value DelayQueues#EARLIER_DEAD}. None may be left there and be looked
+   * at again: that queue may drop a message after 20 deliveries.
+   */
+  private void takeOverEarlierOnes(Connection connection)
+      throws IOException, TimeoutException, InterruptedException {
+    int waiting = QueueInspection.ready(connection, DelayQueues.EARLIER_DEAD);
+    if (waiting == 0 || !QueueInspection.exists(connection, DelayQueues.DEAD)) {
+      return;
+    }
+    Channel channel = Channels.open(connection, fresh -> {});
+    try {
+      for (int i = 0; i < waiting && !stopping.getAsBoolean(); i++) {
+        GetResponse next = channel.basicGet(DelayQueues.EARLIER_DEAD, false);
+        String queue = next == null ? null : queue(next);
+        Map<String, Object> named = queue == null ? Map.of() : Map.of(DelayHeaders.QUEUE, queue);
+        if (next == null || !publish(next, DelayQueues.DEAD, named)) {
+          return;
+        }
+        channel.basicAck(next.getEnvelope().getDeliveryTag(), false);
+      }
+    } finally {
+      Channels.abortQuietly(channel);
+    }
+  }
+
   private int sendOn(Channel channel) throws IOException, InterruptedException {
     Set<String> missing = new HashSet<>();
     int sent = 0;
@@ -79,7 +106,7 @@ final class StrandedDelays {
       if (queue == null || missing.contains(queue)) {
         continue;
       }
-      if (publish(next, queue)) {
+      if (publish(next, Topology.due(queue), Map.of())) {
         channel.basicAck(next.getEnvelope().getDeliveryTag(), false);
         sent++;
       } else {
@@ -89,14 +116,15 @@ final class StrandedDelays {
     return sent;
   }
 
-  private boolean publish(GetResponse message, String queue) throws InterruptedException {
+  private boolean publish(GetResponse message, String target, Map<String, Object> headers)
+      throws InterruptedException {
     try {
       return broker
               .publisher()
               .publish(
-                  Topology.due(queue),
+                  target,
                   Republishing.copy(
-                      message.getProps(), Map.of(), broker.publisher().largestProperties()),
+                      message.getProps(), headers, broker.publisher().largestProperties()),
                   message.getBody())
               .get(CONFIRM_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
           == PublishOutcome.ACCEPTED;

@@ -1,6 +1,5 @@
 package dev.warren.rabbit.publish;
 
-import com.rabbitmq.client.AMQP;
 import com.rabbitmq.client.AMQP.BasicProperties;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
@@ -52,7 +51,13 @@ public final class DelayQueues {
   private static final int SHORT_LEVELS = 7;
 
   /** Messages whose queue was missing when they were due. */
-  public static final String DEAD = "warren.delay.dead";
+  public static final String DEAD = "warren.delay.stranded";
+
+  /**
+   * Where workers of earlier releases keep such messages. Each of them declares it with other
+   * arguments, so it is emptied here, and never declared.
+   */
+  public static final String EARLIER_DEAD = "warren.delay.dead";
 
   public static final Duration DEAD_TTL = Duration.ofDays(7);
 
@@ -205,16 +210,8 @@ public final class DelayQueues {
             DEAD_TTL.toMillis(),
             "x-delivery-limit",
             Topology.UNLIMITED_DELIVERIES);
-    try {
-      Channels.open(
-              connection, channel -> channel.queueDeclare(DEAD, true, false, false, arguments))
-          .close();
-    } catch (IOException e) {
-      if (!ChannelErrors.isChannelError(e, AMQP.PRECONDITION_FAILED)) {
-        throw e;
-      }
-      log.warn("Queue '{}' is of an older version; delete it once it is empty", DEAD);
-    }
+    Channels.open(connection, channel -> channel.queueDeclare(DEAD, true, false, false, arguments))
+        .close();
   }
 
   private static void declareAll(Channel channel) throws IOException {

@@ -62,6 +62,7 @@ public final class ReplyBatches implements AutoCloseable {
   private final ReplyReader reader;
   private final String queue;
   private final QueueType type;
+  private final boolean isDefaultType;
   private final Handler handler;
   private final AtomicLong dropped = new AtomicLong();
   private final Object handing = new Object();
@@ -75,11 +76,25 @@ public final class ReplyBatches implements AutoCloseable {
    */
   public ReplyBatches(
       Broker broker, WireFormat wire, String queue, QueueType type, Handler handler) {
+    this(broker, wire, queue, type, false, handler);
+  }
+
+  /**
+   * @param isDefaultType whether an existing queue of another type is used as it is
+   */
+  public ReplyBatches(
+      Broker broker,
+      WireFormat wire,
+      String queue,
+      QueueType type,
+      boolean isDefaultType,
+      Handler handler) {
     WarrenSettings.requireQueueName("a queue of replies", queue);
     this.link = broker.consuming();
     this.reader = new ReplyReader(wire);
     this.queue = queue;
     this.type = type;
+    this.isDefaultType = isDefaultType;
     this.handler = handler;
   }
 
@@ -99,7 +114,8 @@ public final class ReplyBatches implements AutoCloseable {
     if (intake != null) {
       return;
     }
-    ReplyIntake fresh = new ReplyIntake(link, reader, queue, type, this::handOver, dropped);
+    ReplyIntake fresh =
+        new ReplyIntake(link, reader, queue, type, isDefaultType, this::handOver, dropped);
     CompletableFuture<Void> opened = fresh.start();
     intake = fresh;
     if (!link.isUp()) {

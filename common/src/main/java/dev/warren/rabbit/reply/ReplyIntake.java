@@ -69,6 +69,7 @@ final class ReplyIntake {
   private final ReplyReader reader;
   private final String queue;
   private final QueueType type;
+  private final boolean isDefaultType;
   private final ReplyBatches.Handler handler;
   private final AtomicLong dropped;
   private final BlockingQueue<Arrived> arrived = new LinkedBlockingQueue<>();
@@ -103,12 +104,14 @@ final class ReplyIntake {
       ReplyReader reader,
       String queue,
       QueueType type,
+      boolean isDefaultType,
       ReplyBatches.Handler handler,
       AtomicLong dropped) {
     this.lifecycle = new ConsumerLifecycle(link, queue, this::open);
     this.reader = reader;
     this.queue = queue;
     this.type = type;
+    this.isDefaultType = isDefaultType;
     this.handler = handler;
     this.dropped = dropped;
   }
@@ -145,7 +148,7 @@ final class ReplyIntake {
   // --- on the link's supervisor ------------------------------------------------------------------
 
   Channel open(Connection connection) throws IOException, TimeoutException {
-    Topology.declareSharedReplyQueue(connection, queue, type);
+    Topology.declareSharedReplyQueue(connection, queue, type, isDefaultType);
     return Channels.open(connection, this::consume);
   }
 

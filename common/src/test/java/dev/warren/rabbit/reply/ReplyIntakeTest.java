@@ -52,7 +52,13 @@ class ReplyIntakeTest {
   @AutoClose("stop")
   private final ReplyIntake intake =
       new ReplyIntake(
-          broker.link, new ReplyReader(wire), "replies", QueueType.CLASSIC, this::handle, dropped);
+          broker.link,
+          new ReplyReader(wire),
+          "replies",
+          QueueType.CLASSIC,
+          false,
+          this::handle,
+          dropped);
 
   private void handle(List<ReplyMessage> replies) {
     handled.add(replies.stream().map(ReplyMessage::taskId).toList());
@@ -85,6 +91,7 @@ class ReplyIntakeTest {
             new ReplyReader(wire),
             "replies",
             QueueType.CLASSIC,
+            false,
             replies -> {
               handled.add(replies.stream().map(ReplyMessage::taskId).toList());
               if (failures.tryAcquire()) {

@@ -32,7 +32,7 @@ import tools.jackson.databind.json.JsonMapper;
 /** Tasks with an earliest start. */
 class DelaysTest {
 
-  private static final String DEAD = "warren.delay.dead";
+  private static final String DEAD = "warren.delay.stranded";
   private static final TaskRef<Long> NOW = TaskRef.of("retry.now", Long.class);
 
   private final String uri = TestBroker.shared().uri();

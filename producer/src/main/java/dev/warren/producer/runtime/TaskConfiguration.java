@@ -274,7 +274,8 @@ class TaskConfiguration {
       Function<ReplyBatches, LostTaskDetector> lostTasks,
       ProducerProperties properties) {
     QueueType type = properties.resultQueueTypeBeside(broker.settings().queues().values());
+    boolean isDefault = properties.resultQueueType() == null;
     return new ResultConsumer(
-        queue, name -> new ReplyBatches(broker, wire, name, type, results), lostTasks);
+        queue, name -> new ReplyBatches(broker, wire, name, type, isDefault, results), lostTasks);
   }
 }

@@ -1,6 +1,5 @@
 package dev.warren.producer.task;
 
-import dev.warren.WarrenSettings;
 import dev.warren.producer.capacity.NotAcceptedException;
 import dev.warren.producer.outbox.Failures;
 import dev.warren.producer.store.StoreUnavailableException;
@@ -11,6 +10,7 @@ import dev.warren.producer.web.DeferredAnswers;
 import dev.warren.producer.web.IdempotencyKey;
 import dev.warren.producer.web.ProblemAdvice;
 import dev.warren.producer.web.ProblemException;
+import dev.warren.rabbit.Broker;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.net.URI;
@@ -44,10 +44,10 @@ final class SubmitAnswers {
   private static final int MOST_HELD = 64;
 
   private final Semaphore held = new Semaphore(MOST_HELD);
-  private final WarrenSettings settings;
+  private final Broker broker;
 
-  SubmitAnswers(WarrenSettings settings) {
-    this.settings = settings;
+  SubmitAnswers(Broker broker) {
+    this.broker = broker;
   }
 
   /**
@@ -144,8 +144,7 @@ final class SubmitAnswers {
 
   private void full(String queue, ProblemException problem) {
     problem.with("queue", queue);
-    Integer maxLength =
-        settings.queues().containsKey(queue) ? settings.queue(queue).maxLength() : null;
+    Integer maxLength = broker.settingsInEffect(queue).maxLength();
     if (maxLength != null) {
       problem.with("maxLength", maxLength);
     }

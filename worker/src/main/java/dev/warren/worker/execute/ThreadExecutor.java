@@ -111,7 +111,7 @@ public final class ThreadExecutor implements TaskExecutor {
     } catch (ReplacedException e) {
       return Outcome.replaced(e.steps());
     } catch (ChunkFailedException e) {
-      return ended(e.failure(), task.wantsPartial() ? e.values() : null, limits, revoked);
+      return ended(task, e.failure(), task.wantsPartial() ? e.values() : null, limits, revoked);
     } catch (Throwable thrown) {
       return failed(task, thrown, limits, revoked);
     } finally {
@@ -126,7 +126,7 @@ public final class ThreadExecutor implements TaskExecutor {
   private Outcome failed(
       TaskMessage task, Throwable thrown, TimeLimits limits, BooleanSupplier revoked) {
     try {
-      return ended(thrown, null, limits, revoked)
+      return ended(task, thrown, null, limits, revoked)
           .retried(registry.rules(task).retries(), thrown, task.retries());
     } catch (Throwable broken) {
       return Outcome.failed(thrown, null);
@@ -134,7 +134,11 @@ public final class ThreadExecutor implements TaskExecutor {
   }
 
   private Outcome ended(
-      Throwable thrown, @Nullable Object partial, TimeLimits limits, BooleanSupplier revoked) {
+      TaskMessage task,
+      Throwable thrown,
+      @Nullable Object partial,
+      TimeLimits limits,
+      BooleanSupplier revoked) {
     boolean interrupted = wasInterrupted(thrown);
     Duration hard = limits.hard();
     Duration soft = limits.soft();
@@ -150,7 +154,15 @@ public final class ThreadExecutor implements TaskExecutor {
     if (interrupted && soft != null) {
       return Outcome.softTimeLimitExceeded(soft, thrown, partial);
     }
-    return Outcome.failed(thrown, partial).inPython(thrown, registry.pythonNames());
+    Outcome failed = Outcome.failed(thrown, partial);
+    return hasJavaCaller(task) ? failed : failed.inPython(thrown, registry.pythonNames());
+  }
+
+  /** Whether the reply goes to a client or a producer of Warren, in whatever version. */
+  private static boolean hasJavaCaller(TaskMessage task) {
+    String queue = task.replyTo();
+    return queue != null
+        && (queue.startsWith("warren.reply.") || queue.startsWith("warren.results."));
   }
 
   private static boolean wasInterrupted(Throwable thrown) {

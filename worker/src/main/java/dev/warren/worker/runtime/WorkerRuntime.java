@@ -141,10 +141,10 @@ public final class WorkerRuntime {
   }
 
   private void logBound(String queue) {
-    QueueSettings settings = broker.settings().queue(queue);
+    QueueSettings settings = broker.settingsInEffect(queue);
     if (settings.isBounded()) {
       log.info("queue '{}' is bounded: at most {} tasks wait", queue, settings.maxLength());
-    } else {
+    } else if (settings.maxLength() != null || settings.defaultMaxLength() == null) {
       log.info(
           settings.maxLength() == null
               ? "queue '{}' keeps its bound if it exists; a new one is unbounded"
