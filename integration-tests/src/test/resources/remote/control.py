@@ -27,10 +27,15 @@ def look():
 def watch():
     """Ends when it has seen a task of the worker succeed; prints the worker's and the task's state."""
     state = app.events.State()
+    heard = []
     with app.connection_for_read() as connection:
 
         def on_event(event):
             state.event(event)
+            # Only now is the receiver's queue bound, and only a heartbeat names the worker's software.
+            if event["type"] == "worker-heartbeat" and event["hostname"] == sys.argv[4] and not heard:
+                heard.append(event)
+                print("watching", flush=True)
             if event["type"] == "task-succeeded" and event["hostname"] == sys.argv[4]:
                 task = state.tasks[event["uuid"]]
                 print(json.dumps({
@@ -42,7 +47,6 @@ def watch():
                 receiver.should_stop = True
 
         receiver = app.events.Receiver(connection, handlers={"*": on_event})
-        print("watching", flush=True)
         receiver.capture(limit=None, timeout=None, wakeup=True)
 
 

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.TaskRef;
 import dev.warren.Warren;
-import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.EmbeddedWorker;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.WorkerProcess;
@@ -73,11 +72,8 @@ class CeleryToolsTest {
     try (EmbeddedWorker worker =
             WorkerProcess.on(uri).queue(queue).set("warren.worker.events", true).startEmbedded();
         CeleryTools tools = CeleryTools.start(uri, ofPython, "watch", worker.name());
-        Remote remote = Remote.to(uri);
         Warren warren = Warren.connect(uri)) {
       assertThat(tools.line()).isEqualTo("watching");
-      // a receiver asks for a heartbeat when it is there
-      Deadline.await("a heartbeat", Deadline.TASK, () -> !remote.of(worker.name()).isEmpty());
       warren.pool(queue).apply(WORDS, "a b c");
 
       JsonNode seen = JSON.readTree(tools.line());
