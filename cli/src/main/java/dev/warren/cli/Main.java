@@ -21,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.HelpCommand;
 import picocli.CommandLine.IVersionProvider;
 import picocli.CommandLine.ParameterException;
 
@@ -33,7 +34,7 @@ import picocli.CommandLine.ParameterException;
     synopsisSubcommandLabel = "COMMAND",
     footer = {
       "",
-      "./warren test [MAVEN ARGUMENT...] builds Warren and runs its tests.",
+      "./warren test [--all] [MAVEN ARGUMENT...] builds Warren and runs its main tests, or all.",
       "",
       "Exit codes: 0 done, 1 the task failed, 2 wrong usage, 3 not found, 4 timed out, 5 refused (queue full),",
       "6 not allowed, 7 the producer is unavailable."
@@ -56,6 +57,7 @@ public final class Main {
     COMMANDS.put("key", KeyCommand.class);
     COMMANDS.put("ctl", CtlCommand.class);
     COMMANDS.put("completion", CompletionCommand.class);
+    COMMANDS.put("help", HelpCommand.class);
     COMMANDS.put("prepare-broker", PrepareBrokerCommand.class);
     COMMANDS.put("warm-up", WarmUpCommand.class);
   }
@@ -76,7 +78,7 @@ public final class Main {
   public static CommandLine commandLine(String... args) {
     CommandLine line = new CommandLine(new Main());
     Class<?> one = args.length == 0 ? null : COMMANDS.get(args[0]);
-    if (one != null && one != CompletionCommand.class) {
+    if (one != null && one != CompletionCommand.class && one != HelpCommand.class) {
       line.addSubcommand(one);
     } else {
       COMMANDS.values().forEach(line::addSubcommand);
