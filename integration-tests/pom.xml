@@ -18,7 +18,7 @@
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.install.skip>true</maven.install.skip>
     <!-- They read the code of all modules, and start nothing. -->
-    <unit.tests>**/ArchitectureTest.java,**/CodeSizeTest.java</unit.tests>
+    <unit.tests>**/ArchitectureTest.java,**/CodeSizeTest.java,**/ReleasedJavaApiTest.java,**/ReleasedNamesTest.java</unit.tests>
     <!-- Tags of the tests to run, and of those to leave out: -Dit.groups=each-pass -->
     <it.groups/>
     <it.forks>5</it.forks><!-- classes at a time; they often wait for what must not happen -->
@@ -98,6 +98,27 @@
     <dependency>
       <groupId>com.tngtech.archunit</groupId>
       <artifactId>archunit-junit5</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <!-- Compares the Java API with that of the releases. -->
+    <dependency>
+      <groupId>com.github.siom79.japicmp</groupId>
+      <artifactId>japicmp</artifactId>
+      <version>0.23.1</version>
+      <scope>test</scope>
+      <exclusions>
+        <!-- Only for its reports in XML. Applications in the JVM of the tests would find them. -->
+        <exclusion>
+          <groupId>org.glassfish.jaxb</groupId>
+          <artifactId>jaxb-runtime</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <!-- The annotations on japicmp's classes: without them, the compiler warns. -->
+    <dependency>
+      <groupId>javax.xml.bind</groupId>
+      <artifactId>jaxb-api</artifactId>
+      <version>2.3.1</version>
       <scope>test</scope>
     </dependency>
     <!-- The console's tests: an installed Chromium, and rules for accessible pages. -->

@@ -127,11 +127,9 @@ public final class LostTaskDetector implements AutoCloseable {
    * listener must be the result of {@link #listeningFor}.
    */
   public void start(Supplier<String> replyQueue) {
+    long pause = Pace.of(PAUSE).toMillis();
     thread.scheduleWithFixedDelay(
-        () -> rounds.run(replyQueue.get()),
-        PAUSE.toMillis(),
-        PAUSE.toMillis(),
-        TimeUnit.MILLISECONDS);
+        () -> rounds.run(replyQueue.get()), pause, pause, TimeUnit.MILLISECONDS);
   }
 
   /** Returns a handler that keeps the answers for this search and passes on all other replies. */

@@ -48,6 +48,7 @@ final class LostTaskRounds {
   private final Tracked tracked;
   private final ControlSender control;
   private final TaskSender sender;
+  private final Duration silence = Pace.of(LostTaskDetector.SILENCE);
   private final WaitingTasksLog waiting = new WaitingTasksLog();
   private final ConcurrentMap<String, LostTaskSearch> searches = new ConcurrentHashMap<>();
 
@@ -142,7 +143,7 @@ final class LostTaskRounds {
 
   private Map<String, List<Silent>> silentByQueue() {
     Map<String, List<Silent>> silent = new HashMap<>();
-    for (Silent task : tracked.silentFor(LostTaskDetector.SILENCE)) {
+    for (Silent task : tracked.silentFor(silence)) {
       silent.computeIfAbsent(task.queue(), name -> new ArrayList<>()).add(task);
     }
     return silent;

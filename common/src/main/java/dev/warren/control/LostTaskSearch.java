@@ -59,7 +59,6 @@ final class LostTaskSearch {
    */
   static final Duration OVERDUE = Duration.ofMinutes(15);
 
-  private static final Backoff PROBE_TIMEOUT = new Backoff(FIRST_TIMEOUT, Duration.ofMinutes(10));
   private static final int MOST_PROBES = 16;
 
   /** The largest number of tasks in one round: some 2 MB to each worker. */
@@ -71,6 +70,9 @@ final class LostTaskSearch {
     @Nullable Long heldAt;
     @Nullable String holder;
   }
+
+  private final Duration held = Pace.of(HELD);
+  private final Backoff probeTimeout = new Backoff(Pace.of(FIRST_TIMEOUT), Duration.ofMinutes(10));
 
   /**
    * Messages published before this timestamp are no longer in the queue; null if that is unknown.
@@ -145,7 +147,7 @@ final class LostTaskSearch {
         .filter(
             task -> {
               Trace trace = traces.get(task.id());
-              return trace == null || trace.heldAt == null || now - trace.heldAt >= HELD.toNanos();
+              return trace == null || trace.heldAt == null || now - trace.heldAt >= held.toNanos();
             });
   }
 
@@ -183,7 +185,7 @@ final class LostTaskSearch {
     }
     if (!probes.isEmpty()) {
       long newest = probes.values().stream().reduce((first, second) -> second).orElse(now);
-      if (now - newest < PROBE_TIMEOUT.after(timeouts + 1L).toNanos()) {
+      if (now - newest < probeTimeout.after(timeouts + 1L).toNanos()) {
         return null;
       }
       timeouts++; // the probe itself may have been purged

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.warren.BoundedQueue;
 import dev.warren.Warren;
+import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.PlainAmqp;
 import dev.warren.it.kit.TestBroker;
 import java.util.ArrayList;
@@ -15,11 +16,13 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** A queue as a java.util.concurrent.BlockingQueue: what works, and what says that it cannot. */
 @Timeout(60)
+@Tag(Ci.MAIN_JOB)
 class BlockingQueueViewTest {
 
   @AutoClose private static Warren warren;

@@ -11,6 +11,7 @@ import dev.warren.Warren;
 import dev.warren.WarrenException.QueueFullException;
 import dev.warren.WarrenSettings;
 import dev.warren.WorkerPool;
+import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.EmbeddedProducer;
 import dev.warren.it.kit.EmbeddedWorker;
@@ -23,10 +24,12 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
 /** A classic queue holds exactly as many waiting tasks as it may. */
+@Tag(Ci.MAIN_JOB)
 class BoundedQueueTest {
 
   private static final int BOUND = 5;

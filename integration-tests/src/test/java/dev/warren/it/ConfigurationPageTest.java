@@ -3,6 +3,7 @@ package dev.warren.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.WarrenSettings;
+import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.ProjectFiles;
 import dev.warren.producer.GroupProperties;
 import dev.warren.producer.ObserveProperties;
@@ -20,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -32,6 +34,7 @@ import tools.jackson.databind.json.JsonMapper;
  * The metadata of {@code warren.*} for IDEs, and docs/reference/configuration.md, which is made
  * from it. {@code -Dwarren.test.write-docs=true} writes the page.
  */
+@Tag(Ci.MAIN_JOB)
 class ConfigurationPageTest {
 
   private static final Path PAGE = ProjectFiles.module("docs/reference/configuration.md");

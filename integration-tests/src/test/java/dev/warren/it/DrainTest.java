@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A worker that is asked to end finishes what runs and leaves the rest to others. */
-@Tag(Ci.SECOND_PASS)
+@Tag(Ci.MAIN_JOB)
 class DrainTest {
 
   private static final TaskRef<String> WORK = TaskRef.of(Journal.TASK, String.class);

@@ -15,6 +15,7 @@ import dev.warren.WarrenException.TaskFailedException;
 import dev.warren.WarrenException.TopologyMismatchException;
 import dev.warren.WarrenSettings;
 import dev.warren.WorkerPool;
+import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.EmbeddedWorker;
 import dev.warren.it.kit.FreePort;
@@ -25,10 +26,12 @@ import java.util.List;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.core.type.TypeReference;
 
 /** What a caller of the library is told when there is no result. */
+@Tag(Ci.MAIN_JOB)
 class LibraryFailuresTest {
 
   private static final String QUEUE = TestBroker.uniqueName("library");

@@ -14,6 +14,7 @@ import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.EmbeddedWorker;
 import dev.warren.it.kit.PlainAmqp;
+import dev.warren.it.kit.ShortWaits;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.WorkerProcess;
 import java.nio.file.Path;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -32,12 +34,13 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /** A handle ends although its task is gone; and none ends whose task is not. */
 @Tag(Ci.SECOND_PASS)
 @Execution(ExecutionMode.CONCURRENT)
+@ExtendWith(ShortWaits.class)
 class LostTasksTest {
 
   private static final TaskRef<String> WORK = TaskRef.of(Journal.TASK, String.class);
 
   /** Long enough for several rounds of the search. */
-  private static final int LONG = 40_000;
+  private static final int LONG = 16_000;
 
   private final String uri = TestBroker.shared().uri();
   private final String queue = TestBroker.uniqueName("lost");
@@ -148,7 +151,7 @@ class LostTasksTest {
       AsyncResult<String> held = begin("held", LONG);
       try (EmbeddedWorker other = worker(1)) {
         worker.sigstop();
-        assertThat(held.await(Duration.ofSeconds(35))).isFalse();
+        assertThat(held.await(Duration.ofSeconds(14))).isFalse();
         worker.sigcont();
 
         assertThat(held.get(Deadline.HEALED)).isEqualTo("held");
@@ -190,7 +193,7 @@ class LostTasksTest {
     try (EmbeddedWorker worker = worker(2)) {
       AsyncResult<String> handle = pool.applyAsync(unknown);
 
-      assertThat(handle.await(Duration.ofSeconds(40))).isFalse();
+      assertThat(handle.await(Duration.ofMillis(LONG))).isFalse();
       assertThat(worker.isAlive()).isTrue();
     }
   }
@@ -199,7 +202,7 @@ class LostTasksTest {
   void whatWaitsForAWorkerWaits() throws Exception {
     List<AsyncResult<String>> waiting = submitThree();
 
-    assertThat(waiting.get(0).await(Duration.ofSeconds(30))).isFalse();
+    assertThat(waiting.get(0).await(Duration.ofSeconds(12))).isFalse();
 
     try (EmbeddedWorker worker = worker(1)) {
       for (AsyncResult<String> handle : waiting) {

@@ -18,6 +18,7 @@ import tools.jackson.databind.JsonNode;
 
 /** A quorum queue is bounded, too, though not to the task. */
 @Tag(Ci.EACH_PASS)
+@Tag(Ci.MAIN_JOB)
 class QuorumQueueTest {
 
   private static final int BOUND = 10;

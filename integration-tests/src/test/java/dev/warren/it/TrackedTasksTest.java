@@ -8,8 +8,10 @@ import dev.warren.WarrenSettings;
 import dev.warren.control.ControlSender;
 import dev.warren.control.LostTaskDetector;
 import dev.warren.control.LostTaskDetector.Silent;
+import dev.warren.control.Pace;
 import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
+import dev.warren.it.kit.ShortWaits;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.rabbit.Broker;
 import dev.warren.wire.WireFormat;
@@ -23,12 +25,14 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Who keeps track of tasks without handles, as the producer does, hears which of them are lost. */
 @Tag(Ci.SECOND_PASS)
 @Execution(ExecutionMode.CONCURRENT)
+@ExtendWith(ShortWaits.class)
 class TrackedTasksTest {
 
   private final String queue = TestBroker.uniqueName("tracked");
@@ -47,7 +51,7 @@ class TrackedTasksTest {
 
     @Override
     public Collection<Silent> silentFor(Duration time) {
-      assertThat(time).isEqualTo(LostTaskDetector.SILENCE);
+      assertThat(time).isEqualTo(Pace.of(LostTaskDetector.SILENCE));
       if (failures > 0) {
         failures--; // by the only thread that calls this
         throw new IllegalStateException("the database is away");

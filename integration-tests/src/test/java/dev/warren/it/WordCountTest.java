@@ -21,7 +21,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Real work on real files: {@code pool.map} over two worker processes counts as {@code wc -w}. */
-@Tag(Ci.SECOND_PASS)
+@Tag(Ci.EACH_PASS)
+@Tag(Ci.MAIN_JOB)
 class WordCountTest {
 
   private static final TaskRef<Integer> WORD_COUNT = TaskRef.of("text.word_count", Integer.class);

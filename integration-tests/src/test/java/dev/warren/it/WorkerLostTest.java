@@ -16,6 +16,7 @@ import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.EmbeddedWorker;
 import dev.warren.it.kit.PlainAmqp;
+import dev.warren.it.kit.ShortWaits;
 import dev.warren.it.kit.SupervisedWorker;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.WorkerProcess;
@@ -28,6 +29,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -36,6 +38,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** A task that kills its workers takes a few of them, and no other task, with it. */
 @Tag(Ci.SECOND_PASS)
+@ExtendWith(ShortWaits.class)
 class WorkerLostTest {
 
   private static final TaskRef<String> WORK = TaskRef.of(Journal.TASK, String.class);
@@ -152,7 +155,10 @@ class WorkerLostTest {
   }
 
   private WorkerProcess.Spec worker(String uri) {
-    return WorkerProcess.on(uri).queue(queue).running(JournalWorker.class);
+    return WorkerProcess.on(uri)
+        .queue(queue)
+        .jvm(ShortWaits.JVM_OPTION)
+        .running(JournalWorker.class);
   }
 
   private static void put(

@@ -41,7 +41,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** {@code apply}, {@code apply_async} and {@code AsyncResult}: rows A1 to A12. */
-@Tag(Ci.SECOND_PASS)
+@Tag(Ci.EACH_PASS)
+@Tag(Ci.MAIN_JOB)
 class ApplyConformanceTest {
 
   private static final String QUEUE = TestBroker.uniqueName("apply");

@@ -44,7 +44,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code imap} and {@code imap_unordered}: rows I1 to I10. */
-@Tag(Ci.SECOND_PASS)
+@Tag(Ci.MAIN_JOB)
 class ImapConformanceTest {
 
   private static final String QUEUE = TestBroker.uniqueName("imap");

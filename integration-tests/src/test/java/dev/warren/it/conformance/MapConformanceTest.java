@@ -46,7 +46,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code map}, {@code starmap} and their asynchronous forms: rows M1 to M11. */
-@Tag(Ci.SECOND_PASS)
+@Tag(Ci.MAIN_JOB)
 class MapConformanceTest {
 
   private static final String QUEUE = TestBroker.uniqueName("map");

@@ -18,6 +18,7 @@ import dev.warren.WarrenException.EncodingException;
 import dev.warren.WarrenException.PoolClosedException;
 import dev.warren.WarrenException.PoolTerminatedException;
 import dev.warren.WorkerPool;
+import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.EmbeddedWorker;
 import dev.warren.it.kit.PlainAmqp;
@@ -33,12 +34,14 @@ import java.util.stream.IntStream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * The life of a pool on a shared queue: rows P7 to P12, P14 and W4. Rows P1 to P6, P13, P15 and W1
  * to W3 are about pools that own their processes.
  */
+@Tag(Ci.MAIN_JOB)
 class PoolLifeCycleConformanceTest {
 
   private static final String QUEUE = TestBroker.uniqueName("life");

@@ -1,10 +1,16 @@
 package dev.warren.it.kit;
 
 /**
- * Tags that tell CI where a test runs. CI makes two passes: JDK 17 with Testcontainers, and JDK 25
- * with a private node of the installed RabbitMQ. A test without a tag runs in the first pass.
+ * Tags that say where a test runs. CI makes two passes: JDK 17 with the newest RabbitMQ, and JDK 25
+ * with the oldest. A test without a tag runs in the first pass, and with {@code ./warren test
+ * --all}.
  */
 public final class Ci {
+
+  /**
+   * Runs with a plain {@code ./warren test}. It is quick, and needs nothing but a JDK and a broker.
+   */
+  public static final String MAIN_JOB = "main-job";
 
   /** Runs in the second pass only. */
   public static final String SECOND_PASS = "second-pass";
@@ -17,7 +23,7 @@ public final class Ci {
 
   /**
    * Proves at greater cost, or with other faults, what a cheaper test of the same run proves.
-   * {@code .ci/run} leaves it out. {@code ./warren test} and each nightly run include it.
+   * {@code .ci/run} leaves it out. {@code ./warren test --all} and each nightly run include it.
    */
   public static final String NIGHTLY = "nightly";
 
@@ -25,7 +31,7 @@ public final class Ci {
 
   /**
    * How often a test repeats something. {@code .ci/run} asks for the short form, with {@code
-   * -Dwarren.test.short}. {@code ./warren test} and each nightly run use the full one.
+   * -Dwarren.test.short}. {@code ./warren test --all} and each nightly run use the full one.
    */
   public static int count(int inShort, int inFull) {
     return Boolean.getBoolean("warren.test.short") ? inShort : inFull;

@@ -1,5 +1,6 @@
 package dev.warren.it.kit;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URLEncoder;
@@ -10,6 +11,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Assumptions;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -24,6 +27,22 @@ public final class TestPrometheus implements AutoCloseable {
   private TestPrometheus(LoggedProcess process, Rest rest) {
     this.process = process;
     this.rest = rest;
+  }
+
+  /** Whether the program is on the path. */
+  public static boolean isInstalled() {
+    return Stream.of(System.getenv("PATH").split(File.pathSeparator))
+        .anyMatch(folder -> new File(folder, "prometheus").canExecute());
+  }
+
+  /** Skips the test if the program is missing; with the environment's {@code CI=true}, fails it. */
+  public static void require() {
+    if (!isInstalled()) {
+      String message = "NO PROMETHEUS IS INSTALLED: dashboard and alerts were not tried";
+      System.err.println("[kit] " + message);
+      Assumptions.assumeTrue("true".equals(System.getenv("CI")), message);
+      throw new IllegalStateException(message);
+    }
   }
 
   /**

@@ -11,6 +11,7 @@ import dev.warren.it.kit.TaskApi;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.TestPrometheus;
 import dev.warren.it.kit.WorkerProcess;
+import dev.warren.it.released.Release;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -76,11 +77,13 @@ class MetricsTest {
             .startReady();
     management = new Rest("http://127.0.0.1:" + port);
     prometheus =
-        TestPrometheus.start(
-            ProjectFiles.module("deploy/prometheus/warren.rules.yml"),
-            List.of(
-                "127.0.0.1:" + port + "/metrics",
-                producer.management().base().replace("http://", "") + "/actuator/prometheus"));
+        !TestPrometheus.isInstalled()
+            ? null
+            : TestPrometheus.start(
+                ProjectFiles.module("deploy/prometheus/warren.rules.yml"),
+                List.of(
+                    "127.0.0.1:" + port + "/metrics",
+                    producer.management().base().replace("http://", "") + "/actuator/prometheus"));
     tasks.run("metered.echo", "hello");
     tasks.run("metered.fail");
     producer
@@ -110,7 +113,9 @@ class MetricsTest {
 
   @AfterAll
   static void stop() {
-    prometheus.close();
+    if (prometheus != null) {
+      prometheus.close();
+    }
     doomed.close();
     worker.close();
     producer.close();
@@ -132,7 +137,17 @@ class MetricsTest {
   }
 
   @Test
+  void everyReleasedMetricIsStillReported() throws IOException {
+    Pattern type = Pattern.compile("^# TYPE (warren_\\w+)", Pattern.MULTILINE);
+
+    Release.assertAllKept(
+        "metrics.txt",
+        type.matcher(ofWorker + "\n" + ofProducer).results().map(line -> line.group(1)).toList());
+  }
+
+  @Test
   void everyExpressionOfDashboardAndAlertsHasData() throws IOException {
+    TestPrometheus.require();
     List<String> expressions = new ArrayList<>(Expressions.ofDashboard());
     expressions.addAll(Expressions.ofAlerts());
     assertThat(expressions).hasSizeGreaterThan(20);
@@ -145,6 +160,7 @@ class MetricsTest {
 
   @Test
   void alertsFireWhenTheLastWorkerOfAQueueIsKilledAndTheQueueFills() {
+    TestPrometheus.require();
     doomed.awaitReady();
     doomed.kill9();
     for (int i = 0; i < BOUND; i++) {

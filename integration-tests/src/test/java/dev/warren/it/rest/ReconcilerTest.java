@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.it.journal.Journal;
 import dev.warren.it.journal.JournalWorker;
+import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.EmbeddedProducer;
 import dev.warren.it.kit.EmbeddedWorker;
 import dev.warren.it.kit.PlainAmqp;
 import dev.warren.it.kit.ProducerProcess;
+import dev.warren.it.kit.ShortWaits;
 import dev.warren.it.kit.TaskApi;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.WorkerProcess;
@@ -18,16 +20,20 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Tasks that the broker had, and lost, are published again: 202 is kept. */
 @Execution(ExecutionMode.CONCURRENT)
+@ExtendWith(ShortWaits.class)
+@Tag(Ci.MAIN_JOB)
 class ReconcilerTest {
 
-  /** A lost task is found some 30 s after its queue is empty. */
+  /** A lost task is found some 10 s after its queue is empty. */
   private static final Duration FOUND = Duration.ofSeconds(120);
 
   private final String queue = TestBroker.uniqueName("lost");

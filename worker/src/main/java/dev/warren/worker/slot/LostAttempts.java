@@ -1,5 +1,6 @@
 package dev.warren.worker.slot;
 
+import dev.warren.control.Pace;
 import dev.warren.wire.WireFormat;
 import dev.warren.worker.settle.Delivery;
 import dev.warren.worker.settle.Republisher;
@@ -52,6 +53,7 @@ public final class LostAttempts {
   /** The maximum wait for the end of other deliveries from the same queues. */
   private static final Duration LONGEST_WAIT = Duration.ofSeconds(10);
 
+  private final Duration pause = Pace.of(PAUSE);
   private final int most;
   private final Republisher republisher;
   private final ScheduledExecutorService timer;
@@ -143,7 +145,7 @@ public final class LostAttempts {
         delivery.countLost(),
         most);
     if (delivery.countLost() == most - 1) {
-      republisher.requeueAfter(PAUSE, delivery);
+      republisher.requeueAfter(pause, delivery);
     } else {
       republisher.requeue(delivery);
     }
