@@ -15,6 +15,20 @@ concurrency:
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
 jobs:
+  lint:
+    runs-on: ubuntu-latest
+    timeout-minutes: 20
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0 # the history tells which files are new
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 17
+          cache: maven
+      - run: .ci/lint
+
   test:
     runs-on: ubuntu-latest
     timeout-minutes: 90
@@ -30,15 +44,17 @@ jobs:
           - { java: 25, rabbitmq: "4.3" }
     steps:
       - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0 # the Java API is compared with released commits
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
           java-version: ${{ matrix.java }}
           cache: maven
-      - name: Install Celery, which the interoperability tests use
-        run: sudo apt-get update && sudo apt-get install -y --no-install-recommends python3-celery
+      - name: Install the programs that some tests use
+        run: sudo apt-get update && sudo apt-get install -y --no-install-recommends python3-celery prometheus pgbouncer
       - name: Test on RabbitMQ ${{ matrix.rabbitmq }}
-        run: ./warren test -B -ntp -Dwarren.test.rabbitmq-image=rabbitmq:${{ matrix.rabbitmq }}-management
+        run: ./warren test --all -B -ntp -Dwarren.test.rabbitmq-image=rabbitmq:${{ matrix.rabbitmq }}-management
       - uses: actions/upload-artifact@v4
         if: failure()
         with:
