@@ -40,25 +40,22 @@ class WorkerLossTest {
   @Test
   void everyTaskPostedOverRestGetsItsResult() {
     Journal journal = Journal.in(folder);
-    try (WorkerProcess victim = worker().start();
-        EmbeddedWorker survivor = worker().startEmbedded();
-        EmbeddedProducer producer = ProducerProcess.on(uri).queue(queue).startEmbedded()) {
-      victim.awaitReady();
-      survivor.awaitReady();
+    try (EmbeddedProducer producer = ProducerProcess.on(uri).queue(queue).startEmbedded()) {
       TaskApi tasks = producer.tasks();
       Map<String, String> keys = new LinkedHashMap<>();
       for (int i = 0; i < TASKS; i++) {
         keys.put(tasks.accepted(Journal.TASK, journal.file(), "k" + i, MILLIS), "k" + i);
       }
 
-      killInTheMiddle(victim, journal);
-
-      keys.forEach(
-          (id, key) -> {
-            JsonNode done = tasks.awaitDone(id, Deadline.HEALED);
-            assertThat(done.path("state").asString()).isEqualTo("SUCCEEDED");
-            assertThat(done.path("result").asString()).isEqualTo(key);
-          });
+      try (EmbeddedWorker survivor = killAWorkerInTheMiddle(journal)) {
+        keys.forEach(
+            (id, key) -> {
+              JsonNode done = tasks.awaitDone(id, Deadline.HEALED);
+              assertThat(done.path("state").asString()).isEqualTo("SUCCEEDED");
+              assertThat(done.path("result").asString()).isEqualTo(key);
+            });
+        assertThat(survivor.isAlive()).isTrue();
+      }
       assertThat(journal.ended()).containsAll(keys.values());
     }
   }
@@ -66,23 +63,20 @@ class WorkerLossTest {
   @Test
   void everyHandleOfTheLibraryGetsItsResult() throws Exception {
     Journal journal = Journal.in(folder);
-    try (WorkerProcess victim = worker().start();
-        EmbeddedWorker survivor = worker().startEmbedded();
-        Warren warren = Warren.connect(uri)) {
-      victim.awaitReady();
+    try (Warren warren = Warren.connect(uri)) {
       WorkerPool pool = warren.pool(queue);
       Map<String, AsyncResult<String>> handles = new LinkedHashMap<>();
       for (int i = 0; i < TASKS; i++) {
         handles.put("k" + i, pool.applyAsync(WORK, journal.file(), "k" + i, MILLIS));
       }
 
-      killInTheMiddle(victim, journal);
-
-      for (var handle : handles.entrySet()) {
-        assertThat(handle.getValue().get(Deadline.HEALED)).isEqualTo(handle.getKey());
+      try (EmbeddedWorker survivor = killAWorkerInTheMiddle(journal)) {
+        for (var handle : handles.entrySet()) {
+          assertThat(handle.getValue().get(Deadline.HEALED)).isEqualTo(handle.getKey());
+        }
+        assertThat(journal.ended()).containsAll(handles.keySet());
+        assertThat(survivor.isAlive()).isTrue();
       }
-      assertThat(journal.ended()).containsAll(handles.keySet());
-      assertThat(survivor.isAlive()).isTrue();
     }
   }
 
@@ -90,12 +84,25 @@ class WorkerLossTest {
     return WorkerProcess.on(uri).queue(queue).running(JournalWorker.class);
   }
 
-  /** Frozen first, so that what ran when we looked still runs when it is killed. */
-  private static void killInTheMiddle(WorkerProcess victim, Journal journal) {
-    Deadline.await(
-        "the victim is frozen with two tasks", Deadline.TASK, () -> frozenWithTwo(victim, journal));
-    victim.kill9();
-    assertThat(journal.runningIn(victim.pid())).as("tasks that died with the victim").isEqualTo(2);
+  /**
+   * Returns the worker that survives. The victim starts when all tasks wait, so it has two at a
+   * time however slowly they came. It is frozen first, so that what ran when we looked still runs
+   * when it is killed.
+   */
+  private EmbeddedWorker killAWorkerInTheMiddle(Journal journal) {
+    try (WorkerProcess victim = worker().start()) {
+      Deadline.await("the victim begins", Deadline.APP_START, () -> !journal.begun().isEmpty());
+      Deadline.await(
+          "the victim is frozen with two tasks",
+          Deadline.TASK,
+          () -> frozenWithTwo(victim, journal));
+      EmbeddedWorker survivor = worker().startEmbedded();
+      victim.kill9();
+      assertThat(journal.runningIn(victim.pid()))
+          .as("tasks that died with the victim")
+          .isEqualTo(2);
+      return survivor;
+    }
   }
 
   private static boolean frozenWithTwo(WorkerProcess victim, Journal journal) {

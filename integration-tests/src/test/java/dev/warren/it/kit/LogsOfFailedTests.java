@@ -7,6 +7,7 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
+import org.opentest4j.TestAbortedException;
 
 /**
  * Prints the end of the log of every process and application that a failed test has seen.
@@ -24,7 +25,10 @@ public final class LogsOfFailedTests implements AfterTestExecutionCallback, Afte
 
   @Override
   public void afterTestExecution(ExtensionContext context) {
-    if (context.getExecutionException().isPresent()) {
+    if (context
+        .getExecutionException()
+        .filter(e -> !(e instanceof TestAbortedException))
+        .isPresent()) {
       System.out.println("=== FAILED: " + context.getUniqueId());
       SEEN.forEach(seen -> System.out.println(seen.logTail().get()));
     }

@@ -29,7 +29,9 @@ class ReleasedNamesTest {
           ProjectFiles.module(
               module + "/target/classes/META-INF/spring-configuration-metadata.json");
       for (JsonNode property : JsonMapper.shared().readTree(metadata).path("properties")) {
-        if (!property.at("/deprecation/level").asString("").equals("error")) {
+        // A default in the additional metadata outlives its setting, but has no type.
+        if (property.has("type")
+            && !property.at("/deprecation/level").asString("").equals("error")) {
           addSetting(property, settings);
         }
       }
