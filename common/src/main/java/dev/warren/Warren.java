@@ -158,9 +158,20 @@ public interface Warren extends AutoCloseable {
   WorkerPool pool(ProcessPoolSettings settings);
 
   /**
+   * Returns how many tasks have failed without the broker's acceptance, for instance because their
+   * queue was full or the broker away. Their handles have the reasons, and the log has a warning a
+   * minute. Tasks that their caller has cancelled do not count.
+   */
+  default long unacceptedTasks() {
+    return 0;
+  }
+
+  /**
    * Closes both broker connections and this process's open queues, and terminates the pools with
-   * their own processes. Handles that are not ready fail with {@link
-   * WarrenException.PoolClosedException}; their tasks may still run. Closing twice has no effect.
+   * their own processes. First waits for the broker to confirm the submitted tasks, until it has
+   * confirmed none for {@link WarrenSettings#confirmTimeout()}. Handles that are not ready fail
+   * with {@link WarrenException.PoolClosedException}; their tasks may still run. Closing twice has
+   * no effect.
    */
   @Override
   void close();

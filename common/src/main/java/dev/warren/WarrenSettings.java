@@ -34,6 +34,8 @@ import org.springframework.boot.context.properties.bind.ConstructorBinding;
  * @param callTimeout how long the blocking calls of a pool, such as apply and map, wait for their
  *     result. Default: no limit, as in Python
  * @param events what this client reports to monitors of Celery
+ * @param streams whether the broker has streams, which keep cancellations and pauses for workers
+ *     that are not connected. Set it to false in all programs if the broker has none. Default: true
  */
 @ConfigurationProperties("warren")
 public record WarrenSettings(
@@ -45,7 +47,8 @@ public record WarrenSettings(
     Integer maxMessageBytes,
     Boolean coalesceReplies,
     @Nullable Duration callTimeout,
-    Events events) {
+    Events events,
+    Boolean streams) {
 
   /**
    * What a client reports to monitors of Celery.
@@ -76,7 +79,8 @@ public record WarrenSettings(
       @Nullable Integer maxMessageBytes,
       @Nullable Boolean coalesceReplies,
       @Nullable Duration callTimeout,
-      @Nullable Events events) {
+      @Nullable Events events,
+      @Nullable Boolean streams) {
     this.defaultQueue = queueName("warren.default-queue", defaultQueue, "tasks");
     this.queues = known(queues, this.defaultQueue);
     this.publishTimeout = positive("warren.publish-timeout", publishTimeout, 30);
@@ -86,6 +90,36 @@ public record WarrenSettings(
     this.coalesceReplies = coalesceReplies == null || coalesceReplies;
     this.callTimeout = callTimeout == null ? null : positive("warren.call-timeout", callTimeout, 0);
     this.events = events == null ? new Events(null) : events;
+    this.streams = streams == null || streams;
+  }
+
+  /**
+   * Sets the 9 given values, and the defaults for the others.
+   *
+   * @deprecated use {@link #defaults()} and the {@code with…} methods
+   */
+  @Deprecated
+  public WarrenSettings(
+      @Nullable String defaultQueue,
+      @Nullable Map<String, QueueSettings> queues,
+      @Nullable Duration publishTimeout,
+      @Nullable Duration confirmTimeout,
+      @Nullable Integer maxPending,
+      @Nullable Integer maxMessageBytes,
+      @Nullable Boolean coalesceReplies,
+      @Nullable Duration callTimeout,
+      @Nullable Events events) {
+    this(
+        defaultQueue,
+        queues,
+        publishTimeout,
+        confirmTimeout,
+        maxPending,
+        maxMessageBytes,
+        coalesceReplies,
+        callTimeout,
+        events,
+        null);
   }
 
   /**
@@ -111,12 +145,13 @@ public record WarrenSettings(
         maxMessageBytes,
         coalesceReplies,
         null,
+        null,
         null);
   }
 
   /** Returns settings with all defaults. */
   public static WarrenSettings defaults() {
-    return new WarrenSettings(null, null, null, null, null, null, null, null, null);
+    return new WarrenSettings(null, null, null, null, null, null, null, null, null, null);
   }
 
   /**
@@ -171,6 +206,11 @@ public record WarrenSettings(
     return with(draft -> draft.events = new Events(sent));
   }
 
+  /** Returns these settings for a broker with or without {@link #streams()}. */
+  public WarrenSettings withStreams(boolean value) {
+    return with(draft -> draft.streams = value);
+  }
+
   private WarrenSettings with(Consumer<Draft> change) {
     Draft draft = new Draft();
     change.accept(draft);
@@ -183,7 +223,8 @@ public record WarrenSettings(
         draft.maxMessageBytes,
         draft.coalesceReplies,
         draft.callTimeout,
-        draft.events);
+        draft.events,
+        draft.streams);
   }
 
   /** A copy of these settings that one value is changed in. */
@@ -197,6 +238,7 @@ public record WarrenSettings(
     Boolean coalesceReplies = coalesceReplies();
     @Nullable Duration callTimeout = callTimeout();
     Events events = events();
+    Boolean streams = streams();
   }
 
   /** Returns the settings of a queue. A queue that is not configured is used with any arguments. */

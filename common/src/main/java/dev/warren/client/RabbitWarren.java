@@ -9,6 +9,7 @@ import dev.warren.QueueSettings;
 import dev.warren.QueueType;
 import dev.warren.Warren;
 import dev.warren.WarrenException;
+import dev.warren.WarrenException.BrokerUnavailableException;
 import dev.warren.WarrenException.ConfigurationException;
 import dev.warren.WarrenException.PoolClosedException;
 import dev.warren.WarrenSettings;
@@ -16,6 +17,7 @@ import dev.warren.WorkerPool;
 import dev.warren.client.result.CallbackRunner;
 import dev.warren.client.result.PendingResults;
 import dev.warren.client.result.Revoker;
+import dev.warren.client.submit.Acceptances;
 import dev.warren.client.submit.ClientContext;
 import dev.warren.client.submit.InputFeeders;
 import dev.warren.control.ControlSender;
@@ -24,6 +26,7 @@ import dev.warren.process.ProcessOrders;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.BrokerNode;
 import dev.warren.rabbit.connection.BrokerUris;
+import dev.warren.rabbit.connection.QueueState;
 import dev.warren.rabbit.connection.Threads;
 import dev.warren.rabbit.connection.Topology;
 import dev.warren.rabbit.event.SentEvents;
@@ -33,6 +36,8 @@ import dev.warren.wire.WireFormat;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import org.jspecify.annotations.Nullable;
@@ -58,6 +63,11 @@ public final class RabbitWarren implements Warren, ClientContext {
   private final ItemQueues queues;
   private final SentEvents events;
   private final ScheduledExecutorService timer = Threads.scheduler("warren-retry");
+  private final Acceptances acceptances = new Acceptances(timer);
+
+  /** Whether the queues of earlier pools are replicated, by name. */
+  private final Map<String, Boolean> replicatedQueues = new ConcurrentHashMap<>();
+
   private final WarrenTelemetry telemetry;
   private final OwnedPools owned;
   private volatile @Nullable ReplyListener replies; // set once, under this lock
@@ -108,14 +118,50 @@ public final class RabbitWarren implements Warren, ClientContext {
   public WorkerPool pool(String queue) {
     requireOpen();
     WarrenSettings.requireQueueName("a pool's queue", queue);
-    broker.declare(queue);
-    boolean replicated = broker.isReplicated(queue);
+    Boolean known = replicatedQueues.get(queue);
+    boolean replicated = known == null ? declare(queue) : known;
     ReplyListener listener = replies(replicated ? QueueType.QUORUM : replyQueueType());
     if (replicated) {
       listener.outliveNodes(); // no effect on a quorum reply queue
     }
     listener.awaitOpen();
     return new RabbitWorkerPool(this, queue, listener::queue);
+  }
+
+  /** Declares the queue of a pool, and returns whether it is replicated. */
+  private boolean declare(String queue) {
+    boolean isUp = broker.consuming().isUp();
+    boolean isUnnamedAndNew =
+        isUp && !broker.settings().queues().containsKey(queue) && isMissing(queue);
+    broker.declare(queue);
+    if (isUnnamedAndNew) {
+      log.warn(
+          "Created queue '{}', which no setting names; check its name, because tasks wait in it until a worker consumes it",
+          queue);
+    }
+    boolean replicated = broker.isReplicated(queue);
+    if (isUp && broker.consuming().isUp()) {
+      replicatedQueues.put(queue, replicated);
+    }
+    return replicated;
+  }
+
+  private boolean isMissing(String queue) {
+    try {
+      return broker.queueState(queue) == QueueState.GONE;
+    } catch (BrokerUnavailableException e) {
+      return false;
+    }
+  }
+
+  @Override
+  public long unacceptedTasks() {
+    return acceptances.unaccepted();
+  }
+
+  @Override
+  public Acceptances acceptances() {
+    return acceptances;
   }
 
   @Override
@@ -223,6 +269,7 @@ public final class RabbitWarren implements Warren, ClientContext {
       listener = replies;
       search = lostTasks;
     }
+    acceptances.await(broker.settings().confirmTimeout());
     if (search != null) {
       search.close();
     }
@@ -233,6 +280,7 @@ public final class RabbitWarren implements Warren, ClientContext {
         id ->
             new PoolClosedException(
                 "closed before task " + id + " had a result; it may still run"));
+    acceptances.report();
     feeders.close();
     owned.endAll();
     callbacks.close();

@@ -90,6 +90,7 @@ final class RabbitWorkerPool extends BlockingCalls {
     TaskMessage task = Messages.of(TaskIds.next(), call);
     PendingResult<R> handle = tasks.handle(task, call.task().resultType(), call.callbacks());
     tasks.begin(handle); // from here on, a failure must end the handle instead of being thrown
+    tasks.follow(handle, true);
     handle.silentUntil(call.eta());
     try {
       tasks.publish(handle, tasks.encode(task), call.queue(), false);

@@ -95,20 +95,22 @@ public final class ControlSender implements AutoCloseable {
   private void publishRevoked(List<String> batch, int attempt) {
     // The stream first, for workers that are not connected now. A worker that connects meanwhile
     // listens for commands before it reads the stream, so it finds the ids in one of the two.
-    publisher
-        .publish(
-            "",
-            Topology.REVOCATIONS,
-            () -> {
-              declareRevocations();
-              return wire.writeControl(revocation(filled(batch)));
-            })
-        .whenComplete(
-            (done, failure) -> {
-              if (failure != null) {
-                log.debug("Failed to write revocations to their stream", failure);
-              }
-            });
+    if (broker.settings().streams()) {
+      publisher
+          .publish(
+              "",
+              Topology.REVOCATIONS,
+              () -> {
+                declareRevocations();
+                return wire.writeControl(revocation(filled(batch)));
+              })
+          .whenComplete(
+              (done, failure) -> {
+                if (failure != null) {
+                  log.debug("Failed to write revocations to their stream", failure);
+                }
+              });
+    }
     publisher
         .publish(Topology.CONTROL_EXCHANGE, "", () -> wire.writeControl(revocation(filled(batch))))
         .whenComplete(

@@ -1,6 +1,7 @@
 package dev.warren.control;
 
 import dev.warren.WarrenException;
+import dev.warren.WarrenException.AccessRefusedException;
 import dev.warren.WarrenException.BrokerUnavailableException;
 import dev.warren.control.LostTaskDetector.Silent;
 import dev.warren.control.LostTaskDetector.Tracked;
@@ -93,6 +94,12 @@ final class LostTaskRounds {
       failed = false;
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
+    } catch (AccessRefusedException e) {
+      if (!failed) {
+        log.warn("Lost tasks cannot be found: {}", e.getMessage());
+        failed = true;
+      }
+      searches.values().forEach(LostTaskSearch::forgetMisses);
     } catch (WarrenException e) {
       log.debug("Skipped a search for lost tasks: {}", e.getMessage());
       searches.values().forEach(LostTaskSearch::forgetMisses);

@@ -23,6 +23,9 @@ import org.slf4j.LoggerFactory;
  */
 public final class PauseLog {
 
+  /** How often a producer sends the latest change of each queue to the connected workers. */
+  public static final Duration REPEATED_EVERY = Duration.ofSeconds(2);
+
   private static final Logger log = LoggerFactory.getLogger(PauseLog.class);
 
   private final Broker broker;
@@ -38,11 +41,15 @@ public final class PauseLog {
   }
 
   /**
-   * Writes a command, once.
+   * Writes a command, once; nothing on a broker without streams.
    *
    * @throws BrokerUnavailableException if the broker has not accepted the command within this time
    */
   public void write(ControlRequest command, Duration timeout) throws InterruptedException {
+    if (!broker.settings().streams()) {
+      broker.consuming().connection(); // throws while the broker is away
+      return;
+    }
     declare();
     PublishOutcome outcome;
     try {

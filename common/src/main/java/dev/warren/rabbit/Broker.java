@@ -91,6 +91,7 @@ public final class Broker implements AutoCloseable {
     this.publishing = new BrokerLink(name + ".publish", prepared, addresses);
     this.consuming = new BrokerLink(name + ".consume", prepared, addresses);
     this.publisher = new ConfirmedPublisher(publishing, settings.confirmTimeout());
+    publisher.onOutcome(new SilentNode(publishing, consuming, settings.confirmTimeout())::note);
     this.clock = new BrokerClock(consuming, publisher, machine, System::nanoTime);
     this.delays = new DelayQueues(consuming, publisher, clock);
     this.queues = new DeclaredQueues(consuming, settings, delays);

@@ -38,6 +38,7 @@ class ArchitectureTest {
   private static final String DEAD_LETTERS = "dev.warren.rabbit.deadletter.DeadLetterScan";
   private static final String CHORD_REPLIES = "dev.warren.rabbit.reply.ChordReplies";
   private static final String DELAYED_MESSAGES = "dev.warren.rabbit.delay.DelayedMessages";
+  private static final String ROTATION = "dev.warren.rabbit.publish.Rotation";
   private static final String STRANDED_DELAYS = "dev.warren.rabbit.delay.StrandedDelays";
 
   @ArchTest
@@ -50,6 +51,7 @@ class ArchitectureTest {
                   .and(DescribedPredicate.not(nestedIn(ACKS)))
                   .and(DescribedPredicate.not(nestedIn(DELAYED_MESSAGES)))
                   .and(DescribedPredicate.not(nestedIn(STRANDED_DELAYS)))
+                  .and(DescribedPredicate.not(nestedIn(ROTATION)))
                   .and(DescribedPredicate.not(nestedIn(REPLY_INTAKE)))
                   .and(DescribedPredicate.not(nestedIn(TASK_EVENTS)))
                   .and(DescribedPredicate.not(nestedIn(DEAD_LETTERS)))

@@ -18,6 +18,7 @@ import dev.warren.ProcessPoolSettings;
 import dev.warren.TaskCall;
 import dev.warren.TaskRef;
 import dev.warren.Warren;
+import dev.warren.WarrenSettings;
 import dev.warren.WorkerPool;
 import dev.warren.it.kit.BrokerUsers;
 import dev.warren.it.kit.Deadline;
@@ -30,6 +31,8 @@ import dev.warren.it.kit.TaskApi;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.WorkerProcess;
 import dev.warren.it.process.ProcessTasks;
+import dev.warren.rabbit.Broker;
+import dev.warren.rabbit.connection.BrokerUris;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -37,6 +40,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -116,6 +120,13 @@ class BrokerPermissionsTest {
     users.close();
   }
 
+  /** A worker may not know the queues of its callers; "undeclared" is not in the file. */
+  @AfterEach
+  void everyPassiveDeclareHasItsPermission() {
+    assertThat(users.refusedPassiveDeclares())
+        .allMatch(one -> one.startsWith(WORKER + " warren.reply.") || one.endsWith(" undeclared"));
+  }
+
   // --- what each may do ------------------------------------------------------------------------
 
   @Test
@@ -127,6 +138,31 @@ class BrokerPermissionsTest {
     JsonNode queue = tasks.queue(TASKS);
     assertThat(queue.path("maxLength").asInt()).isEqualTo(BOUND);
     assertThat(queue.path("consumers").asInt()).isEqualTo(2);
+  }
+
+  /** The search for lost tasks and the status of a queue depend on these counts. */
+  @ParameterizedTest
+  @ValueSource(strings = {PRODUCER, WORKER, CLIENT})
+  void eachCountsWhatWaits(String user) throws Exception {
+    BrokerUris uris = BrokerUris.parse(users.uri(user));
+    try (Broker broker =
+        new Broker(uris.factory(), uris.addresses(), WarrenSettings.defaults(), "counts")) {
+      assertThat(broker.start()).isNull();
+
+      assertThat(broker.queueStatus(TASKS).consumers()).isPositive();
+      assertThat(broker.counts(TASKS)).isNotNull();
+      Deadline.await("a mover is seen", Deadline.TASK, () -> broker.countDelays().movers() > 0);
+    }
+  }
+
+  @Test
+  void aWorkerDropsTheReplyToAClientThatIsGone() {
+    try (Warren warren = Warren.connect(users.uri(CLIENT))) {
+      warren.pool().applyAsync(SLEEP, 2).acceptance().join();
+    }
+
+    Deadline.await(
+        "the worker knows", Deadline.TASK, () -> worker.log().contains("and so is its client"));
   }
 
   @Test
@@ -318,13 +354,13 @@ class BrokerPermissionsTest {
   }
 
   @Test
-  void aProducerWithoutAQueueSaysWhoMayDeclareIt() {
+  void aProducerWithoutAPermissionOnItsQueueNamesThePermission() {
     try (ProducerProcess early =
         ProducerProcess.on(users.uri(PRODUCER)).queue("undeclared", BOUND).start()) {
       assertThat(early.awaitExit()).isNotZero();
       assertThat(early.log())
           .contains("Warren does not start: ")
-          .contains("'undeclared', and it does not exist; start a worker first");
+          .contains("queue 'undeclared'", "give this user the permission 'write' on it");
     }
   }
 
@@ -357,7 +393,6 @@ class BrokerPermissionsTest {
             Stream.of(LEVEL, REVOCATIONS, PAUSES).flatMap(queue -> taking(PRODUCER, queue)),
             Stream.of(LEVEL, REVOCATIONS, PAUSES).flatMap(queue -> owning(CLIENT, queue)),
             taking(CLIENT, LEVEL),
-            Stream.of(publishing(PRODUCER, LEVEL)),
 
             // A worker takes tasks; it reads no results, and no replies or commands to others.
             Stream.of(RESULTS, REPLIES, TASKS + ".dead", FOREIGN)
@@ -417,15 +452,18 @@ class BrokerPermissionsTest {
         channel -> channel.queueBind(queue, exchange, ""));
   }
 
-  /** A binding copies every message of an exchange into a queue; without one a queue gets none. */
+  /**
+   * A binding copies every message of an exchange into a queue. The permission to count a queue's
+   * tasks includes binding it.
+   */
   @ParameterizedTest
   @ValueSource(strings = {PRODUCER, WORKER, CLIENT})
-  void noneBindsOrUnbindsAQueueThatOthersShare(String user) throws Exception {
+  void noneBindsOrUnbindsTheResultsOfOthersOrAForeignQueue(String user) throws Exception {
     ConnectionFactory factory = new ConnectionFactory();
     factory.setUri(users.uri(user));
     try (Connection connection = factory.newConnection("bindings")) {
       for (String exchange : EXCHANGES) {
-        for (String queue : List.of(TASKS, TASKS + ".due", TASKS + ".dead", RESULTS, LEVEL)) {
+        for (String queue : List.of(RESULTS, FOREIGN)) {
           assertThat(closeCode(connection.createChannel(), c -> c.queueBind(queue, exchange, "#")))
               .as("%s binds %s to %s", user, queue, exchange)
               .isEqualTo(AMQP.ACCESS_REFUSED);

@@ -203,7 +203,7 @@ public final class PendingResult<R> extends FutureResult<R> {
   }
 
   /** Returns the task's name. */
-  String task() {
+  public String task() {
     return task;
   }
 

@@ -42,6 +42,7 @@ public final class ChainSender {
     PendingResult<R> result = handle(last, chain.last());
     handles.add(result);
     tasks.begin(result);
+    tasks.follow(handles.get(0), true);
     connect(links);
     try {
       for (int i = 1; i <= last; i++) {

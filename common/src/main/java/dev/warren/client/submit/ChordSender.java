@@ -70,6 +70,7 @@ public final class ChordSender<R> {
   /** Sends the chord in the background, because sending waits for room in the queue. */
   public AsyncResult<R> start() {
     tasks.begin(handle);
+    tasks.follow(handle, false);
     tasks.feed(this::send, handle.future(), handle::fail);
     handle
         .future()

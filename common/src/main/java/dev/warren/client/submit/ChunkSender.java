@@ -65,6 +65,7 @@ public final class ChunkSender<R> implements ItemSender<R> {
     }
     Chunk<R> chunk = chunk(items, message);
     sink.accept(chunk);
+    tasks.follow(chunk.handle(), false);
     tasks.publish(chunk.handle(), encoded, null, true);
   }
 

@@ -24,6 +24,8 @@ public interface ClientContext {
 
   Revoker revoker();
 
+  Acceptances acceptances();
+
   InputFeeders feeders();
 
   /** Returns what records the tasks that are sent. */

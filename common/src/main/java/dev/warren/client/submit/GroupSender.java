@@ -49,6 +49,7 @@ public final class GroupSender<R> implements ItemSender<R> {
       return;
     }
     sink.accept(chunk);
+    tasks.follow(handle, false);
     tasks.publish(handle, encoded, call.queue(), true);
   }
 }

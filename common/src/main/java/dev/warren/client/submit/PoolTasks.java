@@ -92,6 +92,11 @@ public final class PoolTasks {
             });
   }
 
+  /** Follows a task until the broker has accepted it; see {@link Acceptances#follow}. */
+  public void follow(PendingResult<?> handle, boolean isAwaited) {
+    warren.acceptances().follow(handle, isAwaited);
+  }
+
   public void end() {
     life.end();
     stopProcessesIfOver();

@@ -7,7 +7,9 @@ import com.rabbitmq.client.ShutdownSignalException;
 import dev.warren.WarrenException;
 import dev.warren.WarrenException.BrokerUnavailableException;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -34,6 +36,8 @@ import org.slf4j.LoggerFactory;
  *       also follows if nobody reported that the connection was lost.
  *   <li>L4: An attempt to connect, and every call to the broker, has a timeout, which the factory
  *       sets.
+ *   <li>L5: A connection or a channel that is lost soon after it was opened counts as a failed
+ *       attempt. So nothing that the broker keeps refusing is repeated without back-off.
  * </ul>
  */
 public final class BrokerLink implements AutoCloseable {
@@ -56,9 +60,12 @@ public final class BrokerLink implements AutoCloseable {
   private static final Duration LONGEST_PAUSE = Duration.ofSeconds(5);
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
 
+  /** What has stayed open for this time has succeeded (L5). */
+  private static final Duration PROVEN = Duration.ofSeconds(2);
+
   private final String name;
   private final ConnectionFactory factory;
-  private final List<Address> addresses;
+  private volatile List<Address> addresses; // in the order of attempts; written by the supervisor
   private final Connector connector;
   private final ScheduledExecutorService supervisor;
   private final List<Kept> kept = new CopyOnWriteArrayList<>();
@@ -67,20 +74,26 @@ public final class BrokerLink implements AutoCloseable {
   private volatile @Nullable String blockedReason; // written by the connection's reader
   private volatile boolean closed;
   private final Backoff backoff = new Backoff(FIRST_PAUSE, LONGEST_PAUSE); // supervisor only
+  private Deadline proven = Deadline.in(Duration.ZERO); // supervisor only: of the connection
+  private boolean lostEarly; // supervisor only: the connection before was not proven
   private boolean isFailureLogged; // supervisor only
   private boolean connectsLater; // supervisor only: an attempt is due
   private boolean started; // supervisor only
 
   public BrokerLink(String name, ConnectionFactory factory, List<Address> addresses) {
-    this(name, factory, addresses, one -> FrameGuard.connect(factory, addresses, one));
+    this(name, factory, addresses, null);
   }
 
   public BrokerLink(
-      String name, ConnectionFactory factory, List<Address> addresses, Connector connector) {
+      String name,
+      ConnectionFactory factory,
+      List<Address> addresses,
+      @Nullable Connector connector) {
     this.name = name;
     this.factory = factory;
     this.addresses = List.copyOf(addresses);
-    this.connector = connector;
+    this.connector =
+        connector == null ? one -> FrameGuard.connect(factory, this.addresses, one) : connector;
     this.supervisor = Threads.scheduler("warren-" + name);
     supervisor.scheduleWithFixedDelay(
         this::connectIfForgotten,
@@ -129,9 +142,38 @@ public final class BrokerLink implements AutoCloseable {
     for (Kept entry : kept) {
       if (entry.opener == opener) {
         entry.openedOn = null;
-        later(() -> open(entry), FIRST_PAUSE);
+        run(() -> openLater(entry));
       }
     }
+  }
+
+  /** The node that this link is connected to; null if there is none. */
+  public @Nullable InetSocketAddress node() {
+    Connection connection = current;
+    return connection == null || !connection.isOpen()
+        ? null
+        : new InetSocketAddress(connection.getAddress(), connection.getPort());
+  }
+
+  /**
+   * Closes the connection if it is to this node, and tries the other addresses first from now on.
+   * Never blocks.
+   */
+  public void leave(InetSocketAddress node) {
+    run(
+        () -> {
+          if (node.equals(node())) {
+            addresses =
+                addresses.stream().sorted(Comparator.comparing(one -> isAt(one, node))).toList();
+            Connection left = current;
+            Threads.bounded("warren-leave", CLOSE_TIMEOUT, () -> abort(left));
+          }
+        });
+  }
+
+  private static boolean isAt(Address address, InetSocketAddress node) {
+    return (address.getPort() < 0 || address.getPort() == node.getPort())
+        && node.equals(new InetSocketAddress(address.getHost(), node.getPort()));
   }
 
   /** Removes an opener. Its open channel stays open. */
@@ -190,6 +232,35 @@ public final class BrokerLink implements AutoCloseable {
     }
   }
 
+  /** Connects at once after a loss, unless two connections in a row were lost early (L5). */
+  private void reconnect() {
+    boolean again = lostEarly && !proven.hasPassed();
+    lostEarly = !proven.hasPassed();
+    if (again) {
+      connectsLater = true;
+      later(this::connect, backoff.next());
+    } else {
+      backoff.reset();
+      connect();
+    }
+  }
+
+  /** One loss may be reported several times; only the first report counts (L5). */
+  private void openLater(Kept entry) {
+    if (!entry.opensLater) {
+      if (entry.proven.hasPassed()) {
+        entry.losses.reset();
+      }
+      entry.opensLater = true;
+      later(
+          () -> {
+            entry.opensLater = false;
+            open(entry);
+          },
+          entry.losses.next());
+    }
+  }
+
   private @Nullable WarrenException connect() {
     connectsLater = false;
     if (closed || isUp()) {
@@ -210,7 +281,7 @@ public final class BrokerLink implements AutoCloseable {
           name,
           connection.getAddress().getHostAddress(),
           connection.getPort());
-      backoff.reset();
+      proven = Deadline.in(PROVEN);
       isFailureLogged = false;
       kept.forEach(this::open);
       return null;
@@ -238,6 +309,7 @@ public final class BrokerLink implements AutoCloseable {
       entry.openedOn = connection; // first: it may be lost again before open returns
       entry.opener.open(connection);
       entry.backoff.reset();
+      entry.proven = Deadline.in(PROVEN);
       entry.loggedFailure = null;
       entry.first.complete(null);
     } catch (Throwable e) {
@@ -272,7 +344,7 @@ public final class BrokerLink implements AutoCloseable {
       return;
     }
     log.warn("{}: connection lost: {}", name, ErrorText.of(cause));
-    run(this::connect);
+    run(this::reconnect);
   }
 
   private void blocked(String reason) {
@@ -290,6 +362,9 @@ public final class BrokerLink implements AutoCloseable {
     final CompletableFuture<Void> first = new CompletableFuture<>();
     volatile @Nullable Connection openedOn; // cleared to have it opened again
     final Backoff backoff = new Backoff(FIRST_PAUSE, LONGEST_PAUSE); // supervisor only
+    final Backoff losses = new Backoff(FIRST_PAUSE, LONGEST_PAUSE); // supervisor only
+    Deadline proven = Deadline.in(Duration.ZERO); // supervisor only
+    boolean opensLater; // supervisor only
     @Nullable String loggedFailure; // supervisor only
 
     Kept(Opener opener) {

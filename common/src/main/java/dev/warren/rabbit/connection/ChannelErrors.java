@@ -3,6 +3,7 @@ package dev.warren.rabbit.connection;
 import com.rabbitmq.client.AMQP;
 import com.rabbitmq.client.ChannelContinuationTimeoutException;
 import com.rabbitmq.client.ShutdownSignalException;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -57,6 +58,20 @@ public final class ChannelErrors {
   /** Whether the broker closed the channel with this code. */
   public static boolean isChannelError(Exception e, int code) {
     return channelError(e) instanceof AMQP.Channel.Close close && close.getReplyCode() == code;
+  }
+
+  /**
+   * The limit that a broker has named when it closed a channel or a connection; 0 if it has named
+   * none.
+   */
+  public static int limitIn(Exception e, Pattern text) {
+    Object reason = channelError(e);
+    String said =
+        reason instanceof AMQP.Channel.Close close
+            ? close.getReplyText()
+            : reason instanceof AMQP.Connection.Close close ? close.getReplyText() : "";
+    Matcher limit = text.matcher(said);
+    return limit.find() ? Integer.parseInt(limit.group(1)) : 0;
   }
 
   /** The reason why the channel closed, as the broker gave it; null if there is none. */

@@ -31,7 +31,7 @@ public final class Channels {
    */
   public static Channel open(Connection connection, Setup setup)
       throws IOException, TimeoutException {
-    Channel channel = connection.createChannel();
+    Channel channel = create(connection);
     if (channel == null) {
       throw new IOException("the broker allows no more channels on this connection");
     }
@@ -44,6 +44,16 @@ public final class Channels {
     } catch (IOException | TimeoutException | RuntimeException | Error e) {
       abortQuietly(channel);
       throw e;
+    }
+  }
+
+  private static @Nullable Channel create(Connection connection) throws IOException {
+    while (true) {
+      try {
+        return connection.createChannel();
+      } catch (ClosingChannels.StillClosingException e) {
+        leaveOpen(connection); // the number stays taken, so the next attempt has another one
+      }
     }
   }
 

@@ -17,6 +17,11 @@ final class ConnectionFailures {
   /** Explains why a connection, or something on it, could not be opened. */
   static WarrenException explain(ConnectionFactory factory, List<Address> addresses, Throwable e) {
     String reason = ErrorText.of(e);
+    if (e instanceof Exception failure && ChannelErrors.isRefused(failure)) {
+      return new AccessRefusedException(
+          "user '%s' lacks a permission on the broker: %s".formatted(factory.getUsername(), reason),
+          e);
+    }
     if (e instanceof AuthenticationFailureException
         || e instanceof PossibleAuthenticationFailureException
         || reason.contains("ACCESS_REFUSED")

@@ -16,8 +16,12 @@ public final class Deadline {
   private final long length;
 
   private Deadline(LongSupplier nanoTime, long length) {
+    this(nanoTime, nanoTime.getAsLong(), length);
+  }
+
+  private Deadline(LongSupplier nanoTime, long begin, long length) {
     this.nanoTime = nanoTime;
-    this.begin = nanoTime.getAsLong();
+    this.begin = begin;
     this.length = length;
   }
 
@@ -52,6 +56,11 @@ public final class Deadline {
   /** The time that remains; zero once it has passed. */
   public Duration left() {
     return Duration.ofNanos(leftNanos());
+  }
+
+  /** A deadline that is later by this time. */
+  public Deadline plus(Duration more) {
+    return new Deadline(nanoTime, begin + Nanos.of(more), length);
   }
 
   /** Whether no time remains. */

@@ -25,6 +25,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -65,6 +66,7 @@ public final class FrameGuard implements InvocationHandler {
           .anyMatch(field -> field.getName().equals("MAX_FIELD_VALUE_NESTING_DEPTH"));
 
   private final FrameHandler handler;
+  private final ClosingChannels closing = new ClosingChannels();
   private volatile @Nullable AMQConnection connection; // written once, before it is used
 
   private FrameGuard(FrameHandler handler) {
@@ -178,10 +180,17 @@ public final class FrameGuard implements InvocationHandler {
     switch (method.getName()) {
       case "readFrame" -> {
         Frame frame = handler.readFrame();
+        if (frame != null && TYPE.getInt(frame) == AMQP.FRAME_METHOD) {
+          closing.read(channelOf(frame), frame.getPayload());
+        }
         return frame == null || TYPE.getInt(frame) != AMQP.FRAME_HEADER ? frame : readable(frame);
       }
       case "writeFrame" -> {
-        handler.writeFrame((Frame) argument);
+        Frame frame = (Frame) Objects.requireNonNull(argument);
+        if (TYPE.getInt(frame) == AMQP.FRAME_METHOD) {
+          closing.writes(channelOf(frame), frame.getPayload());
+        }
+        handler.writeFrame(frame);
         return null;
       }
       case "flush" -> {

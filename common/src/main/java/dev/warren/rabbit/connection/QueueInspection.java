@@ -6,6 +6,7 @@ import dev.warren.QueueSettings;
 import dev.warren.QueueStatus;
 import dev.warren.QueueType;
 import dev.warren.WarrenException;
+import dev.warren.WarrenException.AccessRefusedException;
 import dev.warren.WarrenException.BrokerUnavailableException;
 import dev.warren.WarrenException.NoSuchQueueException;
 import java.io.IOException;
@@ -86,6 +87,9 @@ public final class QueueInspection {
               })
           .close();
     } catch (IOException e) {
+      if (ChannelErrors.isRefused(e)) {
+        throw refused(queues.get(counts.size()), e);
+      }
       if (!ChannelErrors.isNotFound(e)) {
         throw e;
       }
@@ -104,8 +108,19 @@ public final class QueueInspection {
       if (ChannelErrors.isNotFound(e) && !ChannelErrors.isUnavailable(e)) {
         return null;
       }
+      if (ChannelErrors.isRefused(e)) {
+        throw refused(queue, e);
+      }
       throw e;
     }
+  }
+
+  /** The broker's own text names 'configure', which would let the user delete the queue. */
+  private static AccessRefusedException refused(String queue, IOException e) {
+    return new AccessRefusedException(
+        "the broker does not let this user look at queue '%s'; give this user the permission 'write' on it (RabbitMQ 4.2.6 and 4.3.0 need 'configure'): %s"
+            .formatted(queue, ErrorText.of(e)),
+        e);
   }
 
   /**
@@ -172,8 +187,11 @@ public final class QueueInspection {
       if (ChannelErrors.isNotFound(e)) {
         return QueueState.GONE;
       }
-      if (ChannelErrors.isRefused(e) || ChannelErrors.isChannelError(e, AMQP.RESOURCE_LOCKED)) {
-        return QueueState.THERE; // or this user may not know
+      if (ChannelErrors.isRefused(e)) {
+        return QueueState.HIDDEN;
+      }
+      if (ChannelErrors.isChannelError(e, AMQP.RESOURCE_LOCKED)) {
+        return QueueState.THERE;
       }
       throw e;
     }

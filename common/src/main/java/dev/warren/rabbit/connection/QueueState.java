@@ -4,6 +4,9 @@ package dev.warren.rabbit.connection;
 public enum QueueState {
   /** There is no such queue. */
   GONE,
+
+  /** This user has no permission on the queue, so the broker does not tell: from 4.2.6 on. */
+  HIDDEN,
   /** The queue exists, but its node is down, or too many of its members are. */
   UNAVAILABLE,
   /** The queue exists and answers. */

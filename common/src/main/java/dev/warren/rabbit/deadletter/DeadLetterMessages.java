@@ -11,6 +11,7 @@ import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -24,7 +25,28 @@ final class DeadLetterMessages {
   /** Headers in which the broker counts deliveries; they would change a message's key. */
   private static final Set<String> COUNTERS = Set.of("x-delivery-count", "x-acquired-count");
 
+  /** Headers in which a copy keeps the key and the id of the message that it replaces. */
+  private static final String KEY = "x-warren-key";
+
+  private static final String MESSAGE_ID = "x-warren-message-id";
+
   private DeadLetterMessages() {}
+
+  /** The headers with which a copy is the same dead letter as this message. */
+  static Map<String, Object> identity(GetResponse response) {
+    String id = messageId(response);
+    return Map.of(KEY, key(response), MESSAGE_ID, id == null ? "" : id);
+  }
+
+  private static @Nullable String messageId(GetResponse response) {
+    String kept = header(response, MESSAGE_ID);
+    return kept == null ? response.getProps().getMessageId() : kept.isEmpty() ? null : kept;
+  }
+
+  private static @Nullable String header(GetResponse response, String name) {
+    Map<String, Object> headers = response.getProps().getHeaders();
+    return headers == null ? null : Objects.toString(headers.get(name), null);
+  }
 
   /**
    * Converts a message for display.
@@ -33,7 +55,13 @@ final class DeadLetterMessages {
    */
   static DeadLetter letter(GetResponse response, int bodyBytes) {
     byte[] body = response.getBody();
-    WireMessage whole = AmqpMessages.read(response.getProps(), body);
+    BasicProperties shown =
+        response
+            .getProps()
+            .builder()
+            .headers(headers(response.getProps(), Set.of(KEY, MESSAGE_ID)::contains))
+            .build();
+    WireMessage whole = AmqpMessages.read(shown, body);
     WireMessage cut =
         new WireMessage(
             whole.contentType(),
@@ -43,11 +71,15 @@ final class DeadLetterMessages {
             whole.headers(),
             body.length <= bodyBytes ? body : Arrays.copyOf(body, bodyBytes),
             whole.priority());
-    return new DeadLetter(key(response), cut, body.length, response.getProps().getMessageId());
+    return new DeadLetter(key(response), cut, body.length, messageId(response));
   }
 
   /** The key that identifies a message, which is the same on every delivery. */
   static String key(GetResponse response) {
+    String kept = header(response, KEY);
+    if (kept != null && kept.matches("[0-9a-f]{32}")) {
+      return kept;
+    }
     try {
       MessageDigest digest = MessageDigest.getInstance("SHA-256");
       BasicProperties original = response.getProps();

@@ -7,10 +7,14 @@ import com.rabbitmq.client.GetResponse;
 import dev.warren.rabbit.connection.Channels;
 import dev.warren.rabbit.connection.Deadline;
 import dev.warren.rabbit.connection.Topology;
+import dev.warren.rabbit.publish.ConfirmedPublisher;
+import dev.warren.rabbit.publish.Rotation;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
@@ -19,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One scan of a dead-letter queue. Messages that were read and not acknowledged return to the queue
- * at the end. Used by one thread.
+ * at the end; to a quorum queue as copies (see {@link Rotation}). Used by one thread.
  */
 final class DeadLetterScan implements AutoCloseable {
 
@@ -28,11 +32,17 @@ final class DeadLetterScan implements AutoCloseable {
 
   private static final Duration AFTERGLOW = Duration.ofSeconds(2);
   private static final Duration ASK_AGAIN = Duration.ofMillis(20);
+
   private static final int BATCH = 100;
   private static final int BATCH_BYTES = 8 * 1024 * 1024;
 
   private final String dead;
-  private final boolean quorum;
+  private boolean quorum; // by the settings, or by the broker
+  private final Rotation rotation;
+
+  /** Messages that were read, and neither acknowledged nor kept. */
+  private final Map<Long, GetResponse> open = new LinkedHashMap<>();
+
   private final Channel channel;
   private final int atBegin;
   private final Deadline deadline = Deadline.in(TIMEOUT);
@@ -40,7 +50,9 @@ final class DeadLetterScan implements AutoCloseable {
   private int settled;
   private long left;
 
-  private DeadLetterScan(String dead, boolean quorum, Channel channel, int atBegin) {
+  private DeadLetterScan(
+      String dead, boolean quorum, Channel channel, int atBegin, ConfirmedPublisher publisher) {
+    this.rotation = new Rotation(publisher, channel, dead);
     this.dead = dead;
     this.quorum = quorum;
     this.channel = channel;
@@ -48,14 +60,15 @@ final class DeadLetterScan implements AutoCloseable {
     this.left = atBegin;
   }
 
-  static DeadLetterScan open(String queue, boolean quorum, Connection connection)
+  static DeadLetterScan open(
+      String queue, boolean quorum, Connection connection, ConfirmedPublisher publisher)
       throws IOException, TimeoutException {
     String dead = Topology.dead(queue);
     AtomicInteger messages = new AtomicInteger();
     Channel channel =
         Channels.open(
             connection, opened -> messages.set(unconsumed(opened, dead).getMessageCount()));
-    return new DeadLetterScan(dead, quorum, channel, messages.get());
+    return new DeadLetterScan(dead, quorum, channel, messages.get(), publisher);
   }
 
   /**
@@ -79,15 +92,25 @@ final class DeadLetterScan implements AutoCloseable {
 
   /** Reads the next message; null if there is none, or if a limit of this scan is reached. */
   @Nullable GetResponse next() throws IOException {
-    if (taken >= DeadLetters.MOST || deadline.hasPassed()) {
+    if (taken >= DeadLetters.MOST || deadline.hasPassed() || (quorum && taken >= atBegin)) {
       return null;
     }
     GetResponse response = channel.basicGet(dead, false);
     if (response != null) {
+      // Only a quorum queue counts this reader as a consumer.
+      quorum = quorum || (taken == 0 && channel.consumerCount(dead) > 0);
       taken++;
-      left = response.getMessageCount();
+      left = quorum ? Math.max(0, atBegin - taken) : response.getMessageCount();
+      open.put(response.getEnvelope().getDeliveryTag(), response);
     }
     return response;
+  }
+
+  /** Leaves a message in the queue. */
+  void keep(GetResponse response) throws IOException {
+    if (open.remove(response.getEnvelope().getDeliveryTag()) != null && quorum) {
+      rotation.keep(response, DeadLetterMessages.identity(response));
+    }
   }
 
   @Nullable GetResponse find(String key) throws IOException {
@@ -95,6 +118,7 @@ final class DeadLetterScan implements AutoCloseable {
       if (DeadLetterMessages.key(next).equals(key)) {
         return next;
       }
+      keep(next);
     }
     return null;
   }
@@ -110,6 +134,7 @@ final class DeadLetterScan implements AutoCloseable {
       if (next == null || filter.test(DeadLetterMessages.letter(next, 0))) {
         return next;
       }
+      keep(next);
     }
     return null;
   }
@@ -130,6 +155,7 @@ final class DeadLetterScan implements AutoCloseable {
 
   void ack(GetResponse response) throws IOException {
     channel.basicAck(response.getEnvelope().getDeliveryTag(), false);
+    open.remove(response.getEnvelope().getDeliveryTag());
     settled++;
   }
 
@@ -143,19 +169,24 @@ final class DeadLetterScan implements AutoCloseable {
   }
 
   /**
-   * Returns the messages that were not acknowledged, and waits until they are in the queue again. A
-   * negative acknowledgement returns them, because a quorum queue from RabbitMQ 4.3 on does not
-   * count that as a failed delivery. It would count the end of the channel. A quorum queue may put
-   * the messages behind all others. So all messages are read and returned, which keeps their order.
+   * Returns the messages that were not acknowledged, and waits until they are in the queue again.
+   * Copies go behind all other messages. So a quorum queue is read to its end, which keeps the
+   * order.
    */
   void end() throws IOException, TimeoutException {
     if (unsettled() > 0) {
-      while (quorum && next() != null) {
-        // reads to the end of the queue
+      for (GetResponse one : List.copyOf(open.values())) {
+        keep(one);
       }
-      channel.basicNack(0, true, true);
+      for (GetResponse next = quorum ? next() : null; next != null; next = next()) {
+        keep(next);
+      }
+      if (!quorum || !rotation.finish()) {
+        channel.basicNack(0, true, true);
+      }
       awaitReturn();
     }
+
     channel.close();
   }
 

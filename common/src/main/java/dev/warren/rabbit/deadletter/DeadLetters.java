@@ -88,12 +88,14 @@ public final class DeadLetters {
    */
   public List<DeadLetter> list(
       String queue, int limit, int bodyBytes, Predicate<DeadLetter> filter) {
+    requireCopies(queue);
     return browse(
         queue,
         scan -> {
           List<DeadLetter> found = new ArrayList<>();
           for (GetResponse next = scan.next(); next != null; next = scan.next()) {
             DeadLetter letter = DeadLetterMessages.letter(next, bodyBytes);
+            scan.keep(next);
             if (filter.test(letter)) {
               found.add(letter);
             }
@@ -112,6 +114,7 @@ public final class DeadLetters {
    */
   @SuppressWarnings("NullAway") // it does not know that a type argument may be nullable
   public @Nullable DeadLetter find(String queue, String key, int bodyBytes) {
+    requireCopies(queue);
     return browse(
         queue,
         scan -> {
@@ -237,6 +240,17 @@ public final class DeadLetters {
 
   // --- looking ---------------------------------------------------------------------------------
 
+  /** Without copies, each reading of a quorum queue would use up one of its deliveries. */
+  private void requireCopies(String queue) {
+    if (broker.settings().queue(queue).type() == QueueType.QUORUM
+        && broker.state() == Broker.State.BLOCKED) {
+      throw new BrokerUnavailableException(
+          "the dead letters of quorum queue '%s' cannot be read while the broker accepts no messages"
+              .formatted(queue),
+          true);
+    }
+  }
+
   private interface Work<T extends @Nullable Object> {
     T on(DeadLetterScan scan) throws IOException;
   }
@@ -247,8 +261,14 @@ public final class DeadLetters {
     }
     boolean quorum = broker.settings().queue(queue).type() == QueueType.QUORUM;
     try (DeadLetterScan scan =
-        DeadLetterScan.open(queue, quorum, broker.consuming().connection())) {
-      T result = work.on(scan);
+        DeadLetterScan.open(queue, quorum, broker.consuming().connection(), broker.publisher())) {
+      T result;
+      try {
+        result = work.on(scan);
+      } catch (WarrenException e) {
+        scan.end();
+        throw e;
+      }
       scan.end();
       return result;
     } catch (WarrenException e) {

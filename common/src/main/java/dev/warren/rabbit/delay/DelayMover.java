@@ -9,6 +9,7 @@ import com.rabbitmq.client.ShutdownSignalException;
 import dev.warren.WarrenException;
 import dev.warren.WarrenException.AccessRefusedException;
 import dev.warren.rabbit.Broker;
+import dev.warren.rabbit.connection.Backoff;
 import dev.warren.rabbit.connection.BrokerLink;
 import dev.warren.rabbit.connection.ChannelErrors;
 import dev.warren.rabbit.connection.Channels;
@@ -21,6 +22,7 @@ import dev.warren.wire.codec.WireMessage;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
@@ -31,6 +33,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -54,6 +57,8 @@ import org.slf4j.LoggerFactory;
  *   <li>D5: A due message whose queue is missing goes to {@value DelayQueues#DEAD}. The mover reads
  *       that queue from time to time and after each declaration of a queue, and sends on what it
  *       can.
+ *   <li>D6: A message that was redelivered is replaced by a copy, so that no policy's {@code
+ *       delivery-limit} deletes it.
  * </ul>
  */
 public final class DelayMover implements AutoCloseable {
@@ -67,6 +72,14 @@ public final class DelayMover implements AutoCloseable {
   static final int PREFETCH = 200;
 
   private static final Duration AFTER_FAILURE = Duration.ofSeconds(1);
+  private static final Duration LONGEST_AFTER_FAILURE = Duration.ofSeconds(5);
+
+  /** Managed brokers allow ten. A broker closes the whole connection for one too many. */
+  private static final int CONSUMERS_PER_CHANNEL = 7;
+
+  private static final Pattern TOO_MANY_CONSUMERS =
+      Pattern.compile("maximum \\((\\d+)\\) of consumers per channel");
+
   private static final Duration FIRST_LOOK_AT_DEAD = Duration.ofSeconds(10);
   private static final Duration LONGEST_PAUSE = Duration.ofMinutes(5);
 
@@ -89,7 +102,10 @@ public final class DelayMover implements AutoCloseable {
 
   private final DelayedMessages messages = new DelayedMessages();
   private final DelayedMessageRouter router;
-  private volatile @Nullable Channel channel; // written by upkeep
+  private final ExpiryProbe expiry;
+  private final Backoff failures = new Backoff(AFTER_FAILURE, LONGEST_AFTER_FAILURE); // upkeep's
+  private int consumersPerChannel = CONSUMERS_PER_CHANNEL; // upkeep's
+  private volatile List<Channel> channels = List.of(); // written by upkeep
   private volatile boolean stopping;
   private final AtomicBoolean closed = new AtomicBoolean();
 
@@ -114,6 +130,7 @@ public final class DelayMover implements AutoCloseable {
       Predicate<String> isRevoked,
       Consumer<String> released) {
     this.broker = broker;
+    this.expiry = new ExpiryProbe(broker.publisher());
     this.router =
         new DelayedMessageRouter(messages, broker, clock, longestHold, isRevoked, released, timer);
   }
@@ -124,12 +141,25 @@ public final class DelayMover implements AutoCloseable {
     broker.consuming().keepOpen(opener);
     long pause = AFTER_FAILURE.toMillis();
     upkeep.scheduleWithFixedDelay(this::lookAtDead, pause, pause, TimeUnit.MILLISECONDS);
+    upkeep.scheduleWithFixedDelay(this::checkExpiry, pause, pause, TimeUnit.MILLISECONDS);
+  }
+
+  private void checkExpiry() {
+    List<Channel> open = channels;
+    if (isMoving() && !open.isEmpty()) {
+      expiry.check(open.get(0).getConnection());
+    }
+  }
+
+  /** The time within which a policy deletes delayed messages; null if none is known to. */
+  public @Nullable Duration expiresAfter() {
+    return expiry.expiresAfter();
   }
 
   /** Whether this worker moves delayed messages right now. */
   public boolean isMoving() {
-    Channel open = channel;
-    return open != null && open.isOpen();
+    List<Channel> open = channels;
+    return !open.isEmpty() && open.stream().allMatch(Channel::isOpen);
   }
 
   /** The tasks among these whose messages this worker holds. */
@@ -169,7 +199,12 @@ public final class DelayMover implements AutoCloseable {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
-    Channels.abortQuietly(channel);
+    closeChannels(channels);
+  }
+
+  private void closeChannels(List<Channel> some) {
+    some.forEach(Channels::abortQuietly);
+    some.forEach(messages::lost);
   }
 
   // --- upkeep ------------------------------------------------------------------------------------
@@ -197,7 +232,9 @@ public final class DelayMover implements AutoCloseable {
   private void again() {
     try {
       timer.schedule(
-          () -> broker.consuming().reopen(opener), AFTER_FAILURE.toMillis(), TimeUnit.MILLISECONDS);
+          () -> broker.consuming().reopen(opener),
+          failures.next().toMillis(),
+          TimeUnit.MILLISECONDS);
     } catch (RejectedExecutionException e) {
       log.debug("the mover is stopped");
     }
@@ -207,10 +244,18 @@ public final class DelayMover implements AutoCloseable {
     if (stopping || !connection.isOpen()) {
       return;
     }
-    Channels.abortQuietly(channel);
+    List<Channel> before = channels;
+    channels = List.of();
+    closeChannels(before);
     try {
       DelayQueues.declareLevels(connection);
-      channel = Channels.open(connection, this::consume);
+      channels = consume(connection);
+      failures.reset();
+      if (stopping) {
+        closeChannels(channels); // close() may not have seen them
+      } else if (!isMoving()) {
+        again(); // a channel was lost before it was known here
+      }
       lookNow = true;
       logged = null;
     } catch (IOException | WarrenException e) {
@@ -231,8 +276,24 @@ public final class DelayMover implements AutoCloseable {
     }
   }
 
-  private void consume(Channel fresh) throws IOException {
-    for (int level = DelayLevels.LEVELS - 1; level >= 0; level--) {
+  private List<Channel> consume(Connection connection) throws IOException, TimeoutException {
+    List<Channel> opened = new ArrayList<>();
+    try {
+      for (int longest = DelayLevels.LEVELS - 1; longest >= 0; longest -= consumersPerChannel) {
+        int first = longest;
+        opened.add(Channels.open(connection, fresh -> consume(fresh, first)));
+      }
+      return List.copyOf(opened);
+    } catch (IOException | TimeoutException | RuntimeException e) {
+      int allowed = ChannelErrors.limitIn(e, TOO_MANY_CONSUMERS);
+      consumersPerChannel = allowed > 0 ? allowed : consumersPerChannel;
+      closeChannels(opened);
+      throw e;
+    }
+  }
+
+  private void consume(Channel fresh, int longest) throws IOException {
+    for (int level = longest; level >= 0 && level > longest - consumersPerChannel; level--) {
       fresh.basicQos(level == 0 ? PREFETCH_OF_SHORTEST : PREFETCH);
       fresh.basicConsume(DelayLevels.queue(level), false, new Arrivals(fresh, level));
     }
@@ -241,7 +302,7 @@ public final class DelayMover implements AutoCloseable {
   /** Opens the levels again after their channel has closed. */
   private void lost(Channel closed) {
     messages.lost(closed);
-    if (!stopping && closed == channel) {
+    if (!stopping && channels.contains(closed)) {
       broker.consuming().reopen(opener);
     }
   }
@@ -258,7 +319,7 @@ public final class DelayMover implements AutoCloseable {
     @Override
     public void handleDelivery(
         String consumerTag, Envelope envelope, BasicProperties properties, byte[] body) {
-      router.arrived(getChannel(), level, envelope.getDeliveryTag(), properties, body);
+      router.arrived(getChannel(), level, envelope, properties, body);
     }
 
     /** A level was deleted, or its node is gone: all of them are opened again. */

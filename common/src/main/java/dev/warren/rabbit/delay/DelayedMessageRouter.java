@@ -2,6 +2,7 @@ package dev.warren.rabbit.delay;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
 import com.rabbitmq.client.Channel;
+import com.rabbitmq.client.Envelope;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.connection.AmqpMessages;
 import dev.warren.rabbit.connection.Topology;
@@ -28,7 +29,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Decides when each held message leaves its level, and sends it on. The message goes to a shorter
  * level, to the {@code .due} of its queue, or back to the broker. {@link DelayMover} states the
- * rules D1 to D5. Thread-safe; never waits for the broker.
+ * rules D1 to D6. Thread-safe; never waits for the broker.
  */
 final class DelayedMessageRouter {
 
@@ -81,10 +82,12 @@ final class DelayedMessageRouter {
   }
 
   /** Takes a message that was delivered. Runs on the channel's own thread. */
-  void arrived(Channel from, int level, long tag, BasicProperties properties, byte[] body) {
-    DelayedMessage one = held.hold(from, level, tag, properties, body);
+  void arrived(
+      Channel from, int level, Envelope envelope, BasicProperties properties, byte[] body) {
+    DelayedMessage one = held.hold(from, level, envelope.getDeliveryTag(), properties, body);
     long wait = DelayLevels.waitFor(properties, level, clock.millis());
-    if (wait > 0 && !isRevoked(one)) {
+    boolean isRenewed = envelope.isRedeliver() && wait > LAST_MILLIS; // D6
+    if (wait > 0 && !isRenewed && !isRevoked(one)) {
       if (held.holdsTooManyBytes() && wait > LAST_MILLIS) {
         one.drop();
       }
@@ -151,6 +154,10 @@ final class DelayedMessageRouter {
     }
   }
 
+  private static boolean isLevel(String queue) {
+    return queue.startsWith("warren.delay.");
+  }
+
   private static String levelOf(DelayedMessage one) {
     return DelayLevels.queue(one.level);
   }
@@ -167,7 +174,10 @@ final class DelayedMessageRouter {
         .publisher()
         .publish(
             target,
-            Republishing.copy(properties, Map.of(), broker.publisher().largestProperties()),
+            Republishing.copy(
+                isLevel(target) ? properties : DelayHeaders.released(properties),
+                Map.of(),
+                broker.publisher().largestProperties()),
             body)
         .whenComplete((outcome, failure) -> published(one, target, outcome, failure));
   }
@@ -183,7 +193,7 @@ final class DelayedMessageRouter {
       if (outcome == PublishOutcome.ACCEPTED) {
         accepted(one, target);
       } else if (outcome == PublishOutcome.UNROUTABLE
-          && !target.startsWith("warren.delay.")
+          && !isLevel(target)
           && properties != null
           && body != null) {
         logMissing(target);
@@ -195,7 +205,7 @@ final class DelayedMessageRouter {
             outcome,
             failure);
         one.movesNoMore();
-        later(one, AFTER_FAILURE.toMillis(), true);
+        later(one, AFTER_FAILURE.toMillis(), false); // D6: a requeue would count
       }
     } catch (RuntimeException e) {
       log.error("Failed to settle a delayed message; the broker redelivers it", e);

@@ -5,6 +5,7 @@ import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.ShutdownSignalException;
 import dev.warren.rabbit.connection.AmqpMessages;
 import dev.warren.rabbit.connection.Deadline;
+import dev.warren.rabbit.publish.DelayHeaders;
 import dev.warren.rabbit.publish.DelayLevels;
 import dev.warren.wire.codec.WireMessage;
 import java.io.IOException;
@@ -58,7 +59,7 @@ final class DelayedMessages {
       BasicProperties properties = one.properties();
       byte[] body = one.body();
       if (properties != null && body != null && one.channel.isOpen() && messages.size() < most) {
-        messages.add(AmqpMessages.read(properties, body));
+        messages.add(AmqpMessages.read(DelayHeaders.released(properties), body));
       }
     }
     return messages;

@@ -12,6 +12,8 @@ import dev.warren.rabbit.publish.DelayHeaders;
 import dev.warren.rabbit.publish.DelayQueues;
 import dev.warren.rabbit.publish.PublishOutcome;
 import dev.warren.rabbit.publish.Republishing;
+import dev.warren.rabbit.publish.Rotation;
+import dev.warren.wire.codec.OneLine;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashSet;
@@ -41,6 +43,11 @@ final class StrandedDelays {
   /** Digits before the queue's name in the routing key of a message of an older version. */
   private static final int OLD_DIGITS = 25;
 
+  /**
+   * Since when a message is here, in milliseconds since 1970: its copies get a new time to live.
+   */
+  private static final String SINCE = "warren_delay_stranded";
+
   private final Broker broker;
   private final BooleanSupplier stopping;
 
@@ -49,16 +56,17 @@ final class StrandedDelays {
     this.stopping = stopping;
   }
 
-  /** Sends on the messages whose queue exists now. The others return to their place at the end. */
+  /** Sends on the messages whose queue exists now. The others return as copies. */
   void sendOn(Connection connection) throws IOException, TimeoutException, InterruptedException {
     takeOverEarlierOnes(connection);
-    if (QueueInspection.ready(connection, DelayQueues.DEAD) == 0) {
+    int waiting = QueueInspection.ready(connection, DelayQueues.DEAD);
+    if (waiting == 0 || broker.state() != Broker.State.UP) {
       return;
     }
     Channel channel = Channels.open(connection, fresh -> {});
     int sent = 0;
     try {
-      sent = sendOn(channel);
+      sent = sendOn(channel, Math.min(waiting, MOST));
     } finally {
       Channels.abortQuietly(channel);
     }
@@ -94,26 +102,48 @@ final class StrandedDelays {
     }
   }
 
-  private int sendOn(Channel channel) throws IOException, InterruptedException {
+  private int sendOn(Channel channel, int most) throws IOException, InterruptedException {
+    Rotation rotation = new Rotation(broker.publisher(), channel, DelayQueues.DEAD);
     Set<String> missing = new HashSet<>();
     int sent = 0;
-    for (int i = 0; i < MOST && !stopping.getAsBoolean(); i++) {
+    for (int i = 0; i < most && !stopping.getAsBoolean(); i++) {
       GetResponse next = channel.basicGet(DelayQueues.DEAD, false);
       if (next == null) {
         break;
       }
       String queue = queue(next);
-      if (queue == null || missing.contains(queue)) {
-        continue;
-      }
-      if (publish(next, Topology.due(queue), Map.of())) {
+      if (queue != null
+          && !missing.contains(queue)
+          && publish(next, Topology.due(queue), Map.of())) {
         channel.basicAck(next.getEnvelope().getDeliveryTag(), false);
         sent++;
       } else {
-        missing.add(queue); // skips its other messages in this check
+        if (queue != null) {
+          missing.add(queue); // skips its other messages in this check
+        }
+        keep(next, queue, rotation, channel);
       }
     }
+    rotation.finish();
     return sent;
+  }
+
+  private static void keep(
+      GetResponse message, @Nullable String queue, Rotation rotation, Channel channel)
+      throws IOException {
+    long now = System.currentTimeMillis();
+    Long since = DelayHeaders.number(message.getProps(), SINCE);
+    if (since != null && now - since > DelayQueues.DEAD_TTL.toMillis()) {
+      log.warn(
+          "Dropped a delayed task, because its queue '{}' has been missing for {} days",
+          OneLine.of(String.valueOf(queue)),
+          DelayQueues.DEAD_TTL.toDays());
+      channel.basicAck(message.getEnvelope().getDeliveryTag(), false);
+    } else {
+      rotation.keep(
+          message,
+          queue == null ? Map.of(SINCE, now) : Map.of(SINCE, now, DelayHeaders.QUEUE, queue));
+    }
   }
 
   private boolean publish(GetResponse message, String target, Map<String, Object> headers)
@@ -124,7 +154,9 @@ final class StrandedDelays {
               .publish(
                   target,
                   Republishing.copy(
-                      message.getProps(), headers, broker.publisher().largestProperties()),
+                      DelayHeaders.released(message.getProps()),
+                      headers,
+                      broker.publisher().largestProperties()),
                   message.getBody())
               .get(CONFIRM_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
           == PublishOutcome.ACCEPTED;

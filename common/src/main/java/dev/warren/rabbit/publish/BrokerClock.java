@@ -104,7 +104,7 @@ public final class BrokerClock extends ReferenceClock {
         answered(time.toInstant(), askedAt);
       }
       isAsked.set(false);
-      getChannel().abort();
+      Channels.abortQuietly(getChannel());
     }
   }
 

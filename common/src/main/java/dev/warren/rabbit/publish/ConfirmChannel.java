@@ -6,6 +6,9 @@ import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.ConfirmListener;
 import com.rabbitmq.client.Return;
 import com.rabbitmq.client.ShutdownSignalException;
+import dev.warren.WarrenException.EncodingException;
+import dev.warren.rabbit.connection.BrokerVersion;
+import dev.warren.rabbit.connection.Channels;
 import dev.warren.rabbit.connection.ErrorText;
 import dev.warren.rabbit.connection.FrameGuard;
 import java.io.IOException;
@@ -24,6 +27,8 @@ final class ConfirmChannel implements ConfirmListener {
   private static final Logger log = LoggerFactory.getLogger(ConfirmChannel.class);
 
   private final Channel channel;
+  private final MessageSizeLimit sizeLimit;
+  private final boolean hasDefaultPriority;
   private final Runnable whenLost;
   private final Consumer<Outgoing> whenNacked;
 
@@ -36,6 +41,8 @@ final class ConfirmChannel implements ConfirmListener {
    */
   ConfirmChannel(Channel channel, Runnable whenLost, Consumer<Outgoing> whenNacked) {
     this.channel = channel;
+    this.sizeLimit = new MessageSizeLimit(channel.getConnection());
+    this.hasDefaultPriority = BrokerVersion.hasDefaultPriority(channel.getConnection());
     this.whenLost = whenLost;
     this.whenNacked = whenNacked;
     channel.addConfirmListener(this);
@@ -59,12 +66,19 @@ final class ConfirmChannel implements ConfirmListener {
 
   /** Writes a message that the caller has claimed. Runs on the writer's thread only. */
   void write(Outgoing message) {
+    EncodingException tooLarge = sizeLimit.refusal(message.body().length);
+    if (tooLarge != null) {
+      message.outcome().completeExceptionally(tooLarge);
+      return;
+    }
+    Integer priority = message.properties().getPriority();
     long sequence = channel.getNextPublishSeqNo();
     BasicProperties properties =
         message
             .properties()
             .builder()
             .deliveryMode(2)
+            .priority(priority == null && hasDefaultPriority ? Integer.valueOf(0) : priority)
             .messageId(Long.toString(sequence)) // identifies a returned message
             .build();
     unconfirmed.put(sequence, message);
@@ -114,7 +128,8 @@ final class ConfirmChannel implements ConfirmListener {
   private void abort(String why) {
     abandon(why);
     try {
-      FrameGuard.uncork(channel::abort); // it waits for an answer, so its frame must be flushed
+      // It waits for an answer, so its frame must be flushed.
+      FrameGuard.uncork(() -> Channels.abortQuietly(channel));
     } catch (IOException e) {
       log.debug("Failed to abort a channel: {}", ErrorText.of(e));
     }

@@ -18,6 +18,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -38,6 +39,7 @@ import org.slf4j.LoggerFactory;
  *       refused.
  *   <li>C5: An idle publisher learns within about a second that the broker is blocked, because it
  *       publishes an empty message that is returned.
+ *   <li>C6: The confirm timeout begins when a message enters its {@link PublishWindow}.
  * </ul>
  *
  * Futures are completed on the connection's reader thread: their dependents must not block.
@@ -58,11 +60,13 @@ public final class ConfirmedPublisher implements AutoCloseable {
   private static final Duration PROBE = Duration.ofSeconds(1);
 
   /** A queue that nobody declares: messages to it are returned. */
-  private static final String NOWHERE = "warren.nowhere";
+  static final String NOWHERE = "warren.nowhere";
 
   private final BrokerLink link;
   private final long confirmTimeoutNanos;
-  private final BlockingQueue<Outgoing> toWrite = new LinkedBlockingQueue<>(MOST_IN_FLIGHT);
+  private final BlockingQueue<Outgoing> toWrite = new LinkedBlockingQueue<>();
+  private final PublishWindow window = new PublishWindow(toWrite::add);
+  private volatile @Nullable Consumer<PublishOutcome> outcomes;
   private final BackgroundLoop writer = new BackgroundLoop("warren-publisher", this::writeNext);
   private final ScheduledExecutorService sweeper = Threads.scheduler("warren-confirm-timeout");
   private final BrokerLink.Opener opener = this::open;
@@ -112,11 +116,9 @@ public final class ConfirmedPublisher implements AutoCloseable {
    */
   CompletableFuture<PublishOutcome> publish(
       String exchange, String routingKey, BasicProperties properties, byte[] body) {
-    Outgoing message =
-        new Outgoing(
-            exchange, routingKey, properties, body, System.nanoTime() + confirmTimeoutNanos);
+    Outgoing message = new Outgoing(exchange, routingKey, properties, body, confirmTimeoutNanos);
     inFlight.incrementAndGet();
-    message.outcome().whenComplete((outcome, failure) -> inFlight.decrementAndGet());
+    message.outcome().whenComplete((outcome, failure) -> ended(message, outcome, failure));
     String blocked = link.blockedReason();
     EncodingException unwritable = unwritable(routingKey, properties);
     if (unwritable != null) {
@@ -125,12 +127,44 @@ public final class ConfirmedPublisher implements AutoCloseable {
       message.refuse("the broker accepts no messages: " + blocked, true);
     } else if (closed || !isOpen()) {
       message.refuse("the broker cannot be reached", false);
-    } else if (inFlight.get() > MOST_IN_FLIGHT || !toWrite.offer(message)) {
+    } else if (inFlight.get() > MOST_IN_FLIGHT) {
       message.refuse(MOST_IN_FLIGHT + " messages wait for the broker already", false);
-    } else if (closed && message.claim()) {
-      message.refuse("this connection was closed", false);
+    } else {
+      window.add(message);
+      if (closed) {
+        refuseUnwritten();
+      }
     }
     return message.outcome();
+  }
+
+  private void ended(
+      Outgoing message, @Nullable PublishOutcome outcome, @Nullable Throwable failure) {
+    inFlight.decrementAndGet();
+    if (message.isInWindow()) {
+      boolean isAnswered =
+          outcome == null
+              ? failure instanceof EncodingException
+              : outcome != PublishOutcome.UNKNOWN;
+      window.ended(message, isAnswered && !closed);
+    }
+    Consumer<PublishOutcome> listener = outcomes;
+    if (listener != null && outcome != null) {
+      listener.accept(outcome);
+    }
+  }
+
+  /** Sets a listener for the outcomes of all messages; it must not block. */
+  public void onOutcome(Consumer<PublishOutcome> listener) {
+    outcomes = listener;
+  }
+
+  private void refuseUnwritten() {
+    for (Outgoing next = toWrite.poll(); next != null; next = toWrite.poll()) {
+      if (next.claim()) {
+        next.refuse("this connection was closed", false);
+      }
+    }
   }
 
   /**
@@ -177,9 +211,7 @@ public final class ConfirmedPublisher implements AutoCloseable {
     link.forget(opener);
     sweeper.shutdownNow();
     writer.interrupt();
-    toWrite.stream()
-        .filter(Outgoing::claim)
-        .forEach(m -> m.refuse("this connection was closed", false));
+    refuseUnwritten();
     ConfirmChannel open = channel;
     if (open != null) {
       open.abandon("this connection was closed");

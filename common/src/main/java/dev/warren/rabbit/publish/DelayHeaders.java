@@ -35,6 +35,12 @@ public final class DelayHeaders {
    */
   static final String AT_LEAST = "warren_delay_at_least";
 
+  /**
+   * The message's priority. In a level it has none, or it would overtake messages that leave before
+   * it.
+   */
+  static final String PRIORITY = "warren_delay_priority";
+
   private static final long CLOCKS_DIFFER_MILLIS = 1_000;
   private static final Duration FIRST_STAY = Duration.ofSeconds(1);
   private static final int MOST_DOUBLINGS = 6;
@@ -57,7 +63,7 @@ public final class DelayHeaders {
     headers.put(EARLY, early);
     headers.put(
         AT_LEAST, new Backoff(FIRST_STAY, Duration.ofMillis(millis)).after(early).toMillis());
-    return withHeaders(properties, headers);
+    return inLevel(properties, headers);
   }
 
   /** The properties of a message that moves on to another level. */
@@ -65,7 +71,25 @@ public final class DelayHeaders {
     Map<String, Object> next = new HashMap<>();
     next.put(LEAVES, DelayLevels.leaves(level, now, due));
     next.put(AT_LEAST, 0L);
-    return withHeaders(properties, next);
+    return inLevel(properties, next);
+  }
+
+  private static BasicProperties inLevel(BasicProperties properties, Map<String, Object> headers) {
+    if (properties.getPriority() != null && number(properties, PRIORITY) == null) {
+      headers.put(PRIORITY, properties.getPriority());
+    }
+    return withHeaders(properties, headers).builder().priority(null).build();
+  }
+
+  /** The properties of a message that leaves the levels: it has its priority again. */
+  public static BasicProperties released(BasicProperties properties) {
+    Long priority = number(properties, PRIORITY);
+    if (priority == null) {
+      return properties;
+    }
+    Map<String, Object> headers = new LinkedHashMap<>(properties.getHeaders());
+    headers.remove(PRIORITY);
+    return properties.builder().headers(headers).priority(priority.intValue()).build();
   }
 
   /**

@@ -2,6 +2,7 @@ package dev.warren.rabbit.publish;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.WarrenException.BrokerUnavailableException;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -15,24 +16,51 @@ final class Outgoing {
   private final String routingKey;
   private final BasicProperties properties;
   private final byte[] body;
-  private final long deadlineNanos;
-  private final CompletableFuture<PublishOutcome> outcome = new CompletableFuture<>();
+  private final long timeoutNanos;
+  private volatile long deadlineNanos; // written when it enters its window
+  private volatile boolean isInWindow;
+  private final Answer outcome = new Answer();
   private final AtomicBoolean claimed = new AtomicBoolean();
 
+  /** The outcome of a publish, which knows how long the message waited in a line that moved. */
+  static final class Answer extends CompletableFuture<PublishOutcome> {
+    private final long began = System.nanoTime();
+    private volatile long inLineNanos;
+
+    void waitedUntil(long nanoTime) {
+      inLineNanos = Math.max(0, nanoTime - began);
+    }
+
+    Duration inLine() {
+      return Duration.ofNanos(inLineNanos);
+    }
+  }
+
   /**
-   * @param deadlineNanos the deadline for an outcome, on {@link System#nanoTime()}'s clock
+   * @param timeoutNanos the time for an outcome, from when the message enters its window
    */
   Outgoing(
       String exchange,
       String routingKey,
       BasicProperties properties,
       byte[] body,
-      long deadlineNanos) {
+      long timeoutNanos) {
     this.exchange = exchange;
     this.routingKey = routingKey;
     this.properties = properties;
     this.body = body;
-    this.deadlineNanos = deadlineNanos;
+    this.timeoutNanos = timeoutNanos;
+  }
+
+  void entersWindow() {
+    long now = System.nanoTime();
+    outcome.waitedUntil(now);
+    deadlineNanos = now + timeoutNanos;
+    isInWindow = true;
+  }
+
+  boolean isInWindow() {
+    return isInWindow;
   }
 
   String exchange() {
@@ -51,7 +79,7 @@ final class Outgoing {
     return body;
   }
 
-  CompletableFuture<PublishOutcome> outcome() {
+  Answer outcome() {
     return outcome;
   }
 

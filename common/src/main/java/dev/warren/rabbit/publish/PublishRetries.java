@@ -130,6 +130,13 @@ public final class PublishRetries {
     return new OutcomeUnknownException(policy.queue(), timeout == null ? Duration.ZERO : timeout);
   }
 
+  /** Does not count a time that the message has waited behind others which the broker answered. */
+  void extend(Duration inLine) {
+    if (policy.timeout() != null && !inLine.isZero()) {
+      deadline = deadline.plus(inLine);
+    }
+  }
+
   /** How long to wait before the next attempt; never beyond the timeout. */
   public Duration pause() {
     Duration pause = policy.backoff().next();

@@ -51,7 +51,13 @@ public abstract class RetryingPublish {
   /** Publishes the message, unless it is not wanted any more. */
   public final void publish() {
     if (isWanted()) {
-      attempt().whenComplete(this::answered);
+      CompletableFuture<PublishOutcome> answer = attempt();
+      answer.whenComplete(
+          (outcome, failure) ->
+              answered(
+                  outcome,
+                  failure,
+                  answer instanceof Outgoing.Answer known ? known.inLine() : Duration.ZERO));
     }
   }
 
@@ -68,15 +74,18 @@ public abstract class RetryingPublish {
     }
   }
 
-  private void answered(@Nullable PublishOutcome outcome, @Nullable Throwable failure) {
+  private void answered(
+      @Nullable PublishOutcome outcome, @Nullable Throwable failure, Duration inLine) {
     if (outcome == PublishOutcome.ACCEPTED) {
       accepted();
       return;
     }
     PublishRetries now = retries;
     if (now == null) {
-      now = new PublishRetries(policy(), age());
+      now = new PublishRetries(policy(), age().minus(inLine));
       retries = now;
+    } else {
+      now.extend(inLine);
     }
     Throwable why = now.after(outcome, failure);
     if (why != null) {

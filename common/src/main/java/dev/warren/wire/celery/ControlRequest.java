@@ -27,6 +27,8 @@ public record ControlRequest(
     @Nullable Instant expires,
     long clock) {
 
+  private static final String EVERY_WARREN_WORKER = "*@warren";
+
   /**
    * Where answers go.
    *
@@ -43,10 +45,24 @@ public record ControlRequest(
     return new ControlRequest(method, arguments, List.of(), null, replyTo, null, 0);
   }
 
+  /**
+   * Returns a command that all workers of Warren obey without an answer. Celery's workers ignore
+   * it, while they would log a command to all as an error if they do not know it.
+   */
+  public static ControlRequest toWarren(
+      String method, Map<String, ? extends @Nullable Object> arguments) {
+    return new ControlRequest(method, arguments, List.of(EVERY_WARREN_WORKER), null, null, null, 0);
+  }
+
+  /** Returns whether {@link #toWarren} has made the command. */
+  public boolean isToWarren() {
+    return destination.contains(EVERY_WARREN_WORKER);
+  }
+
   /** Returns whether the command addresses a worker. */
   public boolean isFor(String worker) {
     if (!destination.isEmpty()) {
-      return destination.contains(worker);
+      return destination.contains(worker) || isToWarren();
     }
     return pattern == null || pattern.matches(worker);
   }

@@ -123,7 +123,7 @@ class DeadLettersTest {
         .extracting(e -> e.getClass().getSimpleName())
         .isEqualTo(failure);
     verify(channel, never()).basicAck(anyLong(), anyBoolean());
-    verify(channel, times(2)).abort(); // after each call; the broker requeues
+    verify(channel, times(2)).basicNack(0, true, true); // after each call
   }
 
   @Test

@@ -1,12 +1,23 @@
 package dev.warren.it.kit;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The users of the compose stack, from the file that it makes them of, on a test's broker: in a
  * virtual host of the test's own, where Warren's queues have the names that the permissions name.
+ *
+ * <p>Whatever its version, the broker follows the rule of 4.2.7 and 4.3.1: a passive declare needs
+ * one permission on its queue.
  */
 public final class BrokerUsers implements AutoCloseable {
 
@@ -15,6 +26,8 @@ public final class BrokerUsers implements AutoCloseable {
 
   private final TestBroker broker;
   private final String virtualHost = TestBroker.uniqueName("users");
+  private final Map<String, AmqpProxy> proxies = new HashMap<>();
+  private final Set<String> refused = ConcurrentHashMap.newKeySet();
 
   private BrokerUsers(TestBroker broker) {
     this.broker = broker;
@@ -37,8 +50,40 @@ public final class BrokerUsers implements AutoCloseable {
           text(granted, "configure"),
           text(granted, "write"),
           text(granted, "read"));
+      users.proxies.put(
+          text(granted, "user"),
+          new AmqpProxy(broker).toBroker(AmqpProxy.changing(one -> users.judged(one, granted))));
     }
     return users;
+  }
+
+  /** Makes a passive declare without a permission an ordinary one, which every broker refuses. */
+  private AmqpProxy.Frame judged(AmqpProxy.Frame frame, JsonNode granted) {
+    if (!frame.is(AmqpProxy.Method.QUEUE_DECLARE)) {
+      return frame;
+    }
+    String queue = frame.shortString(6);
+    char[] payload = frame.text().toCharArray();
+    int flags = 7 + payload[6];
+    boolean isPassive = (payload[flags] & 1) == 1;
+    if (!isPassive
+        || Stream.of("configure", "write", "read")
+            .anyMatch(right -> Pattern.compile(text(granted, right)).matcher(queue).find())) {
+      return frame;
+    }
+    refused.add(text(granted, "user") + " " + queue);
+    payload[flags] = 2; // durable
+    return frame.with(new String(payload));
+  }
+
+  /** User and queue of each passive declare that was refused so far. */
+  public Set<String> refusedPassiveDeclares() {
+    return Set.copyOf(refused);
+  }
+
+  /** The name of the virtual host. */
+  public String virtualHost() {
+    return virtualHost;
   }
 
   private static String text(JsonNode object, String field) {
@@ -47,7 +92,7 @@ public final class BrokerUsers implements AutoCloseable {
 
   /** Where one of the users connects to. */
   public String uri(String user) {
-    return broker.uri(user, PASSWORD) + "/" + virtualHost;
+    return proxies.get(user).before(broker.uri(user, PASSWORD)) + "/" + virtualHost;
   }
 
   /** Messages of a queue, with those that somebody holds; 0 if there is no such queue. */
@@ -59,5 +104,12 @@ public final class BrokerUsers implements AutoCloseable {
   @Override
   public void close() {
     broker.ctl("delete_vhost", virtualHost);
+    try {
+      for (AmqpProxy proxy : proxies.values()) {
+        proxy.close();
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 }

@@ -8,6 +8,7 @@ import dev.warren.producer.store.StoreUnavailableException;
 import dev.warren.producer.store.StoredTask;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.connection.BackgroundLoop;
+import dev.warren.rabbit.connection.Threads;
 import dev.warren.rabbit.publish.PublishOutcome;
 import dev.warren.wire.TaskError;
 import java.time.Clock;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -208,11 +210,15 @@ public final class OutboxRelay implements AutoCloseable {
               });
     } catch (EncodingException e) { // the limit was lowered since
       room.release(size);
-      ends.failed(task, new TaskError("EncodingException", String.valueOf(e.getMessage()), null));
+      tooLarge(task, e);
     } catch (RuntimeException e) {
       room.release(size);
       throw e;
     }
+  }
+
+  private void tooLarge(StoredTask task, EncodingException e) {
+    ends.failed(task, new TaskError("EncodingException", String.valueOf(e.getMessage()), null));
   }
 
   private void settle(StoredTask task, TaskPublisher.Answer answer) {
@@ -227,6 +233,9 @@ public final class OutboxRelay implements AutoCloseable {
     } else if (outcome == PublishOutcome.UNROUTABLE) {
       missingQueue.accept(task.queue());
       marker.postponed(answer.lease(), clock.instant().plus(TRY_AGAIN));
+    } else if (answer.failure() instanceof EncodingException e) { // above the broker's own limit
+      // Not on this thread, which publishes for everybody.
+      ForkJoinPool.commonPool().execute(Threads.guarded("warren-relay", () -> tooLarge(task, e)));
     } else if (outcome == null) {
       marker.postponed(answer.lease(), clock.instant().plus(TRY_AGAIN));
     } // UNKNOWN: the lease ends, and the relay tries again

@@ -48,6 +48,7 @@ final class ProblemWatch {
   private static final String WORKER = "worker";
   private static final String NO_WORKER_CODE = "no-worker";
   private static final String FULL_CODE = "queue-full";
+  private static final String EXPIRY_CODE = "delays-expire";
   private static final String DEAD_CODE = "dead-letters";
 
   private Map<String, Instant> began = new HashMap<>(); // by problem; guarded by this
@@ -130,7 +131,7 @@ final class ProblemWatch {
           String detail = "%d tasks wait, and no worker takes them".formatted(waiting);
           lasting(NO_WORKER_CODE, QUEUE, name, detail, NO_WORKER);
         }
-        if (status.isFull()) {
+        if (status.isFull() || staysFull(name, status)) {
           lasting(FULL_CODE, QUEUE, name, "It is full and refuses new tasks", FULL);
         }
         String more = "New dead letters arrive: %d in all".formatted(status.dead());
@@ -142,6 +143,14 @@ final class ProblemWatch {
         found.add(
             new ProblemView("long-wait", QUEUE, name, "Its oldest task waits for long", since));
       }
+    }
+
+    /** A quorum queue that was full rejects tasks until it is drained to 80 %. */
+    private boolean staysFull(String queue, QueueStatus status) {
+      Integer bound = status.maxLength();
+      return bound != null
+          && status.size() > 0.8 * bound
+          && began.containsKey(FULL_CODE + " " + queue);
     }
 
     /**
@@ -175,6 +184,12 @@ final class ProblemWatch {
       if (Math.abs(skew) >= CLOCK_SECONDS) {
         String detail = "Its clock is %.0f s %s".formatted(Math.abs(skew), side(skew));
         lasting("worker-clock", WORKER, name, detail, Duration.ZERO);
+      }
+      long expiry = worker.event().warren("delaysExpireSeconds").asLong(0);
+      if (expiry > 0 && found.stream().noneMatch(one -> one.code().equals(EXPIRY_CODE))) {
+        String detail =
+            "A policy with message-ttl deletes delayed tasks within %d s".formatted(expiry);
+        lasting(EXPIRY_CODE, "broker", null, detail, Duration.ZERO);
       }
       long dropped = worker.event().warren("eventsDropped").asLong(0);
       rising("events-dropped", WORKER, name, "It has dropped events for monitors", dropped);

@@ -1,5 +1,6 @@
 package dev.warren.producer.queue;
 
+import dev.warren.control.ControlSender;
 import dev.warren.control.PauseLog;
 import dev.warren.control.RemoteControl;
 import dev.warren.producer.pause.PausedQueues;
@@ -40,7 +41,9 @@ class PauseConfiguration {
       PausedQueues paused,
       WorkerRegistry workers,
       RemoteControl commands,
+      ControlSender control,
       Clock clock) {
-    return new QueuePauses(store, paused, new PauseLog(broker, wire), workers, commands, clock);
+    return new QueuePauses(
+        store, paused, new PauseLog(broker, wire), workers, commands, control, clock);
   }
 }

@@ -1,6 +1,7 @@
 package dev.warren.producer.queue;
 
 import dev.warren.WarrenException;
+import dev.warren.control.ControlSender;
 import dev.warren.control.PauseLog;
 import dev.warren.control.RemoteControl;
 import dev.warren.producer.pause.PausedQueues;
@@ -37,6 +38,9 @@ import tools.jackson.databind.JsonNode;
  *       Until the broker has it, each producer tries again every 5 s.
  *   <li><b>Q3</b> Connected workers receive the change as a command.
  *   <li><b>Q4</b> Once an hour each pause is written again, because the stream has a bound.
+ *   <li><b>Q5</b> A worker may miss a command, or be unknown here. So all workers get the latest
+ *       change of each queue every {@link PauseLog#REPEATED_EVERY}. Celery's workers, which know no
+ *       pause, get their command every 5 s until they obey.
  * </ol>
  */
 public final class QueuePauses implements AutoCloseable {
@@ -52,6 +56,9 @@ public final class QueuePauses implements AutoCloseable {
   private final PauseLog stream;
   private final WorkerRegistry workers;
   private final RemoteControl commands;
+  private final ControlSender control;
+  private volatile List<QueuePause> latest = List.of(); // outlasts an outage of the database
+  private final ScheduledExecutorService repeating = Threads.scheduler("warren-pauses-repeat");
   private final Clock clock;
   private final ScheduledExecutorService thread = Threads.scheduler("warren-pauses");
 
@@ -61,7 +68,9 @@ public final class QueuePauses implements AutoCloseable {
       PauseLog stream,
       WorkerRegistry workers,
       RemoteControl commands,
+      ControlSender control,
       Clock clock) {
+    this.control = control;
     this.store = store;
     this.paused = paused;
     this.stream = stream;
@@ -74,6 +83,9 @@ public final class QueuePauses implements AutoCloseable {
   void start() {
     repeat(REFRESH, this::refresh);
     repeat(UPKEEP, this::announceMissing);
+    long every = PauseLog.REPEATED_EVERY.toMillis();
+    repeating.scheduleAtFixedRate(
+        () -> latest.forEach(this::broadcast), 0, every, TimeUnit.MILLISECONDS);
     repeat(REPEAT, () -> store.all().stream().filter(QueuePause::paused).forEach(this::write));
   }
 
@@ -111,7 +123,13 @@ public final class QueuePauses implements AutoCloseable {
   }
 
   private void refresh() {
-    paused.set(store.all());
+    latest = store.all();
+    paused.set(latest);
+  }
+
+  /** A failure needs no handling: the next round sends the change again. */
+  private void broadcast(QueuePause pause) {
+    control.send(ControlRequest.toWarren(command(pause), arguments(pause)));
   }
 
   /** Also ends the pauses whose time has come, for Celery's workers. */
@@ -122,24 +140,22 @@ public final class QueuePauses implements AutoCloseable {
         store.expire(pause, "the end of the pause", now); // the next round announces it
       } else if (!pause.isAnnounced()) {
         announce(pause);
+      } else {
+        askCelery(pause).exceptionally(failure -> Map.of()).join();
       }
     }
   }
 
   private Done announce(QueuePause pause) {
     refresh();
-    List<String> ofCelery = celeryWorkers(pause);
     if (!write(pause)) {
       return new Done(pause, null);
     }
+    broadcast(pause);
     List<String> ofWarren = names(KnownWorker::isWarren);
     CompletableFuture<Map<String, JsonNode>> warren =
         ask(ofWarren, command(pause), arguments(pause));
-    CompletableFuture<Map<String, JsonNode>> celery =
-        ask(
-            ofCelery,
-            pause.paused() ? "cancel_consumer" : "add_consumer",
-            Map.of("queue", pause.queue()));
+    CompletableFuture<Map<String, JsonNode>> celery = askCelery(pause);
     try {
       Map<String, JsonNode> answers = warren.join();
       int refused = (int) answers.values().stream().filter(answer -> answer.has("error")).count();
@@ -153,9 +169,20 @@ public final class QueuePauses implements AutoCloseable {
     }
   }
 
+  private CompletableFuture<Map<String, JsonNode>> askCelery(QueuePause pause) {
+    String command = pause.paused() ? "cancel_consumer" : "add_consumer";
+    CompletableFuture<Map<String, JsonNode>> answers =
+        ask(celeryWorkers(pause), command, Map.of("queue", pause.queue()));
+    if (!pause.paused()) {
+      store.removeCeleryWorkers(
+          pause.queue(), answers.exceptionally(failure -> Map.of()).join().keySet());
+    }
+    return answers;
+  }
+
   /**
    * The Celery workers of a queue. A paused queue is no longer theirs, so the database has their
-   * names. Read before {@link #write}, which deletes the row of a resumed queue.
+   * names.
    */
   private List<String> celeryWorkers(QueuePause pause) {
     if (!pause.paused()) {
@@ -218,5 +245,6 @@ public final class QueuePauses implements AutoCloseable {
   @Override
   public void close() {
     thread.shutdownNow();
+    repeating.shutdownNow();
   }
 }

@@ -5,6 +5,7 @@ import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.DefaultConsumer;
 import com.rabbitmq.client.Envelope;
 import com.rabbitmq.client.ShutdownSignalException;
+import dev.warren.rabbit.connection.BrokerVersion;
 import dev.warren.rabbit.connection.Channels;
 import dev.warren.rabbit.connection.Threads;
 import dev.warren.rabbit.consume.Acknowledgements;
@@ -106,7 +107,7 @@ final class ConsumerChannel {
       consumed.put(source, consumer);
       channel.basicConsume(source, false, consumer.tag, consumer);
     } catch (IOException | RuntimeException e) {
-      channel.abort(); // the broker may know a consumer that this worker does not
+      Channels.abortQuietly(channel); // the broker may know a consumer that this worker does not
       throw e;
     }
   }
@@ -261,13 +262,26 @@ final class ConsumerChannel {
       }
     }
 
-    /** Redeclares the queue, which was deleted. */
+    /**
+     * Redeclares a queue that was deleted. After a time-out the broker has requeued this consumer's
+     * deliveries, so the channel is closed, as older brokers do: none of them may begin here.
+     */
     @Override
     public void handleCancel(String consumerTag) {
-      log.warn("queue '{}' was deleted; declaring it again", source);
+      boolean holdsDeliveries = !isSettled();
       consumed.remove(source, this);
       ended();
-      owner.redeclare();
+      if (holdsDeliveries
+          && BrokerVersion.cancelsAtTimeOut(channel.getConnection())
+          && owner.isLiveQuorumQueue(source)) {
+        log.warn(
+            "a delivery of queue '{}' has exceeded the broker's consumer_timeout, so its task may run twice; set warren.worker.renew-after below that timeout",
+            source);
+        Channels.abortQuietly(channel);
+      } else {
+        log.warn("queue '{}' was deleted; declaring it again", source);
+        owner.redeclare();
+      }
     }
 
     /** Reopens a lost channel. After a lost connection, everything reopens by itself. */

@@ -2,9 +2,11 @@ package dev.warren.worker.consume;
 
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
+import dev.warren.WarrenException;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.connection.BrokerLink;
 import dev.warren.rabbit.connection.Channels;
+import dev.warren.rabbit.connection.QueueState;
 import dev.warren.rabbit.connection.Topology;
 import dev.warren.rabbit.consume.Acknowledgements;
 import dev.warren.worker.settle.Delivery;
@@ -271,6 +273,15 @@ final class SlotConsumer {
       if (!stopped && !open.consumes(name) && !suspended.contains(name)) {
         open.consume(name, source.getValue());
       }
+    }
+  }
+
+  /** Whether one of the consumed queues is a quorum queue that exists. Blocks for a few calls. */
+  boolean isLiveQuorumQueue(String source) {
+    try {
+      return broker.queueState(source) == QueueState.THERE && broker.isReplicated(queue);
+    } catch (WarrenException e) {
+      return false;
     }
   }
 

@@ -11,6 +11,7 @@ import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Executes the remote-control commands of clients, like Celery's workers. {@link InspectCommands}
@@ -72,7 +73,8 @@ public final class CommandDispatcher {
       log.debug("command {} is not known here", OneLine.of(method));
       answer(command, error("there is no command '" + OneLine.of(method) + "' here"));
     } else if (!allowed.contains(method)) {
-      log.warn("command {} is refused: it is not in warren.worker.control.allow", method);
+      log.atLevel(command.isToWarren() ? Level.DEBUG : Level.WARN) // such commands are repeated
+          .log("command {} is refused: it is not in warren.worker.control.allow", method);
       answer(command, refusal(method));
     } else if (ControlCommands.BLOCKING.contains(method)) {
       runLater(command, change);

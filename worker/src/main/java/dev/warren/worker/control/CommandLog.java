@@ -112,7 +112,7 @@ public final class CommandLog {
     } catch (IOException | TimeoutException | ExecutionException | RuntimeException e) {
       if (!isFailureLogged) {
         log.warn(
-            "Failed to read the commands in '{}' that this worker missed; trying again: {}",
+            "Failed to read the commands in '{}' that this worker missed; trying again (on a broker without streams, set warren.streams=false): {}",
             stream,
             e.toString());
         isFailureLogged = true;

@@ -6,7 +6,9 @@ import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.Envelope;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.connection.AmqpMessages;
+import dev.warren.rabbit.connection.BrokerLink;
 import dev.warren.rabbit.connection.Channels;
+import dev.warren.rabbit.connection.Deadline;
 import dev.warren.rabbit.connection.Topology;
 import dev.warren.rabbit.consume.ConsumerLifecycle;
 import dev.warren.wire.WireFormat;
@@ -19,6 +21,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Set;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,6 +41,7 @@ public final class ControlConsumer {
   private static final Duration CLOCKS_DIFFER = Duration.ofSeconds(5);
 
   private final ConsumerLifecycle lifecycle;
+  private final BrokerLink link;
   private final WireFormat wire;
   private final String worker;
   private final Consumer<ControlRequest> commands;
@@ -52,6 +57,7 @@ public final class ControlConsumer {
       Consumer<ControlRequest> commands,
       Clock clock) {
     this.clock = clock;
+    this.link = broker.consuming();
     this.lifecycle = new ConsumerLifecycle(broker.consuming(), "the control queue", this::open);
     this.wire = wire;
     this.worker = worker;
@@ -60,6 +66,18 @@ public final class ControlConsumer {
 
   public void start() {
     lifecycle.start();
+  }
+
+  /** Lets the first connection receive commands for a time, before anything else opens on it. */
+  public void listenFirst(Duration time) {
+    AtomicBoolean hasListened = new AtomicBoolean();
+    link.keepOpen(
+        connection -> {
+          Deadline end = Deadline.in(hasListened.getAndSet(true) ? Duration.ZERO : time);
+          while (!end.hasPassed() && !Thread.currentThread().isInterrupted()) {
+            LockSupport.parkNanos(end.leftNanos());
+          }
+        });
   }
 
   /** Stops consuming. Blocks for a call to the broker, and for as long as a socket is stuck. */

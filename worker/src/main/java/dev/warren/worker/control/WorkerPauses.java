@@ -89,6 +89,9 @@ public final class WorkerPauses {
   /** Remembers a change until {@link #enforce}. Does not block. */
   void note(Change change) {
     synchronized (latest) {
+      if (change.equals(latest.get(change.queue()))) {
+        return; // producers repeat it
+      }
       latest.merge(
           change.queue(), change, (old, fresh) -> fresh.version() >= old.version() ? fresh : old);
     }

@@ -1,5 +1,6 @@
 package dev.warren.worker.runtime;
 
+import dev.warren.control.PauseLog;
 import dev.warren.rabbit.connection.Topology;
 import dev.warren.rabbit.connection.WorkerTopology;
 import dev.warren.wire.celery.LamportClock;
@@ -95,6 +96,9 @@ record ControlParts(ControlConsumer consumer, List<CommandLog> logs, ControlAnsw
       ControlCommands control,
       WorkerPauses pauses,
       AllowedCommands allowed) {
+    if (!context.broker().settings().streams()) {
+      return List.of();
+    }
     CommandLog revocations =
         new CommandLog(
             context.broker(),
@@ -120,6 +124,9 @@ record ControlParts(ControlConsumer consumer, List<CommandLog> logs, ControlAnsw
   void start() {
     consumer.start();
     logs.forEach(CommandLog::start);
+    if (logs.isEmpty()) {
+      consumer.listenFirst(PauseLog.REPEATED_EVERY.plusSeconds(1)); // for the pauses that hold now
+    }
   }
 
   void stop() {

@@ -7,6 +7,7 @@ import dev.warren.worker.event.QueueTotals.Totals;
 import dev.warren.worker.event.TaskEvents;
 import dev.warren.worker.settle.Delivery;
 import java.lang.management.ManagementFactory;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -69,6 +70,10 @@ public final class HeartbeatFields {
       fields.put("rss", resident);
     }
     fields.put("eventsDropped", events.dropped());
+    Duration expiry = consume.mover().expiresAfter();
+    if (expiry != null) {
+      fields.put("delaysExpireSeconds", expiry.toSeconds() + 1);
+    }
     fields.put("queues", queues());
     more.forEach((member, value) -> fields.put(member, value.get()));
     return fields;

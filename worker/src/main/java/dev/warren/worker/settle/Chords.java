@@ -2,6 +2,9 @@ package dev.warren.worker.settle;
 
 import dev.warren.QueueType;
 import dev.warren.rabbit.Broker;
+import dev.warren.rabbit.connection.Backoff;
+import dev.warren.rabbit.connection.ChannelErrors;
+import dev.warren.rabbit.connection.Deadline;
 import dev.warren.rabbit.connection.Threads;
 import dev.warren.rabbit.reply.ChordReplies;
 import dev.warren.wire.ChordMessage;
@@ -20,6 +23,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -278,11 +282,21 @@ public final class Chords {
         .whenComplete((done, failure) -> Threads.named("warren-chord").newThread(action).start());
   }
 
+  /** Deletes the results; retries for the publish timeout while the broker is unavailable. */
   private void delete(String queue) {
-    try {
-      ChordReplies.delete(broker.consuming().connection(), queue);
-    } catch (IOException | TimeoutException | RuntimeException e) {
-      log.info("queue '{}' stays until it expires: {}", queue, e.toString());
+    Deadline deadline = Deadline.in(broker.settings().publishTimeout());
+    Backoff pauses = new Backoff(FIRST_PAUSE, LONGEST_PAUSE);
+    while (true) {
+      try {
+        ChordReplies.delete(broker.consuming().connection(), queue);
+        return;
+      } catch (IOException | TimeoutException | RuntimeException e) {
+        if (deadline.hasPassed() || ChannelErrors.isRefused(e)) {
+          log.info("queue '{}' stays until it expires: {}", queue, e.toString());
+          return;
+        }
+        LockSupport.parkNanos(pauses.next().toNanos());
+      }
     }
   }
 }

@@ -121,12 +121,28 @@ public final class Replies {
     String replyTo = replyTo(task);
     return replyTo == null
         ? CompletableFuture.completedFuture(null)
-        : send(
-            delivery,
-            replyTo,
-            task.id(),
-            message(delivery, task, report, clock.instant()),
-            task.bundledReplies());
+        : sendFinal(delivery, replyTo, task, report, task.bundledReplies());
+  }
+
+  /** Sends a failure in place of a reply that the broker refuses as too large. */
+  private CompletableFuture<Void> sendFinal(
+      Delivery delivery, String replyTo, TaskMessage task, TaskReport report, boolean withOthers) {
+    WireMessage message = message(delivery, task, report, clock.instant());
+    return ReplySending.start(
+            delivery, new ReplySending.Reply(replyTo, message, task.id(), null, withOthers), parts)
+        .exceptionallyCompose(
+            failure -> {
+              TaskError error =
+                  new TaskError("ResultNotEncodable", String.valueOf(failure.getMessage()), null);
+              TaskReport failed =
+                  new TaskReport(TaskStatus.FAILURE, null, error, report.startedAt());
+              return send(
+                  delivery,
+                  replyTo,
+                  task.id(),
+                  message(delivery, task, failed, clock.instant()),
+                  false);
+            });
   }
 
   /**
@@ -148,8 +164,7 @@ public final class Replies {
   /** Sends the final reply of a task to the queue of its chord. Completes as {@link #end} does. */
   CompletableFuture<Void> endInChord(
       Delivery delivery, String queue, TaskMessage task, TaskReport report) {
-    return send(
-        delivery, queue, task.id(), message(delivery, task, report, clock.instant()), false);
+    return sendFinal(delivery, queue, task, report, false);
   }
 
   /** Forwards a task's reply to another reply queue. Completes as {@link #end} does. */

@@ -86,7 +86,9 @@ final class ReplyQueueChecks implements AutoCloseable {
 
   private void ask(String queue, CompletableFuture<QueueState> answer) {
     try {
-      QueueState state = check.at(queue);
+      QueueState found = check.at(queue);
+      // A broker that hides queues returns a message only if its queue is gone.
+      QueueState state = found == QueueState.HIDDEN ? QueueState.GONE : found;
       if (state == QueueState.GONE) {
         log.info("reply queue '{}' is gone, and so is its client; dropping its replies", queue);
         synchronized (goneAt) {

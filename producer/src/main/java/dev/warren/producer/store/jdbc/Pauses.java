@@ -25,7 +25,7 @@ public final class Pauses {
     this.database = new Database(source);
   }
 
-  /** All paused queues, and resumed ones whose change is not announced yet. */
+  /** The latest change of each queue that was ever paused or resumed. */
   public List<QueuePause> all() {
     return database.read(
         () -> database.sql("select * from queue_pause order by queue").query(Pauses::row).list());
@@ -111,8 +111,7 @@ public final class Pauses {
                   by,
                   DatabaseTime.micros(last.pausesAt(now) && paused ? last.since() : now),
                   until == null ? null : DatabaseTime.micros(until),
-                  Math.max(
-                      last.version() + 1, now.toEpochMilli()), // also after the row was deleted
+                  Math.max(last.version() + 1, now.toEpochMilli()), // also after a restored backup
                   false);
           write(next);
           return next;
@@ -152,18 +151,30 @@ public final class Pauses {
   public void addCeleryWorkers(String queue, List<String> names) {
     Set<String> all = new TreeSet<>(celeryWorkers(queue));
     if (all.addAll(names)) {
-      database.write(
-          () -> {
-            database
-                .sql("update queue_pause set celery_workers = :names where queue = :queue")
-                .param("names", String.join("\n", all))
-                .param("queue", queue)
-                .update();
-          });
+      writeCeleryWorkers(queue, all);
     }
   }
 
-  /** Records that the broker has a change. A resumed queue is then forgotten. */
+  /** Records Celery workers that listen on a resumed queue again. */
+  public void removeCeleryWorkers(String queue, Set<String> names) {
+    Set<String> all = new TreeSet<>(celeryWorkers(queue));
+    if (all.removeAll(names)) {
+      writeCeleryWorkers(queue, all);
+    }
+  }
+
+  private void writeCeleryWorkers(String queue, Set<String> names) {
+    database.write(
+        () -> {
+          database
+              .sql("update queue_pause set celery_workers = :names where queue = :queue")
+              .param("names", String.join("\n", names))
+              .param("queue", queue)
+              .update();
+        });
+  }
+
+  /** Records that the broker has a change. */
   public void announced(QueuePause pause) {
     database.write(
         () -> {
@@ -171,13 +182,6 @@ public final class Pauses {
               .sql(
                   "update queue_pause set announced_version = :version"
                       + " where queue = :queue and version = :version")
-              .param("version", pause.version())
-              .param("queue", pause.queue())
-              .update();
-          database
-              .sql(
-                  "delete from queue_pause"
-                      + " where queue = :queue and version = :version and paused = false")
               .param("version", pause.version())
               .param("queue", pause.queue())
               .update();
