@@ -1,10 +1,12 @@
 package dev.warren.cli.command;
 
+import dev.warren.cli.api.BrokerManagement;
 import dev.warren.cli.exit.CliException;
 import dev.warren.cli.exit.ExitCode;
 import dev.warren.cli.monitor.Diagnosis;
 import dev.warren.cli.monitor.Finding;
 import dev.warren.cli.monitor.Finding.Level;
+import dev.warren.cli.monitor.Policies;
 import dev.warren.cli.output.Output;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -16,7 +18,9 @@ import picocli.CommandLine.Command;
 @Command(
     name = "doctor",
     description =
-        "Checks producer, queues, workers and schedules. Exits with 1 if tasks do not run.")
+        "Checks producer, queues, workers and schedules; with "
+            + BrokerManagement.VARIABLE
+            + " (http://user:password@host:15672), also the broker's policies. Exits with 1 if tasks do not run.")
 public final class DoctorCommand extends ApiCommand {
 
   private static final String WAITING = "tasks?state=QUEUED&state=RETRYING&limit=1000";
@@ -37,6 +41,11 @@ public final class DoctorCommand extends ApiCommand {
             Diagnosis.ofNames(
                 api().get(WAITING).json().path("tasks"),
                 api().get("task-names").json().path("tasks")));
+    check(findings, () -> Diagnosis.ofBroker(api().get("overview").json().path("problems")));
+    String management = System.getenv(BrokerManagement.VARIABLE);
+    if (management != null && !management.isBlank()) {
+      check(findings, () -> Policies.of(BrokerManagement.queues(management, timeout)));
+    }
     findings.forEach(finding -> output().line(Output.clean(finding.toString())));
     boolean isBad = findings.stream().anyMatch(finding -> finding.level() == Level.FAIL);
     return isBad ? ExitCode.FAILED : ExitCode.DONE;

@@ -121,6 +121,20 @@ public final class Diagnosis {
     }
   }
 
+  /** Reports what workers have found out about the broker, from the problems of the overview. */
+  public static List<Finding> ofBroker(JsonNode problems) {
+    return problems
+        .valueStream()
+        .filter(one -> one.path("code").asString().equals("delays-expire"))
+        .map(
+            one ->
+                new Finding(
+                    Level.FAIL,
+                    one.path("detail").asString(),
+                    "Let its pattern spare warren.*; rabbitmqctl list_policies names it"))
+        .toList();
+  }
+
   /** Checks that schedules fire. */
   public static List<Finding> ofSchedules(JsonNode schedules, Instant now) {
     Diagnosis diagnosis = new Diagnosis();
