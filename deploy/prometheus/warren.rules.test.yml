@@ -21,11 +21,11 @@ tests:
               summary: Tasks wait in queue tasks, and no worker listens
               action: Start workers with this queue, or look at why they ended.
 
-  - name: a queue reaches its bound
+  - name: a quorum queue rejects tasks between 80 % and its bound
     interval: 1m
     input_series:
       - series: warren_queue_messages{queue="tasks",state="ready",instance="a"}
-        values: 50 99 100 100 100
+        values: 50 80 97 85 92
       - series: warren_queue_limit{queue="tasks",instance="a"}
         values: 100 100 100 100 100
     alert_rule_test:
@@ -35,7 +35,7 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, queue: tasks }
             exp_annotations:
-              summary: "Queue tasks is full: callers are refused"
+              summary: "Queue tasks is full, or above 80 % of its bound: callers may be refused"
               action: Start more workers, or raise the queue's max-length.
 
   - name: one of two tasks fails too often

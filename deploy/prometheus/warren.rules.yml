@@ -15,11 +15,12 @@ groups:
           action: Start workers with this queue, or look at why they ended.
 
       - alert: WarrenQueueFull
-        expr: max by (queue) (warren_queue_messages{state="ready"}) >= max by (queue) (warren_queue_limit)
+        # A quorum queue that was full rejects tasks until it is drained to 80 %, and a scrape may miss the peak.
+        expr: max by (queue) (warren_queue_messages{state="ready"}) > 0.8 * max by (queue) (warren_queue_limit)
         for: 1m
         labels: { severity: warning }
         annotations:
-          summary: "Queue {{ $labels.queue }} is full: callers are refused"
+          summary: "Queue {{ $labels.queue }} is full, or above 80 % of its bound: callers may be refused"
           action: Start more workers, or raise the queue's max-length.
 
       - alert: WarrenQueueOld
