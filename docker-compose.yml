@@ -17,6 +17,8 @@
 #   WARREN_DATABASE_PASSWORD     of the producer's role in PostgreSQL. Default: producer-dev
 #   WARREN_POSTGRES_PASSWORD     of PostgreSQL's superuser. Default: postgres-dev. Both are set when the
 #                                database is made, and later with ALTER ROLE
+#   WARREN_RABBITMQ_IMAGE        the broker's image. Default: rabbitmq:4.2-management. A volume opens on the
+#                                version that wrote it, and on the next minor version
 #   WARREN_HTTP_PORT             port of the REST API. Default: 8080
 #   WARREN_MANAGEMENT_PORT       port of RabbitMQ's management pages. Default: 15672
 #   WARREN_AMQP_PORT             port of the broker, for programs outside. Default: 5672
@@ -53,7 +55,7 @@ x-settings: &settings
 services:
   rabbitmq:
     <<: *service
-    image: rabbitmq:4-management
+    image: ${WARREN_RABBITMQ_IMAGE:-rabbitmq:4.2-management}
     hostname: rabbitmq # the broker files its data under its host's name
     user: rabbitmq # as root the image would only change the owner of its data and come to this
     entrypoint: [bash, /etc/warren/rabbitmq.sh]

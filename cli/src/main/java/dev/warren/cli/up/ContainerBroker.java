@@ -9,7 +9,7 @@ import java.util.Map;
 /** A container of the official image. Its data are in a volume of the same name. */
 final class ContainerBroker extends OwnBroker {
 
-  private static final String IMAGE = "rabbitmq:4-management";
+  private static final String IMAGE = image();
 
   private final String name;
   private final int givenPort;
@@ -18,6 +18,18 @@ final class ContainerBroker extends OwnBroker {
     super(checkout, ports, log);
     this.name = "warren-" + stackId;
     this.givenPort = givenPort;
+  }
+
+  /**
+   * An image with the floating tag is kept: it may have written a volume that an older version
+   * cannot open.
+   */
+  private static String image() {
+    String floating = "rabbitmq:4-management";
+    return Machine.find("docker").isPresent()
+            && Machine.output("docker", "image", "inspect", floating).isPresent()
+        ? floating
+        : "rabbitmq:4.2-management";
   }
 
   /** Whether a Docker engine answers and has the image, or can fetch it. */
