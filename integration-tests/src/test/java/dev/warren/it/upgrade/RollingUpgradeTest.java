@@ -1,0 +1,196 @@
+package dev.warren.it.upgrade;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.warren.it.kit.AppProcess;
+import dev.warren.it.kit.Deadline;
+import dev.warren.it.kit.FreePort;
+import dev.warren.it.kit.ProjectFiles;
+import dev.warren.it.kit.Release;
+import dev.warren.it.kit.Rest;
+import dev.warren.it.kit.TaskApi;
+import dev.warren.it.kit.TestBroker;
+import dev.warren.it.kit.TestPostgres;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Replaces the worker, the producer and the client of an earlier release by today's, while tasks
+ * flow. For a while all six run side by side. {@code .ci/rolling-upgrade} runs this.
+ */
+@EnabledIfSystemProperty(named = Release.EARLIER, matches = ".+")
+class RollingUpgradeTest {
+
+  private static final Pattern RESULT = Pattern.compile("(?m)^result (\\S+) of (\\S+)$");
+  private static final Duration STEP = Duration.ofMinutes(5);
+
+  /** The tasks that each worker runs while all run side by side. */
+  private static final int SIDE_BY_SIDE = 300;
+
+  private final List<AppProcess> processes = new ArrayList<>();
+  private final List<TaskApi> posting = new ArrayList<>();
+  private final Map<String, String> postedTags = new LinkedHashMap<>();
+  private final String uri = TestBroker.shared().newVirtualHost();
+  private final String database = TestPostgres.shared().newDatabase();
+
+  @TempDir private Path folder;
+
+  private record Producer(AppProcess process, TaskApi api, Rest management) {}
+
+  @AfterEach
+  void stopAll() {
+    processes.forEach(AppProcess::close);
+  }
+
+  @Test
+  void nothingIsLostAndNothingRunsTwice() throws Exception {
+    Release earlier = release("old", Path.of(System.getProperty(Release.EARLIER)));
+    Release today = release("new", ProjectFiles.module("."));
+    AppProcess oldWorker = worker(earlier, "old");
+    Producer oldProducer = producer(earlier, "old");
+    AppProcess oldClient = client(earlier, "old");
+    whilePosting("the old producer is ready", () -> isReady(oldProducer));
+    posting.add(oldProducer.api());
+    whilePosting("the old release works", () -> runs("old").size() >= 50);
+
+    worker(today, "new");
+    Producer newProducer = producer(today, "new");
+    AppProcess newClient = client(today, "new");
+    whilePosting("the new producer is ready", () -> isReady(newProducer));
+    posting.add(newProducer.api());
+    whilePosting(
+        "the new client works", () -> runs("new").stream().anyMatch(t -> t.startsWith("new-")));
+    int oldGoal = runs("old").size() + SIDE_BY_SIDE;
+    int newGoal = runs("new").size() + SIDE_BY_SIDE;
+    whilePosting("both work", () -> runs("old").size() >= oldGoal && runs("new").size() >= newGoal);
+
+    posting.remove(oldProducer.api());
+    oldProducer.process().sigterm();
+    oldWorker.sigterm();
+    whilePosting(
+        "the old ones end", () -> !oldWorker.isAlive() && !oldProducer.process().isAlive());
+    int goal = runs("new").size() + 100;
+    whilePosting("the new release works alone", () -> runs("new").size() >= goal);
+    Files.createFile(folder.resolve("stop"));
+
+    List<String> accepted = new ArrayList<>(postedTags.values());
+    accepted.addAll(resultsOf(oldClient));
+    accepted.addAll(resultsOf(newClient));
+    postedTags.forEach(
+        (id, tag) ->
+            assertThat(newProducer.api().awaitDone(id, Deadline.HEALED).path("result").asString(""))
+                .isEqualTo(tag));
+    List<String> ran = new ArrayList<>(runs("old"));
+    ran.addAll(runs("new"));
+    assertThat(ran).doesNotHaveDuplicates().hasSameSizeAs(accepted).containsAll(accepted);
+    System.out.printf(
+        "[upgrade] %d tasks, %d of them over REST, ran once each: %d on the old worker, %d on the new%n",
+        ran.size(), postedTags.size(), runs("old").size(), runs("new").size());
+  }
+
+  /** Posts a task to each serving producer between two looks at the condition. */
+  private void whilePosting(String what, Callable<Boolean> condition) {
+    Deadline.await(
+        what,
+        STEP,
+        () -> {
+          for (TaskApi api : posting) {
+            String tag = "rest-" + postedTags.size();
+            String task = postedTags.size() % 7 == 0 ? "user.flaky" : "user.mark";
+            postedTags.put(api.accepted(task, tag), tag);
+          }
+          return condition.call();
+        });
+  }
+
+  private static List<String> resultsOf(AppProcess client) {
+    assertThat(client.awaitExit(STEP)).as(client.log()).isZero();
+    List<String> tags = new ArrayList<>();
+    RESULT
+        .matcher(client.log())
+        .results()
+        .forEach(
+            line -> {
+              assertThat(line.group(1)).isEqualTo(line.group(2));
+              tags.add(line.group(2));
+            });
+    assertThat(tags).isNotEmpty();
+    return tags;
+  }
+
+  private List<String> runs(String side) throws IOException {
+    Path journal = folder.resolve(side + ".runs");
+    return Files.exists(journal) ? Files.readAllLines(journal) : List.of();
+  }
+
+  private static boolean isReady(Producer producer) {
+    assertThat(producer.process().isAlive()).as("the producer runs").isTrue();
+    try {
+      return producer.management().get("/actuator/health/readiness").status() == 200;
+    } catch (RuntimeException notListening) {
+      return false;
+    }
+  }
+
+  private Release release(String side, Path checkout) throws IOException {
+    return new Release(checkout, Files.createDirectory(folder.resolve(side)));
+  }
+
+  private AppProcess worker(Release release, String side) {
+    Map<String, String> settings =
+        Map.of(
+            "spring.rabbitmq.addresses",
+            uri,
+            "warren.worker.concurrency",
+            "8",
+            "journal",
+            folder.resolve(side + ".runs").toString());
+    return kept(release.start(side + "-worker", UserWorker.class, settings));
+  }
+
+  private AppProcess client(Release release, String side) {
+    Map<String, String> settings =
+        Map.of("broker", uri, "name", side, "until", folder.resolve("stop").toString());
+    return kept(release.start(side + "-client", UserClient.class, settings));
+  }
+
+  private Producer producer(Release release, String side) {
+    int port = FreePort.next();
+    int management = FreePort.next();
+    Map<String, String> settings =
+        Map.of(
+            "spring.rabbitmq.addresses",
+            uri,
+            "server.port",
+            String.valueOf(port),
+            "management.server.port",
+            String.valueOf(management),
+            "spring.datasource.url",
+            database,
+            "spring.datasource.username",
+            TestPostgres.USER,
+            "spring.datasource.password",
+            TestPostgres.PASSWORD);
+    return new Producer(
+        kept(release.startProducer(side + "-producer", settings)),
+        new TaskApi(new Rest("http://127.0.0.1:" + port)),
+        new Rest("http://127.0.0.1:" + management));
+  }
+
+  private AppProcess kept(AppProcess process) {
+    processes.add(process);
+    return process;
+  }
+}
