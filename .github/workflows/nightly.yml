@@ -34,3 +34,23 @@ jobs:
         with:
           name: logs
           path: integration-tests/target/it-logs/
+
+  upgrade:
+    runs-on: ubuntu-latest
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0 # the last release is built from the history
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 17
+          cache: maven
+      - name: Upgrade from the last release, under load
+        run: .ci/rolling-upgrade -B -ntp
+      - name: Run the starters on each version of Spring Boot
+        run: |
+          sudo apt-get update && sudo apt-get install -y --no-install-recommends rabbitmq-server
+          .ci/boot-versions --all
+          .ci/boot-versions --all --gradle
