@@ -43,10 +43,10 @@ public final class ReplyBatches implements AutoCloseable {
      * to a limit. The limit is {@value ReplyIntake#MOST} replies or some megabytes. The last
      * message of a batch may exceed it, because its replies stay together.
      *
-     * <p>If this throws, no reply is acknowledged, and the same replies are handed over again. The
-     * pause begins at 100 ms and doubles up to 5 s, until this returns or the channel closes. So
-     * throw only while the handler cannot work at all, and not for a reply that it can never
-     * handle.
+     * <p>If this throws anything but {@link PostponedException}, no reply is acknowledged, and the
+     * same replies are handed over again. The pause begins at 100 ms and doubles up to 5 s, until
+     * this returns or the channel closes. So throw only while the handler cannot work at all, and
+     * not for a reply that it can never handle.
      *
      * <p>Called by one thread at a time, which may block and is never interrupted.
      *
@@ -54,6 +54,23 @@ public final class ReplyBatches implements AutoCloseable {
      *     {@code UnreadableReply}
      */
     void onReplies(List<ReplyMessage> replies);
+  }
+
+  /** A handler has handled its batch but for some replies, which it gets again shortly. */
+  public static final class PostponedException extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    private final transient List<ReplyMessage> replies;
+
+    /** Names replies of the batch. They stay unacknowledged, and later ones overtake them. */
+    public PostponedException(List<ReplyMessage> replies) {
+      super(null, null, false, false);
+      this.replies = replies;
+    }
+
+    List<ReplyMessage> replies() {
+      return replies;
+    }
   }
 
   private static final Logger log = LoggerFactory.getLogger(ReplyBatches.class);

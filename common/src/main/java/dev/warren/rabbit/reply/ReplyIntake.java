@@ -18,6 +18,7 @@ import dev.warren.wire.ReplyMessage;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
@@ -39,7 +40,7 @@ import org.slf4j.LoggerFactory;
  * <ul>
  *   <li>B1: A batch has replies of one channel, in the order of their arrival. One acknowledgement
  *       on that channel follows after the handler has returned, so no reply is acknowledged
- *       unhandled.
+ *       unhandled. While a message is postponed, the others are acknowledged one by one.
  *   <li>B2: Replies of a channel that closed are dropped unhandled, because the broker redelivers
  *       them. Replies of a queue that was deleted are handled, because nobody would redeliver them.
  *   <li>B3: The prefetch of a channel bounds the messages that wait here.
@@ -62,6 +63,7 @@ final class ReplyIntake {
 
   private static final Duration FIRST_PAUSE = Duration.ofMillis(100);
   private static final Duration LONGEST_PAUSE = Duration.ofSeconds(5);
+  private static final long POSTPONED_MILLIS = 250;
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
 
@@ -203,21 +205,43 @@ final class ReplyIntake {
   private void handle(Source source, List<Arrived> batch) throws InterruptedException, IOException {
     try {
       List<ReplyMessage> replies = batch.stream().flatMap(one -> one.replies().stream()).toList();
-      if (source.isOpen() && (replies.isEmpty() || isHandled(source, replies))) {
+      List<ReplyMessage> postponed = new ArrayList<>();
+      if (source.isOpen() && (replies.isEmpty() || isHandled(source, replies, postponed))) {
         dropped.addAndGet(batch.stream().mapToInt(Arrived::dropped).sum());
-        source.ackUpTo(batch.get(batch.size() - 1).tag());
+        if (postponed.isEmpty() && source.postponed.isEmpty()) {
+          source.ack(batch.get(batch.size() - 1).tag(), true);
+        } else {
+          for (Arrived one : batch) {
+            settle(source, one, one.replies().stream().filter(postponed::contains).toList());
+          }
+        }
       }
     } finally {
       unhandled.addAndGet(-batch.size());
     }
   }
 
+  /** Acknowledges one message, or lets the rest of its replies arrive again. */
+  private void settle(Source source, Arrived message, List<ReplyMessage> rest) throws IOException {
+    if (rest.isEmpty()) {
+      source.postponed.remove(message.tag());
+      source.ack(message.tag(), false);
+    } else {
+      source.postponed.add(message.tag());
+      unhandled.incrementAndGet();
+      CompletableFuture.delayedExecutor(POSTPONED_MILLIS, TimeUnit.MILLISECONDS, Runnable::run)
+          .execute(() -> arrived.add(new Arrived(source, message.tag(), rest, 0, message.bytes())));
+    }
+  }
+
   /**
    * Calls the handler until it returns.
    *
+   * @param postponed receives the replies that the handler wants again later
    * @return false if the channel closed first, or this stops
    */
-  private boolean isHandled(Source source, List<ReplyMessage> replies) throws InterruptedException {
+  private boolean isHandled(Source source, List<ReplyMessage> replies, List<ReplyMessage> postponed)
+      throws InterruptedException {
     Backoff backoff = new Backoff(FIRST_PAUSE, LONGEST_PAUSE);
     boolean failed = false;
     while (!isStopping() && source.isOpen()) {
@@ -226,6 +250,9 @@ final class ReplyIntake {
         if (failed) {
           log.info("Replies are handled again");
         }
+        return true;
+      } catch (ReplyBatches.PostponedException e) {
+        postponed.addAll(e.replies());
         return true;
       } catch (Throwable e) {
         if (!failed) {
@@ -247,6 +274,7 @@ final class ReplyIntake {
   private final class Source extends ConsumerLifecycle.Consumer {
 
     private final CountDownLatch ended = new CountDownLatch(1);
+    private final Set<Long> postponed = new HashSet<>(); // tags; used by the handler's thread only
 
     Source(Channel channel) {
       super(lifecycle, channel);
@@ -265,9 +293,9 @@ final class ReplyIntake {
       ended.countDown();
     }
 
-    void ackUpTo(long tag) throws IOException {
+    void ack(long tag, boolean withEarlier) throws IOException {
       try {
-        getChannel().basicAck(tag, true);
+        getChannel().basicAck(tag, withEarlier);
       } catch (AlreadyClosedException e) {
         log.debug("The channel closed before {} was acknowledged; the broker redelivers", tag);
       }

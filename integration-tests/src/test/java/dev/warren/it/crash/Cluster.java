@@ -49,7 +49,8 @@ final class Cluster implements Site, AutoCloseable {
       // The first one kills itself at a tick, so it must handle some of them.
       spec.set("warren.producer.schedules.poll", number == 0 ? "1s" : "2s");
       if (database != null) {
-        spec.database(database.url(), TestPostgres.USER, TestPostgres.PASSWORD);
+        spec.database(
+            database.url() + "?ApplicationName=" + name, TestPostgres.USER, TestPostgres.PASSWORD);
       }
     }
 

@@ -125,6 +125,8 @@ final class Faults {
     if (database != null) {
       all.add(new Fault("database stopped", () -> databaseIsStopped(database)));
       all.add(new Fault("database killed", () -> databaseIsKilled(database)));
+      all.add(new Fault("frozen inside a transaction", () -> producerFreezes(database)));
+      all.add(new Fault("vanishes without a word", () -> producerVanishes(database)));
     }
     all.add(new Fault("queue deleted", this::queueIsDeleted));
     return all;
@@ -192,6 +194,28 @@ final class Faults {
       journal.awaitNext(signal, SIGNAL_SECONDS);
     }
     return broken("producer killed", () -> load.yieldTo(lastOne()::killAndStart));
+  }
+
+  private double producerFreezes(TestPostgres database) throws InterruptedException {
+    return broken(
+        "producer frozen",
+        () -> {
+          new StalledProducer(database, lastOne()).freezeUntilOthersGoOn();
+          lastOne().process().sigcont();
+          cluster.awaitProducers();
+        });
+  }
+
+  /** Its sockets stay open until database and broker have given them up by themselves. */
+  private double producerVanishes(TestPostgres database) throws InterruptedException {
+    return broken(
+        "producer vanished",
+        () -> {
+          StalledProducer stalled = new StalledProducer(database, lastOne());
+          stalled.freezeUntilOthersGoOn();
+          cluster.onBroker(stalled::awaitDroppedByBroker);
+          load.yieldTo(lastOne()::killAndStart);
+        });
   }
 
   // --- all others --------------------------------------------------------------------------------

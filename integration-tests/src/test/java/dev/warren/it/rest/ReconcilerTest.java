@@ -2,6 +2,8 @@ package dev.warren.it.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.warren.TaskRef;
+import dev.warren.Warren;
 import dev.warren.it.journal.Journal;
 import dev.warren.it.journal.JournalWorker;
 import dev.warren.it.kit.Ci;
@@ -37,7 +39,7 @@ class ReconcilerTest {
   private static final Duration FOUND = Duration.ofSeconds(120);
 
   private final String queue = TestBroker.uniqueName("lost");
-  private final String uri = TestBroker.shared().uri();
+  private final String uri = TestBroker.shared().newVirtualHost();
 
   @TempDir private Path folder;
   private Journal journal;
@@ -64,7 +66,11 @@ class ReconcilerTest {
   }
 
   @Test
-  void tasksOfAPurgedQueueRunAllTheSame() {
+  void tasksOfAPurgedQueueRunAllTheSameWhileACountdownIsPending() {
+    try (Warren client = Warren.connect(uri)) {
+      TaskRef<String> later = TaskRef.of("later", String.class);
+      client.pool(queue).applyAsync(later.with().countdown(Duration.ofDays(1))).acceptance().join();
+    }
     List<String> ids = submit(20);
 
     amqp.purge(queue);

@@ -68,7 +68,7 @@ public final class Reconciler implements LostTaskDetector.Tracked {
                 id,
                 queue,
                 nanos - Duration.between(one.since(), now).toNanos(),
-                true)); // it may be retried
+                one.isRetrying())); // a countdown passes in the store
       }
     }
     silent = found;

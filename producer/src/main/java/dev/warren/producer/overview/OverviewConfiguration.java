@@ -6,6 +6,7 @@ import dev.warren.producer.load.QueueLoads;
 import dev.warren.producer.pause.PausedQueues;
 import dev.warren.producer.store.ScheduleStore;
 import dev.warren.producer.store.jdbc.ProducerInstances;
+import dev.warren.producer.store.jdbc.StoreHealth;
 import dev.warren.producer.store.jdbc.TaskSeries;
 import dev.warren.producer.worker.WorkerRegistry;
 import dev.warren.rabbit.Broker;
@@ -30,9 +31,11 @@ class OverviewConfiguration {
       ObserveProperties observe,
       WorkerRegistry workers,
       Producers producers,
+      StoreHealth database,
       Clock clock) {
     boolean knowsWorkers = observe.observe() != Observe.OFF;
-    return new SituationReader(broker, loads, paused, knowsWorkers, workers, producers, clock);
+    return new SituationReader(
+        broker, loads, paused, knowsWorkers, workers, producers, database, clock);
   }
 
   @Bean(initMethod = "start", destroyMethod = "close")

@@ -36,8 +36,8 @@ public record OverviewView(TilesView tiles, List<ProblemView> problems) {
    * Something that needs an operator.
    *
    * @param code never changes: callers decide by it
-   * @param kind {@code broker}, {@code outbox}, {@code queue}, {@code worker}, {@code producer} or
-   *     {@code schedule}
+   * @param kind {@code broker}, {@code database}, {@code outbox}, {@code queue}, {@code worker},
+   *     {@code producer} or {@code schedule}
    * @param name of the queue, worker or schedule; else null
    * @param detail one sentence for people
    * @param since when it began, as far as this producer knows

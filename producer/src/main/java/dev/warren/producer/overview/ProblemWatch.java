@@ -97,6 +97,10 @@ final class ProblemWatch {
       } else if (is.broker() == Broker.State.BLOCKED) {
         lasting("broker-blocked", "broker", null, "The broker is short of memory or disk", FULL);
       }
+      String refusal = is.databaseRefusal();
+      if (refusal != null) {
+        lasting("database-refuses", "database", null, refusal, Duration.ZERO);
+      }
       outbox(is.outbox());
       is.queues().forEach(this::queue);
       is.workers().forEach(this::worker);

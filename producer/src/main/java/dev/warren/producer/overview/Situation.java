@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param knowsWorkers whether the producer listens to workers
  * @param outbox of all queues that are not paused; null if the database does not answer
  * @param producers those that use the same database, the oldest first
+ * @param databaseRefusal why the database accepts no writes; null if it does
  */
 record Situation(
     Instant now,
@@ -24,7 +25,8 @@ record Situation(
     boolean knowsWorkers,
     List<KnownWorker> workers,
     @Nullable Backlog outbox,
-    List<ProducerInstance> producers) {
+    List<ProducerInstance> producers,
+    @Nullable String databaseRefusal) {
 
   /**
    * A configured queue.

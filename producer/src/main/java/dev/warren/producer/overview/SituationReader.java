@@ -4,6 +4,7 @@ import dev.warren.producer.load.QueueLoad;
 import dev.warren.producer.load.QueueLoads;
 import dev.warren.producer.overview.Situation.QueueSituation;
 import dev.warren.producer.pause.PausedQueues;
+import dev.warren.producer.store.jdbc.StoreHealth;
 import dev.warren.producer.worker.WorkerRegistry;
 import dev.warren.rabbit.Broker;
 import java.time.Clock;
@@ -17,6 +18,7 @@ record SituationReader(
     boolean knowsWorkers,
     WorkerRegistry workers,
     Producers producers,
+    StoreHealth database,
     Clock clock) {
 
   Situation read() {
@@ -27,7 +29,8 @@ record SituationReader(
         knowsWorkers,
         workers.all(),
         loads.outbox(),
-        producers.latest());
+        producers.latest(),
+        database.refusal());
   }
 
   private QueueSituation queue(String name) {

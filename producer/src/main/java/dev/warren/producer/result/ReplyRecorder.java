@@ -8,6 +8,7 @@ import dev.warren.producer.store.StoredTask;
 import dev.warren.producer.store.TaskId;
 import dev.warren.producer.store.TaskState;
 import dev.warren.producer.store.TaskUpdate;
+import dev.warren.rabbit.connection.OncePerMinute;
 import dev.warren.rabbit.reply.ReplyBatches;
 import dev.warren.wire.LogLine;
 import dev.warren.wire.ReplyMessage;
@@ -18,6 +19,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
@@ -35,7 +37,8 @@ import tools.jackson.databind.json.JsonMapper;
  *   <li><b>I1</b> Replies are acknowledged after their transaction has committed. A crash in
  *       between redelivers them, and they change nothing.
  *   <li><b>I2</b> While the database is unavailable, replies wait on the broker.
- *   <li><b>I3</b> A reply that the database refuses does not delay the others.
+ *   <li><b>I3</b> A reply that the database refuses, or whose row is locked, does not delay the
+ *       others.
  * </ol>
  *
  * One thread; blocks for the database.
@@ -56,6 +59,7 @@ public final class ReplyRecorder implements ReplyBatches.Handler {
   private final Clock clock;
   private final Counter late;
   private final Counter unknown;
+  private final OncePerMinute logLimit = new OncePerMinute();
 
   public ReplyRecorder(
       ResultStore store,
@@ -96,6 +100,27 @@ public final class ReplyRecorder implements ReplyBatches.Handler {
     for (StoredTask task : applied.tasks()) {
       taskWatch.changed(task);
     }
+    if (!applied.locked().isEmpty()) {
+      postpone(replies, applied.locked());
+    }
+  }
+
+  private void postpone(List<ReplyMessage> replies, Set<UUID> locked) {
+    if (logLimit.tryAcquire("locked")) {
+      log.warn(
+          "Another transaction has locked {} tasks, such as {}; their replies wait for it",
+          locked.size(),
+          locked.iterator().next());
+    }
+    throw new ReplyBatches.PostponedException(
+        replies.stream()
+            .filter(reply -> reply.status() != TaskStatus.PROGRESS) // they would fill the prefetch
+            .filter(
+                reply -> {
+                  UUID id = id(reply.taskId());
+                  return id != null && locked.contains(TaskId.inStore(id));
+                })
+            .toList());
   }
 
   private Applied apply(List<TaskUpdate> updates, Instant now) {
@@ -112,6 +137,7 @@ public final class ReplyRecorder implements ReplyBatches.Handler {
   private Applied oneByOne(List<TaskUpdate> updates, Instant now) {
     List<StoredTask> tasks = new ArrayList<>();
     List<StoredTask> ignored = new ArrayList<>();
+    Set<UUID> locked = new HashSet<>();
     int unknowns = 0;
     for (TaskUpdate update : updates) {
       try {
@@ -119,14 +145,17 @@ public final class ReplyRecorder implements ReplyBatches.Handler {
         tasks.addAll(applied.tasks());
         ignored.addAll(applied.late());
         unknowns += applied.unknown();
+        locked.addAll(applied.locked());
       } catch (StoreUnavailableException e) {
         throw e;
       } catch (RuntimeException e) {
         log.error("Failed to record the reply of task {}; the task fails", update.id(), e);
-        tasks.addAll(store.apply(List.of(unrecordable(update)), now).tasks());
+        Applied failed = store.apply(List.of(unrecordable(update)), now);
+        tasks.addAll(failed.tasks());
+        locked.addAll(failed.locked());
       }
     }
-    return new Applied(tasks, ignored, unknowns);
+    return new Applied(tasks, ignored, unknowns, locked);
   }
 
   private static TaskUpdate unrecordable(TaskUpdate update) {

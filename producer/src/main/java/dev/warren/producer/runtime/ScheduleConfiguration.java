@@ -17,6 +17,7 @@ import dev.warren.producer.schedule.TickTasks;
 import dev.warren.producer.schedule.TimeZoneData;
 import dev.warren.producer.schedule.WorkerDeclarations;
 import dev.warren.producer.store.ScheduleStore;
+import dev.warren.producer.store.jdbc.OldRows;
 import dev.warren.producer.worker.WorkerRegistry;
 import dev.warren.wire.WireFormat;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -98,6 +99,12 @@ class ScheduleConfiguration {
       ScheduleReader reader,
       SchedulesProperties properties,
       Clock clock) {
-    return new ScheduleLoop(due, new TimeZoneData(store, reader, clock), store, properties, clock);
+    return new ScheduleLoop(due, new TimeZoneData(store, reader, clock), properties, clock);
+  }
+
+  @Bean
+  OldRows oldRuns(ScheduleStore store, SchedulesProperties properties) {
+    int atOnce = 1000;
+    return now -> store.pruneRuns(now.minus(properties.runRetention()), atOnce) == atOnce;
   }
 }

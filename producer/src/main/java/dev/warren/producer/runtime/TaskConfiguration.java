@@ -47,8 +47,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
@@ -130,7 +130,7 @@ class TaskConfiguration {
             store,
             capacity,
             finished,
-            others.stream().<Consumer<Instant>>map(rows -> rows::prune).toList(),
+            others.stream().<Predicate<Instant>>map(rows -> rows::prune).toList(),
             properties.retention(),
             clock);
     housekeeping.start();

@@ -1,13 +1,11 @@
 package dev.warren.producer.schedule;
 
 import dev.warren.producer.SchedulesProperties;
-import dev.warren.producer.store.ScheduleStore;
 import dev.warren.producer.store.StoreUnavailableException;
 import dev.warren.rabbit.connection.BackgroundLoop;
 import dev.warren.rabbit.connection.OncePerMinute;
 import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
@@ -20,29 +18,20 @@ import org.slf4j.LoggerFactory;
 public final class ScheduleLoop implements AutoCloseable {
 
   private static final Duration CLOSE_LIMIT = Duration.ofSeconds(3);
-  private static final Duration PRUNE_EVERY = Duration.ofMinutes(1);
-  private static final int PRUNE_AT_ONCE = 1000;
   private static final Logger log = LoggerFactory.getLogger(ScheduleLoop.class);
 
   private final DueSchedules due;
   private final TimeZoneData timeZones;
-  private final ScheduleStore store;
   private final SchedulesProperties properties;
   private final Clock clock;
   private final OncePerMinute logLimit = new OncePerMinute();
   private final BackgroundLoop loop = new BackgroundLoop("warren-schedules", this::round);
-  private Instant pruneAt = Instant.MIN; // the thread's
   private boolean hasTimeZones; // the thread's
 
   public ScheduleLoop(
-      DueSchedules due,
-      TimeZoneData timeZones,
-      ScheduleStore store,
-      SchedulesProperties properties,
-      Clock clock) {
+      DueSchedules due, TimeZoneData timeZones, SchedulesProperties properties, Clock clock) {
     this.due = due;
     this.timeZones = timeZones;
-    this.store = store;
     this.properties = properties;
     this.clock = clock;
   }
@@ -68,7 +57,6 @@ public final class ScheduleLoop implements AutoCloseable {
       while (!loop.isStopping() && due.handleSome()) {
         // more may be due
       }
-      prune();
     } catch (StoreUnavailableException e) {
       if (logLimit.tryAcquire("database")) {
         log.warn("Schedules wait for the database: {}", e.getMessage());
@@ -83,14 +71,5 @@ public final class ScheduleLoop implements AutoCloseable {
       LockSupport.parkNanos(
           this, TimeUnit.MILLISECONDS.toNanos(poll - Math.floorMod(clock.millis(), poll) + 1));
     }
-  }
-
-  private void prune() {
-    Instant now = clock.instant();
-    if (now.isBefore(pruneAt)) {
-      return;
-    }
-    int pruned = store.pruneRuns(now.minus(properties.runRetention()), PRUNE_AT_ONCE);
-    pruneAt = pruned == PRUNE_AT_ONCE ? now : now.plus(PRUNE_EVERY);
   }
 }

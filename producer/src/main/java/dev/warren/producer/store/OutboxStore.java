@@ -48,8 +48,9 @@ public interface OutboxStore {
    *
    * @param messageId the id in its message
    * @param since when it was sent, or its last reply arrived
+   * @param isRetrying whether it waits for another attempt, which a worker may have delayed
    */
-  record Silent(UUID id, UUID messageId, String queue, Instant since) {}
+  record Silent(UUID id, UUID messageId, String queue, Instant since, boolean isRetrying) {}
 
   /**
    * Puts lost tasks back into the outbox. Tasks that have finished or replied meanwhile are

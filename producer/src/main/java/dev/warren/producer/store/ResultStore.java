@@ -3,6 +3,7 @@ package dev.warren.producer.store;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 
 /**
@@ -23,8 +24,9 @@ public interface ResultStore {
    * @param tasks the tasks that changed, each once, in their new state
    * @param late tasks that were already finished, so that updates were ignored
    * @param unknown how many updates belong to no known task
+   * @param locked tasks that another transaction holds; apply their updates again later
    */
-  record Applied(List<StoredTask> tasks, List<StoredTask> late, int unknown) {}
+  record Applied(List<StoredTask> tasks, List<StoredTask> late, int unknown, Set<UUID> locked) {}
 
   /**
    * Revokes a task that has not started; marks a running one as to be cancelled.

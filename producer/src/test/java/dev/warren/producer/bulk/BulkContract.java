@@ -13,6 +13,8 @@ import dev.warren.producer.store.GroupPart;
 import dev.warren.producer.store.NewRow;
 import dev.warren.producer.store.ResultStore.Cancelled;
 import dev.warren.producer.store.StoredTask;
+import dev.warren.producer.store.SubmissionStore.Content;
+import dev.warren.producer.store.TaskFilter;
 import dev.warren.producer.store.TaskId;
 import dev.warren.producer.store.TaskOptions;
 import dev.warren.producer.store.TaskQuery;
@@ -30,7 +32,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
@@ -86,6 +92,35 @@ public abstract class BulkContract {
     assertThat(tasks.content(again).orElseThrow().args()).isEqualTo(ARGS);
     assertThat(tasks.claimDue(clock.instant(), clock.instant().plusSeconds(9), 200, Set.of()))
         .hasSize(130);
+  }
+
+  @Test
+  void twoOperationsAtTheSameTimeRetryATaskOnce() {
+    add(1, TaskState.FAILED, "mail.send");
+    CountDownLatch bothHaveReadIt = new CountDownLatch(2);
+    BiFunction<StoredTask, Content, NewRow> again =
+        (task, content) -> {
+          bothHaveReadIt.countDown();
+          try {
+            bothHaveReadIt.await(500, TimeUnit.MILLISECONDS); // in vain if the other has to wait
+          } catch (InterruptedException e) {
+            throw new IllegalStateException(e);
+          }
+          return Resubmission.row(UUID.randomUUID(), task, content, clock.instant());
+        };
+    TaskFilter failed = BulkRequest.filter("state:failed", clock.instant());
+
+    List<CompletableFuture<Void>> producers =
+        Stream.of(start(Action.RETRY, "state:failed"), start(Action.RETRY, "state:failed"))
+            .map(
+                one ->
+                    CompletableFuture.runAsync(
+                        () -> operations.advance(one.id(), failed, clock.instant(), again, c -> {}),
+                        job -> new Thread(job).start()))
+            .toList();
+    producers.forEach(CompletableFuture::join);
+
+    assertThat(list(TaskState.QUEUED)).hasSize(1);
   }
 
   @Test

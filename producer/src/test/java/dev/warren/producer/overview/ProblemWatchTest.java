@@ -30,7 +30,7 @@ class ProblemWatchTest {
   private void observe(int second, Broker.State broker, QueueSituation queue) {
     Instant now = BEGIN.plusSeconds(second);
     watch.observe(
-        new Situation(now, broker, List.of(queue), true, List.of(), Backlog.NONE, List.of()));
+        new Situation(now, broker, List.of(queue), true, List.of(), Backlog.NONE, List.of(), null));
   }
 
   private void observe(int second, QueueStatus status) {
@@ -124,7 +124,8 @@ class ProblemWatchTest {
               false,
               List.of(),
               Backlog.NONE,
-              List.of()));
+              List.of(),
+              null));
     }
 
     assertThat(codes()).isEmpty();
@@ -162,7 +163,8 @@ class ProblemWatchTest {
             Duration.ofSeconds(20));
     Backlog outbox = new Backlog(5, 0, 0, BEGIN.minusSeconds(31));
     watch.observe(
-        new Situation(BEGIN, Broker.State.UP, List.of(), true, List.of(worker), outbox, List.of()));
+        new Situation(
+            BEGIN, Broker.State.UP, List.of(), true, List.of(worker), outbox, List.of(), null));
 
     assertThat(codes()).containsExactly("outbox-lag", "worker-silent", "worker-clock");
     assertThat(watch.latest().get(2).detail()).isEqualTo("Its clock is 7 s ahead");
@@ -190,7 +192,8 @@ class ProblemWatchTest {
 
   private void observe(List<ProducerInstance> producers) {
     watch.observe(
-        new Situation(BEGIN, Broker.State.UP, List.of(), true, List.of(), Backlog.NONE, producers));
+        new Situation(
+            BEGIN, Broker.State.UP, List.of(), true, List.of(), Backlog.NONE, producers, null));
   }
 
   private static ProducerInstance producer(String version, String host, int startedAt) {

@@ -36,6 +36,7 @@ final class BulkBatches {
   private static final int MOST_CHARACTERS = 8_000_000;
 
   private static final String PART = "part-of-group";
+  private static final String RETRIED = "retried";
   private static final String FINISHED = "finished";
   private static final String WITHOUT_ARGUMENTS = "arguments-removed";
 
@@ -165,9 +166,22 @@ final class BulkBatches {
     Effect effect = new Effect();
     List<NewRow> retried = new ArrayList<>();
     int characters = 0;
+    Set<UUID> own = // of two operations, the second waits here and then finds the task retried
+        database
+            .sql(
+                "select id from task where id = any(:ids)"
+                    + NOT_RETRIED
+                    + " order by id for update")
+            .param("ids", SqlValues.ids(ids(tasks)))
+            .query(UUID.class)
+            .set();
     for (StoredTask task : tasks) {
       if (task.part() != null) {
         effect.skip(PART);
+        continue;
+      }
+      if (!own.contains(task.id())) {
+        effect.skip(RETRIED);
         continue;
       }
       Optional<Content> content = reads.content(task.id());

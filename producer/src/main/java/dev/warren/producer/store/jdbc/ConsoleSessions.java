@@ -57,7 +57,7 @@ public final class ConsoleSessions implements SessionStore, OldRows {
 
   /** Deletes all sessions that have expired. People sign in, so there are few. */
   @Override
-  public void prune(Instant now) {
+  public boolean prune(Instant now) {
     database.write(
         () -> {
           database
@@ -65,6 +65,7 @@ public final class ConsoleSessions implements SessionStore, OldRows {
               .param("now", SqlValues.time(now))
               .update();
         });
+    return false;
   }
 
   private static ConsoleSession session(ResultSet row, int index) throws SQLException {

@@ -1,8 +1,10 @@
 package dev.warren.producer.store.jdbc;
 
+import com.zaxxer.hikari.HikariDataSource;
 import dev.warren.producer.store.StoreUnavailableException;
 import dev.warren.producer.store.series.CountedTask;
 import dev.warren.producer.store.series.TaskOutcome;
+import dev.warren.wire.codec.Causes;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -17,9 +19,11 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.boot.jdbc.DataSourceUnwrapper;
 import org.springframework.dao.ConcurrencyFailureException;
 import org.springframework.dao.DataAccessException;
 import org.springframework.dao.DataIntegrityViolationException;
+import org.springframework.dao.QueryTimeoutException;
 import org.springframework.jdbc.core.BatchPreparedStatementSetter;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -40,6 +44,7 @@ import org.springframework.transaction.support.TransactionTemplate;
  *   <li><b>I2</b> A transaction that conflicts with another (deadlock, serialization failure, row
  *       lock) is retried up to three times within 3 s.
  *   <li><b>I3</b> A statement takes at most 3 s.
+ *   <li><b>I4</b> PostgreSQL ends a transaction that stands still for 8 s.
  * </ol>
  */
 final class Database {
@@ -48,9 +53,11 @@ final class Database {
 
   private static final int STATEMENT_SECONDS = 3;
   private static final long RETRY_NANOS = 3_000_000_000L;
+  private static final String LOCK_TIMEOUT = "55P03";
   private static final int MOST_RETRIES = 3;
   private static final int LONGEST_PAUSE_MILLIS = 50;
 
+  private final boolean isPostgres;
   private final JdbcTemplate jdbc;
   private final JdbcClient client;
   private final TransactionTemplate transactions;
@@ -66,6 +73,8 @@ final class Database {
    */
   Database(DataSource source, Consumer<CountedTask> counts) {
     this.counts = counts;
+    HikariDataSource pool = DataSourceUnwrapper.unwrap(source, HikariDataSource.class);
+    this.isPostgres = pool != null && pool.getDataSource() instanceof PostgresConnections;
     this.jdbc = new JdbcTemplate(source);
     jdbc.setQueryTimeout(STATEMENT_SECONDS);
     this.client = JdbcClient.create(jdbc);
@@ -150,6 +159,9 @@ final class Database {
     try {
       return transactions.execute(
           status -> {
+            if (isPostgres) {
+              client.sql(PostgresConnections.LIMIT_TRANSACTION).query(row -> {});
+            }
             T done = work.get();
             committing[0] = true;
             return done;
@@ -172,6 +184,17 @@ final class Database {
             ? "there is no connection to the database"
             : "the database does not answer, or refuses";
     return new StoreUnavailableException(what, e, certain);
+  }
+
+  /** Whether a transaction may have failed because it waited too long for a lock. */
+  static boolean hasWaited(StoreUnavailableException e) {
+    return Causes.of(e).stream()
+        .anyMatch(
+            cause ->
+                cause instanceof QueryTimeoutException
+                    || cause instanceof ConcurrencyFailureException
+                    || (cause instanceof SQLException sql
+                        && LOCK_TIMEOUT.equals(sql.getSQLState())));
   }
 
   private static void pause(LostRaceException why) {

@@ -1,6 +1,7 @@
 package dev.warren.producer.store.jdbc;
 
 import com.zaxxer.hikari.HikariDataSource;
+import com.zaxxer.hikari.util.DriverDataSource;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
@@ -16,7 +17,6 @@ import java.util.Set;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
-import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /**
  * Settings that the store needs beyond {@code spring.datasource.*}, which take precedence.
@@ -26,7 +26,7 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
  *       path is below the working directory, with or without {@code ./}. Settings that the store
  *       depends on are added to the URL if they are missing.
  *   <li>PostgreSQL: a timeout of 3 s for a server that no longer answers, inserts of many rows at
- *       once, and index scans only.
+ *       once, and {@link PostgresConnections}.
  * </ul>
  */
 final class DatabaseSettings {
@@ -40,12 +40,6 @@ final class DatabaseSettings {
   private static final String POSTGRESQL = "jdbc:postgresql:";
   private static final String SECONDS = "3";
   private static final String CONNECT_SECONDS = "2";
-
-  /**
-   * PostgreSQL keeps a plan that it made for an empty table, which reads all of it, until the table
-   * is analyzed a minute later. There is an index for every query of the store.
-   */
-  private static final String ALWAYS_BY_INDEX = "set enable_seqscan = off";
 
   private static final Set<PosixFilePermission> OWN_FILE =
       PosixFilePermissions.fromString("rw-------");
@@ -68,9 +62,12 @@ final class DatabaseSettings {
       setDefault(pool, url, "cancelSignalTimeout", CONNECT_SECONDS);
       setDefault(pool, url, "ApplicationName", "warren-producer");
       setDefault(pool, url, "reWriteBatchedInserts", "true");
-      if (pool.getConnectionInitSql() == null) {
-        pool.setConnectionInitSql(ALWAYS_BY_INDEX);
-      }
+      pool.setDataSource(
+          new PostgresConnections(
+              driver(pool, pool.getDataSourceProperties()),
+              pool.getConnectionInitSql() == null
+                  ? List.of(PostgresConnections.ALWAYS_BY_INDEX)
+                  : List.of()));
     }
   }
 
@@ -88,10 +85,27 @@ final class DatabaseSettings {
     Properties properties = new Properties();
     properties.putAll(pool.getDataSourceProperties());
     properties.remove("socketTimeout");
-    DriverManagerDataSource source = new DriverManagerDataSource(url, properties);
-    source.setUsername(pool.getUsername());
-    source.setPassword(pool.getPassword());
-    return source;
+    return new PostgresConnections(driver(pool, properties), List.of());
+  }
+
+  private static DataSource driver(HikariDataSource pool, Properties properties) {
+    return new DriverDataSource(
+        pool.getJdbcUrl(),
+        pool.getDriverClassName(),
+        properties,
+        pool.getUsername(),
+        pool.getPassword());
+  }
+
+  /** Refuses another kind of database, before Spring Boot looks for its driver. */
+  static void requireSupported(String url) {
+    if (!url.startsWith("jdbc:h2:") && !url.startsWith(POSTGRESQL)) {
+      throw new InvalidConfigurationPropertyValueException(
+          "spring.datasource.url",
+          url.replaceFirst("//.*@", "//").replaceFirst("[?;].*", ""), // without a password
+          "The producer keeps its tasks in H2 or in PostgreSQL. Set a URL such as"
+              + " jdbc:postgresql://host:5432/warren, or remove the setting to use a file of H2.");
+    }
   }
 
   private static void setDefault(HikariDataSource pool, String url, String property, String value) {
@@ -119,12 +133,7 @@ final class DatabaseSettings {
     Path base = Path.of(name.startsWith("~/") ? home + name.substring(1) : name).toAbsolutePath();
     Path file = base.resolveSibling(base.getFileName() + ".mv.db");
     try {
-      createFolder(Objects.requireNonNull(base.getParent()));
-      try {
-        Files.createFile(file, PosixFilePermissions.asFileAttribute(OWN_FILE));
-      } catch (FileAlreadyExistsException e) {
-        Files.setPosixFilePermissions(file, OWN_FILE);
-      }
+      createPrivately(file);
     } catch (IOException e) {
       throw new InvalidConfigurationPropertyValueException(
           "spring.datasource.url",
@@ -136,9 +145,23 @@ final class DatabaseSettings {
     return H2_FILE + base.normalize() + url.substring(end);
   }
 
-  private static void createFolder(Path folder) throws IOException {
+  /** Without POSIX permissions, as on Windows, the file has the access rights of its folder. */
+  static void createPrivately(Path file) throws IOException {
+    Path folder = Objects.requireNonNull(file.getParent());
+    boolean isPosix = file.getFileSystem().supportedFileAttributeViews().contains("posix");
     if (!Files.isDirectory(folder)) {
-      Files.createDirectories(folder, OWN_FOLDER);
+      Files.createDirectories(folder, only(isPosix, OWN_FOLDER));
     }
+    try {
+      Files.createFile(file, only(isPosix, PosixFilePermissions.asFileAttribute(OWN_FILE)));
+    } catch (FileAlreadyExistsException e) {
+      if (isPosix) {
+        Files.setPosixFilePermissions(file, OWN_FILE);
+      }
+    }
+  }
+
+  private static FileAttribute<?>[] only(boolean isPosix, FileAttribute<?> permissions) {
+    return isPosix ? new FileAttribute<?>[] {permissions} : new FileAttribute<?>[0];
   }
 }

@@ -46,7 +46,15 @@ public final class ErrorGroups {
       """
       update error_group set last_seen = ?,
         status = case when status = 'RESOLVED' then 'REGRESSED' else status end
-      where fingerprint = ? and (last_seen < ? or status = 'RESOLVED')
+      where fingerprint = ?
+      """;
+
+  /** No reply waits for a group that another transaction changes. */
+  private static final String OUTDATED =
+      """
+      select fingerprint from error_group
+      where fingerprint = any(:ids) and (last_seen < :before or status = 'RESOLVED')
+      for update skip locked
       """;
 
   private static final String INSERT =
@@ -93,10 +101,14 @@ public final class ErrorGroups {
                 .param("ids", SqlValues.texts(distinct.keySet()))
                 .query(String.class)
                 .list());
-    database.batch(
-        SEEN,
-        all.stream().filter(one -> known.contains(one.id())).toList(),
-        (to, one) -> to.timestamp(now).text(one.id()).timestamp(now.minus(PRECISION)));
+    List<String> outdated =
+        database
+            .sql(OUTDATED)
+            .param("ids", SqlValues.texts(known))
+            .param("before", SqlValues.time(now.minus(PRECISION)))
+            .query(String.class)
+            .list();
+    database.batch(SEEN, outdated, (to, id) -> to.timestamp(now).text(id));
     database.batch(
         INSERT,
         all.stream().filter(one -> !known.contains(one.id())).toList(),

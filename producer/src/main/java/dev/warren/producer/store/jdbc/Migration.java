@@ -2,14 +2,19 @@ package dev.warren.producer.store.jdbc;
 
 import dev.warren.rabbit.connection.Backoff;
 import dev.warren.wire.codec.Causes;
+import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.FlywayException;
+import org.flywaydb.core.api.configuration.FluentConfiguration;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,7 +41,7 @@ final class Migration implements FlywayMigrationStrategy, DisposableBean {
   private static final String STARTING_OR_STOPPING = "57P";
   private static final String NOT_AUTHORIZED = "28";
 
-  private static final Set<String> VENDORS = Set.of("h2", "postgresql");
+  private static final String NO_SUCH_DATABASE = "3D000";
 
   private final String url;
   private final CountDownLatch closed = new CountDownLatch(1);
@@ -48,13 +53,15 @@ final class Migration implements FlywayMigrationStrategy, DisposableBean {
     this.url = url.replaceFirst("[?].*", "");
   }
 
-  /** The folders of the migrations: those for all databases, and those for this one. */
-  String[] locations() {
-    String vendor = DatabaseDriver.fromJdbcUrl(url).getId();
-    if (!VENDORS.contains(vendor)) {
-      throw wrongSetting("The producer keeps its tasks in H2 or in PostgreSQL.");
-    }
-    return new String[] {"classpath:db/migration", "classpath:db/migration-" + vendor};
+  /** Adds the migrations: those for all databases, and those for this one. */
+  FluentConfiguration configure(FluentConfiguration flyway) {
+    return flyway
+        .locations("classpath:db/migration", "classpath:db/migration-" + vendor())
+        .javaMigrations(new V22__sizes_and_error_groups());
+  }
+
+  private String vendor() {
+    return DatabaseDriver.fromJdbcUrl(url).getId();
   }
 
   @Override
@@ -112,7 +119,13 @@ final class Migration implements FlywayMigrationStrategy, DisposableBean {
                     .formatted(cause.getMessage())
                 + " spring.datasource.password.");
       }
+      if (state.equals(NO_SUCH_DATABASE)) {
+        throw wrongSetting(
+            "The producer creates its tables, but not the database (%s). Create it first."
+                .formatted(cause.getMessage()));
+      }
       if (cause instanceof SQLTransientConnectionException
+          || state.equals(StoreHealth.READ_ONLY)
           || state.startsWith(NO_CONNECTION)
           || state.startsWith(STARTING_OR_STOPPING)) {
         return cause;
@@ -121,7 +134,28 @@ final class Migration implements FlywayMigrationStrategy, DisposableBean {
     }
   }
 
-  private static void migrateAndLog(Flyway flyway) {
+  /** SQL_ASCII keeps any bytes, so it holds every text as well. */
+  private void requireUnicode(DataSource source) {
+    try (Connection connection = source.getConnection();
+        Statement statement = connection.createStatement();
+        ResultSet row = statement.executeQuery("show server_encoding")) {
+      row.next();
+      String encoding = row.getString(1);
+      if (!Set.of("UTF8", "SQL_ASCII").contains(encoding)) {
+        throw wrongSetting(
+            "The database has the encoding %s, which cannot hold every text.".formatted(encoding)
+                + " Use one that was made with: create database warren template template0"
+                + " encoding 'UTF8'. pg_dump and psql move existing tasks there.");
+      }
+    } catch (SQLException e) {
+      throw new FlywayException(e);
+    }
+  }
+
+  private void migrateAndLog(Flyway flyway) {
+    if (vendor().equals("postgresql")) {
+      requireUnicode(flyway.getConfiguration().getDataSource());
+    }
     int pending = flyway.info().pending().length;
     if (pending > 0) {
       log.info("Migrating the database's tables: {} steps; this may take a while", pending);

@@ -212,7 +212,7 @@ public final class ObservedTasks implements OldRows {
 
   /** Deletes tasks that are older than a day, and the oldest of more than 200,000. */
   @Override
-  public void prune(Instant now) {
+  public boolean prune(Instant now) {
     forgetBefore(now.minus(KEPT));
     database
         .read(
@@ -226,6 +226,7 @@ public final class ObservedTasks implements OldRows {
                         (row, index) -> TaskRows.present(TaskRows.timestamp(row, "submitted_at")))
                     .optional())
         .ifPresent(last -> forgetBefore(last.plusNanos(1_000)));
+    return false;
   }
 
   private void forgetBefore(Instant before) {

@@ -8,6 +8,8 @@ public interface OldRows {
   /**
    * Deletes old rows, some at a time. Blocks for the database, and throws {@link
    * dev.warren.producer.store.StoreUnavailableException} if that fails.
+   *
+   * @return whether more rows may be old
    */
-  void prune(Instant now);
+  boolean prune(Instant now);
 }

@@ -4,6 +4,7 @@ import dev.warren.producer.store.Claim;
 import dev.warren.producer.store.Claim.Lease;
 import dev.warren.producer.store.DatabaseTime;
 import dev.warren.producer.store.OutboxStore.Silent;
+import dev.warren.producer.store.StoreUnavailableException;
 import dev.warren.producer.store.TaskId;
 import dev.warren.producer.store.series.TaskOutcome;
 import dev.warren.producer.store.state.TaskStateMachine;
@@ -37,8 +38,11 @@ final class OutboxClaims {
   /** The most bytes of arguments that are claimed at a time, unless a single task has more. */
   private static final long MOST_CLAIMED_BYTES = 4_000_000;
 
+  /** A producer that does not know the column {@code content_bytes} leaves its default of 4. */
   private static final String DUE =
-      "select id, publish_at, content_bytes from task"
+      "select id, publish_at, case when content_bytes <> 4 then content_bytes else"
+          + " (select octet_length(args) + octet_length(kwargs) from task_content"
+          + " where task_id = task.id) end as bytes from task"
           + " where publish_at > :from and publish_at <= :now%s"
           + " order by publish_at limit :limit for update skip locked";
 
@@ -48,7 +52,7 @@ final class OutboxClaims {
 
   static final String SILENT =
       """
-      select id, queue, heard_at, generation from task
+      select id, queue, heard_at, generation, state from task
       where queue = :queue and heard_at %s and heard_at < :before and publish_at is null
       order by queue, heard_at limit :limit
       """
@@ -129,7 +133,7 @@ final class OutboxClaims {
     return new Due(
         TaskRows.uuid(row, "id"),
         TaskRows.present(TaskRows.timestamp(row, "publish_at")),
-        row.getLong("content_bytes"));
+        row.getLong("bytes"));
   }
 
   private List<Claim> leased(List<UUID> due, Instant until) {
@@ -180,29 +184,43 @@ final class OutboxClaims {
   }
 
   private List<Lease> move(Collection<Lease> leases, Instant until) {
-    return database.write(
-        () ->
-            database.changed(
-                "update task set publish_at = ? where id = ? and publish_at = ?",
-                inOrder(leases),
-                (to, lease) -> to.timestamp(until).id(lease.id()).timestamp(lease.until())));
+    return change("update task set publish_at = ? where id = ? and publish_at = ?", leases, until);
   }
 
   void sent(Collection<Lease> leases, Instant now) {
-    database.write(
-        () ->
-            database.batch(
-                """
-                update task set publish_at = null, heard_at = ?, due_at = null, accepted = true,
-                  state = case when state = 'SCHEDULED' then 'QUEUED' else state end
-                where id = ? and publish_at = ?
-                """,
-                inOrder(leases),
-                (to, lease) -> to.timestamp(now).id(lease.id()).timestamp(lease.until())));
+    change(
+        """
+        update task set publish_at = null, heard_at = ?, due_at = null, accepted = true,
+          state = case when state = 'SCHEDULED' then 'QUEUED' else state end
+        where id = ? and publish_at = ?
+        """,
+        leases,
+        now);
   }
 
-  private static List<Lease> inOrder(Collection<Lease> leases) {
-    return leases.stream().sorted(Comparator.comparing(Lease::id)).toList();
+  /** Returns the leases that were held. A row that stays locked is left out, and its lease ends. */
+  private List<Lease> change(String sql, Collection<Lease> leases, Instant timestamp) {
+    List<Lease> sorted = leases.stream().sorted(Comparator.comparing(Lease::id)).toList();
+    Database.ItemBinding<Lease> binding =
+        (to, lease) -> to.timestamp(timestamp).id(lease.id()).timestamp(lease.until());
+    try {
+      return database.write(() -> database.changed(sql, sorted, binding));
+    } catch (StoreUnavailableException e) {
+      if (!Database.hasWaited(e)) {
+        throw e;
+      }
+      return database.write(() -> database.changed(sql, lockFree(sorted), binding));
+    }
+  }
+
+  private List<Lease> lockFree(List<Lease> leases) {
+    Set<UUID> free =
+        database
+            .sql("select id from task where id = any(:ids) for update skip locked")
+            .param("ids", SqlValues.ids(leases.stream().map(Lease::id).toList()))
+            .query(UUID.class)
+            .set();
+    return leases.stream().filter(lease -> free.contains(lease.id())).toList();
   }
 
   List<Silent> silent(String queue, Instant before, int limit) {
@@ -221,7 +239,8 @@ final class OutboxClaims {
         id,
         TaskId.inMessage(id, row.getInt("generation")),
         TaskRows.text(row, "queue"),
-        TaskRows.present(TaskRows.timestamp(row, "heard_at")));
+        TaskRows.present(TaskRows.timestamp(row, "heard_at")),
+        TaskRows.text(row, "state").equals("RETRYING"));
   }
 
   Set<UUID> republish(Collection<Silent> lost, Instant now) {

@@ -5,6 +5,7 @@ import dev.warren.producer.store.Attempt;
 import dev.warren.producer.store.DatabaseTime;
 import dev.warren.producer.store.ErrorFingerprint;
 import dev.warren.producer.store.ResultStore.Applied;
+import dev.warren.producer.store.StoreUnavailableException;
 import dev.warren.producer.store.StoredTask;
 import dev.warren.producer.store.TaskState;
 import dev.warren.producer.store.TaskUpdate;
@@ -15,6 +16,7 @@ import dev.warren.producer.store.state.TaskStateMachine;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.TaskStatus;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -40,10 +42,13 @@ final class ResultUpdates {
       values (?, ?, ?, ?, ?, ?, ?, ?) on conflict do nothing
       """;
 
+  private static final Duration SKIP_FOR = Duration.ofSeconds(2);
+
   private final Database database;
   private final TaskReads reads;
   private final ErrorGroups errors;
   private final AttemptLogs logs;
+  private volatile long skipUntil = System.nanoTime(); // written by any thread that applies
 
   public ResultUpdates(Database database, TaskReads reads) {
     this.database = database;
@@ -52,12 +57,36 @@ final class ResultUpdates {
     this.logs = new AttemptLogs(database);
   }
 
+  /**
+   * Waits for locked rows, which keeps the replies of a task in order. Once that has taken too
+   * long, it leaves locked rows out, until it has met none for a while.
+   */
   Applied apply(List<TaskUpdate> updates, Instant timestamp) {
     Instant now = DatabaseTime.micros(timestamp);
+    if (System.nanoTime() - skipUntil >= 0) {
+      try {
+        return apply(updates, now, false);
+      } catch (StoreUnavailableException e) {
+        if (!Database.hasWaited(e)) {
+          throw e;
+        }
+      }
+    }
+    Applied applied = apply(updates, now, true);
+    if (!applied.locked().isEmpty()) {
+      skipUntil = System.nanoTime() + SKIP_FOR.toNanos();
+    }
+    return applied;
+  }
+
+  private Applied apply(List<TaskUpdate> updates, Instant now, boolean skipsLocked) {
+    List<UUID> ids = updates.stream().map(TaskUpdate::id).toList();
     return database.write(
         () -> {
-          Batch batch = new Batch(now, reads.lock(updates.stream().map(TaskUpdate::id).toList()));
-          updates.forEach(batch::take);
+          Batch batch = new Batch(now, skipsLocked ? reads.lockFree(ids) : reads.lockSoon(ids));
+          Set<UUID> locked = new HashSet<>(skipsLocked ? reads.existing(ids) : List.of());
+          locked.removeAll(batch.tasks.keySet());
+          updates.stream().filter(update -> !locked.contains(update.id())).forEach(batch::take);
           List<StoredTask> changed = List.copyOf(batch.changed.values());
           Map<UUID, ErrorFingerprint> failures = failures(changed);
           database.batch(
@@ -72,7 +101,8 @@ final class ResultUpdates {
           return new Applied(
               changed.stream().map(ResultUpdates::shown).toList(),
               List.copyOf(batch.late.values()),
-              batch.unknown);
+              batch.unknown,
+              locked);
         });
   }
 

@@ -1,12 +1,14 @@
 package dev.warren.producer.store.jdbc;
 
 import dev.warren.producer.store.ResultStore.Removed;
+import dev.warren.producer.store.TaskQuery.Place;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Deletes old tasks and groups. Several producers may do so at a time: each locks a batch, and
@@ -14,10 +16,10 @@ import java.util.UUID;
  */
 final class Retention {
 
-  /** How many groups one statement checks; each may have 100,000 parts. */
-  private static final int GROUPS_LOOKED_AT = 2;
+  /** One statement checks groups until they have this many parts. */
+  private static final int PARTS_LOOKED_AT = 100_000;
 
-  private static final int GROUPS = 20;
+  private static final int GROUPS = 200;
   private static final int BATCH = 1000;
 
   private final Database database;
@@ -28,8 +30,22 @@ final class Retention {
 
   int prune(Instant finishedBefore, Instant openBefore, int limit) {
     int pruned = database.write(() -> pruneTasks(finishedBefore, limit));
-    database.write(() -> dropGroups(finishedBefore, openBefore));
-    return pruned == limit ? limit : pruned + database.write(() -> pruneParts(limit - pruned));
+    database.write(() -> dropOpenGroups(openBefore));
+    Place checked = new Place(Instant.EPOCH, new UUID(0, 0));
+    while (pruned < limit) {
+      int room = limit - pruned;
+      Integer parts = database.<@Nullable Integer>write(() -> pruneParts(room));
+      if (parts != null) {
+        pruned += parts;
+      } else {
+        Place after = checked;
+        checked = database.<@Nullable Place>write(() -> dropGroups(finishedBefore, after));
+        if (checked == null) {
+          break;
+        }
+      }
+    }
+    return pruned;
   }
 
   /** Bytes of the arguments, results, traces and logs of finished tasks. */
@@ -75,29 +91,68 @@ final class Retention {
     return new Removed(ids.size(), removed);
   }
 
-  /** Drops groups whose last part is old enough. A group is deleted as a whole. */
-  private void dropGroups(Instant finishedBefore, Instant openBefore) {
+  private void dropOpenGroups(Instant openBefore) {
     database
         .sql(
             "update task_group set stage = 'DROPPED' where stage = 'OPEN'"
                 + " and submitted_at < :before")
         .param("before", SqlValues.time(openBefore))
         .update();
+  }
+
+  private record OldGroup(Place place, int parts) {}
+
+  /**
+   * Drops the next groups whose last part is old enough. A group is deleted as a whole.
+   *
+   * @return the last group that was checked; null if none was left
+   */
+  private @Nullable Place dropGroups(Instant finishedBefore, Place after) {
+    List<OldGroup> next =
+        database
+            .sql(
+                """
+                select id, submitted_at, items / greatest(chunk_size, 1) as parts from task_group
+                where stage = 'RELEASED' and submitted_at < :before
+                  and submitted_at >= :time and (submitted_at > :time or id > :after)
+                order by stage, submitted_at, id limit :limit
+                """)
+            .param("before", SqlValues.time(finishedBefore))
+            .param("time", SqlValues.time(after.submittedAt()))
+            .param("after", after.id())
+            .param("limit", GROUPS)
+            .query(
+                (row, index) ->
+                    new OldGroup(
+                        new Place(
+                            TaskRows.present(TaskRows.timestamp(row, "submitted_at")),
+                            TaskRows.uuid(row, "id")),
+                        row.getInt("parts")))
+            .list();
+    if (next.isEmpty()) {
+      return null;
+    }
+    List<UUID> ids = new ArrayList<>();
+    for (long parts = 0; ids.size() < next.size() && parts < PARTS_LOOKED_AT; ) {
+      OldGroup group = next.get(ids.size());
+      ids.add(group.place().id());
+      parts += group.parts();
+    }
     List<UUID> old =
         database
             .sql(
                 """
                 select g.id from task_group g
-                where g.stage = 'RELEASED' and g.submitted_at < :before and not exists (
+                where g.id = any(:ids) and not exists (
                   select 1 from task t where t.group_id = g.id
                     and (t.finished_at is null or t.finished_at >= :before))
-                limit :limit
                 """)
             .param("before", SqlValues.time(finishedBefore))
-            .param("limit", GROUPS_LOOKED_AT)
+            .param("ids", SqlValues.ids(ids))
             .query(UUID.class)
             .list();
     update("update task_group set stage = 'DROPPED' where id = any(:ids)", old);
+    return next.get(ids.size() - 1).place();
   }
 
   private int pruneTasks(Instant finishedBefore, int limit) {
@@ -112,8 +167,8 @@ final class Retention {
             .list());
   }
 
-  private int pruneParts(int limit) {
-    int pruned = 0;
+  /** Returns how many parts of dropped groups it has deleted; null if there is no such group. */
+  private @Nullable Integer pruneParts(int limit) {
     List<UUID> dropped =
         database
             .sql(
@@ -122,34 +177,26 @@ final class Retention {
             .param("limit", GROUPS)
             .query(UUID.class)
             .list();
-    for (UUID group : dropped) {
-      int room = limit - pruned;
-      int parts = removeParts(group, room);
-      pruned += parts;
-      if (parts == room) {
-        return pruned;
-      }
-    }
-    return pruned;
+    return dropped.isEmpty() ? null : removeParts(dropped, limit);
   }
 
   /** Removes a group that is DROPPED. */
   void removeGroup(UUID group) {
-    while (database.write(() -> removeParts(group, BATCH)) == BATCH) {
+    while (database.write(() -> removeParts(List.of(group), BATCH)) == BATCH) {
       // continue with the next batch
     }
   }
 
-  private int removeParts(UUID group, int limit) {
+  private int removeParts(List<UUID> groups, int limit) {
     List<UUID> parts =
         database
-            .sql("select id from task where group_id = :group order by id limit :limit for update")
-            .param("group", group)
+            .sql("select id from task where group_id = any(:groups) limit :limit for update")
+            .param("groups", SqlValues.ids(groups))
             .param("limit", limit)
             .query(UUID.class)
             .list();
     if (parts.size() < limit) {
-      remove(List.of(group));
+      remove(groups);
     }
     return remove(parts);
   }

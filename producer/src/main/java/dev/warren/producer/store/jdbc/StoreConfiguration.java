@@ -8,12 +8,13 @@ import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.Objects;
 import javax.sql.DataSource;
+import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.flyway.autoconfigure.FlywayConfigurationCustomizer;
-import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.core.env.Environment;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /** Creates the store with Spring Boot's data source ({@code spring.datasource.*}). */
@@ -133,7 +134,7 @@ class StoreConfiguration {
   FlywayConfigurationCustomizer storeMigrationSettings(
       Migration migration, HikariDataSource source) {
     return flyway -> {
-      flyway.locations(migration.locations());
+      migration.configure(flyway);
       DataSource patient = DatabaseSettings.withoutTimeout(source);
       if (patient != null) {
         flyway.dataSource(patient);
@@ -141,9 +142,24 @@ class StoreConfiguration {
     };
   }
 
-  @Bean
-  HealthIndicator storeHealthIndicator(DataSource source) {
+  @Bean(initMethod = "start", destroyMethod = "close")
+  @DependsOnDatabaseInitialization
+  StoreHealth storeHealthIndicator(HikariDataSource source) {
     return new StoreHealth(source);
+  }
+
+  @Bean(initMethod = "start", destroyMethod = "close")
+  @DependsOnDatabaseInitialization
+  H2Compaction storeCompaction(HikariDataSource source) {
+    return new H2Compaction(source);
+  }
+
+  /** Runs before the pool is created. */
+  @Bean
+  static BeanFactoryPostProcessor storeKindCheck(Environment environment) {
+    return beans ->
+        DatabaseSettings.requireSupported(
+            environment.getProperty("spring.datasource.url", "jdbc:h2:"));
   }
 
   /** Runs before the pool opens its first connection. */

@@ -12,6 +12,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
 
 /** Reads tasks. */
 final class TaskReads {
@@ -128,12 +129,33 @@ final class TaskReads {
 
   /** Locks tasks in the order of their ids, which prevents deadlocks. */
   List<Locked> lock(Collection<UUID> ids) {
-    List<UUID> sorted = ids.stream().distinct().sorted().toList();
+    return locking(ids, "").query(Locked::of).list();
+  }
+
+  /** As {@link #lock}, but fails after a second. */
+  List<Locked> lockSoon(Collection<UUID> ids) {
+    return locking(ids, "").withQueryTimeout(1).query(Locked::of).list();
+  }
+
+  /** Locks those tasks that no other transaction has locked. */
+  List<Locked> lockFree(Collection<UUID> ids) {
+    return locking(ids, " skip locked").query(Locked::of).list();
+  }
+
+  private StatementSpec locking(Collection<UUID> ids, String how) {
     return database
         .sql(
-            "select " + TaskRows.COLUMNS + " from task where id = any(:ids) order by id for update")
-        .param("ids", SqlValues.ids(sorted))
-        .query(Locked::of)
+            "select %s from task where id = any(:ids) order by id for update%s"
+                .formatted(TaskRows.COLUMNS, how))
+        .param("ids", SqlValues.ids(ids.stream().distinct().sorted().toList()));
+  }
+
+  /** The ids that belong to a task. */
+  List<UUID> existing(Collection<UUID> ids) {
+    return database
+        .sql("select id from task where id = any(:ids)")
+        .param("ids", SqlValues.ids(ids))
+        .query(UUID.class)
         .list();
   }
 }

@@ -199,16 +199,19 @@ public final class TaskSeries implements OldRows {
    * after about {@link #TIDY_FOR}; the next call continues.
    */
   @Override
-  public void prune(Instant now) {
-    tidy(now, TIDY_FOR);
+  public boolean prune(Instant now) {
+    return tidy(now, TIDY_FOR);
   }
 
   /** As above, with a limit; at least one step is done. */
-  void tidy(Instant now, Duration limit) {
+  boolean tidy(Instant now, Duration limit) {
     long end = System.nanoTime() + limit.toNanos();
-    while (tidySome(now) && System.nanoTime() - end < 0) {
-      // continue with the next rows
+    while (tidySome(now)) {
+      if (System.nanoTime() - end >= 0) {
+        return true;
+      }
     }
+    return false;
   }
 
   /** Sums up or deletes the oldest rows of a step; returns false if there is nothing to do. */

@@ -10,16 +10,25 @@ import dev.warren.producer.store.StoredTask;
 import dev.warren.producer.store.TaskId;
 import dev.warren.producer.store.TaskOptions;
 import dev.warren.producer.store.TaskStore;
+import dev.warren.producer.store.state.Updates;
+import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.boot.flyway.autoconfigure.FlywayAutoConfiguration;
@@ -63,6 +72,20 @@ class StoreConfigurationTest {
               assertThat(permissions("data/below")).isEqualTo("rwx------");
               assertThat(permissions("data/below/producer.mv.db")).isEqualTo("rw-------");
             });
+  }
+
+  @Test
+  void aFileSystemWithoutPosixPermissionsTakesTheFile() throws IOException {
+    try (FileSystem zip =
+        FileSystems.newFileSystem(folder.resolve("other.zip"), Map.of("create", "true"))) {
+      Path file = zip.getPath("/data/producer.mv.db");
+      assertThat(zip.supportedFileAttributeViews()).doesNotContain("posix");
+
+      DatabaseSettings.createPrivately(file);
+      DatabaseSettings.createPrivately(file);
+
+      assertThat(file).exists();
+    }
   }
 
   @Test
@@ -110,13 +133,39 @@ class StoreConfigurationTest {
     }
   }
 
-  @Test
-  void anotherDatabaseStopsTheStart() {
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "jdbc:derby:memory:x",
+        "jdbc:mysql://127.0.0.1/x?password=secret",
+        "jdbc:sqlserver://127.0.0.1;password=secret",
+        "postgres://warren:secret@127.0.0.1/x"
+      })
+  void anotherDatabaseStopsTheStart(String url) {
     context
-        .withPropertyValues(
-            "spring.datasource.url=jdbc:derby:memory:x",
-            "spring.datasource.driver-class-name=org.h2.Driver")
-        .run(failed -> assertStopped(failed, "in H2 or in PostgreSQL"));
+        .withPropertyValues("spring.datasource.url=" + url)
+        .run(
+            failed -> {
+              assertStopped(failed, "in H2 or in PostgreSQL");
+              assertThat(failed.getStartupFailure()).message().doesNotContain("secret");
+            });
+  }
+
+  @Test
+  void theFileStaysSmallWhileTheProducerRuns() {
+    inFolder("data")
+        .run(
+            started -> {
+              for (int i = 0; i < 1500; i++) {
+                StoredTask task = task();
+                store(started).add(List.of(new NewRow(task, "[]", "{}", NOW, true, null)));
+                store(started).apply(List.of(Updates.success(task.id(), "1")), NOW);
+              }
+              File file = folder.resolve("data/producer.mv.db").toFile();
+              Awaitility.await()
+                  .atMost(Duration.ofSeconds(30))
+                  .untilAsserted(() -> assertThat(file.length()).isLessThan(3_000_000));
+            });
   }
 
   @Test

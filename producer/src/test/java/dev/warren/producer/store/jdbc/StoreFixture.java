@@ -8,6 +8,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.UUID;
 import javax.sql.DataSource;
+import org.flywaydb.core.Flyway;
 import org.springframework.boot.jdbc.DatabaseDriver;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
@@ -91,9 +92,16 @@ public final class StoreFixture {
             new ClassPathResource("db/migration/V17__console_session.sql"),
             new ClassPathResource("db/migration/V18__producer_instance.sql"),
             new ClassPathResource("db/migration/V19__observed_roots.sql"),
-            new ClassPathResource("db/migration/V20__series_sums.sql")),
+            new ClassPathResource("db/migration/V20__series_sums.sql"),
+            new ClassPathResource("db/migration/V23__group_age.sql")),
         source);
     return source;
+  }
+
+  /** Migrates as a producer does at its start. */
+  public static void upgrade(DataSource source) {
+    Migration migration = new Migration("jdbc:" + vendor(source) + ":");
+    migration.migrate(migration.configure(Flyway.configure().dataSource(source)).load());
   }
 
   private static String vendor(DataSource source) {

@@ -45,6 +45,9 @@ import dev.warren.producer.store.TaskUpdate;
 import dev.warren.producer.store.state.Updates;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.TaskStatus;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -68,6 +71,7 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.springframework.jdbc.core.JdbcTemplate;
 
 /** What a store keeps to, whatever its database is. Two producers share it. */
 public abstract class TaskStoreContract {
@@ -77,6 +81,7 @@ public abstract class TaskStoreContract {
   private static final Instant LEASE_END = NOW.plus(LEASE);
   private static final String ARGS = "[\"the quick brown fox\"]";
 
+  private DataSource database;
   private TaskStore store;
   private TaskStore other;
   private Backlogs backlogs;
@@ -94,6 +99,7 @@ public abstract class TaskStoreContract {
   @BeforeEach
   void makeTwoStoresOnOneDatabase() {
     DataSource source = emptyDatabase();
+    database = source;
     backlogs = new Backlogs(source);
     pauses = new Pauses(source);
     errors = new ErrorGroups(source);
@@ -664,8 +670,8 @@ public abstract class TaskStoreContract {
 
     assertThat(other.silent("q", NOW.plusSeconds(10), 10))
         .containsExactly(
-            new Silent(waits.id(), waits.id(), "q", NOW),
-            new Silent(runs.id(), runs.id(), "q", NOW.plusSeconds(1)));
+            new Silent(waits.id(), waits.id(), "q", NOW, false),
+            new Silent(runs.id(), runs.id(), "q", NOW.plusSeconds(1), false));
     assertThat(other.silent("q", NOW.plusSeconds(10), 1))
         .extracting(Silent::id)
         .containsExactly(waits.id());
@@ -1325,6 +1331,69 @@ public abstract class TaskStoreContract {
   private long argumentsOf(StoredTask task) {
     SubmissionStore.Content content = store.content(task.id()).orElseThrow();
     return content.args().length() + content.kwargs().length();
+  }
+
+  @Test
+  void allOldGroupsAreForgottenAtOnceAlsoBehindUnfinishedOnes() {
+    List<UUID> unfinished = IntStream.range(0, 3).mapToObj(i -> sealedGroup(1)).toList();
+    for (int i = 0; i < 30; i++) {
+      store.cancelGroup(sealedGroup(20), NOW);
+    }
+    sealedGroup(0);
+
+    assertThat(store.prune(NOW.plusSeconds(5), NOW, 50)).isEqualTo(50);
+    assertThat(store.prune(NOW.plusSeconds(5), NOW, 50)).isEqualTo(10);
+
+    assertThat(store.listGroups(null, 100))
+        .extracting(TaskGroup::id)
+        .containsExactlyInAnyOrderElementsOf(unfinished);
+    assertThat(new JdbcTemplate(database).queryForList("select id from task_group")).hasSize(3);
+  }
+
+  @Test
+  void aLockedRowOrErrorHoldsUpNoOtherReply() throws SQLException {
+    store.apply(List.of(Updates.failure(sent(NOW).id(), "no")), NOW);
+    StoredTask locked = sent(NOW);
+    StoredTask free = sent(NOW);
+    List<TaskUpdate> replies =
+        List.of(Updates.success(locked.id(), "1"), Updates.failure(free.id(), "no"));
+
+    try (Connection holder = locking(locked);
+        Statement statement = holder.createStatement()) {
+      statement.execute("select fingerprint from error_group for update");
+      Applied applied = store.apply(replies, NOW.plusSeconds(9));
+
+      assertThat(applied.tasks()).extracting(StoredTask::id).containsExactly(free.id());
+      assertThat(applied.unknown()).isZero();
+      holder.rollback();
+    }
+
+    assertThat(store.apply(replies, NOW.plusSeconds(9)).tasks())
+        .extracting(StoredTask::id)
+        .containsExactly(locked.id());
+  }
+
+  @Test
+  void aLockedRowDoesNotLetOtherTasksBePublishedTwice() throws SQLException {
+    StoredTask locked = add(LEASE_END);
+    StoredTask free = add(LEASE_END);
+
+    try (Connection holder = locking(locked)) {
+      store.sent(List.of(new Lease(locked.id(), LEASE_END), new Lease(free.id(), LEASE_END)), NOW);
+      holder.rollback();
+    }
+
+    assertThat(claimed(store.claimDue(LEASE_END, LEASE_END.plus(LEASE), 10, Set.of())))
+        .containsExactly(locked.id());
+  }
+
+  private Connection locking(StoredTask task) throws SQLException {
+    Connection holder = database.getConnection();
+    holder.setAutoCommit(false);
+    try (Statement statement = holder.createStatement()) {
+      statement.execute("select id from task where id = '" + task.id() + "' for update");
+    }
+    return holder;
   }
 
   @Test
