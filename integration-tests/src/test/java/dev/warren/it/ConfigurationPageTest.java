@@ -71,7 +71,7 @@ class ConfigurationPageTest {
     PRODUCER(
         "Producers",
         "warren.producer",
-        "",
+        "| `warren.producer.data` | path | ./warren-data | the folder of the embedded database; unused if spring.datasource.url is set. |\n",
         ProducerProperties.class,
         GroupProperties.class,
         ObserveProperties.class,

@@ -23,7 +23,7 @@ final class Deployment implements Site, AutoCloseable {
 
   private static final int SLOTS = 2;
 
-  /** Queues that stay, by design: docs/explanation/architecture.md, "Queues". */
+  /** Queues that stay, by design: docs/reference/queues.md. */
   private static final Pattern STAYS =
       Pattern.compile("warren\\.(results\\..*|revoked.*|paused.*|delay\\..*|replies\\..*)");
 
