@@ -19,7 +19,6 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -59,7 +58,9 @@ class PgBouncerTest {
           IntStream.range(0, 40).mapToObj(i -> tasks.accepted("text.word_count", "a b")).toList();
       Rest.Answer group =
           rest.post(
-              "/api/v1/groups", Map.of("task", "text.word_count", "items", List.of("a", "a b")));
+              "/api/v1/groups",
+              "application/json",
+              "{\"task\":\"text.word_count\",\"items\":[\"a\",\"a b\"]}");
 
       assertThat(group.status()).as(group.body()).isEqualTo(202);
       for (String id : ids) {
