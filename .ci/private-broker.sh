@@ -33,7 +33,7 @@ start_broker() { # FOLDER -- exports SPRING_RABBITMQ_ADDRESSES
     "$server" >"$node/log" 2>&1 </dev/null &
   BROKER_PIDS=($! "${BROKER_PIDS[@]}")
   for _ in {1..1200}; do
-    if grep -q 'Server startup complete' "$node/log"; then
+    if grep -qs 'Server startup complete' "$node/log"; then
       export SPRING_RABBITMQ_ADDRESSES=amqp://guest:guest@127.0.0.1:$port
       return 0
     fi
