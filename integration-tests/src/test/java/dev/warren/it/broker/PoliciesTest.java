@@ -2,18 +2,21 @@ package dev.warren.it.broker;
 
 import static dev.warren.it.broker.BrokerTasks.LENGTH;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.AsyncResult;
 import dev.warren.QueueSettings;
 import dev.warren.QueueType;
 import dev.warren.Warren;
+import dev.warren.WarrenException.TaskLostException;
 import dev.warren.WarrenSettings;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.EmbeddedProducer;
 import dev.warren.it.kit.EmbeddedWorker;
 import dev.warren.it.kit.PlainAmqp;
 import dev.warren.it.kit.ProducerProcess;
+import dev.warren.it.kit.ShortWaits;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.WorkerProcess;
 import dev.warren.rabbit.Broker;
@@ -31,10 +34,12 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Policies that an operator has set for all queues of a virtual host. */
+@ExtendWith(ShortWaits.class)
 class PoliciesTest {
 
   private static final int LIMIT = 2;
@@ -131,6 +136,28 @@ class PoliciesTest {
           () -> producer.rest().get("/api/v1/overview").body().contains("delays-expire"));
 
       assertThat(worker.log()).contains("message-ttl", "warren.delay.");
+    }
+  }
+
+  @Test
+  void theHandleOfEachDelayedTaskThatAPolicyHasDeletedEndsAsLost() throws Exception {
+    server.ctl(
+        "set_policy", "-p", virtualHost, "levels", "^warren\\.delay\\.", "{\"message-ttl\": 2000}");
+    try (EmbeddedWorker worker = WorkerProcess.on(uri).running(BrokerTasks.class).startEmbedded();
+        Warren warren = Warren.connect(uri)) {
+      List<AsyncResult<Integer>> all = new ArrayList<>();
+      for (int i = 0; i < 260; i++) { // more than a mover holds of a level
+        all.add(warren.pool().applyAsync(LENGTH.with("a").countdown(Duration.ofSeconds(15))));
+      }
+
+      Deadline.await(
+          worker.name() + " leaves no handle open",
+          Deadline.HEALED,
+          () -> all.stream().allMatch(AsyncResult::isReady));
+      assertThat(all)
+          .filteredOn(one -> !one.isSuccessful())
+          .isNotEmpty()
+          .allSatisfy(one -> assertThatThrownBy(one::get).isInstanceOf(TaskLostException.class));
     }
   }
 
