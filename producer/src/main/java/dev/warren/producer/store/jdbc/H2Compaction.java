@@ -46,7 +46,8 @@ final class H2Compaction {
   /** Does nothing for another database. */
   void start() {
     if (String.valueOf(pool.getJdbcUrl()).startsWith("jdbc:h2:file:")) {
-      thread.scheduleWithFixedDelay(this::round, 0, PAUSE_MILLIS, TimeUnit.MILLISECONDS);
+      var unused =
+          thread.scheduleWithFixedDelay(this::round, 0, PAUSE_MILLIS, TimeUnit.MILLISECONDS);
     }
   }
 
