@@ -338,7 +338,7 @@ public abstract class TaskStoreContract {
   // --- pausing ---------------------------------------------------------------------------------
 
   @Test
-  void aPauseIsKnownToAllProducersUntilItsEndIsAnnounced() {
+  void theLatestChangeOfAQueueIsKnownToAllProducers() {
     QueuePause first = pauses.pause("q", "why", "somebody", NOW.plusSeconds(60), NOW);
     assertThat(pauses.all()).containsExactly(first);
     pauses.announced(first);
@@ -357,7 +357,12 @@ public abstract class TaskStoreContract {
     pauses.announced(again); // late
     assertThat(pauses.all()).containsExactly(resumed);
     pauses.announced(resumed);
-    assertThat(pauses.all()).isEmpty();
+    assertThat(pauses.all())
+        .singleElement()
+        .returns(false, QueuePause::paused)
+        .returns(true, QueuePause::isAnnounced);
+    pauses.removeCeleryWorkers("q", Set.of("celery@a"));
+    assertThat(pauses.celeryWorkers("q")).containsExactly("celery@b");
 
     assertThat(pauses.pause("q", null, null, null, NOW.plusSeconds(3)).version())
         .isGreaterThan(resumed.version());
