@@ -71,8 +71,15 @@ final class H2Compaction {
     }
     store.sync();
     store.setRetentionTime(RETENTION_MILLIS);
-    if (store.compact(FULL_PERCENT, BYTES_AT_ONCE)) {
-      store.commit();
+    // Old chunks must not be overwritten before the copies of their pages are on the disk.
+    MVStore.TxCounter before = store.registerVersionUsage();
+    try {
+      if (store.compact(FULL_PERCENT, BYTES_AT_ONCE)) {
+        store.commit();
+        store.sync();
+      }
+    } finally {
+      store.deregisterVersionUsage(before);
     }
     file.compactMoveChunks(FULL_PERCENT, BYTES_AT_ONCE, store);
   }
