@@ -27,8 +27,8 @@ import org.springframework.boot.context.properties.bind.ConstructorBinding;
  *     counts as unknown. Default: 10s
  * @param maxPending how many unfinished tasks one Warren may have, which bounds the client's
  *     memory. Default: 100000
- * @param maxMessageBytes largest body of a task or a reply, in bytes. Keep it below the broker's
- *     max_message_size (16 MiB from RabbitMQ 4.0 on). Default: 1048576 (1 MiB)
+ * @param maxMessageBytes largest body of a task or a reply, in bytes. Keep it at or below the
+ *     broker's max_message_size (16 MiB from RabbitMQ 4.0 on). Default: 1048576 (1 MiB)
  * @param coalesceReplies whether Warren's workers may send several replies to this client in one
  *     message, if the replies are ready together. Default: true
  * @param callTimeout how long the blocking calls of a pool, such as apply and map, wait for their

@@ -32,6 +32,7 @@ final class SilentNode {
   private volatile @Nullable InetSocketAddress suspect;
 
   private Deadline patience = Deadline.NEVER; // guarded by this
+  private Deadline forgotten = Deadline.NEVER; // guarded by this
   private boolean hasLeft; // guarded by this
 
   SilentNode(BrokerLink publishing, BrokerLink consuming, Duration confirmTimeout) {
@@ -54,7 +55,9 @@ final class SilentNode {
     if (node == null || publishing.blockedReason() != null) {
       return;
     }
-    if (!node.equals(suspect)) {
+    boolean isInARow = node.equals(suspect) && !forgotten.hasPassed();
+    forgotten = Deadline.in(confirmTimeout.multipliedBy(3));
+    if (!isInARow) {
       suspect = node;
       hasLeft = false;
       patience = Deadline.in(confirmTimeout);
@@ -70,7 +73,7 @@ final class SilentNode {
   private synchronized void answered() {
     InetSocketAddress left = suspect;
     suspect = null;
-    if (left != null && hasLeft && !left.equals(publishing.node())) {
+    if (left != null && hasLeft && !forgotten.hasPassed() && !left.equals(publishing.node())) {
       consuming.leave(left);
     }
   }

@@ -154,7 +154,7 @@ final class DeadLetterScan implements AutoCloseable {
   }
 
   void ack(GetResponse response) throws IOException {
-    channel.basicAck(response.getEnvelope().getDeliveryTag(), false);
+    rotation.acknowledge(response.getEnvelope().getDeliveryTag());
     open.remove(response.getEnvelope().getDeliveryTag());
     settled++;
   }
@@ -185,8 +185,9 @@ final class DeadLetterScan implements AutoCloseable {
         channel.basicNack(0, true, true);
       }
       awaitReturn();
+    } else if (quorum) {
+      rotation.finish();
     }
-
     channel.close();
   }
 

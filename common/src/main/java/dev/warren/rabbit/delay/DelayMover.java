@@ -196,6 +196,7 @@ public final class DelayMover implements AutoCloseable {
       upkeep.shutdownNow();
       timer.awaitTermination(STOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
       messages.awaitMoved(deadline);
+      upkeep.awaitTermination(deadline.leftNanos(), TimeUnit.NANOSECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

@@ -5,6 +5,7 @@ import com.rabbitmq.client.Channel;
 import dev.warren.rabbit.connection.AmqpMessages;
 import dev.warren.rabbit.connection.Deadline;
 import dev.warren.wire.WireFormat;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
@@ -15,6 +16,7 @@ final class DelayedMessage {
   final int level;
   final long tag;
   final @Nullable String id;
+  private final long arrived = System.nanoTime();
   private final AtomicLong heldBytes;
   private volatile @Nullable BasicProperties properties;
   private volatile byte @Nullable [] body;
@@ -39,6 +41,10 @@ final class DelayedMessage {
     this.body = body;
     this.heldBytes = heldBytes;
     heldBytes.addAndGet(body.length);
+  }
+
+  long heldMillis() {
+    return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - arrived);
   }
 
   /** Drops the body and the properties, and keeps the tag. */

@@ -5,6 +5,7 @@ import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Envelope;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.connection.AmqpMessages;
+import dev.warren.rabbit.connection.OncePerMinute;
 import dev.warren.rabbit.connection.Topology;
 import dev.warren.rabbit.publish.DelayHeaders;
 import dev.warren.rabbit.publish.DelayLevels;
@@ -51,6 +52,8 @@ final class DelayedMessageRouter {
   /** Queues whose absence was logged. */
   private final Set<String> loggedMissing = ConcurrentHashMap.newKeySet();
 
+  private final OncePerMinute loggedFailures = new OncePerMinute();
+
   private volatile boolean stopping;
 
   /** For the other parameters see {@link DelayMover}. */
@@ -86,7 +89,8 @@ final class DelayedMessageRouter {
       Channel from, int level, Envelope envelope, BasicProperties properties, byte[] body) {
     DelayedMessage one = held.hold(from, level, envelope.getDeliveryTag(), properties, body);
     long wait = DelayLevels.waitFor(properties, level, clock.millis());
-    boolean isRenewed = envelope.isRedeliver() && wait > LAST_MILLIS; // D6
+    boolean isRenewed =
+        envelope.isRedeliver() && wait > LAST_MILLIS && !held.holdsTooManyBytes(); // D6, within D4
     if (wait > 0 && !isRenewed && !isRevoked(one)) {
       if (held.holdsTooManyBytes() && wait > LAST_MILLIS) {
         one.drop();
@@ -199,14 +203,17 @@ final class DelayedMessageRouter {
         logMissing(target);
         publishNow(one, DelayQueues.DEAD, properties, body);
       } else {
-        log.debug(
-            "Failed to send a delayed message to {}; trying again: {}, {}",
-            target,
-            outcome,
-            failure);
+        if (loggedFailures.tryAcquire(target)) {
+          log.warn(
+              "Failed to send a delayed message to {}; trying again: {}",
+              target,
+              failure == null ? outcome : failure.getMessage());
+        }
         one.movesNoMore();
-        later(one, AFTER_FAILURE.toMillis(), false); // D6: a requeue would count
+        // A requeue counts as a delivery (D6), so it happens only as often as D2 needs it.
+        later(one, AFTER_FAILURE.toMillis(), one.heldMillis() > longestHoldMillis);
       }
+
     } catch (RuntimeException e) {
       log.error("Failed to settle a delayed message; the broker redelivers it", e);
       one.movesNoMore();

@@ -64,11 +64,12 @@ final class StrandedDelays {
       return;
     }
     Channel channel = Channels.open(connection, fresh -> {});
+    Rotation rotation = new Rotation(broker.publisher(), channel, DelayQueues.DEAD);
     int sent = 0;
     try {
-      sent = sendOn(channel, Math.min(waiting, MOST));
+      sent = sendOn(channel, rotation, Math.min(waiting, MOST));
     } finally {
-      Channels.abortQuietly(channel);
+      end(channel, rotation);
     }
     if (sent > 0) {
       log.info(
@@ -87,6 +88,7 @@ final class StrandedDelays {
       return;
     }
     Channel channel = Channels.open(connection, fresh -> {});
+    Rotation rotation = new Rotation(broker.publisher(), channel, DelayQueues.DEAD);
     try {
       for (int i = 0; i < waiting && !stopping.getAsBoolean(); i++) {
         GetResponse next = channel.basicGet(DelayQueues.EARLIER_DEAD, false);
@@ -95,15 +97,24 @@ final class StrandedDelays {
         if (next == null || !publish(next, DelayQueues.DEAD, named)) {
           return;
         }
-        channel.basicAck(next.getEnvelope().getDeliveryTag(), false);
+        rotation.acknowledge(next.getEnvelope().getDeliveryTag());
       }
+    } finally {
+      end(channel, rotation);
+    }
+  }
+
+  /** Also after an interrupt: an original whose copy is published must not return. */
+  private static void end(Channel channel, Rotation rotation) throws IOException {
+    try {
+      rotation.finish();
     } finally {
       Channels.abortQuietly(channel);
     }
   }
 
-  private int sendOn(Channel channel, int most) throws IOException, InterruptedException {
-    Rotation rotation = new Rotation(broker.publisher(), channel, DelayQueues.DEAD);
+  private int sendOn(Channel channel, Rotation rotation, int most)
+      throws IOException, InterruptedException {
     Set<String> missing = new HashSet<>();
     int sent = 0;
     for (int i = 0; i < most && !stopping.getAsBoolean(); i++) {
@@ -115,21 +126,19 @@ final class StrandedDelays {
       if (queue != null
           && !missing.contains(queue)
           && publish(next, Topology.due(queue), Map.of())) {
-        channel.basicAck(next.getEnvelope().getDeliveryTag(), false);
+        rotation.acknowledge(next.getEnvelope().getDeliveryTag());
         sent++;
       } else {
         if (queue != null) {
           missing.add(queue); // skips its other messages in this check
         }
-        keep(next, queue, rotation, channel);
+        keep(next, queue, rotation);
       }
     }
-    rotation.finish();
     return sent;
   }
 
-  private static void keep(
-      GetResponse message, @Nullable String queue, Rotation rotation, Channel channel)
+  private static void keep(GetResponse message, @Nullable String queue, Rotation rotation)
       throws IOException {
     long now = System.currentTimeMillis();
     Long since = DelayHeaders.number(message.getProps(), SINCE);
@@ -138,7 +147,7 @@ final class StrandedDelays {
           "Dropped a delayed task, because its queue '{}' has been missing for {} days",
           OneLine.of(String.valueOf(queue)),
           DelayQueues.DEAD_TTL.toDays());
-      channel.basicAck(message.getEnvelope().getDeliveryTag(), false);
+      rotation.acknowledge(message.getEnvelope().getDeliveryTag());
     } else {
       rotation.keep(
           message,

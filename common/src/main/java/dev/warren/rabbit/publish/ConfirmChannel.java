@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.util.concurrent.ConcurrentNavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,6 +30,10 @@ final class ConfirmChannel implements ConfirmListener {
   private final Channel channel;
   private final MessageSizeLimit sizeLimit;
   private final boolean hasDefaultPriority;
+
+  /** The message whose size the writer checks, which may block while the socket is stuck. */
+  private volatile @Nullable Outgoing onTrial;
+
   private final Runnable whenLost;
   private final Consumer<Outgoing> whenNacked;
 
@@ -66,7 +71,14 @@ final class ConfirmChannel implements ConfirmListener {
 
   /** Writes a message that the caller has claimed. Runs on the writer's thread only. */
   void write(Outgoing message) {
+    onTrial = message;
     EncodingException tooLarge = sizeLimit.refusal(message.body().length);
+    synchronized (this) {
+      onTrial = null;
+    }
+    if (message.outcome().isDone()) {
+      return;
+    }
     if (tooLarge != null) {
       message.outcome().completeExceptionally(tooLarge);
       return;
@@ -104,6 +116,12 @@ final class ConfirmChannel implements ConfirmListener {
 
   /** Completes messages that got no answer in time with UNKNOWN. */
   void expire(long now) {
+    synchronized (this) {
+      Outgoing unwritten = onTrial;
+      if (unwritten != null && unwritten.isLate(now)) {
+        unwritten.refuse("the broker takes no messages, its connection is stuck", false);
+      }
+    }
     unconfirmed.forEach(
         (sequence, message) -> {
           if (message.isLate(now) && unconfirmed.remove(sequence, message)) {

@@ -3,6 +3,7 @@ package dev.warren.rabbit.publish;
 import com.rabbitmq.client.AMQP.BasicProperties;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.GetResponse;
+import dev.warren.rabbit.connection.Deadline;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -68,6 +69,12 @@ public final class Rotation {
     }
   }
 
+  /** Removes a message from the queue. */
+  public void acknowledge(long tag) throws IOException {
+    channel.basicAck(tag, false);
+    acknowledged++;
+  }
+
   /** Unlike {@link Republishing}, a copy keeps {@code x-death}, which says why it is here. */
   private static boolean isActedUpon(String header) {
     return header.equals("CC")
@@ -83,8 +90,14 @@ public final class Rotation {
    */
   public boolean finish() throws IOException {
     flush();
-    if (acknowledged >= FEW) {
-      LockSupport.parkNanos(REPLICATED.toNanos());
+    Deadline replicated = Deadline.in(acknowledged >= FEW ? REPLICATED : Duration.ZERO);
+    boolean isInterrupted = false;
+    while (!replicated.hasPassed()) {
+      isInterrupted |= Thread.interrupted();
+      LockSupport.parkNanos(replicated.leftNanos());
+    }
+    if (isInterrupted) {
+      Thread.currentThread().interrupt();
     }
     return !hasFailed;
   }
@@ -94,8 +107,7 @@ public final class Rotation {
     for (var copy : copies.entrySet()) {
       if (copy.getValue().exceptionally(failure -> PublishOutcome.UNKNOWN).join()
           == PublishOutcome.ACCEPTED) {
-        channel.basicAck(copy.getKey(), false);
-        acknowledged++;
+        acknowledge(copy.getKey());
       } else {
         hasFailed = true;
       }
