@@ -161,14 +161,16 @@ final class Cluster implements Site, AutoCloseable {
         .lines()
         .map(line -> line.split("\t"))
         .filter(column -> column.length == 2 && !column[1].equals("0"))
-        .filter(column -> !isStream(column[0]))
+        .filter(column -> !keepsMessages(column[0]))
         .map(column -> column[0] + ": " + column[1])
         .toList();
   }
 
-  /** Whether a queue is one of Warren's streams, which keep what they have. */
-  static boolean isStream(String queue) {
-    return queue.startsWith(Topology.REVOCATIONS) || queue.startsWith(WorkerTopology.PAUSES);
+  /** Whether a queue is one of Warren's streams or a worker's probe, which keep what they have. */
+  static boolean keepsMessages(String queue) {
+    return queue.startsWith(Topology.REVOCATIONS)
+        || queue.startsWith(WorkerTopology.PAUSES)
+        || queue.startsWith("warren.delay.probe.");
   }
 
   /** Does something with the broker as any client may. */

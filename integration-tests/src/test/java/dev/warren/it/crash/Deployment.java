@@ -162,7 +162,7 @@ final class Deployment implements Site, AutoCloseable {
     return list("name", "messages").stream()
         .filter(columns -> !columns[1].equals("0"))
         .filter(columns -> !columns[0].startsWith("warren.reply."))
-        .filter(columns -> !Cluster.isStream(columns[0]))
+        .filter(columns -> !Cluster.keepsMessages(columns[0]))
         .map(columns -> columns[0] + ": " + columns[1])
         .toList();
   }
