@@ -98,4 +98,13 @@ public @interface Task {
 
   /** Exceptions that are not retried, although {@link #retryOn} includes them. */
   Class<? extends Throwable>[] dontRetryOn() default {};
+
+  /**
+   * Whether the method's writes to the application's database take effect once, however often the
+   * task is delivered. The method runs in a transaction that also stores its result. Another copy
+   * of the task waits for that transaction, and returns the stored result. Any exception rolls the
+   * transaction back. Effects outside that database may still happen more than once. Needs the
+   * dependency {@code warren-jdbc-spring-boot-starter}.
+   */
+  boolean once() default false;
 }

@@ -31,6 +31,11 @@ public interface TaskContext {
    */
   String id();
 
+  /** The name of the task; in a map, of the task that runs for each item. */
+  default String name() {
+    return ""; // for doubles in tests
+  }
+
   /**
    * The number of this attempt: 1 for the first, more after retries and lost workers. A lost worker
    * counts even if it held the task without having begun it.

@@ -1,7 +1,10 @@
 package dev.warren.worker.autoconfigure;
 
 import dev.warren.WarrenException.ConfigurationException;
+import dev.warren.wire.WireFormat;
 import dev.warren.worker.Task;
+import dev.warren.worker.TaskInterceptor;
+import dev.warren.worker.execute.OnceTransactions;
 import dev.warren.worker.execute.RetryPolicy;
 import dev.warren.worker.execute.TaskRateLimit;
 import dev.warren.worker.execute.TaskRegistry;
@@ -42,6 +45,7 @@ final class TaskBeans {
               + " @Task(\"name\"), or set warren.worker.enabled=false",
           null);
     }
+    registry.intercept(beans.getBeanProvider(TaskInterceptor.class).orderedStream().toList());
   }
 
   private void register(String beanName, Method method, Task task) {
@@ -56,6 +60,20 @@ final class TaskBeans {
             duration(task, "timeLimit", task.timeLimit()),
             retries(task),
             quota(task)));
+    if (task.once()) {
+      runOnce(task.value(), AopUtils.getTargetClass(bean), method);
+    }
+  }
+
+  private void runOnce(String name, Class<?> type, Method method) {
+    OnceTransactions transactions = beans.getBeanProvider(OnceTransactions.class).getIfAvailable();
+    if (transactions == null) {
+      throw new ConfigurationException(
+          "@Task(\"%s\", once = true) needs a database: add the dependency".formatted(name)
+              + " dev.warren:warren-jdbc-spring-boot-starter, and configure a data source",
+          null);
+    }
+    registry.runOnce(name, transactions.of(name, type, method), beans.getBean(WireFormat.class));
   }
 
   private static @Nullable TaskRateLimit quota(Task task) {

@@ -82,6 +82,7 @@ final class MapTask implements TaskHandler {
       if (itemsContext.takeInterrupt()) { // ignores an interrupt that an item left behind
         throw new ChunkFailedException(new InterruptedException(), results);
       }
+      itemsContext.beginItem(results.size());
       try {
         results.add(handler.call(arguments(item), Map.of(), itemsContext));
       } catch (UnknownTaskException e) {

@@ -4,6 +4,7 @@ import dev.warren.Chain;
 import dev.warren.Group;
 import dev.warren.Progress;
 import dev.warren.client.submit.Messages;
+import dev.warren.wire.ChunkMessage;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.celery.Signature;
 import dev.warren.worker.TaskContext;
@@ -27,6 +28,7 @@ final class RunningTask implements TaskContext {
   private final Consumer<Progress> reports;
   private final BooleanSupplier askedToEnd;
   private final boolean isPart;
+  private volatile int item; // written by the task's thread, before each item of a chunk
   private volatile @Nullable Thread thread = Thread.currentThread(); // null once the task has ended
 
   /**
@@ -76,6 +78,25 @@ final class RunningTask implements TaskContext {
   static RunningTask uncalled(String task) {
     TaskMessage message = TaskMessage.of(task, task, List.of(), Map.of());
     return new RunningTask(message, null, progress -> {}, () -> false, true);
+  }
+
+  /** False for an initializer. */
+  boolean hasCaller() {
+    return !isPart || ChunkMessage.is(task.task());
+  }
+
+  /** The place of the running item in its chunk; 0 for a single task. */
+  int item() {
+    return item;
+  }
+
+  void beginItem(int place) {
+    item = place;
+  }
+
+  @Override
+  public String name() {
+    return MapTask.called(task);
   }
 
   /** Ends this context, because the thread continues with another task. */

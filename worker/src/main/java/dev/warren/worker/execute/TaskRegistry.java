@@ -2,7 +2,9 @@ package dev.warren.worker.execute;
 
 import dev.warren.WarrenException.ConfigurationException;
 import dev.warren.wire.TaskMessage;
+import dev.warren.wire.WireFormat;
 import dev.warren.worker.TaskContext;
+import dev.warren.worker.TaskInterceptor;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -73,6 +75,21 @@ public final class TaskRegistry {
     }
     handlers.put(name, task);
     rules.put(name, itsRules);
+  }
+
+  /** Lets a registered method run in the transactions of {@code once}. */
+  public void runOnce(String name, OnceTransactions.OfTask transactions, WireFormat wire) {
+    handlers.computeIfPresent(name, (task, method) -> new OnceTask(method, transactions, wire));
+  }
+
+  /** Puts interceptors around all methods that are registered, with the first one outermost. */
+  public void intercept(List<TaskInterceptor> interceptors) {
+    for (int i = interceptors.size() - 1; i >= 0; i--) {
+      TaskInterceptor interceptor = interceptors.get(i);
+      for (String name : methods.keySet()) {
+        handlers.computeIfPresent(name, (task, inner) -> new InterceptedTask(interceptor, inner));
+      }
+    }
   }
 
   /**

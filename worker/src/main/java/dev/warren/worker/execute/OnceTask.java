@@ -1,0 +1,42 @@
+package dev.warren.worker.execute;
+
+import dev.warren.wire.WireFormat;
+import dev.warren.worker.TaskContext;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * A task with {@code once}. Its result becomes JSON inside the transaction, so that a result which
+ * cannot be sent commits nothing, and all copies of the task return the same.
+ */
+record OnceTask(TaskHandler method, OnceTransactions.OfTask transactions, WireFormat wire)
+    implements TaskHandler {
+
+  @Override
+  public @Nullable Object call(
+      List<JsonNode> args, Map<String, JsonNode> kwargs, TaskContext context) throws Exception {
+    RunningTask running = (RunningTask) context;
+    // An initializer has no id of its own, and runs in each process.
+    String id = running.hasCaller() ? running.id() : UUID.randomUUID().toString();
+    byte[] result = transactions.run(id, running.item(), () -> written(args, kwargs, context));
+    JsonNode value = wire.mapper().readTree(result).get(0);
+    return value.isNull() ? null : value;
+  }
+
+  private byte[] written(List<JsonNode> args, Map<String, JsonNode> kwargs, TaskContext context)
+      throws Exception {
+    try {
+      Object value = InterceptedTask.call(method, args, kwargs, context);
+      return wire.writeItem(Collections.singletonList(value)).body();
+    } catch (ReplacedException e) {
+      throw new IllegalStateException(
+          "a task with once = true cannot be replaced, and has committed nothing; enqueue the task"
+              + " that follows it instead",
+          e);
+    }
+  }
+}

@@ -1,0 +1,27 @@
+package dev.warren.worker.execute;
+
+import java.lang.reflect.Method;
+import java.util.concurrent.Callable;
+
+/** The transactions of tasks with {@code once}. The module warren-jdbc provides them. */
+public interface OnceTransactions {
+  /**
+   * The transactions of one task.
+   *
+   * @param type the class of the task's bean
+   * @throws dev.warren.WarrenException.ConfigurationException if the method cannot run in them
+   */
+  OfTask of(String name, Class<?> type, Method method);
+
+  /** Runs one task. Thread-safe. */
+  interface OfTask {
+    /**
+     * Runs the method in a transaction that also stores its result, unless one has committed for
+     * this id and item. May run the method again after a rollback.
+     *
+     * @param item the place of an item in its chunk; 0 for a single task
+     * @return the result that was committed
+     */
+    byte[] run(String id, int item, Callable<byte[]> method) throws Exception;
+  }
+}
