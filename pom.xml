@@ -46,6 +46,7 @@
     <module>worker</module>
     <module>starters/client</module>
     <module>starters/worker</module>
+    <module>engine</module>
     <module>producer</module>
     <module>cli</module>
     <module>examples/demo-worker</module>
@@ -99,6 +100,11 @@
       <dependency>
         <groupId>dev.warren</groupId>
         <artifactId>warren-worker-spring-boot-starter</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.warren</groupId>
+        <artifactId>warren-engine</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

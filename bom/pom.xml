@@ -39,6 +39,11 @@
       </dependency>
       <dependency>
         <groupId>dev.warren</groupId>
+        <artifactId>warren-engine</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.warren</groupId>
         <artifactId>warren-producer</artifactId>
         <version>${project.version}</version>
       </dependency>

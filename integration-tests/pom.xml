@@ -48,10 +48,10 @@
       <version>${project.version}</version>
       <scope>test</scope>
     </dependency>
-    <!-- The contract of its store. -->
+    <!-- The contract of the store. -->
     <dependency>
       <groupId>dev.warren</groupId>
-      <artifactId>warren-producer</artifactId>
+      <artifactId>warren-engine</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
       <scope>test</scope>

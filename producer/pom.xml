@@ -17,7 +17,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.warren</groupId>
-      <artifactId>warren-common</artifactId>
+      <artifactId>warren-engine</artifactId>
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>
@@ -95,26 +95,21 @@
       <scope>runtime</scope>
     </dependency>
     <dependency>
-      <groupId>org.springframework.boot</groupId>
-      <artifactId>spring-boot-starter-jdbc</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.springframework.boot</groupId>
-      <artifactId>spring-boot-starter-flyway</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.flywaydb</groupId>
-      <artifactId>flyway-database-postgresql</artifactId>
-      <scope>runtime</scope>
-    </dependency>
-    <dependency>
       <groupId>com.h2database</groupId>
       <artifactId>h2</artifactId>
+      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>org.postgresql</groupId>
       <artifactId>postgresql</artifactId>
       <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.warren</groupId>
+      <artifactId>warren-engine</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>
@@ -169,30 +164,6 @@
               <artifact>org.openapitools:openapi-generator-cli:${openapi-generator.version}</artifact>
               <outputDirectory>${project.build.directory}/tools</outputDirectory>
               <stripVersion>true</stripVersion>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-jar-plugin</artifactId>
-        <executions>
-          <execution>
-            <!-- The store's contract, which the integration tests hold PostgreSQL to. -->
-            <id>store-contract</id>
-            <goals>
-              <goal>test-jar</goal>
-            </goals>
-            <configuration>
-              <includes>
-                <include>dev/warren/producer/store/**</include>
-                <include>dev/warren/producer/audit/**</include>
-                <include>dev/warren/producer/bulk/**</include>
-                <include>dev/warren/producer/observe/**</include>
-                <include>dev/warren/producer/schedule/**</include>
-                <include>dev/warren/producer/task/RequestFixture*</include>
-                <include>dev/warren/producer/TickingClock*</include>
-              </includes>
             </configuration>
           </execution>
         </executions>

@@ -10,12 +10,14 @@ ENV MAVEN_OPTS="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC"
 COPY pom.xml ./
 COPY common/pom.xml common/
 COPY worker/pom.xml worker/
+COPY engine/pom.xml engine/
 COPY producer/pom.xml producer/
 COPY examples/demo-worker/pom.xml examples/demo-worker/
-RUN sed -i -E '/<module>/ { />(common|worker|producer|examples\/demo-worker)</ !d }' pom.xml \
+RUN sed -i -E '/<module>/ { />(common|worker|engine|producer|examples\/demo-worker)</ !d }' pom.xml \
  && mvn -q -B package -DskipTests -Dspotless.check.skip=true && rm -r */target examples/*/target
 COPY common/src common/src
 COPY worker/src worker/src
+COPY engine/src engine/src
 COPY producer/src producer/src
 COPY examples/demo-worker/src examples/demo-worker/src
 RUN mvn -q -B package -DskipTests -Dspotless.check.skip=true

@@ -134,6 +134,7 @@ class ArchitectureTest {
               "dev.warren.worker.telemetry",
               "dev.warren.autoconfigure",
               "dev.warren.worker.autoconfigure",
+              "dev.warren.engine..",
               "dev.warren.producer..",
               "dev.warren.benchmark..")
           .should()
@@ -158,17 +159,31 @@ class ArchitectureTest {
   static final ArchRule producerAndWorkerKnowNothingOfEachOther =
       noClasses()
           .that()
-          .resideInAPackage("dev.warren.producer..")
+          .resideInAnyPackage("dev.warren.engine..", "dev.warren.producer..")
           .should()
           .dependOnClassesThat()
           .resideInAPackage("dev.warren.worker..");
+
+  @ArchTest
+  static final ArchRule theEngineKnowsNoHttp =
+      noClasses()
+          .that()
+          .resideInAPackage("dev.warren.engine..")
+          .should()
+          .dependOnClassesThat()
+          .resideInAnyPackage(
+              "dev.warren.producer..",
+              "jakarta.servlet..",
+              "org.springframework.http..",
+              "org.springframework.web..",
+              "org.springframework.security..");
 
   /** It speaks to the broker and to all workers itself: its tasks are in its store, no handles. */
   @ArchTest
   static final ArchRule theProducerIsNoClient =
       noClasses()
           .that()
-          .resideInAPackage("dev.warren.producer..")
+          .resideInAnyPackage("dev.warren.engine..", "dev.warren.producer..")
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage("dev.warren.client..", "dev.warren.process", "dev.warren.queue");
@@ -180,17 +195,19 @@ class ArchitectureTest {
           .resideInAPackage("dev.warren.worker..")
           .should()
           .dependOnClassesThat()
-          .resideInAPackage("dev.warren.producer..");
+          .resideInAnyPackage("dev.warren.engine..", "dev.warren.producer..");
 
   @ArchTest
   static final ArchRule commonKnowsNoneOfItsUsers =
       noClasses()
           .that(
               DescribedPredicate.not(
-                  resideInAnyPackage("dev.warren.producer..", "dev.warren.worker..")))
+                  resideInAnyPackage(
+                      "dev.warren.engine..", "dev.warren.producer..", "dev.warren.worker..")))
           .should()
           .dependOnClassesThat()
-          .resideInAnyPackage("dev.warren.producer..", "dev.warren.worker..");
+          .resideInAnyPackage(
+              "dev.warren.engine..", "dev.warren.producer..", "dev.warren.worker..");
 
   @ArchTest
   static final ArchRule everyPackageSaysWhatMayBeNull =

@@ -3,17 +3,18 @@ package dev.warren.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.WarrenSettings;
+import dev.warren.engine.GroupProperties;
+import dev.warren.engine.ObserveProperties;
+import dev.warren.engine.ProducerProperties;
 import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.ProjectFiles;
-import dev.warren.producer.GroupProperties;
-import dev.warren.producer.ObserveProperties;
-import dev.warren.producer.ProducerProperties;
 import dev.warren.producer.security.SecuritySettings;
 import dev.warren.worker.WorkerProperties;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -160,10 +161,18 @@ class ConfigurationPageTest {
   }
 
   private static List<Property> properties(Module module) throws IOException {
+    List<Property> all = properties(module.name().toLowerCase(Locale.ROOT));
+    if (module == Module.PRODUCER) {
+      all.addAll(properties("engine"));
+      all.sort(Comparator.comparing(Property::name));
+    }
+    return all;
+  }
+
+  private static List<Property> properties(String folder) throws IOException {
     Path file =
-        ProjectFiles.module(
-            module.name().toLowerCase(Locale.ROOT)
-                + "/target/classes/META-INF/spring-configuration-metadata.json");
+        ProjectFiles.module(folder + "/target/classes/META-INF/spring-configuration-metadata.json");
+
     List<Property> all = new ArrayList<>();
     for (JsonNode node : JsonMapper.shared().readTree(Files.readString(file)).path("properties")) {
       JsonNode value = node.path("defaultValue");

@@ -3,15 +3,14 @@ package dev.warren.producer;
 import dev.warren.producer.security.NewApiKeyCommand;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
-import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.security.autoconfigure.UserDetailsServiceAutoConfiguration;
 
 /** Starts the producer. */
 @SpringBootApplication(
     proxyBeanMethods = false,
+    scanBasePackages = {"dev.warren.engine", "dev.warren.producer"},
     // Without this, Spring Boot creates a user and prints a password.
     exclude = UserDetailsServiceAutoConfiguration.class)
-@EnableConfigurationProperties(ProducerProperties.class)
 public class ProducerApplication {
 
   /** Starts the producer; with {@code --new-api-key}, creates a key instead. */

@@ -23,7 +23,7 @@ final class Build {
   private static final String MAVEN = System.getProperty("warren.maven", "mvn");
 
   private static final List<String> MODULES =
-      List.of("common", "worker", "producer", "examples/demo-worker");
+      List.of("common", "worker", "engine", "producer", "examples/demo-worker");
   private static final Pattern VERSION = Pattern.compile("Apache Maven (\\d+)\\.(\\d+)\\.(\\d+)");
 
   private final Checkout checkout;

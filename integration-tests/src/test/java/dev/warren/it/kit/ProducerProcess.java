@@ -79,7 +79,7 @@ public final class ProducerProcess extends AppProcess implements TestProducer {
 
     /**
      * Lets it kill itself when it comes to a point for the so-manieth time; the points are those of
-     * {@code dev.warren.producer.FailPoint}.
+     * {@code dev.warren.engine.FailPoint}.
      */
     public Spec failAt(String point, int hit) {
       failAt = point + ":" + hit;

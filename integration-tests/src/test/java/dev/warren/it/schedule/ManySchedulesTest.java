@@ -3,11 +3,11 @@ package dev.warren.it.schedule;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.warren.engine.schedule.ScheduleProgram;
+import dev.warren.engine.store.jdbc.StoreFixture;
 import dev.warren.it.kit.ClientProcess;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.TestPostgres;
-import dev.warren.producer.schedule.ScheduleProgram;
-import dev.warren.producer.store.jdbc.StoreFixture;
 import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;

@@ -3,12 +3,12 @@ package dev.warren.it.schedule;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.warren.engine.schedule.ScheduleProgram;
+import dev.warren.engine.store.jdbc.StoreFixture;
 import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.ClientProcess;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.TestPostgres;
-import dev.warren.producer.schedule.ScheduleProgram;
-import dev.warren.producer.store.jdbc.StoreFixture;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;

@@ -3,12 +3,12 @@ package dev.warren.it.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.warren.engine.store.StoreUnavailableException;
+import dev.warren.engine.store.TaskStore;
+import dev.warren.engine.store.jdbc.StoreFixture;
 import dev.warren.it.kit.ClientProcess;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.ProjectFiles;
-import dev.warren.producer.store.StoreUnavailableException;
-import dev.warren.producer.store.TaskStore;
-import dev.warren.producer.store.jdbc.StoreFixture;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

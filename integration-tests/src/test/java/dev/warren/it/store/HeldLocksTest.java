@@ -4,6 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.warren.engine.store.NewRow;
+import dev.warren.engine.store.StoreIds;
+import dev.warren.engine.store.StoreUnavailableException;
+import dev.warren.engine.store.StoredTask;
+import dev.warren.engine.store.TaskOptions;
+import dev.warren.engine.store.TaskState;
+import dev.warren.engine.store.TaskStore;
+import dev.warren.engine.store.jdbc.StoreFixture;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.EmbeddedProducer;
 import dev.warren.it.kit.EmbeddedWorker;
@@ -13,14 +21,6 @@ import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.TestPgBouncer;
 import dev.warren.it.kit.TestPostgres;
 import dev.warren.it.kit.WorkerProcess;
-import dev.warren.producer.store.NewRow;
-import dev.warren.producer.store.StoreUnavailableException;
-import dev.warren.producer.store.StoredTask;
-import dev.warren.producer.store.TaskId;
-import dev.warren.producer.store.TaskOptions;
-import dev.warren.producer.store.TaskState;
-import dev.warren.producer.store.TaskStore;
-import dev.warren.producer.store.jdbc.StoreFixture;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
@@ -96,7 +96,7 @@ class HeldLocksTest {
     try (HikariDataSource pool = StoreFixture.pool(url, TestPostgres.USER, TestPostgres.PASSWORD)) {
       TaskStore store = StoreFixture.on(StoreFixture.migrated(pool));
       Instant now = Instant.now();
-      UUID id = TaskId.next(now.toEpochMilli());
+      UUID id = StoreIds.next(now.toEpochMilli());
       StoredTask task = StoredTask.submitted(id, "t", "q", TaskOptions.NONE, now, null);
       store.add(List.of(new NewRow(task, "[]", "{}", now, true, null)));
       TaskStore stalling = StoreFixture.on(stoppingAtCommit(pool, frozen, thawed));

@@ -1,6 +1,6 @@
 package dev.warren.it.store;
 
-import dev.warren.producer.bulk.BulkContract;
+import dev.warren.engine.bulk.BulkContract;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AutoClose;
 

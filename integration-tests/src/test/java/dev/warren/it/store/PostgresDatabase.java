@@ -1,9 +1,9 @@
 package dev.warren.it.store;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.warren.engine.store.jdbc.StoreFixture;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.TestPostgres;
-import dev.warren.producer.store.jdbc.StoreFixture;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 

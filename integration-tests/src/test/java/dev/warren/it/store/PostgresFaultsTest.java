@@ -4,15 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.warren.engine.store.NewRow;
+import dev.warren.engine.store.StoreIds;
+import dev.warren.engine.store.StoreUnavailableException;
+import dev.warren.engine.store.StoredTask;
+import dev.warren.engine.store.TaskOptions;
+import dev.warren.engine.store.TaskStore;
+import dev.warren.engine.store.jdbc.StoreFixture;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.TestPostgres;
-import dev.warren.producer.store.NewRow;
-import dev.warren.producer.store.StoreUnavailableException;
-import dev.warren.producer.store.StoredTask;
-import dev.warren.producer.store.TaskId;
-import dev.warren.producer.store.TaskOptions;
-import dev.warren.producer.store.TaskStore;
-import dev.warren.producer.store.jdbc.StoreFixture;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
@@ -78,7 +78,7 @@ class PostgresFaultsTest {
     assertThatThrownBy(this::add)
         .isInstanceOfSatisfying(
             StoreUnavailableException.class, e -> assertThat(e.isCertain()).isTrue());
-    assertThatThrownBy(() -> store.find(TaskId.next(0)))
+    assertThatThrownBy(() -> store.find(StoreIds.next(0)))
         .isInstanceOf(StoreUnavailableException.class);
   }
 
@@ -99,7 +99,7 @@ class PostgresFaultsTest {
 
   private UUID add() {
     Instant now = Instant.now();
-    UUID id = TaskId.next(now.toEpochMilli());
+    UUID id = StoreIds.next(now.toEpochMilli());
     StoredTask task = StoredTask.submitted(id, "t", "q", TaskOptions.NONE, now, null);
     store.add(List.of(new NewRow(task, "[]", "{}", now, true, null)));
     return id;

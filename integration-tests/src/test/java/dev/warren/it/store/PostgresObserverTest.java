@@ -1,6 +1,6 @@
 package dev.warren.it.store;
 
-import dev.warren.producer.observe.ObserverContract;
+import dev.warren.engine.observe.ObserverContract;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AutoClose;
 

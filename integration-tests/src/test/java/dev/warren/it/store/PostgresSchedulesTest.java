@@ -1,6 +1,6 @@
 package dev.warren.it.store;
 
-import dev.warren.producer.schedule.SchedulesContract;
+import dev.warren.engine.schedule.SchedulesContract;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AutoClose;
 

@@ -2,9 +2,9 @@ package dev.warren.it.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.warren.producer.store.TaskState;
-import dev.warren.producer.store.jdbc.StoreFixture;
-import dev.warren.producer.store.jdbc.TaskStoreContract;
+import dev.warren.engine.store.TaskState;
+import dev.warren.engine.store.jdbc.StoreFixture;
+import dev.warren.engine.store.jdbc.TaskStoreContract;
 import java.util.UUID;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AutoClose;

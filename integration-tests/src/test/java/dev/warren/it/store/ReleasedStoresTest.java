@@ -3,6 +3,9 @@ package dev.warren.it.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.warren.engine.store.StoreIds;
+import dev.warren.engine.store.TaskState;
+import dev.warren.engine.store.jdbc.StoreFixture;
 import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.EmbeddedProducer;
@@ -12,9 +15,6 @@ import dev.warren.it.kit.ProducerProcess;
 import dev.warren.it.kit.Rest;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.WorkerProcess;
-import dev.warren.producer.store.TaskId;
-import dev.warren.producer.store.TaskState;
-import dev.warren.producer.store.jdbc.StoreFixture;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -228,7 +228,7 @@ class ReleasedStoresTest {
             ReleasedStore.FULL);
     Map<String, Object> group =
         jdbc.queryForMap("select * from task_group where id = ?", part.get("group_id"));
-    UUID id = TaskId.next(System.currentTimeMillis());
+    UUID id = StoreIds.next(System.currentTimeMillis());
     group.putAll(Map.of("id", id, "items", items, "chunk_size", 1));
     insert(jdbc, "task_group", List.of(group));
     String args = "[\"" + item + "\"]";
@@ -236,7 +236,7 @@ class ReleasedStoresTest {
     part.replace("content_bytes", args.length() + 2L);
     List<Map<String, Object>> parts = new ArrayList<>();
     for (int i = 0; i < items; i++) {
-      part.putAll(Map.of("id", TaskId.nextPart(System.currentTimeMillis() + i), "first_item", i));
+      part.putAll(Map.of("id", StoreIds.nextPart(System.currentTimeMillis() + i), "first_item", i));
       parts.add(new TreeMap<>(part));
     }
     insert(jdbc, "task", parts);

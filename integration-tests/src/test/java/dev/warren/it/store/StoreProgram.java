@@ -1,12 +1,12 @@
 package dev.warren.it.store;
 
 import com.zaxxer.hikari.HikariDataSource;
-import dev.warren.producer.store.NewRow;
-import dev.warren.producer.store.StoredTask;
-import dev.warren.producer.store.TaskId;
-import dev.warren.producer.store.TaskOptions;
-import dev.warren.producer.store.TaskStore;
-import dev.warren.producer.store.jdbc.StoreFixture;
+import dev.warren.engine.store.NewRow;
+import dev.warren.engine.store.StoreIds;
+import dev.warren.engine.store.StoredTask;
+import dev.warren.engine.store.TaskOptions;
+import dev.warren.engine.store.TaskStore;
+import dev.warren.engine.store.jdbc.StoreFixture;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
@@ -28,7 +28,7 @@ public final class StoreProgram {
       TaskStore store = StoreFixture.on(StoreFixture.migrated(source));
       while (true) {
         Instant now = Instant.now();
-        UUID id = TaskId.next(now.toEpochMilli());
+        UUID id = StoreIds.next(now.toEpochMilli());
         StoredTask task = StoredTask.submitted(id, "t", "q", TaskOptions.NONE, now, null);
         store.add(List.of(new NewRow(task, "[]", "{}", now, true, null)));
         System.out.println(COMMITTED + id);

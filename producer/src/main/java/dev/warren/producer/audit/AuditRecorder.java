@@ -1,7 +1,7 @@
 package dev.warren.producer.audit;
 
-import dev.warren.producer.store.AuditEntry;
-import dev.warren.producer.store.TaskId;
+import dev.warren.engine.store.AuditEntry;
+import dev.warren.engine.store.StoreIds;
 import dev.warren.wire.codec.OneLine;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
@@ -62,7 +62,7 @@ class AuditRecorder implements WebMvcConfigurer, HandlerInterceptor {
     Instant now = clock.instant();
     AuditEntry entry =
         new AuditEntry(
-            TaskId.next(now.toEpochMilli()),
+            StoreIds.next(now.toEpochMilli()),
             now,
             caller == null ? "" : OneLine.of(caller.getName()),
             action,

@@ -1,16 +1,18 @@
 package dev.warren.producer.bulk;
 
+import dev.warren.engine.bulk.BulkLoop;
+import dev.warren.engine.bulk.BulkSearch;
+import dev.warren.engine.store.BulkOperation;
+import dev.warren.engine.store.BulkOperation.Order;
+import dev.warren.engine.store.BulkOperation.Progress;
+import dev.warren.engine.store.BulkOperation.State;
+import dev.warren.engine.store.DatabaseTime;
+import dev.warren.engine.store.TaskQuery.Place;
+import dev.warren.engine.store.jdbc.BulkOperations;
 import dev.warren.producer.audit.AuditNote;
 import dev.warren.producer.audit.Audited;
 import dev.warren.producer.bulk.BulkRequest.BulkBody;
 import dev.warren.producer.security.Scope;
-import dev.warren.producer.store.BulkOperation;
-import dev.warren.producer.store.BulkOperation.Order;
-import dev.warren.producer.store.BulkOperation.Progress;
-import dev.warren.producer.store.BulkOperation.State;
-import dev.warren.producer.store.DatabaseTime;
-import dev.warren.producer.store.TaskQuery.Place;
-import dev.warren.producer.store.jdbc.BulkOperations;
 import dev.warren.producer.task.TaskView;
 import dev.warren.producer.web.Cursor;
 import dev.warren.producer.web.ObjectBody;

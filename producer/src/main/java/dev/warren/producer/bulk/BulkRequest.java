@@ -1,14 +1,15 @@
 package dev.warren.producer.bulk;
 
+import dev.warren.engine.request.ErrorDetail;
+import dev.warren.engine.search.TaskFilterReader;
+import dev.warren.engine.store.BulkOperation.Action;
+import dev.warren.engine.store.TaskFilter;
+import dev.warren.engine.store.TaskFilter.Field;
 import dev.warren.producer.security.Scope;
-import dev.warren.producer.store.BulkOperation.Action;
-import dev.warren.producer.store.TaskFilter;
-import dev.warren.producer.store.TaskFilter.Field;
-import dev.warren.producer.task.TaskFilterReader;
-import dev.warren.producer.web.ErrorDetail;
 import dev.warren.producer.web.Parameters;
 import dev.warren.producer.web.Problem;
 import dev.warren.producer.web.ProblemException;
+import dev.warren.producer.web.RequiredScope;
 import io.swagger.v3.oas.annotations.media.Schema;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
@@ -60,7 +61,10 @@ record BulkRequest(Action action, String filter, int rate, @Nullable String toke
   static BulkRequest of(BulkBody body, Instant now) {
     Action action = Action.valueOf(body.action().toUpperCase(Locale.ROOT));
     String filter = Objects.requireNonNullElse(body.filter(), "").strip();
-    requireIntent(action, new TaskFilterReader("filter", now).readForCaller(filter), body.all());
+    requireIntent(
+        action,
+        RequiredScope.allowed(new TaskFilterReader("filter", now).read(filter)),
+        body.all());
     String token = body.token() == null ? null : body.token().stringValue(null);
     if (body.dryRun() == (token != null)) {
       throw new ProblemException(

@@ -1,8 +1,8 @@
 package dev.warren.producer.bulk;
 
-import dev.warren.producer.store.BulkOperation.Action;
-import dev.warren.producer.store.BulkOperation.Matches;
-import dev.warren.producer.store.TaskId;
+import dev.warren.engine.store.BulkOperation.Action;
+import dev.warren.engine.store.BulkOperation.Matches;
+import dev.warren.engine.store.StoreIds;
 import dev.warren.producer.web.Cursor;
 import dev.warren.producer.web.Problem;
 import dev.warren.producer.web.ProblemException;
@@ -25,7 +25,7 @@ record BulkToken(UUID operation, long order, Instant asOf, Matches matches) {
   private static final Duration VALIDITY = Duration.ofMinutes(15);
 
   static BulkToken of(Action action, String filter, Instant asOf, Matches matches) {
-    return new BulkToken(TaskId.next(asOf.toEpochMilli()), hash(action, filter), asOf, matches);
+    return new BulkToken(StoreIds.next(asOf.toEpochMilli()), hash(action, filter), asOf, matches);
   }
 
   /**

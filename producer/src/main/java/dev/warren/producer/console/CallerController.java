@@ -1,6 +1,6 @@
 package dev.warren.producer.console;
 
-import dev.warren.producer.ObserveProperties;
+import dev.warren.engine.ObserveProperties;
 import dev.warren.producer.security.Scope;
 import dev.warren.producer.security.SecuritySettings;
 import io.swagger.v3.oas.annotations.Operation;

@@ -1,9 +1,9 @@
 package dev.warren.producer.console;
 
+import dev.warren.engine.request.FieldErrors;
 import dev.warren.producer.security.RefusedException;
 import dev.warren.producer.security.SessionFilter;
 import dev.warren.producer.security.Sessions;
-import dev.warren.producer.web.FieldErrors;
 import dev.warren.producer.web.ObjectBody;
 import dev.warren.producer.web.Parameters;
 import dev.warren.producer.web.Problem;

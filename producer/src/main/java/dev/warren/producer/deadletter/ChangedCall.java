@@ -1,9 +1,9 @@
 package dev.warren.producer.deadletter;
 
-import dev.warren.producer.submit.NewTask;
-import dev.warren.producer.task.TaskReader;
-import dev.warren.producer.web.FieldErrors;
-import dev.warren.producer.web.RequestBinder;
+import dev.warren.engine.request.FieldErrors;
+import dev.warren.engine.request.RequestBinder;
+import dev.warren.engine.submit.NewTask;
+import dev.warren.engine.submit.TaskReader;
 import dev.warren.wire.TaskIds;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.WireFormat;

@@ -2,13 +2,13 @@ package dev.warren.producer.error;
 
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
+import dev.warren.engine.request.ErrorDetail;
+import dev.warren.engine.store.ErrorGroup;
+import dev.warren.engine.store.ErrorGroup.Failures;
+import dev.warren.engine.store.ErrorGroup.Status;
+import dev.warren.engine.store.jdbc.ErrorGroups;
 import dev.warren.producer.audit.AuditNote;
 import dev.warren.producer.audit.Audited;
-import dev.warren.producer.store.ErrorGroup;
-import dev.warren.producer.store.ErrorGroup.Failures;
-import dev.warren.producer.store.ErrorGroup.Status;
-import dev.warren.producer.store.jdbc.ErrorGroups;
-import dev.warren.producer.web.ErrorDetail;
 import dev.warren.producer.web.ObjectBody;
 import dev.warren.producer.web.Parameters;
 import dev.warren.producer.web.Problem;

@@ -1,8 +1,8 @@
 package dev.warren.producer.error;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import dev.warren.producer.store.ErrorGroup;
-import dev.warren.producer.store.ErrorGroup.Failures;
+import dev.warren.engine.store.ErrorGroup;
+import dev.warren.engine.store.ErrorGroup.Failures;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,13 +1,13 @@
 package dev.warren.producer.group;
 
-import dev.warren.producer.ProducerProperties;
+import dev.warren.engine.ProducerProperties;
+import dev.warren.engine.result.Cancellations;
+import dev.warren.engine.result.GroupWatch;
+import dev.warren.engine.store.QueryStore;
+import dev.warren.engine.store.ResultStore.Cancelled;
+import dev.warren.engine.store.TaskGroup;
 import dev.warren.producer.audit.AuditNote;
 import dev.warren.producer.audit.Audited;
-import dev.warren.producer.result.Cancellations;
-import dev.warren.producer.result.GroupWatch;
-import dev.warren.producer.store.QueryStore;
-import dev.warren.producer.store.ResultStore.Cancelled;
-import dev.warren.producer.store.TaskGroup;
 import dev.warren.producer.web.CancelsWork;
 import dev.warren.producer.web.Cursor;
 import dev.warren.producer.web.LongPolls;

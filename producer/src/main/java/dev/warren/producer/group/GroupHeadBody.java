@@ -1,9 +1,9 @@
 package dev.warren.producer.group;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import dev.warren.producer.task.NewTaskBody;
-import dev.warren.producer.task.OptionsBody;
-import dev.warren.producer.web.ErrorDetail;
+import dev.warren.engine.request.ErrorDetail;
+import dev.warren.engine.submit.NewTaskBody;
+import dev.warren.engine.submit.OptionsBody;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.media.Schema.AdditionalPropertiesValue;
 import jakarta.validation.constraints.Max;

@@ -1,8 +1,8 @@
 package dev.warren.producer.group;
 
-import dev.warren.producer.store.GroupPart;
-import dev.warren.producer.store.ItemOutcomes;
-import dev.warren.producer.store.StoredTask;
+import dev.warren.engine.store.GroupPart;
+import dev.warren.engine.store.ItemOutcomes;
+import dev.warren.engine.store.StoredTask;
 import dev.warren.producer.task.TaskView;
 import dev.warren.wire.TaskError;
 import java.util.ArrayList;

@@ -2,14 +2,15 @@ package dev.warren.producer.group;
 
 import dev.warren.WarrenException.EncodingException;
 import dev.warren.WarrenSettings;
-import dev.warren.producer.submit.GroupUpload;
-import dev.warren.producer.submit.NewGroup;
-import dev.warren.producer.task.TaskReader;
-import dev.warren.producer.web.FieldErrors;
+import dev.warren.engine.request.FieldErrors;
+import dev.warren.engine.request.RefusalException;
+import dev.warren.engine.request.RequestBinder;
+import dev.warren.engine.request.StrictJson;
+import dev.warren.engine.submit.GroupUpload;
+import dev.warren.engine.submit.NewGroup;
+import dev.warren.engine.submit.TaskReader;
 import dev.warren.producer.web.Problem;
 import dev.warren.producer.web.ProblemException;
-import dev.warren.producer.web.RequestBinder;
-import dev.warren.producer.web.StrictJson;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.Reader;
@@ -256,6 +257,8 @@ public final class GroupReader {
         return whole;
       } catch (ProblemException e) {
         throw located(e);
+      } catch (RefusalException e) {
+        throw located(e);
       } catch (StreamConstraintsException e) {
         throw located(
             json.isTooLong()
@@ -268,13 +271,17 @@ public final class GroupReader {
       }
     }
 
+    private ProblemException located(RefusalException refused) {
+      return located(ProblemException.of(refused));
+    }
+
     private ProblemException located(ProblemException problem) {
       GroupUpload begun = upload;
       return (begun == null ? problem : problem.with("itemsRead", begun.items()))
           .closingConnection();
     }
 
-    private static ProblemException raised(FieldErrors errors, String pointer, String detail) {
+    private static RefusalException raised(FieldErrors errors, String pointer, String detail) {
       errors.add(pointer, detail);
       return errors.problem();
     }

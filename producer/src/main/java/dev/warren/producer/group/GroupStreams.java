@@ -1,12 +1,12 @@
 package dev.warren.producer.group;
 
-import dev.warren.producer.GroupProperties;
-import dev.warren.producer.ProducerProperties;
-import dev.warren.producer.result.GroupWatch;
-import dev.warren.producer.store.QueryStore;
-import dev.warren.producer.store.StoreUnavailableException;
-import dev.warren.producer.store.StoredTask;
-import dev.warren.producer.store.TaskGroup;
+import dev.warren.engine.GroupProperties;
+import dev.warren.engine.ProducerProperties;
+import dev.warren.engine.result.GroupWatch;
+import dev.warren.engine.store.QueryStore;
+import dev.warren.engine.store.StoreUnavailableException;
+import dev.warren.engine.store.StoredTask;
+import dev.warren.engine.store.TaskGroup;
 import dev.warren.producer.web.EventStreams;
 import dev.warren.producer.web.Problem;
 import dev.warren.producer.web.ProblemAdvice;

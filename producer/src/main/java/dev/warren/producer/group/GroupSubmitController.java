@@ -1,9 +1,9 @@
 package dev.warren.producer.group;
 
-import dev.warren.producer.GroupProperties;
-import dev.warren.producer.store.Idempotency;
-import dev.warren.producer.submit.GroupUpload;
-import dev.warren.producer.submit.Groups;
+import dev.warren.engine.GroupProperties;
+import dev.warren.engine.store.Idempotency;
+import dev.warren.engine.submit.GroupUpload;
+import dev.warren.engine.submit.Groups;
 import dev.warren.producer.web.IdempotencyKey;
 import dev.warren.producer.web.Problem;
 import dev.warren.producer.web.ProblemAdvice;

@@ -1,5 +1,7 @@
 package dev.warren.producer.load;
 
+import dev.warren.engine.load.QueueLoad;
+import dev.warren.engine.load.QueueLoads;
 import dev.warren.producer.queue.QueueController;
 import dev.warren.producer.web.Parameters;
 import dev.warren.rabbit.Broker;

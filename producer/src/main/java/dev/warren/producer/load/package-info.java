@@ -1,4 +1,4 @@
-/** The load of queues: what waits, what runs, and how many slots that needs. */
+/** The REST resource for the load of queues. */
 @NullMarked
 package dev.warren.producer.load;
 

@@ -1,16 +1,16 @@
 package dev.warren.producer.overview;
 
 import dev.warren.QueueStatus;
-import dev.warren.producer.load.RefreshedValue;
-import dev.warren.producer.load.Work;
+import dev.warren.engine.load.RefreshedValue;
+import dev.warren.engine.load.Work;
+import dev.warren.engine.store.Backlog;
+import dev.warren.engine.store.ScheduleStore;
+import dev.warren.engine.store.StoreUnavailableException;
+import dev.warren.engine.store.jdbc.TaskSeries;
+import dev.warren.engine.worker.KnownWorker;
 import dev.warren.producer.overview.OverviewView.ProblemView;
 import dev.warren.producer.overview.OverviewView.TilesView;
 import dev.warren.producer.overview.Situation.QueueSituation;
-import dev.warren.producer.store.Backlog;
-import dev.warren.producer.store.ScheduleStore;
-import dev.warren.producer.store.StoreUnavailableException;
-import dev.warren.producer.store.jdbc.TaskSeries;
-import dev.warren.producer.worker.KnownWorker;
 import dev.warren.rabbit.connection.Threads;
 import java.time.Duration;
 import java.time.Instant;

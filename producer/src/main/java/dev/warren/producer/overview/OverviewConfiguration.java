@@ -1,14 +1,14 @@
 package dev.warren.producer.overview;
 
-import dev.warren.producer.ObserveProperties;
-import dev.warren.producer.ObserveProperties.Observe;
-import dev.warren.producer.load.QueueLoads;
-import dev.warren.producer.pause.PausedQueues;
-import dev.warren.producer.store.ScheduleStore;
-import dev.warren.producer.store.jdbc.ProducerInstances;
-import dev.warren.producer.store.jdbc.StoreHealth;
-import dev.warren.producer.store.jdbc.TaskSeries;
-import dev.warren.producer.worker.WorkerRegistry;
+import dev.warren.engine.ObserveProperties;
+import dev.warren.engine.ObserveProperties.Observe;
+import dev.warren.engine.load.QueueLoads;
+import dev.warren.engine.pause.PausedQueues;
+import dev.warren.engine.store.ScheduleStore;
+import dev.warren.engine.store.jdbc.ProducerInstances;
+import dev.warren.engine.store.jdbc.StoreHealth;
+import dev.warren.engine.store.jdbc.TaskSeries;
+import dev.warren.engine.worker.WorkerRegistry;
 import dev.warren.rabbit.Broker;
 import java.time.Clock;
 import org.springframework.context.annotation.Bean;

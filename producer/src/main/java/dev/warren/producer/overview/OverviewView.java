@@ -1,6 +1,6 @@
 package dev.warren.producer.overview;
 
-import dev.warren.producer.load.Work;
+import dev.warren.engine.load.Work;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,9 +1,9 @@
 package dev.warren.producer.overview;
 
-import dev.warren.producer.store.DatabaseTime;
-import dev.warren.producer.store.ProducerInstance;
-import dev.warren.producer.store.StoreUnavailableException;
-import dev.warren.producer.store.jdbc.ProducerInstances;
+import dev.warren.engine.store.DatabaseTime;
+import dev.warren.engine.store.ProducerInstance;
+import dev.warren.engine.store.StoreUnavailableException;
+import dev.warren.engine.store.jdbc.ProducerInstances;
 import dev.warren.rabbit.connection.HostName;
 import java.time.Clock;
 import java.util.List;

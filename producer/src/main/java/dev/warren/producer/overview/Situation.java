@@ -1,10 +1,10 @@
 package dev.warren.producer.overview;
 
 import dev.warren.QueueStatus;
-import dev.warren.producer.store.Backlog;
-import dev.warren.producer.store.ProducerInstance;
-import dev.warren.producer.store.QueuePause;
-import dev.warren.producer.worker.KnownWorker;
+import dev.warren.engine.store.Backlog;
+import dev.warren.engine.store.ProducerInstance;
+import dev.warren.engine.store.QueuePause;
+import dev.warren.engine.worker.KnownWorker;
 import dev.warren.rabbit.Broker;
 import java.time.Instant;
 import java.util.List;

@@ -1,11 +1,11 @@
 package dev.warren.producer.overview;
 
-import dev.warren.producer.load.QueueLoad;
-import dev.warren.producer.load.QueueLoads;
+import dev.warren.engine.load.QueueLoad;
+import dev.warren.engine.load.QueueLoads;
+import dev.warren.engine.pause.PausedQueues;
+import dev.warren.engine.store.jdbc.StoreHealth;
+import dev.warren.engine.worker.WorkerRegistry;
 import dev.warren.producer.overview.Situation.QueueSituation;
-import dev.warren.producer.pause.PausedQueues;
-import dev.warren.producer.store.jdbc.StoreHealth;
-import dev.warren.producer.worker.WorkerRegistry;
 import dev.warren.rabbit.Broker;
 import java.time.Clock;
 import java.time.Duration;

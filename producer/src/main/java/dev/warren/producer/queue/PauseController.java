@@ -2,9 +2,10 @@ package dev.warren.producer.queue;
 
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
+import dev.warren.engine.queue.QueuePauses;
+import dev.warren.engine.request.ErrorDetail;
 import dev.warren.producer.audit.AuditNote;
 import dev.warren.producer.audit.Audited;
-import dev.warren.producer.web.ErrorDetail;
 import dev.warren.producer.web.ObjectBody;
 import dev.warren.producer.web.Parameters;
 import dev.warren.rabbit.Broker;

@@ -2,7 +2,8 @@ package dev.warren.producer.queue;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
-import dev.warren.producer.store.QueuePause;
+import dev.warren.engine.queue.QueuePauses;
+import dev.warren.engine.store.QueuePause;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -39,7 +40,13 @@ public record PauseView(
   }
 
   static PauseView of(QueuePauses.Done done) {
-    return of(done.pause(), done.workers(), done.workers() == null ? true : null);
+    QueuePauses.Answers of = done.workers();
+    return of == null
+        ? of(done.pause(), null, true)
+        : of(
+            done.pause(),
+            new WorkersView(of.asked(), of.confirmed(), of.refused(), of.celery()),
+            null);
   }
 
   private static PauseView of(

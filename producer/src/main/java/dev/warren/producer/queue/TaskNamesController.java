@@ -2,7 +2,7 @@ package dev.warren.producer.queue;
 
 import dev.warren.WarrenException.BrokerUnavailableException;
 import dev.warren.control.RemoteControl;
-import dev.warren.producer.worker.WorkerRegistry;
+import dev.warren.engine.worker.WorkerRegistry;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.connection.Deadline;
 import io.swagger.v3.oas.annotations.Operation;

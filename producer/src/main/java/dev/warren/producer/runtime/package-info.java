@@ -1,4 +1,4 @@
-/** Assembles the producer, and drains it at a stop. */
+/** What only the producer as an application needs. */
 @NullMarked
 package dev.warren.producer.runtime;
 

@@ -1,7 +1,10 @@
 package dev.warren.producer.schedule;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import dev.warren.producer.task.NewTaskBody;
+import dev.warren.engine.schedule.SchedulePolicy;
+import dev.warren.engine.schedule.ScheduleReader;
+import dev.warren.engine.schedule.TicksBody;
+import dev.warren.engine.submit.NewTaskBody;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.media.Schema.AdditionalPropertiesValue;
 import jakarta.validation.constraints.Max;

@@ -1,12 +1,13 @@
 package dev.warren.producer.schedule;
 
-import dev.warren.producer.schedule.ScheduleForecast.CalendarView;
-import dev.warren.producer.schedule.ScheduleForecast.PreviewView;
+import dev.warren.engine.request.StrictJson;
+import dev.warren.engine.schedule.ScheduleForecast;
+import dev.warren.engine.schedule.ScheduleForecast.CalendarView;
+import dev.warren.engine.schedule.ScheduleForecast.PreviewView;
 import dev.warren.producer.web.InflightBytes;
 import dev.warren.producer.web.Parameters;
 import dev.warren.producer.web.ReadLimiter;
 import dev.warren.producer.web.RequestBody;
-import dev.warren.producer.web.StrictJson;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.media.Content;

@@ -1,15 +1,17 @@
 package dev.warren.producer.schedule;
 
+import dev.warren.engine.schedule.ScheduleRuns;
+import dev.warren.engine.schedule.ScheduleRuns.Backfill;
+import dev.warren.engine.schedule.ScheduleRuns.BackfillView;
+import dev.warren.engine.schedule.Schedules;
+import dev.warren.engine.store.Idempotency;
+import dev.warren.engine.store.ScheduleRun.Kind;
+import dev.warren.engine.store.ScheduleRun.RunKey;
+import dev.warren.engine.store.ScheduleStore;
+import dev.warren.engine.store.ScheduleStore.RunOfTask;
+import dev.warren.engine.submit.Submitted;
 import dev.warren.producer.audit.AuditNote;
 import dev.warren.producer.audit.Audited;
-import dev.warren.producer.schedule.ScheduleRuns.Backfill;
-import dev.warren.producer.schedule.ScheduleRuns.BackfillView;
-import dev.warren.producer.store.Idempotency;
-import dev.warren.producer.store.ScheduleRun.Kind;
-import dev.warren.producer.store.ScheduleRun.RunKey;
-import dev.warren.producer.store.ScheduleStore;
-import dev.warren.producer.store.ScheduleStore.RunOfTask;
-import dev.warren.producer.submit.Submitted;
 import dev.warren.producer.task.TaskView;
 import dev.warren.producer.web.Cursor;
 import dev.warren.producer.web.IdempotencyKey;

@@ -1,9 +1,11 @@
 package dev.warren.producer.schedule;
 
-import dev.warren.producer.store.ScheduleStore.RunOfTask;
-import dev.warren.producer.store.StoredSchedule;
-import dev.warren.producer.store.StoredSchedule.Declaration;
-import dev.warren.producer.store.StoredSchedule.Progress;
+import dev.warren.engine.schedule.Schedules;
+import dev.warren.engine.schedule.TicksInWords;
+import dev.warren.engine.store.ScheduleStore.RunOfTask;
+import dev.warren.engine.store.StoredSchedule;
+import dev.warren.engine.store.StoredSchedule.Declaration;
+import dev.warren.engine.store.StoredSchedule.Progress;
 import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;

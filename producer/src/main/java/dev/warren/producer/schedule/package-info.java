@@ -1,8 +1,4 @@
-/**
- * Schedules: when they have ticks, what each tick does, and their REST resource. {@link
- * dev.warren.producer.schedule.Ticks} computes the ticks, {@link
- * dev.warren.producer.schedule.Firing} decides what becomes of them.
- */
+/** The REST resource "schedules". */
 @NullMarked
 package dev.warren.producer.schedule;
 

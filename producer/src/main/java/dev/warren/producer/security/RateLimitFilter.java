@@ -1,5 +1,6 @@
 package dev.warren.producer.security;
 
+import dev.warren.engine.capacity.TokenBucket;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;

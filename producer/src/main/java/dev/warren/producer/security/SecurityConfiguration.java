@@ -1,6 +1,6 @@
 package dev.warren.producer.security;
 
-import dev.warren.producer.store.SessionStore;
+import dev.warren.engine.store.SessionStore;
 import java.time.Clock;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;

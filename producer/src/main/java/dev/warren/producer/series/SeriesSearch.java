@@ -1,12 +1,12 @@
 package dev.warren.producer.series;
 
-import dev.warren.producer.store.TaskFilter;
-import dev.warren.producer.store.TaskFilter.Condition;
-import dev.warren.producer.store.TaskFilter.Field;
-import dev.warren.producer.store.TaskState;
-import dev.warren.producer.store.series.SeriesQuery.Dimension;
-import dev.warren.producer.store.series.SeriesQuery.Metric;
-import dev.warren.producer.store.series.TaskOutcome;
+import dev.warren.engine.store.TaskFilter;
+import dev.warren.engine.store.TaskFilter.Condition;
+import dev.warren.engine.store.TaskFilter.Field;
+import dev.warren.engine.store.TaskState;
+import dev.warren.engine.store.series.SeriesQuery.Dimension;
+import dev.warren.engine.store.series.SeriesQuery.Metric;
+import dev.warren.engine.store.series.TaskOutcome;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;

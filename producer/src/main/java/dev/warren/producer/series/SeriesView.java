@@ -1,9 +1,9 @@
 package dev.warren.producer.series;
 
-import dev.warren.producer.store.series.Durations;
-import dev.warren.producer.store.series.SeriesQuery;
-import dev.warren.producer.store.series.SeriesQuery.Metric;
-import dev.warren.producer.store.series.SeriesQuery.Point;
+import dev.warren.engine.store.series.Durations;
+import dev.warren.engine.store.series.SeriesQuery;
+import dev.warren.engine.store.series.SeriesQuery.Metric;
+import dev.warren.engine.store.series.SeriesQuery.Point;
 import io.swagger.v3.oas.annotations.media.ArraySchema;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.Instant;

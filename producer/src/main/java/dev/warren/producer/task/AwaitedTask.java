@@ -1,11 +1,11 @@
 package dev.warren.producer.task;
 
-import dev.warren.producer.result.TaskWatch;
-import dev.warren.producer.result.TooManyWaitersException;
-import dev.warren.producer.result.Watch;
-import dev.warren.producer.result.WatchListener;
-import dev.warren.producer.store.StoredTask;
-import dev.warren.producer.submit.Submitted;
+import dev.warren.engine.result.TaskWatch;
+import dev.warren.engine.result.TooManyWaitersException;
+import dev.warren.engine.result.Watch;
+import dev.warren.engine.result.WatchListener;
+import dev.warren.engine.store.StoredTask;
+import dev.warren.engine.submit.Submitted;
 import dev.warren.rabbit.connection.Deadline;
 import java.time.Duration;
 import java.util.UUID;

@@ -1,12 +1,12 @@
 package dev.warren.producer.task;
 
+import dev.warren.engine.result.Cancellations;
+import dev.warren.engine.result.TaskRevoker;
+import dev.warren.engine.store.ResultStore.Cancelled;
+import dev.warren.engine.store.StoredTask;
+import dev.warren.engine.store.TaskState;
 import dev.warren.producer.audit.AuditNote;
 import dev.warren.producer.audit.Audited;
-import dev.warren.producer.result.Cancellations;
-import dev.warren.producer.result.TaskRevoker;
-import dev.warren.producer.store.ResultStore.Cancelled;
-import dev.warren.producer.store.StoredTask;
-import dev.warren.producer.store.TaskState;
 import dev.warren.producer.web.CancelsWork;
 import dev.warren.producer.web.Parameters;
 import dev.warren.producer.web.Problem;

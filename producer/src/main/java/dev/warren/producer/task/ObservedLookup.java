@@ -1,7 +1,7 @@
 package dev.warren.producer.task;
 
-import dev.warren.producer.store.StoredTask;
-import dev.warren.producer.store.jdbc.ObservedTasks;
+import dev.warren.engine.store.StoredTask;
+import dev.warren.engine.store.jdbc.ObservedTasks;
 import dev.warren.producer.web.ProblemException;
 import dev.warren.producer.web.ReadLimiter;
 import java.util.UUID;

@@ -1,9 +1,9 @@
 package dev.warren.producer.task;
 
-import dev.warren.producer.store.StoredTask;
-import dev.warren.producer.store.jdbc.ObservedTasks.Workflow;
-import dev.warren.producer.store.jdbc.RelatedTasks;
-import dev.warren.producer.store.jdbc.RelatedTasks.Related;
+import dev.warren.engine.store.StoredTask;
+import dev.warren.engine.store.jdbc.ObservedTasks.Workflow;
+import dev.warren.engine.store.jdbc.RelatedTasks;
+import dev.warren.engine.store.jdbc.RelatedTasks.Related;
 import dev.warren.producer.web.Parameters;
 import dev.warren.producer.web.ReadLimiter;
 import io.swagger.v3.oas.annotations.Operation;

@@ -1,15 +1,17 @@
 package dev.warren.producer.task;
 
-import dev.warren.producer.store.StoredTask;
-import dev.warren.producer.store.SubmissionStore;
-import dev.warren.producer.store.SubmissionStore.Content;
-import dev.warren.producer.store.TaskOptions;
-import dev.warren.producer.store.TaskOrigin;
-import dev.warren.producer.submit.NewTask;
-import dev.warren.producer.submit.Resubmission;
-import dev.warren.producer.web.FieldErrors;
+import dev.warren.engine.request.FieldErrors;
+import dev.warren.engine.request.RequestBinder;
+import dev.warren.engine.store.StoredTask;
+import dev.warren.engine.store.SubmissionStore;
+import dev.warren.engine.store.SubmissionStore.Content;
+import dev.warren.engine.store.TaskOptions;
+import dev.warren.engine.store.TaskOrigin;
+import dev.warren.engine.submit.NewTask;
+import dev.warren.engine.submit.OptionsBody;
+import dev.warren.engine.submit.Resubmission;
+import dev.warren.engine.submit.TaskReader;
 import dev.warren.producer.web.ReadLimiter;
-import dev.warren.producer.web.RequestBinder;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.media.Schema.AdditionalPropertiesValue;
 import java.util.List;

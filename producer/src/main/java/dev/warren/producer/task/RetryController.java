@@ -1,10 +1,11 @@
 package dev.warren.producer.task;
 
-import dev.warren.producer.store.Idempotency;
-import dev.warren.producer.store.StoredTask;
-import dev.warren.producer.submit.NewTask;
-import dev.warren.producer.submit.Submissions;
-import dev.warren.producer.submit.Submitted;
+import dev.warren.engine.request.StrictJson;
+import dev.warren.engine.store.Idempotency;
+import dev.warren.engine.store.StoredTask;
+import dev.warren.engine.submit.NewTask;
+import dev.warren.engine.submit.Submissions;
+import dev.warren.engine.submit.Submitted;
 import dev.warren.producer.web.IdempotencyKey;
 import dev.warren.producer.web.InflightBytes;
 import dev.warren.producer.web.ObjectBody;
@@ -12,7 +13,6 @@ import dev.warren.producer.web.Parameters;
 import dev.warren.producer.web.Problem;
 import dev.warren.producer.web.ProblemException;
 import dev.warren.producer.web.RequestBody;
-import dev.warren.producer.web.StrictJson;
 import dev.warren.producer.web.SubmitsWork;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;

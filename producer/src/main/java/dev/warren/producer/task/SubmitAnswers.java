@@ -1,11 +1,11 @@
 package dev.warren.producer.task;
 
-import dev.warren.producer.capacity.NotAcceptedException;
-import dev.warren.producer.outbox.Failures;
-import dev.warren.producer.store.StoreUnavailableException;
-import dev.warren.producer.store.StoredTask;
-import dev.warren.producer.submit.Submissions;
-import dev.warren.producer.submit.Submitted;
+import dev.warren.engine.capacity.NotAcceptedException;
+import dev.warren.engine.outbox.Failures;
+import dev.warren.engine.store.StoreUnavailableException;
+import dev.warren.engine.store.StoredTask;
+import dev.warren.engine.submit.Submissions;
+import dev.warren.engine.submit.Submitted;
 import dev.warren.producer.web.DeferredAnswers;
 import dev.warren.producer.web.IdempotencyKey;
 import dev.warren.producer.web.ProblemAdvice;

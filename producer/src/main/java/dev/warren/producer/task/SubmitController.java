@@ -1,16 +1,18 @@
 package dev.warren.producer.task;
 
-import dev.warren.producer.ProducerProperties;
-import dev.warren.producer.result.TaskWatch;
-import dev.warren.producer.store.Idempotency;
-import dev.warren.producer.submit.NewTask;
-import dev.warren.producer.submit.Submissions;
-import dev.warren.producer.submit.Submitted;
+import dev.warren.engine.ProducerProperties;
+import dev.warren.engine.request.StrictJson;
+import dev.warren.engine.result.TaskWatch;
+import dev.warren.engine.store.Idempotency;
+import dev.warren.engine.submit.NewTask;
+import dev.warren.engine.submit.NewTaskBody;
+import dev.warren.engine.submit.Submissions;
+import dev.warren.engine.submit.Submitted;
+import dev.warren.engine.submit.TaskReader;
 import dev.warren.producer.web.IdempotencyKey;
 import dev.warren.producer.web.InflightBytes;
 import dev.warren.producer.web.Parameters;
 import dev.warren.producer.web.RequestBody;
-import dev.warren.producer.web.StrictJson;
 import dev.warren.producer.web.SubmitsWork;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;

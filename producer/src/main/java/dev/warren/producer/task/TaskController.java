@@ -1,10 +1,10 @@
 package dev.warren.producer.task;
 
-import dev.warren.producer.ProducerProperties;
-import dev.warren.producer.result.TaskWatch;
-import dev.warren.producer.store.QueryStore;
-import dev.warren.producer.store.StoredTask;
-import dev.warren.producer.store.SubmissionStore;
+import dev.warren.engine.ProducerProperties;
+import dev.warren.engine.result.TaskWatch;
+import dev.warren.engine.store.QueryStore;
+import dev.warren.engine.store.StoredTask;
+import dev.warren.engine.store.SubmissionStore;
 import dev.warren.producer.web.LongPolls;
 import dev.warren.producer.web.Parameters;
 import dev.warren.producer.web.ProblemException;

@@ -1,8 +1,8 @@
 package dev.warren.producer.task;
 
-import dev.warren.producer.store.QueryStore;
-import dev.warren.producer.store.TaskState;
-import dev.warren.producer.store.jdbc.ObservedTasks;
+import dev.warren.engine.store.QueryStore;
+import dev.warren.engine.store.TaskState;
+import dev.warren.engine.store.jdbc.ObservedTasks;
 import dev.warren.producer.web.ReadLimiter;
 import dev.warren.producer.web.SharedRead;
 import io.swagger.v3.oas.annotations.Operation;

@@ -1,6 +1,6 @@
 package dev.warren.producer.task;
 
-import dev.warren.producer.result.TaskWatch;
+import dev.warren.engine.result.TaskWatch;
 import dev.warren.producer.web.EventStreams;
 import dev.warren.producer.web.Parameters;
 import io.swagger.v3.oas.annotations.Operation;

@@ -1,15 +1,16 @@
 package dev.warren.producer.task;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import dev.warren.producer.observe.Observer;
+import dev.warren.engine.observe.Observer;
+import dev.warren.engine.search.TaskFilterReader;
+import dev.warren.engine.store.FoundTasks;
+import dev.warren.engine.store.QueryStore;
+import dev.warren.engine.store.StoredTask;
+import dev.warren.engine.store.TaskQuery;
+import dev.warren.engine.store.TaskQuery.Place;
+import dev.warren.engine.store.jdbc.BriefArguments;
+import dev.warren.engine.store.jdbc.ObservedTasks;
 import dev.warren.producer.security.Scope;
-import dev.warren.producer.store.FoundTasks;
-import dev.warren.producer.store.QueryStore;
-import dev.warren.producer.store.StoredTask;
-import dev.warren.producer.store.TaskQuery;
-import dev.warren.producer.store.TaskQuery.Place;
-import dev.warren.producer.store.jdbc.BriefArguments;
-import dev.warren.producer.store.jdbc.ObservedTasks;
 import dev.warren.producer.web.Cursor;
 import dev.warren.producer.web.Parameters;
 import dev.warren.producer.web.ReadLimiter;
@@ -129,7 +130,7 @@ public final class TaskListController {
             Parameters.name("task", filters.task()),
             Parameters.name("queue", filters.queue()),
             filters.group() == null ? null : Parameters.id("group", filters.group()),
-            new TaskFilterReader("q", clock.instant()).readForCaller(filters.q()),
+            RequiredScope.allowed(new TaskFilterReader("q", clock.instant()).read(filters.q())),
             lastId == null ? Cursor.read(cursor, TaskListController::place) : placeBefore(lastId),
             size + (lastId == null ? 1 : SAME_MILLISECOND)); // a further row shows a next page
     return page(TaskSource.of(source), query, lastId, size, wantsArguments(args));

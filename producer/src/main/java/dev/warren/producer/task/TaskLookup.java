@@ -1,7 +1,7 @@
 package dev.warren.producer.task;
 
-import dev.warren.producer.store.QueryStore;
-import dev.warren.producer.store.StoredTask;
+import dev.warren.engine.store.QueryStore;
+import dev.warren.engine.store.StoredTask;
 import dev.warren.producer.web.Problem;
 import dev.warren.producer.web.ProblemException;
 import dev.warren.producer.web.ReadLimiter;

@@ -1,6 +1,6 @@
 package dev.warren.producer.web;
 
-import dev.warren.producer.result.WatchListener;
+import dev.warren.engine.result.WatchListener;
 import java.io.IOException;
 import java.util.concurrent.Executor;
 import java.util.function.Function;

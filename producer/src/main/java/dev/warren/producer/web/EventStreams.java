@@ -1,7 +1,7 @@
 package dev.warren.producer.web;
 
-import dev.warren.producer.ProducerProperties;
-import dev.warren.producer.result.Watch;
+import dev.warren.engine.ProducerProperties;
+import dev.warren.engine.result.Watch;
 import dev.warren.rabbit.connection.Threads;
 import java.time.Duration;
 import java.util.UUID;

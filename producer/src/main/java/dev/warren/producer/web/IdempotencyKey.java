@@ -1,6 +1,6 @@
 package dev.warren.producer.web;
 
-import dev.warren.producer.store.Idempotency;
+import dev.warren.engine.store.Idempotency;
 import jakarta.servlet.http.HttpServletRequest;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;

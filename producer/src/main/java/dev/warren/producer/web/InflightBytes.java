@@ -1,6 +1,6 @@
 package dev.warren.producer.web;
 
-import dev.warren.producer.ProducerProperties;
+import dev.warren.engine.ProducerProperties;
 import java.util.concurrent.Semaphore;
 import org.springframework.stereotype.Component;
 

@@ -1,9 +1,9 @@
 package dev.warren.producer.web;
 
-import dev.warren.producer.FailPoint;
-import dev.warren.producer.result.TooManyWaitersException;
-import dev.warren.producer.result.Watch;
-import dev.warren.producer.result.WatchListener;
+import dev.warren.engine.FailPoint;
+import dev.warren.engine.result.TooManyWaitersException;
+import dev.warren.engine.result.Watch;
+import dev.warren.engine.result.WatchListener;
 import jakarta.servlet.http.HttpServletRequest;
 import java.time.Duration;
 import java.util.UUID;

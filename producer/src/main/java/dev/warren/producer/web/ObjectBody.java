@@ -1,5 +1,8 @@
 package dev.warren.producer.web;
 
+import dev.warren.engine.request.FieldErrors;
+import dev.warren.engine.request.RequestBinder;
+import dev.warren.engine.request.StrictJson;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.Set;
 import java.util.TreeSet;

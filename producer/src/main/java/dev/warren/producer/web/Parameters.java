@@ -1,6 +1,7 @@
 package dev.warren.producer.web;
 
-import dev.warren.producer.store.TaskState;
+import dev.warren.engine.request.RequestBinder;
+import dev.warren.engine.store.TaskState;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;

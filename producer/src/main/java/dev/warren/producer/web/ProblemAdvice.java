@@ -3,10 +3,11 @@ package dev.warren.producer.web;
 import dev.warren.WarrenException.BrokerUnavailableException;
 import dev.warren.WarrenException.EncodingException;
 import dev.warren.WarrenException.NoSuchQueueException;
-import dev.warren.producer.capacity.NotAcceptedException;
-import dev.warren.producer.result.TooManyWaitersException;
-import dev.warren.producer.store.StoreUnavailableException;
-import dev.warren.producer.submit.OutcomeUnknownException;
+import dev.warren.engine.capacity.NotAcceptedException;
+import dev.warren.engine.request.RefusalException;
+import dev.warren.engine.result.TooManyWaitersException;
+import dev.warren.engine.store.StoreUnavailableException;
+import dev.warren.engine.submit.OutcomeUnknownException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.UUID;
@@ -55,6 +56,9 @@ public final class ProblemAdvice {
   public static ProblemException problem(Throwable failure) {
     if (failure instanceof ProblemException problem) {
       return problem;
+    }
+    if (failure instanceof RefusalException refused) {
+      return ProblemException.of(refused);
     }
     if (failure instanceof BrokerUnavailableException unavailable) {
       return brokerUnavailable(unavailable);

@@ -1,6 +1,7 @@
 package dev.warren.producer.web;
 
 import dev.warren.WarrenException;
+import dev.warren.engine.request.RefusalException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -23,6 +24,15 @@ public final class ProblemException extends WarrenException {
   public ProblemException(Problem problem, String detail) {
     super(detail);
     this.problem = problem;
+  }
+
+  /** Returns the engine's refusal as a problem. */
+  public static ProblemException of(RefusalException refused) {
+    ProblemException problem =
+        new ProblemException(
+            Problem.valueOf(refused.refusal().name()), String.valueOf(refused.getMessage()));
+    problem.members.putAll(refused.members());
+    return problem;
   }
 
   /** Adds a member to the document. */

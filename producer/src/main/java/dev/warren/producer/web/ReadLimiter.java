@@ -1,6 +1,6 @@
 package dev.warren.producer.web;
 
-import dev.warren.producer.ProducerProperties;
+import dev.warren.engine.ProducerProperties;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;

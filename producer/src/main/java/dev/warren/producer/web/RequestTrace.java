@@ -1,8 +1,8 @@
 package dev.warren.producer.web;
 
+import dev.warren.engine.submit.CallerTrace;
 import dev.warren.telemetry.WarrenTelemetry;
 import dev.warren.wire.TraceHeaders;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
@@ -11,7 +11,7 @@ import org.springframework.web.context.request.ServletRequestAttributes;
 
 /** The trace that the calling thread's request belongs to, whether or not this producer traces. */
 @Component
-public final class RequestTrace implements Supplier<@Nullable String> {
+public final class RequestTrace implements CallerTrace {
 
   private final WarrenTelemetry telemetry;
 

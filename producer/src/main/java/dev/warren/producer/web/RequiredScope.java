@@ -1,5 +1,6 @@
 package dev.warren.producer.web;
 
+import dev.warren.engine.store.TaskFilter;
 import dev.warren.producer.security.Scope;
 
 /** Checks scopes that depend on what a request contains, not only on its path. */
@@ -16,6 +17,18 @@ public final class RequiredScope {
     if (!scope.isGranted()) {
       throw missing(scope);
     }
+  }
+
+  /**
+   * Returns a search that the caller of this thread's request may make.
+   *
+   * @throws ProblemException {@code forbidden} if the search reads arguments and the caller may not
+   */
+  public static TaskFilter allowed(TaskFilter filter) {
+    if (!filter.ofArguments().isEmpty()) {
+      require(Scope.READ_ARGS);
+    }
+    return filter;
   }
 
   static ProblemException missing(Scope scope) {

@@ -3,16 +3,16 @@ package dev.warren.producer.why;
 import dev.warren.QueueStatus;
 import dev.warren.WarrenException.NoSuchQueueException;
 import dev.warren.control.RemoteControl;
-import dev.warren.producer.pause.PausedQueues;
-import dev.warren.producer.store.StoredTask;
-import dev.warren.producer.store.TaskId;
-import dev.warren.producer.store.jdbc.Backlogs;
+import dev.warren.engine.pause.PausedQueues;
+import dev.warren.engine.store.StoreIds;
+import dev.warren.engine.store.StoredTask;
+import dev.warren.engine.store.jdbc.Backlogs;
+import dev.warren.engine.worker.KnownWorker;
+import dev.warren.engine.worker.Throughput;
+import dev.warren.engine.worker.WorkerRegistry;
 import dev.warren.producer.why.Facts.BrokerFacts;
 import dev.warren.producer.why.Facts.LongTask;
 import dev.warren.producer.why.Facts.WorkerFacts;
-import dev.warren.producer.worker.KnownWorker;
-import dev.warren.producer.worker.Throughput;
-import dev.warren.producer.worker.WorkerRegistry;
 import dev.warren.rabbit.Broker;
 import java.time.Clock;
 import java.time.Duration;
@@ -94,7 +94,7 @@ final class FactFinder {
             .mapToInt(one -> one.event().slots() == null ? 0 : one.event().slots())
             .sum();
     List<String> names = isAsking ? ofQueue.stream().map(KnownWorker::name).toList() : List.of();
-    String id = TaskId.inMessage(task.id(), task.generation()).toString();
+    String id = StoreIds.inMessage(task.id(), task.generation()).toString();
     CompletableFuture<Map<String, JsonNode>> held =
         ask(names, "query_task", Map.of("ids", List.of(id)));
     CompletableFuture<Map<String, JsonNode>> registered = ask(names, "registered", Map.of());

@@ -1,10 +1,10 @@
 package dev.warren.producer.why;
 
 import dev.warren.QueueStatus;
-import dev.warren.producer.store.QueuePause;
-import dev.warren.producer.store.StoredTask;
-import dev.warren.producer.store.TaskPlace;
-import dev.warren.producer.store.TaskState;
+import dev.warren.engine.store.QueuePause;
+import dev.warren.engine.store.StoredTask;
+import dev.warren.engine.store.TaskPlace;
+import dev.warren.engine.store.TaskState;
 import dev.warren.producer.why.Facts.WorkerFacts;
 import dev.warren.rabbit.Broker;
 import java.time.Duration;

@@ -2,9 +2,9 @@ package dev.warren.producer.why;
 
 import dev.warren.WarrenException.BrokerUnavailableException;
 import dev.warren.control.RemoteControl;
-import dev.warren.producer.store.StoredTask;
-import dev.warren.producer.store.TaskId;
-import dev.warren.producer.store.TaskState;
+import dev.warren.engine.store.StoreIds;
+import dev.warren.engine.store.StoredTask;
+import dev.warren.engine.store.TaskState;
 import dev.warren.producer.web.Problem;
 import dev.warren.producer.web.ProblemException;
 import dev.warren.producer.worker.WorkerAnswer;
@@ -49,7 +49,7 @@ final class TaskWorker {
     }
     String worker = Objects.requireNonNull(task.worker());
     Map<String, Object> all = new HashMap<>(arguments);
-    all.put("id", TaskId.inMessage(task.id(), task.generation()).toString());
+    all.put("id", StoreIds.inMessage(task.id(), task.generation()).toString());
     try {
       return WorkerAnswer.await(commands.ask(worker, command, all, TIMEOUT));
     } catch (TimeoutException e) {

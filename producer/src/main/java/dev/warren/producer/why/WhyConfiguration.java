@@ -1,10 +1,10 @@
 package dev.warren.producer.why;
 
 import dev.warren.control.RemoteControl;
-import dev.warren.producer.pause.PausedQueues;
-import dev.warren.producer.store.jdbc.Backlogs;
-import dev.warren.producer.worker.Throughput;
-import dev.warren.producer.worker.WorkerRegistry;
+import dev.warren.engine.pause.PausedQueues;
+import dev.warren.engine.store.jdbc.Backlogs;
+import dev.warren.engine.worker.Throughput;
+import dev.warren.engine.worker.WorkerRegistry;
 import dev.warren.rabbit.Broker;
 import java.time.Clock;
 import org.springframework.context.annotation.Bean;

@@ -1,7 +1,7 @@
 package dev.warren.producer.why;
 
-import dev.warren.producer.store.StoredTask;
-import dev.warren.producer.store.TaskPlace;
+import dev.warren.engine.store.StoredTask;
+import dev.warren.engine.store.TaskPlace;
 import dev.warren.producer.task.ObservedLookup;
 import dev.warren.producer.task.TaskLookup;
 import dev.warren.producer.web.Parameters;

@@ -1,6 +1,6 @@
 package dev.warren.producer.worker;
 
-import dev.warren.producer.web.ErrorDetail;
+import dev.warren.engine.request.ErrorDetail;
 import io.swagger.v3.oas.annotations.media.Schema;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Pattern;

@@ -2,6 +2,8 @@ package dev.warren.producer.worker;
 
 import dev.warren.WarrenException.BrokerUnavailableException;
 import dev.warren.control.RemoteControl;
+import dev.warren.engine.worker.KnownWorker;
+import dev.warren.engine.worker.WorkerRegistry;
 import dev.warren.producer.audit.AuditNote;
 import dev.warren.producer.audit.Audited;
 import dev.warren.producer.security.Scope;

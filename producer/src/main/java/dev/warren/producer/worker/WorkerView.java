@@ -2,6 +2,9 @@ package dev.warren.producer.worker;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
+import dev.warren.engine.worker.KnownWorker;
+import dev.warren.engine.worker.QueueShare;
+import dev.warren.engine.worker.WorkerEvent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

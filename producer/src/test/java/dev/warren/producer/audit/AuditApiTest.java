@@ -2,10 +2,10 @@ package dev.warren.producer.audit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.warren.engine.Await;
 import dev.warren.producer.security.AccessRules;
 import dev.warren.producer.security.Scope;
 import dev.warren.producer.web.ApiTest;
-import dev.warren.producer.web.Await;
 import dev.warren.producer.web.Http;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.util.Collections;

@@ -2,9 +2,9 @@ package dev.warren.producer.audit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.warren.producer.store.AuditEntry;
-import dev.warren.producer.store.StoreUnavailableException;
-import dev.warren.producer.web.Await;
+import dev.warren.engine.Await;
+import dev.warren.engine.store.AuditEntry;
+import dev.warren.engine.store.StoreUnavailableException;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;

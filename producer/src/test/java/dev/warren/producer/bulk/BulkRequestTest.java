@@ -3,11 +3,12 @@ package dev.warren.producer.bulk;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.warren.producer.store.BulkOperation.Action;
-import dev.warren.producer.store.BulkOperation.Matches;
-import dev.warren.producer.task.RequestFixture;
-import dev.warren.producer.web.FieldErrors;
-import dev.warren.producer.web.ProblemException;
+import dev.warren.WarrenException;
+import dev.warren.engine.request.FieldErrors;
+import dev.warren.engine.store.BulkOperation.Action;
+import dev.warren.engine.store.BulkOperation.Matches;
+import dev.warren.engine.submit.RequestFixture;
+import dev.warren.producer.web.ProblemAdvice;
 import java.time.Duration;
 import java.time.Instant;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
@@ -76,8 +77,10 @@ class BulkRequestTest {
   private static void assertRefused(String problem, ThrowingCallable call) {
     assertThatThrownBy(call)
         .isInstanceOfSatisfying(
-            ProblemException.class,
-            refused -> assertThat(refused.type()).isEqualTo("urn:warren:problem:" + problem));
+            WarrenException.class,
+            refused ->
+                assertThat(ProblemAdvice.problem(refused).type())
+                    .isEqualTo("urn:warren:problem:" + problem));
   }
 
   private static BulkRequest read(String body) {

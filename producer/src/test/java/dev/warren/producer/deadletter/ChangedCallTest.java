@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.warren.WarrenException.EncodingException;
 import dev.warren.WarrenSettings;
-import dev.warren.producer.TickingClock;
-import dev.warren.producer.task.RequestFixture;
-import dev.warren.producer.web.ProblemException;
+import dev.warren.engine.TickingClock;
+import dev.warren.engine.request.RefusalException;
+import dev.warren.engine.submit.RequestFixture;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.codec.WireMessage;
@@ -72,7 +72,7 @@ class ChangedCallTest {
   @Test
   void aMessageThatIsNoTaskNeedsAWholeCallAndGetsAnId() {
     assertThatThrownBy(() -> changed(noTask(), "{'task':'mail.send'}"))
-        .isInstanceOf(ProblemException.class)
+        .isInstanceOf(RefusalException.class)
         .hasMessageContaining("/args is required");
 
     WireMessage changed = changed(noTask(), "{'task':'mail.send','args':[1],'kwargs':{}}");
@@ -87,7 +87,7 @@ class ChangedCallTest {
     WireMessage task = wire.writeTask(TaskMessage.of(ID, "mail.send", List.of(), Map.of()));
 
     assertThatThrownBy(() -> changed(task, "{'args':{}}"))
-        .isInstanceOf(ProblemException.class)
+        .isInstanceOf(RefusalException.class)
         .hasMessageContaining("/args must be an array");
     assertThatThrownBy(() -> changed(task, "{'args':['" + "x".repeat(1000) + "']}"))
         .isInstanceOf(EncodingException.class);

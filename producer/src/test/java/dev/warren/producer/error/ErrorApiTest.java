@@ -2,12 +2,12 @@ package dev.warren.producer.error;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.warren.producer.store.NewRow;
-import dev.warren.producer.store.StoredTask;
-import dev.warren.producer.store.TaskId;
-import dev.warren.producer.store.TaskOptions;
-import dev.warren.producer.store.TaskStore;
-import dev.warren.producer.store.state.Updates;
+import dev.warren.engine.store.NewRow;
+import dev.warren.engine.store.StoreIds;
+import dev.warren.engine.store.StoredTask;
+import dev.warren.engine.store.TaskOptions;
+import dev.warren.engine.store.TaskStore;
+import dev.warren.engine.store.state.Updates;
 import dev.warren.producer.web.ApiTest;
 import dev.warren.producer.web.Http;
 import dev.warren.producer.web.Http.Answer;
@@ -38,7 +38,7 @@ class ErrorApiTest {
     Instant now = Instant.now();
     StoredTask task =
         StoredTask.submitted(
-            TaskId.next(now.toEpochMilli()), "shop.order", "tasks", TaskOptions.NONE, now, null);
+            StoreIds.next(now.toEpochMilli()), "shop.order", "tasks", TaskOptions.NONE, now, null);
     store.add(List.of(new NewRow(task, "[]", "{}", null, true, null)));
     store.apply(List.of(Updates.failure(task.id(), "order 7 is gone")), now);
     return task;

@@ -2,13 +2,13 @@ package dev.warren.producer.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.warren.producer.result.GroupWatch;
-import dev.warren.producer.store.GroupPart;
-import dev.warren.producer.store.StoredTask;
-import dev.warren.producer.store.TaskStore;
-import dev.warren.producer.store.TaskUpdate;
-import dev.warren.producer.store.state.Updates;
-import dev.warren.producer.web.Await;
+import dev.warren.engine.Await;
+import dev.warren.engine.result.GroupWatch;
+import dev.warren.engine.store.GroupPart;
+import dev.warren.engine.store.StoredTask;
+import dev.warren.engine.store.TaskStore;
+import dev.warren.engine.store.TaskUpdate;
+import dev.warren.engine.store.state.Updates;
 import dev.warren.producer.web.Http;
 import dev.warren.producer.web.Http.Answer;
 import java.io.BufferedReader;

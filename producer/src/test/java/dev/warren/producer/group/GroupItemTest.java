@@ -2,11 +2,11 @@ package dev.warren.producer.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.warren.producer.store.GroupPart;
-import dev.warren.producer.store.StoredTask;
-import dev.warren.producer.store.TaskOptions;
-import dev.warren.producer.store.TaskState;
-import dev.warren.producer.web.Tasks;
+import dev.warren.engine.Tasks;
+import dev.warren.engine.store.GroupPart;
+import dev.warren.engine.store.StoredTask;
+import dev.warren.engine.store.TaskOptions;
+import dev.warren.engine.store.TaskState;
 import dev.warren.wire.TaskError;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;

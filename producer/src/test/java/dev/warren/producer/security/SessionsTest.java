@@ -3,9 +3,9 @@ package dev.warren.producer.security;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.warren.engine.store.ConsoleSession;
+import dev.warren.engine.store.SessionStore;
 import dev.warren.producer.security.SecuritySettings.Key;
-import dev.warren.producer.store.ConsoleSession;
-import dev.warren.producer.store.SessionStore;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

@@ -2,12 +2,12 @@ package dev.warren.producer.task;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.warren.producer.store.NewRow;
-import dev.warren.producer.store.StoredTask;
-import dev.warren.producer.store.TaskId;
-import dev.warren.producer.store.TaskOptions;
-import dev.warren.producer.store.TaskOrigin;
-import dev.warren.producer.store.TaskStore;
+import dev.warren.engine.store.NewRow;
+import dev.warren.engine.store.StoreIds;
+import dev.warren.engine.store.StoredTask;
+import dev.warren.engine.store.TaskOptions;
+import dev.warren.engine.store.TaskOrigin;
+import dev.warren.engine.store.TaskStore;
 import dev.warren.producer.web.ApiTest;
 import dev.warren.producer.web.Http;
 import java.time.Instant;
@@ -48,10 +48,10 @@ class RelatedApiTest {
             TaskOrigin.CALL);
     StoredTask first =
         StoredTask.submitted(
-            TaskId.next(now.toEpochMilli()), "related.first", "tasks", options, now, null);
+            StoreIds.next(now.toEpochMilli()), "related.first", "tasks", options, now, null);
     StoredTask second =
         StoredTask.submitted(
-            TaskId.next(now.toEpochMilli()),
+            StoreIds.next(now.toEpochMilli()),
             "related.again",
             "tasks",
             options.withOrigin(new TaskOrigin(null, null, first.id())),

@@ -2,19 +2,19 @@ package dev.warren.producer.task;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.warren.producer.capacity.NotAcceptedException;
-import dev.warren.producer.capacity.NotAcceptedException.Reason;
-import dev.warren.producer.result.TaskWatch;
-import dev.warren.producer.store.StoredTask;
-import dev.warren.producer.store.TaskOptions;
-import dev.warren.producer.submit.Submitted;
+import dev.warren.engine.Await;
+import dev.warren.engine.MapTaskStore;
+import dev.warren.engine.Tasks;
+import dev.warren.engine.capacity.NotAcceptedException;
+import dev.warren.engine.capacity.NotAcceptedException.Reason;
+import dev.warren.engine.result.TaskWatch;
+import dev.warren.engine.store.StoredTask;
+import dev.warren.engine.store.TaskOptions;
+import dev.warren.engine.submit.Submitted;
 import dev.warren.producer.web.ApiTest;
-import dev.warren.producer.web.Await;
 import dev.warren.producer.web.Http;
 import dev.warren.producer.web.Http.Answer;
-import dev.warren.producer.web.MapTaskStore;
 import dev.warren.producer.web.ScriptedDispatch;
-import dev.warren.producer.web.Tasks;
 import java.io.IOException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;

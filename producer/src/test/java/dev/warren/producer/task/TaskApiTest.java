@@ -2,25 +2,25 @@ package dev.warren.producer.task;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.warren.producer.capacity.NotAcceptedException.Reason;
-import dev.warren.producer.result.TaskWatch;
-import dev.warren.producer.store.Attempt;
-import dev.warren.producer.store.GroupPart;
-import dev.warren.producer.store.ScheduledTick;
-import dev.warren.producer.store.StoredTask;
-import dev.warren.producer.store.TaskId;
-import dev.warren.producer.store.TaskOptions;
-import dev.warren.producer.store.TaskOrigin;
-import dev.warren.producer.store.TaskQuery.Place;
-import dev.warren.producer.store.TaskState;
-import dev.warren.producer.submit.NewTask;
+import dev.warren.engine.Await;
+import dev.warren.engine.MapTaskStore;
+import dev.warren.engine.Tasks;
+import dev.warren.engine.capacity.NotAcceptedException.Reason;
+import dev.warren.engine.result.TaskWatch;
+import dev.warren.engine.store.Attempt;
+import dev.warren.engine.store.GroupPart;
+import dev.warren.engine.store.ScheduledTick;
+import dev.warren.engine.store.StoreIds;
+import dev.warren.engine.store.StoredTask;
+import dev.warren.engine.store.TaskOptions;
+import dev.warren.engine.store.TaskOrigin;
+import dev.warren.engine.store.TaskQuery.Place;
+import dev.warren.engine.store.TaskState;
+import dev.warren.engine.submit.NewTask;
 import dev.warren.producer.web.ApiTest;
-import dev.warren.producer.web.Await;
 import dev.warren.producer.web.Http;
 import dev.warren.producer.web.Http.Answer;
-import dev.warren.producer.web.MapTaskStore;
 import dev.warren.producer.web.ScriptedDispatch;
-import dev.warren.producer.web.Tasks;
 import java.io.IOException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -317,7 +317,7 @@ class TaskApiTest {
     List<String> ids = new ArrayList<>();
     for (int i = 0; i < 30; i++) { // ten in each millisecond, whose ids have a random order
       Instant at = Tasks.NOON.plusNanos(i * 100_000L);
-      UUID id = TaskId.next(at.toEpochMilli());
+      UUID id = StoreIds.next(at.toEpochMilli());
       stored(StoredTask.submitted(id, "t", "tasks", TaskOptions.NONE, at, null));
       ids.add(id.toString());
     }

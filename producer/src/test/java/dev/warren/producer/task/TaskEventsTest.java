@@ -2,14 +2,14 @@ package dev.warren.producer.task;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.warren.producer.result.TaskWatch;
-import dev.warren.producer.store.StoredTask;
+import dev.warren.engine.Await;
+import dev.warren.engine.MapTaskStore;
+import dev.warren.engine.Tasks;
+import dev.warren.engine.result.TaskWatch;
+import dev.warren.engine.store.StoredTask;
 import dev.warren.producer.web.ApiTest;
-import dev.warren.producer.web.Await;
 import dev.warren.producer.web.Http;
 import dev.warren.producer.web.Http.Answer;
-import dev.warren.producer.web.MapTaskStore;
-import dev.warren.producer.web.Tasks;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

@@ -1,5 +1,6 @@
 package dev.warren.producer.web;
 
+import dev.warren.engine.MapTaskStore;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;

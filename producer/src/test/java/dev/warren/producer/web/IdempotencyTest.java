@@ -3,10 +3,12 @@ package dev.warren.producer.web;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.warren.producer.capacity.NotAcceptedException.Reason;
-import dev.warren.producer.store.Idempotency;
-import dev.warren.producer.store.StoredTask;
-import dev.warren.producer.submit.Submitted;
+import dev.warren.engine.MapTaskStore;
+import dev.warren.engine.Tasks;
+import dev.warren.engine.capacity.NotAcceptedException.Reason;
+import dev.warren.engine.store.Idempotency;
+import dev.warren.engine.store.StoredTask;
+import dev.warren.engine.submit.Submitted;
 import dev.warren.producer.web.Http.Answer;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.security.Principal;

@@ -1,16 +1,18 @@
 package dev.warren.producer.web;
 
-import dev.warren.producer.capacity.NotAcceptedException;
-import dev.warren.producer.capacity.NotAcceptedException.Reason;
-import dev.warren.producer.result.Cancellations;
-import dev.warren.producer.store.Idempotency;
-import dev.warren.producer.store.ResultStore.Cancelled;
-import dev.warren.producer.store.StoredTask;
-import dev.warren.producer.store.TaskId;
-import dev.warren.producer.store.TaskOptions;
-import dev.warren.producer.submit.NewTask;
-import dev.warren.producer.submit.Submissions;
-import dev.warren.producer.submit.Submitted;
+import dev.warren.engine.MapTaskStore;
+import dev.warren.engine.Tasks;
+import dev.warren.engine.capacity.NotAcceptedException;
+import dev.warren.engine.capacity.NotAcceptedException.Reason;
+import dev.warren.engine.result.Cancellations;
+import dev.warren.engine.store.Idempotency;
+import dev.warren.engine.store.ResultStore.Cancelled;
+import dev.warren.engine.store.StoreIds;
+import dev.warren.engine.store.StoredTask;
+import dev.warren.engine.store.TaskOptions;
+import dev.warren.engine.submit.NewTask;
+import dev.warren.engine.submit.Submissions;
+import dev.warren.engine.submit.Submitted;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -80,7 +82,7 @@ public final class ScriptedDispatch implements Submissions, Cancellations {
   public CompletableFuture<Submitted> submit(
       NewTask task, @Nullable Idempotency idempotency, Consumer<UUID> created) {
     sent.add(new Sent(task, null, idempotency));
-    UUID id = TaskId.next(Tasks.NOON.toEpochMilli());
+    UUID id = StoreIds.next(Tasks.NOON.toEpochMilli());
     created.accept(id);
     ids.add(id);
     return answer(id, task.task(), task);
@@ -90,7 +92,7 @@ public final class ScriptedDispatch implements Submissions, Cancellations {
   public CompletableFuture<@Nullable Submitted> again(
       StoredTask finished, @Nullable Idempotency idempotency) {
     sent.add(new Sent(null, finished.id(), idempotency));
-    return answer(TaskId.next(Tasks.NOON.toEpochMilli()), "demo.sleep", null)
+    return answer(StoreIds.next(Tasks.NOON.toEpochMilli()), "demo.sleep", null)
         .thenApply(submitted -> submitted);
   }
 

@@ -2,11 +2,11 @@ package dev.warren.producer.why;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.warren.producer.store.StoredTask;
+import dev.warren.engine.MapTaskStore;
+import dev.warren.engine.Tasks;
+import dev.warren.engine.store.StoredTask;
 import dev.warren.producer.web.ApiTest;
 import dev.warren.producer.web.Http;
-import dev.warren.producer.web.MapTaskStore;
-import dev.warren.producer.web.Tasks;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;

@@ -3,11 +3,11 @@ package dev.warren.producer.why;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.QueueStatus;
-import dev.warren.producer.store.QueuePause;
-import dev.warren.producer.store.StoredTask;
-import dev.warren.producer.store.TaskOptions;
-import dev.warren.producer.store.TaskPlace;
-import dev.warren.producer.store.TaskState;
+import dev.warren.engine.store.QueuePause;
+import dev.warren.engine.store.StoredTask;
+import dev.warren.engine.store.TaskOptions;
+import dev.warren.engine.store.TaskPlace;
+import dev.warren.engine.store.TaskState;
 import dev.warren.producer.why.Facts.BrokerFacts;
 import dev.warren.producer.why.Facts.WorkerFacts;
 import dev.warren.rabbit.Broker;

@@ -1,0 +1,75 @@
+package dev.warren.engine;
+
+import java.io.IOException;
+import java.util.Locale;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Points on the path of a task at which a test may kill this process as {@code kill -9} does,
+ * without hooks and flushes. A point is a field access, unless the process was started with {@code
+ * -Dwarren.fail-at=S2_COMMITTED:50}, which kills it when it passes the point for the 50th time.
+ *
+ * <p>The numbers are those of the task's path in {@code docs/explanation/guarantees.md}.
+ */
+public enum FailPoint {
+  /** Ticks of schedules are handled, and their tasks written, but not committed. */
+  S0_BEFORE_COMMIT,
+  /** Ticks of schedules are committed with their tasks; nothing is published. */
+  S0_COMMITTED,
+  /** A batch of a bulk operation is written but not committed. */
+  BULK_BEFORE_COMMIT,
+  /** A batch of a bulk operation is committed; its new tasks are not published. */
+  BULK_COMMITTED,
+  /** A request was read; nothing is stored. */
+  S1_RECEIVED,
+  /** Rows are written but not committed. */
+  S1_BEFORE_COMMIT,
+  /** Rows are committed; nothing is published. */
+  S2_COMMITTED,
+  /** A message was handed to the broker. */
+  S3_PUBLISHED,
+  /** The broker confirmed; the caller has no answer. */
+  S4_CONFIRMED,
+  /** The store has committed that the broker has the messages. */
+  S4_MARKED,
+  /** Replies have arrived. */
+  S11_RECEIVED,
+  /** Results are written but not committed. */
+  S12_BEFORE_COMMIT,
+  /** Results are committed; the replies are not acknowledged. */
+  S12_COMMITTED,
+  /** A waiting caller is about to receive a result. */
+  S14_ANSWERING;
+
+  private static final String PROPERTY = "warren.fail-at";
+  private static final @Nullable FailPoint CHOSEN;
+  private static final AtomicInteger HITS_LEFT = new AtomicInteger();
+
+  static {
+    String[] chosen = System.getProperty(PROPERTY, "").split(":", -1);
+    if (chosen.length == 2) {
+      CHOSEN = valueOf(chosen[0].toUpperCase(Locale.ROOT));
+      HITS_LEFT.set(Integer.parseInt(chosen[1]));
+    } else {
+      CHOSEN = null;
+    }
+  }
+
+  /** Marks that this point is reached. */
+  public void hit() {
+    if (CHOSEN == this && HITS_LEFT.decrementAndGet() == 0) {
+      killThisProcess();
+    }
+  }
+
+  private static void killThisProcess() {
+    try {
+      new ProcessBuilder("kill", "-9", Long.toString(ProcessHandle.current().pid())).start();
+      TimeUnit.MINUTES.sleep(1); // the process dies before this ends
+    } catch (IOException | InterruptedException e) {
+      Runtime.getRuntime().halt(137);
+    }
+  }
+}

@@ -1,0 +1,51 @@
+package dev.warren.engine.bulk;
+
+import dev.warren.engine.store.BulkOperation.Action;
+import dev.warren.engine.store.BulkOperation.Matches;
+import dev.warren.engine.store.FoundTasks;
+import dev.warren.engine.store.StoredTask;
+import dev.warren.engine.store.TaskFilter;
+import dev.warren.engine.store.TaskQuery.Place;
+import dev.warren.engine.store.jdbc.BulkOperations;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Counts the tasks that an action would apply to. Blocks for the database, for about 2 s at most.
+ */
+public final class BulkSearch {
+
+  private static final int MOST_COUNTED = 10_000;
+  private static final int AT_ONCE = 2_000;
+  private static final int SAMPLE = 20;
+  private static final long TIME = TimeUnit.SECONDS.toNanos(2);
+
+  private final BulkOperations operations;
+
+  public BulkSearch(BulkOperations operations) {
+    this.operations = operations;
+  }
+
+  /**
+   * The matches.
+   *
+   * @param sample the newest ones
+   */
+  public record Result(Matches matches, List<StoredTask> sample) {}
+
+  public Result search(Action action, TaskFilter filter, Instant now) {
+    long end = System.nanoTime() + TIME;
+    List<StoredTask> sample = new ArrayList<>();
+    long count = 0;
+    Place next = Place.upTo(now);
+    do {
+      FoundTasks found = operations.find(action, filter, next, AT_ONCE);
+      found.tasks().stream().limit(SAMPLE - sample.size()).forEach(sample::add);
+      count += found.tasks().size();
+      next = found.next();
+    } while (next != null && count < MOST_COUNTED && System.nanoTime() - end < 0);
+    return new Result(new Matches(count, next == null), sample);
+  }
+}

@@ -1,0 +1,247 @@
+package dev.warren.engine.load;
+
+import dev.warren.QueueStatus;
+import dev.warren.WarrenException;
+import dev.warren.WarrenException.BrokerUnavailableException;
+import dev.warren.control.RemoteControl;
+import dev.warren.engine.load.QueueLoad.Reading;
+import dev.warren.engine.pause.PausedQueues;
+import dev.warren.engine.store.Backlog;
+import dev.warren.engine.store.StoreUnavailableException;
+import dev.warren.engine.store.jdbc.Backlogs;
+import dev.warren.engine.worker.CeleryWorkers;
+import dev.warren.engine.worker.KnownWorker;
+import dev.warren.engine.worker.QueueShare;
+import dev.warren.engine.worker.Throughput;
+import dev.warren.engine.worker.WorkerRegistry;
+import dev.warren.rabbit.Broker;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Computes the load of the configured queues, from the broker, the database and the workers'
+ * heartbeats. Thread-safe.
+ */
+public final class QueueLoads implements AutoCloseable {
+
+  private static final Logger log = LoggerFactory.getLogger(QueueLoads.class);
+  private static final double MILLIS = 1_000;
+
+  private final Broker broker;
+  private final Backlogs backlogs;
+  private final WorkerRegistry workers;
+  private final CeleryWorkers celery;
+  private final RemoteControl commands;
+  private final Throughput throughput;
+  private final PausedQueues paused;
+  private final Clock clock;
+  private final RefreshedValue<Map<String, QueueStatus>> queues;
+  private final RefreshedValue<Stored> stored;
+  private final Map<String, Growth> growth = new ConcurrentHashMap<>();
+
+  /** What the database knows: the outbox by queue, and the oldest published task of each queue. */
+  private record Stored(Map<String, Backlog> outbox, Map<String, Instant> oldest) {}
+
+  QueueLoads(
+      Broker broker,
+      Backlogs backlogs,
+      WorkerRegistry workers,
+      CeleryWorkers celery,
+      RemoteControl commands,
+      Throughput throughput,
+      PausedQueues paused,
+      Clock clock) {
+    this.broker = broker;
+    this.backlogs = backlogs;
+    this.workers = workers;
+    this.celery = celery;
+    this.commands = commands;
+    this.throughput = throughput;
+    this.paused = paused;
+    this.clock = clock;
+    this.queues =
+        new RefreshedValue<>(
+            this::readQueues,
+            late -> new BrokerUnavailableException("the broker did not answer in time", late));
+    this.stored =
+        new RefreshedValue<>(
+            this::readStored,
+            late ->
+                new StoreUnavailableException("the database did not answer in time", late, true));
+  }
+
+  /**
+   * The load of a queue, at most 2 s old. Blocks for up to 4 s, and for 2 s if the broker does not
+   * answer.
+   *
+   * @param target how soon the backlog should have begun
+   * @param max the largest number of wanted slots
+   * @throws BrokerUnavailableException if the broker does not answer
+   */
+  public QueueLoad of(String queue, Duration target, int max) {
+    if (broker.state() == Broker.State.DOWN) {
+      throw new BrokerUnavailableException("the broker is not connected", (Throwable) null);
+    }
+    stored.refresh();
+    QueueStatus status = queues.get().get(queue);
+    return QueueLoad.of(
+        reading(status == null ? broker.queueStatus(queue) : status, stored.get()), target, max);
+  }
+
+  /** The last known load of a queue; null if it is unknown. Never blocks. */
+  public @Nullable QueueLoad latest(String queue, Duration target, int max) {
+    Map<String, QueueStatus> all = queues.latest();
+    Stored database = stored.latest();
+    QueueStatus status = all == null ? null : all.get(queue);
+    return status == null || database == null
+        ? null
+        : QueueLoad.of(reading(status, database), target, max);
+  }
+
+  /** The last known status of a queue; null if it is unknown. Never blocks. */
+  public @Nullable QueueStatus status(String queue) {
+    Map<String, QueueStatus> all = queues.latest();
+    return all == null ? null : all.get(queue);
+  }
+
+  /** The last known outbox of a queue; null if it is unknown. Never blocks. */
+  @Nullable Backlog outbox(String queue) {
+    Stored database = stored.latest();
+    return database == null ? null : database.outbox().getOrDefault(queue, Backlog.NONE);
+  }
+
+  /** The last known outbox of all queues that are not paused, as {@link #outbox(String)}. */
+  public @Nullable Backlog outbox() {
+    Stored database = stored.latest();
+    return database == null
+        ? null
+        : database.outbox().entrySet().stream()
+            .filter(entry -> !paused.isPaused(entry.getKey()))
+            .map(Map.Entry::getValue)
+            .reduce(Backlog.NONE, Backlog::plus);
+  }
+
+  /** Whether a queue is paused. Never blocks. */
+  boolean isPaused(String queue) {
+    return paused.isPaused(queue);
+  }
+
+  /** Messages that workers have not acknowledged. */
+  long held(String queue) {
+    return shares(queue).stream().mapToLong(QueueShare::held).sum();
+  }
+
+  /** Reads everything in the background. Call it every few seconds. */
+  void refresh() {
+    queues.refresh();
+    stored.refresh();
+    celery.refresh(workers.live(), commands);
+    for (String queue : broker.settings().queues().keySet()) {
+      QueueLoad load = latest(queue, Duration.ofMinutes(1), 1);
+      if (load != null) {
+        Waiting now = load.waiting();
+        growth
+            .computeIfAbsent(queue, name -> new Growth(System::nanoTime))
+            .add(now.waiting() + now.due() + now.outbox());
+      }
+    }
+  }
+
+  // --- readings ----------------------------------------------------------------------------------
+
+  private Map<String, QueueStatus> readQueues() {
+    Map<String, QueueStatus> all = new HashMap<>();
+    for (String queue : broker.settings().queues().keySet()) {
+      try {
+        all.put(queue, broker.queueStatus(queue));
+      } catch (BrokerUnavailableException e) {
+        throw e;
+      } catch (WarrenException e) {
+        log.debug("Failed to measure queue {}", queue, e);
+      }
+    }
+    return all;
+  }
+
+  private Stored readStored() {
+    Map<String, Instant> oldest = new HashMap<>();
+    for (String queue : broker.settings().queues().keySet()) {
+      backlogs.oldestPublished(queue).ifPresent(due -> oldest.put(queue, due));
+    }
+    return new Stored(backlogs.byQueue(clock.instant()), oldest);
+  }
+
+  private Reading reading(QueueStatus status, Stored database) {
+    String queue = status.name();
+    Backlog outbox = database.outbox().getOrDefault(queue, Backlog.NONE);
+    boolean isVague =
+        workers.live().stream()
+            .anyMatch(one -> one.event().isVague() && one.event().queues().containsKey(queue));
+    return new Reading(
+        queue,
+        new Waiting(
+            status.size(),
+            status.due(),
+            Math.min(Waiting.MOST_COUNTED, outbox.due()),
+            Math.min(Waiting.MOST_COUNTED, outbox.soon()),
+            age(outbox.oldest(), database.oldest().get(queue))),
+        work(queue),
+        paused.isPaused(queue),
+        isVague);
+  }
+
+  private @Nullable Double age(@Nullable Instant one, @Nullable Instant other) {
+    Instant oldest = one == null || other != null && other.isBefore(one) ? other : one;
+    return oldest == null
+        ? null
+        : Math.max(0, Duration.between(oldest, clock.instant()).toMillis() / MILLIS);
+  }
+
+  private Work work(String queue) {
+    List<KnownWorker> consuming =
+        workers.live().stream().filter(one -> one.event().queues().containsKey(queue)).toList();
+    List<QueueShare> shares = shares(queue);
+    double out = throughput.perSecond(queue);
+    double grows = Optional.ofNullable(growth.get(queue)).map(Growth::perSecond).orElse(0.0);
+    return new Work(
+        shares.stream().mapToInt(QueueShare::running).sum(),
+        shares.stream().mapToInt(QueueShare::renewed).sum(),
+        new Work.Slots(
+            consuming.stream().mapToInt(one -> one.event().active()).sum(),
+            consuming.stream()
+                .mapToInt(one -> one.event().slots() == null ? 0 : one.event().slots())
+                .sum()),
+        new Work.Rate(Math.max(0, out + grows), out),
+        meanSeconds(queue, shares));
+  }
+
+  /** If no attempt has ended lately, the mean since the workers' start is the best estimate. */
+  private @Nullable Double meanSeconds(String queue, List<QueueShare> shares) {
+    Double latest = throughput.meanSeconds(queue);
+    long finished = shares.stream().mapToLong(QueueShare::finished).sum();
+    return latest != null || finished == 0
+        ? latest
+        : Double.valueOf(shares.stream().mapToDouble(QueueShare::seconds).sum() / finished);
+  }
+
+  private List<QueueShare> shares(String queue) {
+    return workers.live().stream()
+        .flatMap(one -> Optional.ofNullable(one.event().queues().get(queue)).stream())
+        .toList();
+  }
+
+  @Override
+  public void close() {
+    queues.close();
+    stored.close();
+  }
+}

@@ -1,0 +1,78 @@
+package dev.warren.engine.observe;
+
+import dev.warren.control.ControlSender;
+import dev.warren.engine.ObserveProperties;
+import dev.warren.engine.ObserveProperties.Observe;
+import dev.warren.engine.store.ObservedTask;
+import dev.warren.engine.store.ResultStore;
+import dev.warren.engine.store.jdbc.ObservedTasks;
+import dev.warren.engine.worker.KnownWorker;
+import dev.warren.engine.worker.WorkerRegistry;
+import dev.warren.rabbit.Broker;
+import dev.warren.rabbit.TaskEventListener;
+import dev.warren.wire.WireFormat;
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Clock;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/** Observes tasks if {@code warren.producer.observe} is {@code tasks}. */
+@Configuration(proxyBeanMethods = false)
+class ObserveConfiguration {
+
+  private static final String QUEUE = "warren.observed.";
+
+  @Bean
+  Observer observer(ObservedTasks store, ObserveProperties properties, MeterRegistry metrics) {
+    Observer observer = new Observer(store, properties.observeRate(), System::nanoTime);
+    FunctionCounter.builder("warren.observed.dropped", observer, Observer::dropped)
+        .description("observed tasks, and events of tasks, that this producer has not stored")
+        .register(metrics);
+    return observer;
+  }
+
+  @Bean(destroyMethod = "close")
+  TaskEventListener<ObservedTask> taskEvents(
+      Broker broker,
+      WireFormat wire,
+      ResultStore database,
+      Observer observer,
+      WorkerRegistry workers,
+      Clock clock,
+      ObserveProperties properties) {
+    TaskEventReader reader =
+        new TaskEventReader(
+            wire.mapper(), worker -> onlyQueue(workers, worker), clock, observer::drop);
+    TaskEventListener<ObservedTask> listener =
+        new TaskEventListener<>(
+            broker, () -> QUEUE + database.identity(), reader::read, observer::add);
+    if (properties.observe() == Observe.TASKS) {
+      listener.start();
+    }
+    return listener;
+  }
+
+  /** Celery's workers do not say which of their queues a task comes from. */
+  private static @Nullable String onlyQueue(WorkerRegistry workers, String name) {
+    Set<String> queues =
+        workers
+            .find(name)
+            .map(KnownWorker::event)
+            .map(event -> event.queues().keySet())
+            .orElse(Set.of());
+    return queues.size() == 1 ? queues.iterator().next() : null;
+  }
+
+  @Bean(destroyMethod = "close")
+  EventSwitch eventSwitch(
+      ControlSender control, WorkerRegistry workers, ObserveProperties properties) {
+    EventSwitch eventSwitch = new EventSwitch(workers::live, control::send, System::nanoTime);
+    if (properties.observe() == Observe.TASKS) {
+      eventSwitch.start();
+    }
+    return eventSwitch;
+  }
+}

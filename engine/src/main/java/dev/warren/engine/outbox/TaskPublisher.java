@@ -1,0 +1,294 @@
+package dev.warren.engine.outbox;
+
+import dev.warren.engine.FailPoint;
+import dev.warren.engine.store.Claim;
+import dev.warren.engine.store.Claim.Lease;
+import dev.warren.engine.store.DatabaseTime;
+import dev.warren.engine.store.OutboxStore;
+import dev.warren.engine.store.ScheduledTick;
+import dev.warren.engine.store.StoreUnavailableException;
+import dev.warren.engine.store.StoredTask;
+import dev.warren.engine.store.TaskOptions;
+import dev.warren.rabbit.TaskSender;
+import dev.warren.rabbit.connection.Threads;
+import dev.warren.rabbit.publish.PublishOutcome;
+import dev.warren.wire.TaskMessage;
+import dev.warren.wire.TraceHeaders;
+import dev.warren.wire.WireFormat;
+import dev.warren.wire.codec.WireMessage;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Publishes tasks of the store, and tracks those whose confirm is pending. Thread-safe.
+ *
+ * <p>The publisher of a task holds a lease on it. Leases are short, so that another producer takes
+ * over soon after a crash. While the broker is slow to confirm, leases are renewed, so that no task
+ * is published twice only because of that.
+ */
+public final class TaskPublisher implements AutoCloseable {
+
+  /** How long after the death of a producer another one takes over its tasks. */
+  static final Duration LEASE = Duration.ofSeconds(4);
+
+  private static final Duration RENEW_EVERY = Duration.ofMillis(500);
+  private static final Duration RENEW_BEFORE = Duration.ofMillis(2500);
+
+  /**
+   * Clocks that differ by at most this much count as equal, because the broker reports whole
+   * seconds.
+   */
+  private static final Duration SAME_TIME = Duration.ofSeconds(2);
+
+  private static final Duration LONGEST_TRACE = Duration.ofHours(1);
+
+  private static final Logger log = LoggerFactory.getLogger(TaskPublisher.class);
+
+  /** Writes a message to a queue, as {@link TaskSender#send(String, WireMessage)} does. */
+  @FunctionalInterface
+  public interface Sender {
+    CompletableFuture<PublishOutcome> send(String queue, WireMessage message);
+  }
+
+  private final Sender sender;
+  private final WireFormat wire;
+  private final Supplier<String> replyQueue;
+  private final OutboxStore store;
+  private final Clock clock;
+  private final Clock brokerClock;
+  private final ConcurrentMap<UUID, Lease> inFlight = new ConcurrentHashMap<>();
+  private final ScheduledExecutorService renewing = Threads.scheduler("warren-leases");
+  private volatile Renewal renewal =
+      new Renewal(Set.of(), CompletableFuture.completedFuture(Map.of()));
+
+  /**
+   * @param clock the store's time
+   * @param brokerClock the time by which workers judge what has expired
+   */
+  public TaskPublisher(
+      Sender sender,
+      WireFormat wire,
+      Supplier<String> replyQueue,
+      OutboxStore store,
+      Clock clock,
+      Clock brokerClock) {
+    this.sender = sender;
+    this.wire = wire;
+    this.replyQueue = replyQueue;
+    this.store = store;
+    this.clock = clock;
+    this.brokerClock = brokerClock;
+  }
+
+  /** Starts to renew leases. */
+  void start() {
+    renewing.scheduleWithFixedDelay(
+        this::renewGuarded, RENEW_EVERY.toMillis(), RENEW_EVERY.toMillis(), TimeUnit.MILLISECONDS);
+  }
+
+  @Override
+  public void close() {
+    renewing.shutdown();
+  }
+
+  /** The end of a lease that begins now. */
+  public Instant leaseEnd() {
+    return DatabaseTime.micros(clock.instant().plus(LEASE));
+  }
+
+  /**
+   * The message of a task.
+   *
+   * @throws dev.warren.WarrenException.EncodingException if it is too large
+   */
+  public WireMessage message(Claim claim) {
+    StoredTask task = claim.task();
+    TaskMessage message =
+        task.part() == null ? plain(claim) : PartMessage.of(claim, task.part(), wire.mapper());
+    TaskOptions options = task.options();
+    WireMessage written =
+        wire.writeTask(
+            message
+                .withHeaders(headers(task))
+                .replyingTo(replyQueue.get())
+                .expiringAt(byTheBroker(options.expires()))
+                .withPriority(options.priority())
+                .softlyLimitedTo(options.softTimeLimit())
+                .limitedTo(options.timeLimit())
+                .retriedTimes(task.attempts())
+                .trackingStart()
+                .bundlingReplies());
+    Map<String, Object> more = new LinkedHashMap<>();
+    if (options.eta() != null && task.attempts() == 0) {
+      // lets the worker measure how long the task waits from now on
+      more.put(WireFormat.DUE, options.eta().toEpochMilli());
+    }
+    ScheduledTick scheduled = options.origin().scheduled();
+    if (scheduled != null) {
+      more.put(WireFormat.SCHEDULE, scheduled.schedule());
+      more.put(WireFormat.SCHEDULED_FOR, scheduled.tick().toString());
+    }
+    return more.isEmpty() ? written : with(written, more);
+  }
+
+  private static WireMessage with(WireMessage message, Map<String, Object> more) {
+    Map<String, @Nullable Object> headers = new LinkedHashMap<>(message.headers());
+    headers.putAll(more);
+    return message.withHeaders(headers);
+  }
+
+  /** Asks for the log of the task's attempts, and names its trace. */
+  private Map<String, @Nullable Object> headers(StoredTask task) {
+    Map<String, @Nullable Object> headers = new LinkedHashMap<>(trace(task));
+    headers.put(WireFormat.WANTS_LOG, true);
+    return headers;
+  }
+
+  /**
+   * The trace that the task belongs to. A task that is sent much later than it was accepted begins
+   * a trace with a link. Tracing systems do not expect spans of an old trace.
+   */
+  private Map<String, @Nullable Object> trace(StoredTask task) {
+    String parent = task.options().origin().traceParent();
+    if (parent == null) {
+      return Map.of();
+    }
+    boolean isLate = clock.instant().isAfter(task.submittedAt().plus(LONGEST_TRACE));
+    return Map.of(isLate ? TraceHeaders.PREVIOUS : TraceHeaders.PARENT, parent);
+  }
+
+  /** The same time by the broker's clock, if that is another one. */
+  private @Nullable Instant byTheBroker(@Nullable Instant expires) {
+    if (expires == null) {
+      return null;
+    }
+    Duration ahead = Duration.between(clock.instant(), brokerClock.instant());
+    return ahead.abs().compareTo(SAME_TIME) <= 0 ? expires : expires.plus(ahead);
+  }
+
+  private TaskMessage plain(Claim claim) {
+    List<JsonNode> args = new ArrayList<>();
+    wire.mapper().readTree(claim.args()).forEach(args::add);
+    Map<String, JsonNode> kwargs = new LinkedHashMap<>();
+    wire.mapper()
+        .readTree(claim.kwargs())
+        .properties()
+        .forEach(field -> kwargs.put(field.getKey(), field.getValue()));
+    return TaskMessage.of(claim.task().id().toString(), claim.task().task(), args, kwargs);
+  }
+
+  /**
+   * Publishes a task whose lease is held.
+   *
+   * @return the broker's answer with the current lease; fails as {@link TaskSender#send} does
+   */
+  public CompletableFuture<Answer> publish(Lease lease, String queue, WireMessage message) {
+    inFlight.put(lease.id(), lease);
+    CompletableFuture<PublishOutcome> answered;
+    try {
+      answered = sender.send(queue, message);
+    } catch (RuntimeException e) {
+      answered = CompletableFuture.failedFuture(e);
+    }
+    FailPoint.S3_PUBLISHED.hit();
+    return answered
+        .handle(
+            (outcome, failure) -> {
+              Lease now = inFlight.remove(lease.id());
+              return new Answer(now == null ? lease : now, outcome, Failures.cause(failure));
+            })
+        .thenCompose(this::afterRenewal);
+  }
+
+  /**
+   * An answer that arrives while its lease is being renewed belongs to the renewed lease. This only
+   * applies to the same lease: the task may have been published again under a later one.
+   */
+  private CompletableFuture<Answer> afterRenewal(Answer answer) {
+    Renewal now = renewal;
+    return now.leases().contains(answer.lease())
+        ? now.renewed().thenApply(renewed -> answer.under(renewed))
+        : CompletableFuture.completedFuture(answer);
+  }
+
+  /**
+   * Leases that are being renewed.
+   *
+   * @param renewed completes with the new lease of each renewed one; never fails
+   */
+  private record Renewal(Set<Lease> leases, CompletableFuture<Map<Lease, Lease>> renewed) {}
+
+  /**
+   * The outcome of a publish.
+   *
+   * @param lease the lease, which may have been renewed
+   * @param outcome the broker's answer; null if there is a failure
+   * @param failure why nothing was written; null if there is an outcome
+   */
+  public record Answer(Lease lease, @Nullable PublishOutcome outcome, @Nullable Throwable failure) {
+
+    private Answer under(Map<Lease, Lease> renewed) {
+      return new Answer(renewed.getOrDefault(lease, lease), outcome, failure);
+    }
+  }
+
+  /**
+   * Whether this producer is still publishing the task, and only renewed its lease late. It then
+   * continues with the new lease.
+   */
+  boolean adopts(Lease lease) {
+    return inFlight.computeIfPresent(lease.id(), (id, old) -> lease) != null;
+  }
+
+  private void renewGuarded() {
+    try {
+      renew();
+    } catch (StoreUnavailableException e) {
+      log.debug("Database unavailable; failed to renew leases", e);
+    } catch (Throwable e) {
+      log.error("Failed to renew leases; retrying", e);
+    }
+  }
+
+  /** Renews the leases that end soon. Runs on the timer's thread, or on that of a test. */
+  void renew() {
+    Instant soon = clock.instant().plus(RENEW_BEFORE);
+    Map<UUID, Lease> ending = new HashMap<>(inFlight);
+    ending.values().removeIf(lease -> !lease.until().isBefore(soon));
+    if (ending.isEmpty()) {
+      return;
+    }
+    Renewal now = new Renewal(Set.copyOf(ending.values()), new CompletableFuture<>());
+    renewal = now; // before the next line: an answer is removed there, or sees this
+    Map<Lease, Lease> renewed = new HashMap<>();
+    try {
+      ending.keySet().retainAll(inFlight.keySet());
+      log.debug("{} tasks wait for the broker's confirm; their leases are renewed", ending.size());
+      for (Lease lease : store.renew(ending.values(), leaseEnd())) {
+        Lease before = ending.get(lease.id());
+        renewed.put(before, lease);
+        inFlight.replace(lease.id(), before, lease); // leaves the lease of a later publish alone
+      }
+    } finally {
+      now.renewed().complete(renewed);
+    }
+  }
+}

@@ -1,0 +1,54 @@
+package dev.warren.engine.request;
+
+import dev.warren.WarrenException;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/** Refuses what a caller has asked for, at whichever door. Nothing has changed. */
+public final class RefusalException extends WarrenException {
+
+  private static final long serialVersionUID = 1L;
+
+  /** What is wrong. The REST API has a problem of the same name for each. */
+  public enum Refusal {
+    MALFORMED_JSON,
+    JSON_LIMITS,
+    PAYLOAD_TOO_LARGE,
+    INVALID_TASK,
+    INVALID_PARAMETER,
+    INVALID_SCHEDULE,
+    NEVER_FIRES,
+    TOO_MANY_TICKS,
+    SCHEDULE_NOT_FOUND,
+    NOT_DECLARED,
+    MANAGED_BY_CODE,
+    PRECONDITION_FAILED
+  }
+
+  private final Refusal refusal;
+  private final transient Map<String, Object> members = new LinkedHashMap<>();
+
+  /**
+   * Creates a refusal.
+   *
+   * @param detail describes this occurrence; the caller sees it
+   */
+  public RefusalException(Refusal refusal, String detail) {
+    super(detail);
+    this.refusal = refusal;
+  }
+
+  /** Adds a fact for programs, such as the line of an error. */
+  public RefusalException with(String member, Object value) {
+    members.put(member, value);
+    return this;
+  }
+
+  public Refusal refusal() {
+    return refusal;
+  }
+
+  public Map<String, Object> members() {
+    return members;
+  }
+}

@@ -1,0 +1,39 @@
+package dev.warren.engine.result;
+
+import dev.warren.engine.store.QueryStore;
+import dev.warren.engine.store.TaskGroup;
+import java.util.Collection;
+import java.util.UUID;
+import java.util.function.Consumer;
+
+/** Notifies waiting callers of the progress of groups. */
+public final class GroupWatch extends Watch<TaskGroup> {
+
+  private final QueryStore store;
+
+  public GroupWatch(int max, QueryStore store) {
+    super("groups", max);
+    this.store = store;
+  }
+
+  @Override
+  UUID id(TaskGroup group) {
+    return group.id();
+  }
+
+  @Override
+  public boolean isFinished(TaskGroup group) {
+    return group.isFinished();
+  }
+
+  @Override
+  Object state(TaskGroup group) {
+    return group;
+  }
+
+  /** One query per group: each sums up as many as 100,000 parts. */
+  @Override
+  void read(Collection<UUID> ids, Consumer<TaskGroup> found) {
+    ids.forEach(id -> store.findGroup(id).ifPresent(found));
+  }
+}

@@ -1,0 +1,98 @@
+package dev.warren.engine.result;
+
+import dev.warren.WarrenException;
+import dev.warren.control.LostTaskDetector;
+import dev.warren.rabbit.connection.Threads;
+import dev.warren.rabbit.reply.ReplyBatches;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Consumes results and searches for lost tasks. It starts as soon as the database provides the name
+ * of the result queue, which may be later than the producer. Thread-safe.
+ */
+public final class ResultConsumer implements AutoCloseable {
+
+  private static final long PAUSE_MILLIS = 500;
+  private static final Logger log = LoggerFactory.getLogger(ResultConsumer.class);
+
+  private final ResultQueue queue;
+  private final Function<String, ReplyBatches> consumer;
+  private final Function<ReplyBatches, LostTaskDetector> search;
+  private final ScheduledExecutorService starter = Threads.scheduler("warren-results-start");
+  private boolean closed; // guarded by this, as are the next two
+  private @Nullable ReplyBatches results;
+  private @Nullable LostTaskDetector lost;
+
+  /**
+   * @param consumer creates the consumer of a queue
+   * @param search creates the search for lost tasks
+   */
+  public ResultConsumer(
+      ResultQueue queue,
+      Function<String, ReplyBatches> consumer,
+      Function<ReplyBatches, LostTaskDetector> search) {
+    this.queue = queue;
+    this.consumer = consumer;
+    this.search = search;
+  }
+
+  /**
+   * Starts, or retries in the background while the database is unavailable.
+   *
+   * @throws WarrenException if the broker refuses the queue
+   */
+  void start() {
+    if (!started()) {
+      starter.scheduleWithFixedDelay(
+          this::startLater, PAUSE_MILLIS, PAUSE_MILLIS, TimeUnit.MILLISECONDS);
+    }
+  }
+
+  private void startLater() {
+    try {
+      if (started()) {
+        starter.shutdown();
+      }
+    } catch (WarrenException e) {
+      log.error("Failed to consume results: {}", e.getMessage());
+    } catch (Throwable e) {
+      log.error("Failed to consume results; retrying", e);
+    }
+  }
+
+  private synchronized boolean started() {
+    if (closed || lost != null) {
+      return true;
+    }
+    String name = queue.nameIfKnown();
+    if (name == null) {
+      return false;
+    }
+    ReplyBatches fresh = results == null ? consumer.apply(name) : results;
+    results = fresh;
+    fresh.start();
+    LostTaskDetector beside = search.apply(fresh);
+    beside.start();
+    lost = beside;
+    return true;
+  }
+
+  @Override
+  public void close() {
+    starter.shutdownNow();
+    synchronized (this) {
+      closed = true;
+      if (lost != null) {
+        lost.close();
+      }
+      if (results != null) {
+        results.close();
+      }
+    }
+  }
+}

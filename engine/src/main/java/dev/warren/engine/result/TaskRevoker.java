@@ -1,0 +1,28 @@
+package dev.warren.engine.result;
+
+import dev.warren.engine.store.StoreIds;
+import dev.warren.engine.store.StoredTask;
+import java.util.Collection;
+
+/** Asks all workers to skip or stop tasks. */
+@FunctionalInterface
+public interface TaskRevoker {
+
+  /**
+   * Sends the request to the workers that are connected now.
+   *
+   * @param messageIds the ids in the messages of the tasks
+   */
+  public void revoke(Collection<String> messageIds);
+
+  /** As {@link #revoke}, for stored tasks; does nothing if there are none. */
+  default void revokeAll(Collection<StoredTask> tasks) {
+    if (!tasks.isEmpty()) {
+      revoke(tasks.stream().map(TaskRevoker::messageId).toList());
+    }
+  }
+
+  private static String messageId(StoredTask task) {
+    return StoreIds.inMessage(task.id(), task.generation()).toString();
+  }
+}

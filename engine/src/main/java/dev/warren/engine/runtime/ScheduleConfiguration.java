@@ -1,0 +1,110 @@
+package dev.warren.engine.runtime;
+
+import dev.warren.control.RemoteControl;
+import dev.warren.engine.SchedulesProperties;
+import dev.warren.engine.capacity.TaskCapacity;
+import dev.warren.engine.outbox.OutboxRelay;
+import dev.warren.engine.result.StoredCancellations;
+import dev.warren.engine.schedule.CodeDeclarations;
+import dev.warren.engine.schedule.DueSchedules;
+import dev.warren.engine.schedule.ScheduleForecast;
+import dev.warren.engine.schedule.ScheduleLoop;
+import dev.warren.engine.schedule.ScheduleMeters;
+import dev.warren.engine.schedule.ScheduleReader;
+import dev.warren.engine.schedule.ScheduleRuns;
+import dev.warren.engine.schedule.Schedules;
+import dev.warren.engine.schedule.TickTasks;
+import dev.warren.engine.schedule.TimeZoneData;
+import dev.warren.engine.schedule.WorkerDeclarations;
+import dev.warren.engine.store.ScheduleStore;
+import dev.warren.engine.store.jdbc.OldRows;
+import dev.warren.engine.worker.WorkerRegistry;
+import dev.warren.wire.WireFormat;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Clock;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/** Wires what changes and fires schedules. */
+@Configuration(proxyBeanMethods = false)
+@EnableConfigurationProperties(SchedulesProperties.class)
+class ScheduleConfiguration {
+
+  @Bean
+  Schedules schedules(ScheduleStore store, ScheduleReader reader, Clock clock) {
+    return new Schedules(store, reader, clock);
+  }
+
+  @Bean
+  ScheduleForecast scheduleForecast(ScheduleStore store, ScheduleReader reader) {
+    return new ScheduleForecast(store, reader);
+  }
+
+  @Bean
+  TickTasks tickTasks(WireFormat wire) {
+    return new TickTasks(wire.mapper());
+  }
+
+  @Bean
+  ScheduleRuns scheduleRuns(
+      ScheduleStore store,
+      Schedules schedules,
+      ScheduleReader reader,
+      TickTasks tasks,
+      TaskCapacity capacity,
+      OutboxRelay relay,
+      Clock clock) {
+    return new ScheduleRuns(store, schedules, reader, tasks, capacity, relay::wake, clock);
+  }
+
+  @Bean
+  DueSchedules dueSchedules(
+      ScheduleStore store,
+      ScheduleReader reader,
+      TickTasks tasks,
+      TaskCapacity capacity,
+      StoredCancellations cancellations,
+      OutboxRelay relay,
+      MeterRegistry metrics,
+      Clock clock) {
+    return new DueSchedules(
+        store,
+        reader,
+        tasks,
+        capacity,
+        cancellations::announce,
+        relay::wake,
+        new ScheduleMeters(metrics),
+        clock);
+  }
+
+  @Bean(initMethod = "start", destroyMethod = "close")
+  WorkerDeclarations workerDeclarations(
+      WorkerRegistry workers,
+      RemoteControl commands,
+      ScheduleStore store,
+      Schedules schedules,
+      ScheduleReader reader,
+      SchedulesProperties properties,
+      Clock clock) {
+    return new WorkerDeclarations(
+        workers, commands, new CodeDeclarations(store, schedules, reader, clock), properties);
+  }
+
+  @Bean(initMethod = "start", destroyMethod = "close")
+  ScheduleLoop scheduleLoop(
+      DueSchedules due,
+      ScheduleStore store,
+      ScheduleReader reader,
+      SchedulesProperties properties,
+      Clock clock) {
+    return new ScheduleLoop(due, new TimeZoneData(store, reader, clock), properties, clock);
+  }
+
+  @Bean
+  OldRows oldRuns(ScheduleStore store, SchedulesProperties properties) {
+    int atOnce = 1000;
+    return now -> store.pruneRuns(now.minus(properties.runRetention()), atOnce) == atOnce;
+  }
+}

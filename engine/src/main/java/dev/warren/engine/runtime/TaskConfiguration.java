@@ -1,0 +1,283 @@
+package dev.warren.engine.runtime;
+
+import dev.warren.QueueType;
+import dev.warren.WarrenException.BrokerUnavailableException;
+import dev.warren.control.ControlSender;
+import dev.warren.control.LostTaskDetector;
+import dev.warren.engine.ProducerProperties;
+import dev.warren.engine.capacity.FinishedBytes;
+import dev.warren.engine.capacity.Housekeeping;
+import dev.warren.engine.capacity.TaskCapacity;
+import dev.warren.engine.outbox.OutboxRelay;
+import dev.warren.engine.outbox.PublishedMarker;
+import dev.warren.engine.outbox.Reconciler;
+import dev.warren.engine.outbox.TaskPublisher;
+import dev.warren.engine.pause.PausedQueues;
+import dev.warren.engine.result.ReplyRecorder;
+import dev.warren.engine.result.ResultConsumer;
+import dev.warren.engine.result.ResultQueue;
+import dev.warren.engine.result.StoredCancellations;
+import dev.warren.engine.result.TaskRevoker;
+import dev.warren.engine.result.TaskTerminator;
+import dev.warren.engine.result.TaskWatch;
+import dev.warren.engine.store.OutboxStore;
+import dev.warren.engine.store.ResultStore;
+import dev.warren.engine.store.SubmissionStore;
+import dev.warren.engine.store.jdbc.OldRows;
+import dev.warren.engine.store.series.TaskCounts;
+import dev.warren.engine.submit.AsyncSubmissionStore;
+import dev.warren.engine.submit.CallerTrace;
+import dev.warren.engine.submit.FirstPublish;
+import dev.warren.engine.submit.StoredSubmissions;
+import dev.warren.rabbit.Broker;
+import dev.warren.rabbit.BrokerNode;
+import dev.warren.rabbit.TaskSender;
+import dev.warren.rabbit.connection.Threads;
+import dev.warren.rabbit.reply.ReplyBatches;
+import dev.warren.telemetry.WarrenTelemetry;
+import dev.warren.wire.WireFormat;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.binder.BaseUnits;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/** Assembles the classes that move tasks between the store and the broker. */
+@Configuration(proxyBeanMethods = false)
+@EnableConfigurationProperties(ProducerProperties.class)
+class TaskConfiguration {
+
+  private static final int BLOCKING_THREADS = 8;
+  private static final int MOST_BLOCKING = 10_000;
+  private static final Logger log = LoggerFactory.getLogger(TaskConfiguration.class);
+
+  @Bean
+  ResultQueue resultQueue(ResultStore store) {
+    return new ResultQueue(store);
+  }
+
+  /** Declares the configured queues. A queue that exists with other arguments stops the start. */
+  @Bean(initMethod = "start", destroyMethod = "close")
+  TaskPublisher taskPublisher(
+      Broker broker,
+      WireFormat wire,
+      OutboxStore store,
+      ResultQueue results,
+      Clock clock,
+      ObjectProvider<WarrenTelemetry> telemetry) {
+    for (String queue : broker.settings().queues().keySet()) {
+      try {
+        broker.declare(queue);
+      } catch (BrokerUnavailableException e) {
+        log.warn("{}; starting anyway, and trying again later", e.getMessage());
+      }
+    }
+    TaskSender sender = new TaskSender(broker, wire);
+    WarrenTelemetry spans =
+        telemetry.getIfAvailable(() -> WarrenTelemetry.NONE).on(() -> BrokerNode.address(broker));
+    return new TaskPublisher(
+        (queue, message) -> spans.send(queue, message, traced -> sender.send(queue, traced)),
+        wire,
+        results::name,
+        store,
+        clock,
+        broker.clock());
+  }
+
+  @Bean
+  TaskCapacity capacity(
+      SubmissionStore store, ProducerProperties properties, MeterRegistry metrics) {
+    TaskCapacity capacity = new TaskCapacity(store, properties.maxTasks());
+    Gauge.builder("warren.tasks.unfinished", capacity, TaskCapacity::unfinished)
+        .description("tasks in the store that are not finished")
+        .register(metrics);
+    return capacity;
+  }
+
+  @Bean
+  FinishedBytes finishedBytes(
+      ResultStore store, ProducerProperties properties, MeterRegistry metrics) {
+    FinishedBytes finished = new FinishedBytes(store, properties.maxFinishedBytes().toBytes());
+    Gauge.builder("warren.tasks.finished.size", finished, FinishedBytes::bytes)
+        .baseUnit(BaseUnits.BYTES)
+        .description("arguments, results and traces of finished tasks in the store")
+        .register(metrics);
+    return finished;
+  }
+
+  @Bean(destroyMethod = "close")
+  Housekeeping housekeeping(
+      ResultStore store,
+      TaskCapacity capacity,
+      FinishedBytes finished,
+      List<OldRows> others,
+      ProducerProperties properties,
+      Clock clock) {
+    Housekeeping housekeeping =
+        new Housekeeping(
+            store,
+            capacity,
+            finished,
+            others.stream().<Predicate<Instant>>map(rows -> rows::prune).toList(),
+            properties.retention(),
+            clock);
+    housekeeping.start();
+    return housekeeping;
+  }
+
+  @Bean(destroyMethod = "close")
+  PublishedMarker marker(OutboxStore store, Clock clock) {
+    return new PublishedMarker(store, clock);
+  }
+
+  /** Closed by {@link StoredSubmissions}, in its order. */
+  @Bean(destroyMethod = "")
+  AsyncSubmissionStore asyncSubmissionStore(
+      SubmissionStore store, TaskCapacity capacity, ExecutorService blockingExecutor) {
+    return new AsyncSubmissionStore(store, capacity, blockingExecutor);
+  }
+
+  /** Closed by {@link StoredSubmissions}, in its order. */
+  @Bean(destroyMethod = "")
+  FirstPublish firstPublish(
+      Broker broker,
+      TaskPublisher publisher,
+      PublishedMarker marker,
+      AsyncSubmissionStore async,
+      TaskCounts counts,
+      Clock clock) {
+    return new FirstPublish(publisher, marker, async, broker::redeclare, counts, clock);
+  }
+
+  @Bean(destroyMethod = "close")
+  StoredSubmissions submissions(
+      Broker broker,
+      WireFormat wire,
+      TaskPublisher publisher,
+      FirstPublish firstPublish,
+      AsyncSubmissionStore async,
+      PausedQueues paused,
+      Clock clock,
+      ObjectProvider<CallerTrace> trace) {
+    return new StoredSubmissions(
+        broker::state,
+        publisher,
+        firstPublish,
+        async,
+        paused::isPaused,
+        wire.mapper(),
+        clock,
+        trace.getIfAvailable(() -> () -> null));
+  }
+
+  /** Runs blocking calls to the database for threads that must not block. */
+  @Bean(destroyMethod = "shutdown")
+  ExecutorService blockingExecutor() {
+    ThreadPoolExecutor executor =
+        new ThreadPoolExecutor(
+            BLOCKING_THREADS,
+            BLOCKING_THREADS,
+            30,
+            TimeUnit.SECONDS,
+            new LinkedBlockingQueue<>(MOST_BLOCKING),
+            Threads.named("warren-blocking"));
+    executor.allowCoreThreadTimeOut(true);
+    return executor;
+  }
+
+  @Bean
+  DrainLifecycle drain(StoredSubmissions submissions) {
+    return new DrainLifecycle(submissions::drain);
+  }
+
+  @Bean
+  TaskTerminator taskEnds(ResultStore store, TaskWatch taskWatch, Clock clock) {
+    return new TaskTerminator(store, taskWatch, clock);
+  }
+
+  @Bean(destroyMethod = "close")
+  OutboxRelay relay(
+      Broker broker,
+      TaskPublisher publisher,
+      PublishedMarker marker,
+      OutboxStore store,
+      TaskTerminator ends,
+      PausedQueues paused,
+      Clock clock) {
+    OutboxRelay relay =
+        new OutboxRelay(
+            broker::state, paused::names, broker::redeclare, publisher, marker, store, ends, clock);
+    relay.start();
+    return relay;
+  }
+
+  @Bean(destroyMethod = "close")
+  ControlSender controlSender(Broker broker, WireFormat wire) {
+    return new ControlSender(broker, wire);
+  }
+
+  @Bean
+  TaskRevoker revocations(ControlSender control) {
+    return control::revoke;
+  }
+
+  @Bean
+  StoredCancellations cancellations(
+      ResultStore store, TaskRevoker revocations, TaskWatch taskWatch, Clock clock) {
+    return new StoredCancellations(store, revocations, taskWatch, clock);
+  }
+
+  @Bean
+  ReplyRecorder results(
+      ResultStore store,
+      TaskWatch taskWatch,
+      TaskRevoker revocations,
+      WireFormat wire,
+      Clock clock,
+      MeterRegistry metrics) {
+    return new ReplyRecorder(store, taskWatch, revocations, wire.mapper(), clock, metrics);
+  }
+
+  /** Creates the search for lost tasks beside a consumer of results. */
+  @Bean
+  Function<ReplyBatches, LostTaskDetector> lostTasks(
+      Broker broker,
+      WireFormat wire,
+      OutboxStore store,
+      OutboxRelay relay,
+      ControlSender control,
+      Clock clock) {
+    Set<String> queues = broker.settings().queues().keySet();
+    return results ->
+        new LostTaskDetector(
+            broker, wire, new Reconciler(queues, store, relay, results, clock), control);
+  }
+
+  @Bean(initMethod = "start", destroyMethod = "close")
+  ResultConsumer resultConsumer(
+      Broker broker,
+      WireFormat wire,
+      ResultQueue queue,
+      ReplyRecorder results,
+      Function<ReplyBatches, LostTaskDetector> lostTasks,
+      ProducerProperties properties) {
+    QueueType type = properties.resultQueueTypeBeside(broker.settings().queues().values());
+    boolean isDefault = properties.resultQueueType() == null;
+    return new ResultConsumer(
+        queue, name -> new ReplyBatches(broker, wire, name, type, isDefault, results), lostTasks);
+  }
+}

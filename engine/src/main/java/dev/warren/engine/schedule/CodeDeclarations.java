@@ -1,0 +1,135 @@
+package dev.warren.engine.schedule;
+
+import dev.warren.engine.request.RefusalException;
+import dev.warren.engine.store.DatabaseTime;
+import dev.warren.engine.store.ScheduleStore;
+import dev.warren.engine.store.ScheduleStore.ScheduleChange;
+import dev.warren.engine.store.StoredSchedule;
+import dev.warren.engine.store.StoredSchedule.Declaration;
+import dev.warren.engine.store.StoredSchedule.Progress;
+import dev.warren.engine.store.StoredSchedule.Status;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Takes over schedules that code declares. Thread-safe; blocks for the database.
+ *
+ * <ol>
+ *   <li><b>I1</b> An older build changes nothing while a newer one was seen within {@link
+ *       #ROLLBACK}. So a rolling deployment changes a schedule once.
+ *   <li><b>I2</b> A definition that a caller has changed stays, unless the declaration is binding.
+ * </ol>
+ */
+public final class CodeDeclarations {
+
+  static final Duration ROLLBACK = Duration.ofMinutes(15);
+
+  /** The interval at which an unchanged declaration is recorded again. */
+  static final Duration NOTED_EVERY = Duration.ofMinutes(1);
+
+  /** The definition of a schedule that the code switches off. */
+  private static final String OFF = "{}";
+
+  private static final String OFF_NOTE = "the code switches it off (cron = \"-\")";
+
+  private final ScheduleStore store;
+  private final Schedules schedules;
+  private final ScheduleReader reader;
+  private final Clock clock;
+
+  public CodeDeclarations(
+      ScheduleStore store, Schedules schedules, ScheduleReader reader, Clock clock) {
+    this.store = store;
+    this.schedules = schedules;
+    this.reader = reader;
+    this.clock = clock;
+  }
+
+  /**
+   * Creates or updates a schedule.
+   *
+   * @param definition its fields; null if the code switches it off
+   * @param build when the code was built
+   * @param isBinding whether callers must not change it
+   * @throws RefusalException if the definition is not valid here
+   */
+  void declare(String id, @Nullable JsonNode definition, Instant build, boolean isBinding) {
+    Instant now = DatabaseTime.micros(clock.instant());
+    ScheduleDefinition schedule = definition == null ? null : reader.read(id, definition, now);
+    Declaration declaration =
+        new Declaration(
+            schedule == null ? OFF : schedule.fields().toString(),
+            DatabaseTime.micros(build),
+            now,
+            isBinding);
+    store.change(
+        id,
+        locked -> {
+          if (locked == null) {
+            return schedule == null
+                ? null
+                : ScheduleChange.to(schedules.created(schedule, declaration, now));
+          }
+          StoredSchedule before = locked.schedule();
+          Declaration known = before.declaration();
+          return known != null && isSettled(known, declaration)
+              ? null
+              : ScheduleChange.to(changed(before, known, schedule, declaration));
+        });
+  }
+
+  /** Whether a known declaration makes a new one superfluous. */
+  private static boolean isSettled(Declaration known, Declaration declaration) {
+    Duration age = Duration.between(known.seenAt(), declaration.seenAt());
+    if (declaration.build().isBefore(known.build())) {
+      return age.compareTo(ROLLBACK) < 0;
+    }
+    boolean isSame =
+        declaration.json().equals(known.json())
+            && declaration.build().equals(known.build())
+            && declaration.isBinding() == known.isBinding();
+    return isSame && age.compareTo(NOTED_EVERY) < 0;
+  }
+
+  private static StoredSchedule changed(
+      StoredSchedule before,
+      @Nullable Declaration known,
+      @Nullable ScheduleDefinition schedule,
+      Declaration declaration) {
+    Instant now = declaration.seenAt();
+    StoredSchedule declared =
+        new StoredSchedule(
+            before.id(),
+            before.definition(),
+            before.status(),
+            before.note(),
+            before.progress(),
+            declaration,
+            before.revision());
+    boolean hasChanged = known == null || !known.json().equals(declaration.json());
+    if (schedule == null) {
+      return hasChanged && before.status() == Status.ACTIVE
+          ? StoredSchedules.revised(
+              StoredSchedules.with(declared, Status.PAUSED, OFF_NOTE, before.progress()), now)
+          : declared;
+    }
+    boolean wasOff = known != null && known.json().equals(OFF);
+    boolean isUnchanged =
+        wasOff || known != null && before.definition().json().equals(known.json());
+    if (wasOff && OFF_NOTE.equals(before.note())) {
+      declared = switchedOn(declared, schedule, now);
+    }
+    return isUnchanged || declaration.isBinding()
+        ? Schedules.replaced(declared, schedule, now)
+        : declared;
+  }
+
+  private static StoredSchedule switchedOn(
+      StoredSchedule schedule, ScheduleDefinition definition, Instant now) {
+    Progress next = StoredSchedules.after(now, definition, schedule.progress());
+    return StoredSchedules.revised(StoredSchedules.at(schedule, next), now);
+  }
+}

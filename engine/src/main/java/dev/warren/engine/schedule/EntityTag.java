@@ -1,0 +1,27 @@
+package dev.warren.engine.schedule;
+
+import dev.warren.engine.store.StoredSchedule;
+
+/**
+ * The entity tag of a schedule, which changes with its definition and its status.
+ *
+ * @see <a href="https://www.rfc-editor.org/rfc/rfc9110#field.etag">RFC 9110: ETag</a>
+ */
+public final class EntityTag {
+
+  private EntityTag() {}
+
+  public static String of(StoredSchedule schedule) {
+    return "\"" + schedule.revision().number() + "\"";
+  }
+
+  /** Whether the value of an {@code If-Match} header allows a change. */
+  static boolean matches(String match, StoredSchedule schedule) {
+    for (String tag : match.split(",")) {
+      if (tag.strip().equals("*") || tag.strip().equals(of(schedule))) {
+        return true;
+      }
+    }
+    return false;
+  }
+}

@@ -1,0 +1,75 @@
+package dev.warren.engine.schedule;
+
+import dev.warren.engine.SchedulesProperties;
+import dev.warren.engine.store.StoreUnavailableException;
+import dev.warren.rabbit.connection.BackgroundLoop;
+import dev.warren.rabbit.connection.OncePerMinute;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Looks for ticks that are due, on one thread with one database connection. It does so at full
+ * multiples of {@code warren.producer.schedules.poll}, because ticks are full seconds.
+ */
+public final class ScheduleLoop implements AutoCloseable {
+
+  private static final Duration CLOSE_LIMIT = Duration.ofSeconds(3);
+  private static final Logger log = LoggerFactory.getLogger(ScheduleLoop.class);
+
+  private final DueSchedules due;
+  private final TimeZoneData timeZones;
+  private final SchedulesProperties properties;
+  private final Clock clock;
+  private final OncePerMinute logLimit = new OncePerMinute();
+  private final BackgroundLoop loop = new BackgroundLoop("warren-schedules", this::round);
+  private boolean hasTimeZones; // the thread's
+
+  public ScheduleLoop(
+      DueSchedules due, TimeZoneData timeZones, SchedulesProperties properties, Clock clock) {
+    this.due = due;
+    this.timeZones = timeZones;
+    this.properties = properties;
+    this.clock = clock;
+  }
+
+  /** Starts the thread, unless {@code warren.producer.schedules.enabled} is false. */
+  public void start() {
+    if (properties.enabled()) {
+      loop.start();
+    }
+  }
+
+  /** Lets a pass that has begun finish, and begins no other. */
+  @Override
+  public void close() {
+    loop.finish(CLOSE_LIMIT);
+  }
+
+  private void round() {
+    try {
+      if (!hasTimeZones) {
+        hasTimeZones = timeZones.updateSome();
+      }
+      while (!loop.isStopping() && due.handleSome()) {
+        // more may be due
+      }
+    } catch (StoreUnavailableException e) {
+      if (logLimit.tryAcquire("database")) {
+        log.warn("Schedules wait for the database: {}", e.getMessage());
+      }
+    }
+    waitForNextPoll();
+  }
+
+  private void waitForNextPoll() {
+    long poll = properties.poll().toMillis();
+    if (!loop.isStopping()) {
+      LockSupport.parkNanos(
+          this, TimeUnit.MILLISECONDS.toNanos(poll - Math.floorMod(clock.millis(), poll) + 1));
+    }
+  }
+}

@@ -1,0 +1,164 @@
+package dev.warren.engine.schedule;
+
+import dev.warren.engine.capacity.NotAcceptedException;
+import dev.warren.engine.capacity.NotAcceptedException.Reason;
+import dev.warren.engine.capacity.TaskCapacity;
+import dev.warren.engine.request.RefusalException;
+import dev.warren.engine.request.RefusalException.Refusal;
+import dev.warren.engine.store.DatabaseTime;
+import dev.warren.engine.store.Idempotency;
+import dev.warren.engine.store.NewRow;
+import dev.warren.engine.store.ScheduleRun;
+import dev.warren.engine.store.ScheduleRun.Kind;
+import dev.warren.engine.store.ScheduleRun.Outcome;
+import dev.warren.engine.store.ScheduleRun.RunKey;
+import dev.warren.engine.store.ScheduleStore;
+import dev.warren.engine.store.ScheduleStore.ScheduleChange;
+import dev.warren.engine.store.StoreIds;
+import dev.warren.engine.store.StoredSchedule;
+import dev.warren.engine.store.SubmissionStore.Earlier;
+import dev.warren.engine.submit.Submitted;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** Runs schedules on demand: now, or for past ticks. Thread-safe; blocks for the database. */
+public final class ScheduleRuns {
+
+  private static final int MOST_TICKS = 1000;
+
+  private final ScheduleStore store;
+  private final Schedules schedules;
+  private final ScheduleReader reader;
+  private final TickTasks tasks;
+  private final TaskCapacity capacity;
+  private final Runnable relay;
+  private final Clock clock;
+
+  /**
+   * @param relay wakes the relay, which publishes the tasks; must not block
+   */
+  public ScheduleRuns(
+      ScheduleStore store,
+      Schedules schedules,
+      ScheduleReader reader,
+      TickTasks tasks,
+      TaskCapacity capacity,
+      Runnable relay,
+      Clock clock) {
+    this.store = store;
+    this.schedules = schedules;
+    this.reader = reader;
+    this.tasks = tasks;
+    this.capacity = capacity;
+    this.relay = relay;
+    this.clock = clock;
+  }
+
+  /**
+   * Submits the task of a schedule now, whatever its status and its other tasks are.
+   *
+   * @throws NotAcceptedException if the store is full, or the key was used before
+   */
+  public Submitted runNow(String id, @Nullable Idempotency idempotency) {
+    StoredSchedule stored = schedules.find(id);
+    capacity.require(1);
+    Instant now = DatabaseTime.micros(clock.instant());
+    UUID task = StoreIds.next(now.toEpochMilli());
+    NewRow row =
+        tasks.task(
+            reader.stored(stored), task, now, stored.progress().lastTick(), now, idempotency);
+    Earlier earlier =
+        store.submit(id, ScheduleRun.of(now, Kind.MANUAL, now, Outcome.MANUAL, task), row);
+    if (earlier == null) {
+      submitted(1);
+      return new Submitted(row.task(), false);
+    }
+    if (idempotency == null || !earlier.fingerprint().equals(idempotency.fingerprint())) {
+      throw new NotAcceptedException(
+          Reason.IDEMPOTENCY_MISMATCH, "this Idempotency-Key was used with another request");
+    }
+    if (earlier.task() == null) {
+      throw new NotAcceptedException(
+          Reason.IN_PROGRESS, "another request with this Idempotency-Key has no outcome yet");
+    }
+    return new Submitted(earlier.task(), true);
+  }
+
+  /**
+   * Past ticks to run.
+   *
+   * @param from the first possible tick
+   * @param to the last possible tick
+   * @param isDryRun only counts them
+   * @param again also those that have run
+   */
+  public record Backfill(Instant from, Instant to, boolean isDryRun, boolean again) {}
+
+  /**
+   * The effect of a backfill.
+   *
+   * @param ticks how many ticks there are
+   * @param submitted how many tasks were submitted; the other ticks have run before
+   */
+  public record BackfillView(int ticks, int submitted, boolean dryRun) {}
+
+  /**
+   * Submits the tasks of past ticks, oldest first.
+   *
+   * @throws RefusalException {@code too-many-ticks}
+   */
+  public BackfillView backfill(String id, Backfill request) {
+    ScheduleDefinition schedule = reader.stored(schedules.find(id));
+    List<Instant> ticks = schedule.ticks().next(request.from().minusNanos(1), MOST_TICKS + 1);
+    ticks.removeIf(tick -> tick.isAfter(request.to()));
+    if (ticks.size() > MOST_TICKS) {
+      throw new RefusalException(
+          Refusal.TOO_MANY_TICKS,
+          "a call can run %d ticks; the %dth is %s"
+              .formatted(MOST_TICKS, MOST_TICKS, ticks.get(MOST_TICKS - 1)));
+    }
+    if (request.isDryRun() || ticks.isEmpty()) {
+      return new BackfillView(ticks.size(), 0, request.isDryRun());
+    }
+    capacity.require(ticks.size());
+    int added =
+        store.change(
+            id,
+            locked -> {
+              if (locked == null) {
+                throw Schedules.unknown(id);
+              }
+              return backfill(locked.schedule(), schedule, ticks, request.again());
+            });
+    submitted(added);
+    return new BackfillView(ticks.size(), added, false);
+  }
+
+  private ScheduleChange backfill(
+      StoredSchedule stored, ScheduleDefinition schedule, List<Instant> ticks, boolean again) {
+    Instant now = clock.instant();
+    List<ScheduleRun> runs = new ArrayList<>();
+    List<NewRow> rows = new ArrayList<>();
+    Instant previous = schedule.ticks().previous(ticks.get(0));
+    for (Instant tick : ticks) {
+      UUID task = again ? StoreIds.next(now.toEpochMilli()) : schedule.ticks().taskId(tick);
+      Instant submitted = now.plus(rows.size(), ChronoUnit.MICROS); // keeps their order
+      runs.add(ScheduleRun.of(tick, Kind.BACKFILL, now, Outcome.FIRED, task));
+      rows.add(tasks.task(schedule, task, tick, previous, submitted, null));
+      previous = tick;
+    }
+    List<RunKey> replaced =
+        again ? ticks.stream().map(tick -> new RunKey(tick, Kind.BACKFILL)).toList() : List.of();
+    return new ScheduleChange(stored, replaced, runs, rows, false);
+  }
+
+  private void submitted(int added) {
+    capacity.added(added);
+    relay.run();
+  }
+}

@@ -1,0 +1,260 @@
+package dev.warren.engine.schedule;
+
+import dev.warren.engine.capacity.NotAcceptedException;
+import dev.warren.engine.capacity.NotAcceptedException.Reason;
+import dev.warren.engine.request.RefusalException;
+import dev.warren.engine.request.RefusalException.Refusal;
+import dev.warren.engine.request.RequestBinder;
+import dev.warren.engine.request.StrictJson;
+import dev.warren.engine.store.DatabaseTime;
+import dev.warren.engine.store.ScheduleStore;
+import dev.warren.engine.store.ScheduleStore.LockedSchedule;
+import dev.warren.engine.store.ScheduleStore.ScheduleChange;
+import dev.warren.engine.store.StoredSchedule;
+import dev.warren.engine.store.StoredSchedule.Declaration;
+import dev.warren.engine.store.StoredSchedule.Definition;
+import dev.warren.engine.store.StoredSchedule.Progress;
+import dev.warren.engine.store.StoredSchedule.Revision;
+import dev.warren.engine.store.StoredSchedule.Status;
+import java.nio.charset.StandardCharsets;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Creates, changes and deletes schedules. Thread-safe; blocks for the database. Methods that need
+ * an existing schedule throw {@code schedule-not-found} without one.
+ */
+public final class Schedules {
+
+  static final int MOST = 100_000;
+
+  private final ScheduleStore store;
+  private final ScheduleReader reader;
+  private final Clock clock;
+
+  public Schedules(ScheduleStore store, ScheduleReader reader, Clock clock) {
+    this.store = store;
+    this.reader = reader;
+    this.clock = clock;
+  }
+
+  /**
+   * A schedule that was put.
+   *
+   * @param isNew whether it did not exist before
+   */
+  public record Put(StoredSchedule schedule, boolean isNew) {}
+
+  private Instant now() {
+    return DatabaseTime.micros(clock.instant());
+  }
+
+  public StoredSchedule find(String id) {
+    return store.find(id).orElseThrow(() -> unknown(id));
+  }
+
+  /**
+   * Creates or replaces a schedule. If nothing changes, its revision stays.
+   *
+   * @param match the entity tag that the schedule must have, or null
+   * @throws RefusalException {@code invalid-schedule}, {@code never-fires}, {@code
+   *     precondition-failed} or {@code managed-by-code}
+   */
+  public Put put(String id, JsonNode body, @Nullable String match) {
+    Instant now = now();
+    ScheduleDefinition schedule = reader.read(id, body, now);
+    Put[] put = new Put[1];
+    store.change(
+        id,
+        locked -> {
+          StoredSchedule before = locked == null ? null : locked.schedule();
+          requireMatch(before, match);
+          if (before != null && before.declaration() != null && before.declaration().isBinding()) {
+            throw new RefusalException(
+                Refusal.MANAGED_BY_CODE,
+                "the code of workers declares this schedule with override = true; change it there");
+          }
+          StoredSchedule after =
+              before == null ? created(schedule, null, now) : replaced(before, schedule, now);
+          put[0] = new Put(after, before == null);
+          return after.equals(before) ? null : ScheduleChange.to(after);
+        });
+    return put[0];
+  }
+
+  private static void requireMatch(@Nullable StoredSchedule before, @Nullable String match) {
+    if (match != null && (before == null || !EntityTag.matches(match, before))) {
+      throw new RefusalException(
+          Refusal.PRECONDITION_FAILED,
+          before == null
+              ? "the schedule does not exist"
+              : "the schedule was changed; read it again before you change it");
+    }
+  }
+
+  /** A new schedule. */
+  StoredSchedule created(
+      ScheduleDefinition schedule, @Nullable Declaration declaration, Instant now) {
+    if (store.count() >= MOST) {
+      throw new NotAcceptedException(
+          Reason.STORE_FULL, "there are %d schedules, which is the limit".formatted(MOST));
+    }
+    Progress none = new Progress(null, null, null, 0, 0, now, null);
+    Progress progress = StoredSchedules.after(now, schedule, none);
+    return new StoredSchedule(
+        schedule.id(),
+        definition(schedule),
+        StoredSchedules.status(progress),
+        null,
+        progress,
+        declaration,
+        new Revision(now.toEpochMilli(), now, now));
+  }
+
+  /**
+   * A schedule with another definition. If its times are the same, it keeps its next tick, which
+   * may be due. Otherwise the next tick is the first one from now on.
+   */
+  static StoredSchedule replaced(StoredSchedule before, ScheduleDefinition schedule, Instant now) {
+    Definition definition = definition(schedule);
+    if (definition.json().equals(before.definition().json())) {
+      return before;
+    }
+    JsonNode old = json(before.definition().json());
+    boolean hasSameTicks =
+        before.progress().nextTick() != null
+            && RequestBinder.names(TicksBody.class).stream()
+                .allMatch(name -> old.path(name).equals(schedule.fields().path(name)));
+    Progress next =
+        StoredSchedules.after(
+            hasSameTicks ? Objects.requireNonNull(before.progress().nextTick()).minusNanos(1) : now,
+            schedule,
+            before.progress());
+    boolean isPaused = before.status() == Status.PAUSED;
+    return StoredSchedules.revised(
+        new StoredSchedule(
+            before.id(),
+            definition,
+            isPaused ? Status.PAUSED : StoredSchedules.status(next),
+            before.note(),
+            next,
+            before.declaration(),
+            before.revision()),
+        now);
+  }
+
+  private static Definition definition(ScheduleDefinition schedule) {
+    return new Definition(
+        schedule.call().task(), schedule.fields().toString(), TimeZoneData.VERSION);
+  }
+
+  public static JsonNode json(String text) {
+    return StrictJson.read(text.getBytes(StandardCharsets.UTF_8));
+  }
+
+  public void delete(String id) {
+    store.change(
+        id,
+        locked -> {
+          requireKnown(id, locked);
+          return ScheduleChange.to(null);
+        });
+  }
+
+  /** Stops a schedule from firing. A repeated call only replaces the note. */
+  public StoredSchedule pause(String id, @Nullable String note) {
+    return change(
+        id,
+        before ->
+            before.status() == Status.DONE
+                ? before
+                : StoredSchedules.with(before, Status.PAUSED, note, before.progress()));
+  }
+
+  /**
+   * Lets a paused schedule fire again.
+   *
+   * @param catchesUp whether the ticks of the pause are treated like those of an outage
+   */
+  public StoredSchedule resume(String id, boolean catchesUp) {
+    Instant now = now();
+    StoredSchedule[] resumed = new StoredSchedule[1];
+    store.change(
+        id,
+        locked -> {
+          StoredSchedule before = requireKnown(id, locked);
+          resumed[0] = before;
+          if (before.status() != Status.PAUSED) {
+            return null;
+          }
+          ScheduleDefinition schedule = reader.stored(before);
+          Progress since = before.progress();
+          Progress active =
+              new Progress(
+                  since.nextTick(),
+                  since.nextAt(),
+                  since.lastTick(),
+                  since.fired(),
+                  since.buffered(),
+                  now,
+                  null);
+          Firing.Decision decision =
+              catchesUp
+                  ? Firing.Decision.none(active)
+                  : Firing.skipPause(schedule.ticks(), schedule.policy(), active, now);
+          resumed[0] =
+              StoredSchedules.revised(StoredSchedules.at(before, decision.progress()), now);
+          return new ScheduleChange(resumed[0], List.of(), decision.runs(), List.of(), false);
+        });
+    return resumed[0];
+  }
+
+  /** Returns to the definition in the code of workers. */
+  public StoredSchedule reset(String id) {
+    return change(
+        id,
+        before -> {
+          Declaration declaration = before.declaration();
+          if (declaration == null || json(declaration.json()).isEmpty()) {
+            throw new RefusalException(
+                Refusal.NOT_DECLARED, "no code of a worker declares this schedule");
+          }
+          Instant now = now();
+          return replaced(before, reader.read(id, json(declaration.json()), now), now);
+        });
+  }
+
+  /** Changes a schedule; an equal state is no change. */
+  private StoredSchedule change(String id, UnaryOperator<StoredSchedule> change) {
+    StoredSchedule[] changed = new StoredSchedule[1];
+    store.change(
+        id,
+        locked -> {
+          StoredSchedule before = requireKnown(id, locked);
+          StoredSchedule after = change.apply(before);
+          changed[0] =
+              after.equals(before) || !after.revision().equals(before.revision())
+                  ? after
+                  : StoredSchedules.revised(after, now());
+          return after.equals(before) ? null : ScheduleChange.to(changed[0]);
+        });
+    return changed[0];
+  }
+
+  private static StoredSchedule requireKnown(String id, @Nullable LockedSchedule locked) {
+    if (locked == null) {
+      throw unknown(id);
+    }
+    return locked.schedule();
+  }
+
+  static RefusalException unknown(String id) {
+    return new RefusalException(Refusal.SCHEDULE_NOT_FOUND, "no schedule has this id")
+        .with("schedule", id.length() <= 200 ? id : "");
+  }
+}

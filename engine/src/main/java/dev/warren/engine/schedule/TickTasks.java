@@ -1,0 +1,55 @@
+package dev.warren.engine.schedule;
+
+import dev.warren.engine.store.DatabaseTime;
+import dev.warren.engine.store.Idempotency;
+import dev.warren.engine.store.NewRow;
+import dev.warren.engine.store.ScheduledTick;
+import dev.warren.engine.store.StoredTask;
+import dev.warren.engine.store.TaskOrigin;
+import dev.warren.engine.submit.NewTask;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Creates the tasks of ticks. The outbox publishes them. Thread-safe. */
+public final class TickTasks {
+
+  private final JsonMapper json;
+
+  public TickTasks(JsonMapper json) {
+    this.json = json;
+  }
+
+  /**
+   * The task of a tick.
+   *
+   * @param previous the tick that fired before, or null
+   * @param now when it is submitted; tasks are published in this order
+   */
+  NewRow task(
+      ScheduleDefinition schedule,
+      UUID id,
+      Instant tick,
+      @Nullable Instant previous,
+      Instant now,
+      @Nullable Idempotency idempotency) {
+    NewTask call = schedule.call();
+    Placeholders values = new Placeholders(schedule.id(), tick, previous);
+    Map<String, JsonNode> kwargs = new LinkedHashMap<>();
+    call.kwargs().forEach((name, value) -> kwargs.put(name, values.fill(value)));
+    Instant submitted = DatabaseTime.micros(now);
+    TaskOrigin origin = new TaskOrigin(null, new ScheduledTick(schedule.id(), tick), null);
+    return new NewRow(
+        StoredTask.submitted(
+            id, call.task(), call.queue(), call.options().withOrigin(origin), submitted, null),
+        json.writeValueAsString(call.args().stream().map(values::fill).toList()),
+        json.writeValueAsString(kwargs),
+        submitted,
+        true,
+        idempotency);
+  }
+}

@@ -1,0 +1,151 @@
+package dev.warren.engine.schedule;
+
+import dev.warren.schedule.Hash;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The ticks of a schedule: whole seconds, each at most once. A tick is the nominal timestamp; the
+ * schedule fires at {@link #fireTime}. All producers compute the same ticks. Immutable.
+ */
+public final class Ticks {
+
+  /** How far ahead a tick is searched for. */
+  public static final Duration HORIZON = Duration.ofDays(3653);
+
+  /** How many ticks are listed after an outage, and where the list begins if there are more. */
+  static final int MOST_DUE = 10_000;
+
+  static final Duration LAST_DUE = Duration.ofHours(1);
+
+  private static final int MOST_EXCLUDED = 10_000;
+  private static final Duration FIRST_LOOK_BACK = Duration.ofMinutes(1);
+
+  private final String id;
+  private final List<TickSource> sources;
+  private final ExcludedTimes except;
+  private final Window window;
+  private final Duration jitter;
+
+  /**
+   * The first and the last possible tick; null for no bound.
+   *
+   * @param start no tick is earlier
+   * @param end no tick is later
+   */
+  record Window(@Nullable Instant start, @Nullable Instant end) {}
+
+  Ticks(String id, List<TickSource> sources, ExcludedTimes except, Window window, Duration jitter) {
+    this.id = id;
+    this.sources = List.copyOf(sources);
+    this.except = except;
+    this.window = window;
+    this.jitter = jitter;
+  }
+
+  /** The first tick after a timestamp; null if there is none within {@link #HORIZON}. */
+  public @Nullable Instant next(Instant after) {
+    Instant start = window.start();
+    Instant from = start != null && start.isAfter(after) ? start.minusNanos(1) : after;
+    for (int excluded = 0; excluded < MOST_EXCLUDED; excluded++) {
+      Instant tick = earliest(from);
+      if (tick == null || window.end() != null && tick.isAfter(window.end())) {
+        return null;
+      }
+      Instant allowed = except.skip(tick);
+      if (allowed.equals(tick)) {
+        return tick;
+      }
+      from = allowed.minusNanos(1);
+    }
+    return null;
+  }
+
+  private @Nullable Instant earliest(Instant after) {
+    return sources.stream()
+        .map(source -> source.next(after))
+        .filter(Objects::nonNull)
+        .min(Comparator.naturalOrder())
+        .orElse(null);
+  }
+
+  /** The next ticks after a timestamp; fewer than {@code most} if there are no more. */
+  public List<Instant> next(Instant after, int most) {
+    List<Instant> ticks = new ArrayList<>();
+    for (Instant tick = next(after); tick != null && ticks.size() < most; tick = next(tick)) {
+      ticks.add(tick);
+    }
+    return ticks;
+  }
+
+  /** The last tick before another one; null if it is the first. */
+  @Nullable Instant previous(Instant tick) {
+    Duration lookBack = FIRST_LOOK_BACK;
+    while (lookBack.compareTo(HORIZON) < 0) {
+      Instant previous = null;
+      Instant next = next(tick.minus(lookBack));
+      while (next != null && next.isBefore(tick)) {
+        previous = next;
+        next = next(next);
+      }
+      if (previous != null) {
+        return previous;
+      }
+      lookBack = lookBack.multipliedBy(4);
+    }
+    return null;
+  }
+
+  Duration jitter() {
+    return jitter;
+  }
+
+  /** When the schedule fires for a tick: up to {@code jitter} later. */
+  public Instant fireTime(Instant tick) {
+    return jitter.isZero()
+        ? tick
+        : tick.plusMillis(Hash.of(id + "\n" + tick).below(jitter.toMillis()));
+  }
+
+  /** The id of the task of a tick. It is the same whenever and wherever the tick fires. */
+  public UUID taskId(Instant tick) {
+    return Hash.uuid(id + "\n" + tick);
+  }
+
+  /**
+   * The ticks whose fire time has come.
+   *
+   * @param ticks the ticks, oldest first
+   * @param unlisted the first of the older ticks that are too many to be listed, or null
+   * @param next the first tick that is not due; null if no other follows
+   */
+  record Due(List<Instant> ticks, @Nullable Instant unlisted, @Nullable Instant next) {}
+
+  /**
+   * Lists the ticks that are due.
+   *
+   * @param first the first tick that was not handled
+   */
+  Due due(@Nullable Instant first, Instant now) {
+    List<Instant> ticks = new ArrayList<>();
+    Instant unlisted = null;
+    Instant tick = first;
+    while (tick != null && !fireTime(tick).isAfter(now)) {
+      if (ticks.size() == MOST_DUE) {
+        unlisted = first;
+        ticks.clear();
+        tick = next(now.minus(LAST_DUE));
+      } else {
+        ticks.add(tick);
+        tick = next(tick);
+      }
+    }
+    return new Due(ticks, unlisted, tick);
+  }
+}

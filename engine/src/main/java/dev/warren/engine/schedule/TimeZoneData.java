@@ -1,0 +1,65 @@
+package dev.warren.engine.schedule;
+
+import dev.warren.engine.store.ScheduleStore;
+import dev.warren.engine.store.ScheduleStore.ScheduleChange;
+import dev.warren.engine.store.StoredSchedule;
+import dev.warren.engine.store.StoredSchedule.Definition;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.zone.ZoneRulesProvider;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Computes the next ticks anew if this producer has newer time-zone data than the one that computed
+ * them. Governments change clocks at short notice. Blocks for the database.
+ */
+public final class TimeZoneData {
+
+  /** The version of this JVM's data, such as 2026a. */
+  static final String VERSION = ZoneRulesProvider.getVersions("Europe/London").lastKey();
+
+  private static final int AT_ONCE = 500;
+  private static final Logger log = LoggerFactory.getLogger(TimeZoneData.class);
+
+  private final ScheduleStore store;
+  private final ScheduleReader reader;
+  private final Clock clock;
+
+  public TimeZoneData(ScheduleStore store, ScheduleReader reader, Clock clock) {
+    this.store = store;
+    this.reader = reader;
+    this.clock = clock;
+  }
+
+  /** Updates up to 500 schedules, so that others fire meanwhile; returns whether none is left. */
+  boolean updateSome() {
+    List<StoredSchedule> outdated = store.outdated(VERSION, AT_ONCE);
+    for (StoredSchedule schedule : outdated) {
+      store.change(schedule.id(), locked -> locked == null ? null : updated(locked.schedule()));
+    }
+    if (!outdated.isEmpty()) {
+      log.info("Updated {} schedules to time-zone data {}", outdated.size(), VERSION);
+    }
+    return outdated.size() < AT_ONCE;
+  }
+
+  private ScheduleChange updated(StoredSchedule schedule) {
+    Instant now = clock.instant();
+    Definition definition = schedule.definition();
+    Instant nextTick = schedule.progress().nextTick();
+    boolean isAhead = nextTick != null && nextTick.isAfter(now); // others are due, and stay
+    return ScheduleChange.to(
+        new StoredSchedule(
+            schedule.id(),
+            new Definition(definition.task(), definition.json(), VERSION),
+            schedule.status(),
+            schedule.note(),
+            isAhead
+                ? StoredSchedules.after(now, reader.stored(schedule), schedule.progress())
+                : schedule.progress(),
+            schedule.declaration(),
+            schedule.revision()));
+  }
+}

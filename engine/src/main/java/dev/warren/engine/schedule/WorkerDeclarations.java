@@ -1,0 +1,144 @@
+package dev.warren.engine.schedule;
+
+import dev.warren.control.RemoteControl;
+import dev.warren.engine.SchedulesProperties;
+import dev.warren.engine.request.RefusalException;
+import dev.warren.engine.store.StoreUnavailableException;
+import dev.warren.engine.worker.KnownWorker;
+import dev.warren.engine.worker.WorkerRegistry;
+import dev.warren.rabbit.connection.OncePerMinute;
+import dev.warren.rabbit.connection.Threads;
+import dev.warren.wire.codec.OneLine;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Finds the schedules in the code of workers. Heartbeats have a hash of them. This class asks a
+ * worker for its schedules if the hash is new, and hands each schedule's newest declaration to
+ * {@link CodeDeclarations}. One thread.
+ */
+public final class WorkerDeclarations implements AutoCloseable {
+
+  private static final Duration LOOK_EVERY = Duration.ofSeconds(1);
+  private static final Duration ANSWER = Duration.ofSeconds(2);
+  private static final String COMMAND = "declared_schedules";
+  private static final Logger log = LoggerFactory.getLogger(WorkerDeclarations.class);
+
+  private final WorkerRegistry workers;
+  private final RemoteControl commands;
+  private final CodeDeclarations declarations;
+  private final boolean isEnabled;
+  private final OncePerMinute logLimit = new OncePerMinute();
+  private final ScheduledExecutorService thread = Threads.scheduler("warren-declarations");
+
+  /** The answers of workers by hash. The thread's. */
+  private final Map<String, Declared> answers = new HashMap<>();
+
+  /** When each schedule was declared last, on nanoTime's clock. The thread's. */
+  private final Map<String, Noted> noted = new HashMap<>();
+
+  /** What the code of some workers declares. */
+  private record Declared(String hash, Instant build, JsonNode schedules) {}
+
+  private record Noted(Declared declared, long at) {}
+
+  public WorkerDeclarations(
+      WorkerRegistry workers,
+      RemoteControl commands,
+      CodeDeclarations declarations,
+      SchedulesProperties properties) {
+    this.workers = workers;
+    this.commands = commands;
+    this.declarations = declarations;
+    this.isEnabled = properties.fromCode();
+  }
+
+  /** Starts the thread, unless {@code warren.producer.schedules.from-code} is false. */
+  public void start() {
+    if (isEnabled) {
+      thread.scheduleWithFixedDelay(
+          this::check, LOOK_EVERY.toMillis(), LOOK_EVERY.toMillis(), TimeUnit.MILLISECONDS);
+    }
+  }
+
+  @Override
+  public void close() {
+    thread.shutdown(); // no interrupt: in the middle of a write it would close H2's file
+  }
+
+  private void check() {
+    Set<String> live = new HashSet<>();
+    for (KnownWorker worker : workers.all()) {
+      String hash = worker.event().warren("schedules").path("hash").asString("");
+      if (worker.status() == KnownWorker.Status.ONLINE && !hash.isEmpty()) {
+        live.add(hash);
+        if (!answers.containsKey(hash)) {
+          ask(worker.name(), hash);
+        }
+      }
+    }
+    answers.keySet().retainAll(live);
+    Map<String, Declared> newest = new HashMap<>();
+    for (Declared declared : answers.values()) {
+      for (String id : declared.schedules.propertyNames()) {
+        newest.merge(id, declared, WorkerDeclarations::newer);
+      }
+    }
+    noted.keySet().retainAll(newest.keySet());
+    newest.forEach(this::note);
+  }
+
+  private static Declared newer(Declared one, Declared other) {
+    int order = one.build.compareTo(other.build);
+    return order > 0 || order == 0 && one.hash.compareTo(other.hash) > 0 ? one : other;
+  }
+
+  private void ask(String worker, String hash) {
+    try {
+      JsonNode answer = commands.ask(worker, COMMAND, Map.of(), ANSWER).join();
+      if (answer.path("hash").asString("").equals(hash)) {
+        Instant build = Instant.parse(answer.path("build").asString(""));
+        answers.put(hash, new Declared(hash, build, answer.path("schedules")));
+      }
+    } catch (CompletionException | DateTimeException e) {
+      log.debug("Worker {} does not answer with its schedules", OneLine.of(worker), e);
+    }
+  }
+
+  private void note(String id, Declared declared) {
+    Noted last = noted.get(id);
+    long now = System.nanoTime();
+    if (last != null
+        && last.declared.equals(declared)
+        && now - last.at < CodeDeclarations.NOTED_EVERY.toNanos()) {
+      return;
+    }
+    JsonNode schedule = declared.schedules.path(id);
+    try {
+      declarations.declare(
+          id,
+          schedule.path("off").asBoolean(false) ? null : schedule.path("definition"),
+          declared.build,
+          schedule.path("override").asBoolean(false));
+      noted.put(id, new Noted(declared, now));
+    } catch (RefusalException e) {
+      if (logLimit.tryAcquire(id)) {
+        log.warn(
+            "Schedule {} in the code of workers is refused: {}", OneLine.of(id), e.getMessage());
+      }
+    } catch (StoreUnavailableException e) {
+      log.debug("Database unavailable; schedules in code are noted later", e);
+    }
+  }
+}

@@ -1,0 +1,286 @@
+package dev.warren.engine.search;
+
+import dev.warren.engine.request.RefusalException;
+import dev.warren.engine.request.RefusalException.Refusal;
+import dev.warren.engine.store.TaskFilter;
+import dev.warren.engine.store.TaskFilter.Condition;
+import dev.warren.engine.store.TaskFilter.Field;
+import dev.warren.engine.store.TaskFilter.Value;
+import dev.warren.engine.store.TaskState;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads the search language of the console: {@code task:mail.* -queue:slow submitted:<2h}. Terms
+ * are separated by spaces, and a task must match all. A comma means "or", a minus negates.
+ */
+public final class TaskFilterReader {
+
+  private static final int LONGEST = 1024;
+  private static final int MOST_TERMS = 32;
+  private static final String LABEL = "label.";
+  private static final String ARGS = "args.";
+  private static final String KWARGS = "kwargs.";
+
+  private static final Pattern RANGE = Pattern.compile("(?s)(.+?)\\.\\.(.+)");
+  private static final Pattern LIMIT = Pattern.compile("([<>])(.+)");
+  private static final Pattern LENGTH = Pattern.compile("([0-9]{1,9})(ms|s|m|h|d)");
+  private static final Pattern COUNT = Pattern.compile("([<>]?|([0-9]{1,9})\\.\\.)([0-9]{1,9})");
+  private static final Pattern FINGERPRINT = Pattern.compile("[0-9a-f]{16}");
+  private static final Pattern TRACE = Pattern.compile("[0-9a-f]{32}");
+  private static final Map<String, Duration> UNITS =
+      Map.of(
+          "ms", Duration.ofMillis(1),
+          "s", Duration.ofSeconds(1),
+          "m", Duration.ofMinutes(1),
+          "h", Duration.ofHours(1),
+          "d", Duration.ofDays(1));
+
+  private final String parameter;
+  private final Instant now;
+
+  /**
+   * @param parameter where the caller has the search, for problems
+   * @param now the timestamp that durations refer to
+   */
+  public TaskFilterReader(String parameter, Instant now) {
+    this.parameter = parameter;
+    this.now = now;
+  }
+
+  /**
+   * Reads a search.
+   *
+   * @throws RefusalException {@code invalid-parameter} with the {@code position} of the wrong term
+   */
+  public TaskFilter read(@Nullable String text) {
+    if (text == null || text.isBlank()) {
+      return TaskFilter.ALL;
+    }
+    if (text.length() > LONGEST) {
+      throw wrong("a search has at most " + LONGEST + " characters", LONGEST);
+    }
+    if (text.indexOf('\0') >= 0) { // PostgreSQL has none in texts
+      throw wrong("a search has no NUL character", text.indexOf('\0'));
+    }
+    List<Condition> conditions = new ArrayList<>();
+    for (int at = 0; at < text.length(); at++) {
+      if (Character.isWhitespace(text.charAt(at))) {
+        continue;
+      }
+      if (conditions.size() == MOST_TERMS) {
+        throw wrong("a search has at most " + MOST_TERMS + " terms", at);
+      }
+      try {
+        SearchTerm term = SearchTerm.read(text, at);
+        conditions.add(condition(term.isNegated(), term.field(), term.values()));
+        at = term.end();
+      } catch (IllegalArgumentException e) {
+        throw wrong(String.valueOf(e.getMessage()), at);
+      }
+    }
+    return new TaskFilter(conditions);
+  }
+
+  private Condition condition(boolean isNegated, @Nullable String name, List<String> values) {
+    if (name == null) {
+      List<String> parts =
+          values.stream().map(one -> one.isEmpty() ? "" : "*" + one + "*").toList();
+      boolean isId = id(values.get(0)) != null;
+      return condition(isNegated, isId ? "id" : "task", isId ? values : parts);
+    }
+    if (name.startsWith(LABEL)) {
+      String label = name.substring(LABEL.length());
+      return new Condition(
+          Field.LABEL,
+          isNegated,
+          values.stream().map(value -> (Value) new TaskFilter.Label(label, value)).toList());
+    }
+    if (name.startsWith(ARGS) || name.startsWith(KWARGS)) {
+      List<String> path = List.of(name.substring(name.indexOf('.') + 1).split("\\.", -1));
+      return new Condition(
+          name.startsWith(ARGS) ? Field.ARGS : Field.KWARGS,
+          isNegated,
+          values.stream().map(value -> (Value) new TaskFilter.Argument(path, value)).toList());
+    }
+    if (name.equals("since")) {
+      return condition(
+          isNegated,
+          "submitted",
+          values.stream().map(one -> (duration(one) == null ? ">" : "<") + one).toList());
+    }
+    Field field =
+        Arrays.stream(Field.values())
+            .filter(one -> one.name().toLowerCase(Locale.ROOT).equals(name))
+            .findFirst()
+            .orElseThrow(() -> unknown(name));
+    return new Condition(
+        field, isNegated, values.stream().map(value -> value(field, value)).toList());
+  }
+
+  private static IllegalArgumentException unknown(String field) {
+    return new IllegalArgumentException(
+        "there is no field '%s'; fields are %s".formatted(field, words(Field.values())));
+  }
+
+  private static String words(Enum<?>... all) {
+    return Arrays.stream(all)
+        .map(one -> one.name().toLowerCase(Locale.ROOT))
+        .collect(Collectors.joining(", "));
+  }
+
+  private Value value(Field field, String text) {
+    Value value =
+        switch (field) {
+          case SCHEDULE ->
+              text.contains("*") ? new TaskFilter.Text(text) : new TaskFilter.Exact(text);
+          case TASK, QUEUE, WORKER, ERROR -> new TaskFilter.Text(text);
+          case FINGERPRINT ->
+              FINGERPRINT.matcher(text).matches() ? new TaskFilter.Exact(text) : null;
+          case TRACE -> TRACE.matcher(text).matches() ? TaskFilter.TextRange.ofTrace(text) : null;
+          case ID, GROUP -> id(text) == null ? null : new TaskFilter.Id(UUID.fromString(text));
+          case STATE -> states(text.toUpperCase(Locale.ROOT));
+          case SUBMITTED, STARTED, FINISHED, DUE -> time(text);
+          case LABEL -> new TaskFilter.Label(text, null);
+          case RUN, WAIT -> length(text);
+          case ARGS, KWARGS -> null; // without a path
+          case ATTEMPTS, RETRIES -> numbers(text);
+        };
+    if (value == null || text.isEmpty()) {
+      throw new IllegalArgumentException(
+          "'%s' is no value of %s; %s".formatted(text, words(field), example(field)));
+    }
+    return value;
+  }
+
+  private static String example(Field field) {
+    return switch (field) {
+      case SUBMITTED, STARTED, FINISHED, DUE ->
+          "use <2h (within the last 2 hours), >2h (earlier), or >2026-01-31 (from that day on)";
+      case RUN, WAIT -> "use >30s, <500ms or 1s..5s";
+      case ATTEMPTS, RETRIES -> "use 1, >1 or 2..5";
+      case FINGERPRINT -> "use the 16 digits of an error";
+      case TRACE -> "use the 32 digits of a trace";
+      case ID, GROUP -> "use a UUID";
+      case LABEL -> "use label:name or label.name:value";
+      case ARGS -> "use args.0:7 or args.0.name:value";
+      case KWARGS -> "use kwargs.name:value";
+      case STATE -> "use " + words(TaskState.values()) + ", unfinished or finished";
+      default -> "use a name; * matches any characters";
+    };
+  }
+
+  private static @Nullable UUID id(String text) {
+    try {
+      UUID id = UUID.fromString(text);
+      return id.toString().equalsIgnoreCase(text) ? id : null;
+    } catch (IllegalArgumentException e) {
+      return null;
+    }
+  }
+
+  private static @Nullable Value states(String name) {
+    Set<TaskState> states =
+        Arrays.stream(TaskState.values())
+            .filter(
+                state ->
+                    state.name().equals(name)
+                        || name.equals(state.isFinished() ? "FINISHED" : "UNFINISHED"))
+            .collect(Collectors.toSet());
+    return states.isEmpty() ? null : new TaskFilter.States(states);
+  }
+
+  /** An age such as {@code <2h}, a date or timestamp with its side, or a range of these. */
+  private @Nullable Value time(String text) {
+    Matcher limit = LIMIT.matcher(text);
+    if (!limit.matches()) {
+      return range(text, this::ageOrTimestamp, TaskFilter.Time::new);
+    }
+    boolean isAge = duration(limit.group(2)) != null; // younger means later
+    Instant bound = ageOrTimestamp(limit.group(2));
+    return bound == null ? null : new TaskFilter.Time(limit.group(1).equals(">") != isAge, bound);
+  }
+
+  private @Nullable Instant ageOrTimestamp(String text) {
+    Duration age = duration(text);
+    return age == null ? timestamp(text) : now.minus(age);
+  }
+
+  /** Reads {@code a..b}, with the ends in any order. */
+  private static <T extends Comparable<T>> @Nullable Value range(
+      String text, Function<String, @Nullable T> end, BiFunction<Boolean, T, Value> above) {
+    Matcher range = RANGE.matcher(text);
+    T one = range.matches() ? end.apply(range.group(1)) : null;
+    T other = one == null ? null : end.apply(range.group(2));
+    if (one == null || other == null) {
+      return null;
+    }
+    boolean rises = one.compareTo(other) <= 0;
+    return new TaskFilter.Both(above.apply(rises, one), above.apply(!rises, other));
+  }
+
+  private static @Nullable Instant timestamp(String text) {
+    try {
+      return text.length() == "2026-01-31".length()
+          ? LocalDate.parse(text).atStartOfDay(ZoneOffset.UTC).toInstant()
+          : OffsetDateTime.parse(text).toInstant();
+    } catch (DateTimeException e) {
+      return null;
+    }
+  }
+
+  private static @Nullable Value length(String text) {
+    Matcher limit = LIMIT.matcher(text);
+    Duration length = limit.matches() ? duration(limit.group(2)) : null;
+    return length == null
+        ? range(text, TaskFilterReader::duration, TaskFilter.Length::new)
+        : new TaskFilter.Length(limit.group(1).equals(">"), length);
+  }
+
+  /** A duration such as {@code 500ms}, {@code 15m} or {@code 7d}; null if it has another form. */
+  public static @Nullable Duration duration(String text) {
+    Matcher length = LENGTH.matcher(text);
+    return length.matches()
+        ? UNITS
+            .getOrDefault(length.group(2), Duration.ZERO)
+            .multipliedBy(Long.parseLong(length.group(1)))
+        : null;
+  }
+
+  private static @Nullable Value numbers(String text) {
+    Matcher count = COUNT.matcher(text);
+    if (!count.matches()) {
+      return null;
+    }
+    long number = Long.parseLong(count.group(3));
+    return switch (count.group(1)) {
+      case ">" -> new TaskFilter.Numbers(number + 1, Integer.MAX_VALUE);
+      case "<" -> new TaskFilter.Numbers(0, number - 1);
+      case "" -> new TaskFilter.Numbers(number, number);
+      default -> new TaskFilter.Numbers(Long.parseLong(count.group(2)), number);
+    };
+  }
+
+  private RefusalException wrong(String detail, int position) {
+    return new RefusalException(Refusal.INVALID_PARAMETER, detail)
+        .with("parameter", parameter)
+        .with("position", position);
+  }
+}

@@ -1,0 +1,89 @@
+package dev.warren.engine.store.jdbc;
+
+import dev.warren.engine.store.StoredTask;
+import dev.warren.engine.store.SubmissionStore.Content;
+import dev.warren.engine.store.TaskFilter;
+import dev.warren.engine.store.TaskFilter.Argument;
+import dev.warren.engine.store.TaskFilter.Condition;
+import dev.warren.engine.store.TaskFilter.Field;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Conditions on arguments, which are JSON in a table of their own. H2 cannot search in JSON. */
+final class ArgumentSearch {
+
+  private static final JsonMapper JSON = JsonMapper.shared();
+
+  /** A task may have a megabyte of arguments. */
+  private static final int MOST_AT_ONCE = 16;
+
+  private final Database database;
+  private final List<Condition> conditions;
+
+  ArgumentSearch(Database database, TaskFilter filter) {
+    this.database = database;
+    this.conditions = filter.ofArguments();
+  }
+
+  /** Returns the first tasks whose arguments match, in the same order. */
+  List<StoredTask> matching(List<StoredTask> tasks, int limit) {
+    List<StoredTask> matching = new ArrayList<>();
+    for (int from = 0; from < tasks.size() && matching.size() < limit; from += MOST_AT_ONCE) {
+      List<StoredTask> some = tasks.subList(from, Math.min(tasks.size(), from + MOST_AT_ONCE));
+      Set<UUID> found = new HashSet<>();
+      database
+          .sql("select task_id, args, kwargs from task_content where task_id = any(:ids)")
+          .param("ids", SqlValues.ids(some.stream().map(StoredTask::id).toList()))
+          .query(
+              row -> {
+                if (matches(
+                    new Content(TaskRows.text(row, "args"), TaskRows.text(row, "kwargs")))) {
+                  found.add(TaskRows.uuid(row, "task_id"));
+                }
+              });
+      some.stream().filter(task -> found.contains(task.id())).forEach(matching::add);
+    }
+    return matching.size() <= limit ? matching : matching.subList(0, limit);
+  }
+
+  private boolean matches(Content content) {
+    return conditions.stream()
+        .allMatch(condition -> condition.isNegated() != matches(condition, content));
+  }
+
+  private static boolean matches(Condition condition, Content content) {
+    JsonNode all = read(condition.field() == Field.ARGS ? content.args() : content.kwargs());
+    return condition.values().stream()
+        .map(Argument.class::cast)
+        .anyMatch(
+            argument -> {
+              JsonNode at = all;
+              for (String step : argument.path()) {
+                at = at.isArray() ? at.path(index(step)) : at.path(step);
+              }
+              return at.isValueNode() && text(at).equals(argument.text());
+            });
+  }
+
+  private static JsonNode read(String json) {
+    try {
+      return JSON.readTree(json);
+    } catch (JacksonException e) { // arguments that were removed
+      return JSON.missingNode();
+    }
+  }
+
+  private static int index(String step) {
+    return step.matches("[0-9]{1,9}") ? Integer.parseInt(step) : -1;
+  }
+
+  private static String text(JsonNode value) {
+    return value.isNull() ? "null" : value.asString();
+  }
+}

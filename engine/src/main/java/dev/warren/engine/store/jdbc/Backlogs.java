@@ -1,0 +1,139 @@
+package dev.warren.engine.store.jdbc;
+
+import dev.warren.engine.store.Backlog;
+import dev.warren.engine.store.TaskPlace;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import javax.sql.DataSource;
+
+/**
+ * Counts what waits in the outbox, for the load of queues. Thread-safe; blocks for a statement, and
+ * throws {@link dev.warren.engine.store.StoreUnavailableException} if that fails.
+ */
+public final class Backlogs {
+
+  private static final Duration SOON = Duration.ofMinutes(1);
+
+  /**
+   * A task with a later {@code publish_at} is being published now. One that a full queue has
+   * refused has an earlier one.
+   */
+  private static final Duration NEXT_ATTEMPT = Duration.ofSeconds(1);
+
+  private static final String IS_DUE =
+      "(due_at is null or due_at <= :now) and publish_at <= :attempt";
+
+  static final String COUNTS =
+      """
+      select queue,
+        count(case when %s then 1 end) as due,
+        count(case when due_at > :now and due_at <= :soon then 1 end) as soon,
+        count(case when due_at > :now then 1 end) as later,
+        min(case when %s then coalesce(due_at, submitted_at) end) as oldest
+      from task where publish_at %s group by queue
+      """
+          .formatted(IS_DUE, IS_DUE, SqlValues.IS_SET);
+
+  static final String OLDEST =
+      """
+      select case when eta > submitted_at then eta else submitted_at end as due from task
+      where queue = :queue and publish_at is null and heard_at %s and state = 'QUEUED'
+      order by queue, heard_at limit 1
+      """
+          .formatted(SqlValues.IS_SET);
+
+  private static final String EARLIER =
+      "select count(*) from (select 1 from task where queue = :queue and publish_at < :than"
+          + " limit :most) earlier";
+
+  private static final String LATER =
+      "select count(*) from (select 1 from task where queue = :queue and heard_at > :than"
+          + " and publish_at is null and state = 'QUEUED' limit :most) later";
+
+  private static final int MOST_COUNTED = 10_000;
+
+  private final Database database;
+
+  /** Counts in a database that has its tables. */
+  public Backlogs(DataSource source) {
+    this.database = new Database(source);
+  }
+
+  /**
+   * The tasks that the broker does not have yet, by queue. Queues without such tasks are left out.
+   */
+  public Map<String, Backlog> byQueue(Instant now) {
+    Map<String, Backlog> backlogs = new HashMap<>();
+    database.read(
+        () -> {
+          database
+              .sql(COUNTS)
+              .param("now", SqlValues.time(now))
+              .param("attempt", SqlValues.time(now.plus(NEXT_ATTEMPT)))
+              .param("soon", SqlValues.time(now.plus(SOON)))
+              .query(
+                  row -> {
+                    backlogs.put(TaskRows.text(row, "queue"), backlog(row));
+                  });
+          return null;
+        });
+    return backlogs;
+  }
+
+  private static Backlog backlog(ResultSet row) throws SQLException {
+    return new Backlog(
+        row.getLong("due"),
+        row.getLong("soon"),
+        row.getLong("later"),
+        TaskRows.timestamp(row, "oldest"));
+  }
+
+  /** Since when the oldest task is due that was published to a queue and has not begun. */
+  public Optional<Instant> oldestPublished(String queue) {
+    return database.read(
+        () ->
+            database
+                .sql(OLDEST)
+                .param("queue", queue)
+                .query((row, index) -> TaskRows.present(TaskRows.timestamp(row, "due")))
+                .optional());
+  }
+
+  /** Where an unfinished task waits; empty if it has finished. */
+  public Optional<TaskPlace> place(UUID task, String queue) {
+    return database.read(
+        () ->
+            database
+                .sql(
+                    "select publish_at, heard_at from task where id = :id"
+                        + " and (publish_at is not null or heard_at is not null)")
+                .param("id", task)
+                .query((row, index) -> place(row, queue))
+                .optional());
+  }
+
+  private TaskPlace place(ResultSet row, String queue) throws SQLException {
+    Instant next = TaskRows.timestamp(row, "publish_at");
+    if (next != null) {
+      return new TaskPlace(false, next, count(EARLIER, queue, next), 0);
+    }
+    Instant heard = TaskRows.present(TaskRows.timestamp(row, "heard_at"));
+    return new TaskPlace(true, heard, 0, count(LATER, queue, heard));
+  }
+
+  private long count(String sql, String queue, Instant than) {
+    return database
+        .sql(sql)
+        .param("queue", queue)
+        .param("than", SqlValues.time(than))
+        .param("most", MOST_COUNTED)
+        .query(Long.class)
+        .single();
+  }
+}

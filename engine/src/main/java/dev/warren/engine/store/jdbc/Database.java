@@ -1,0 +1,275 @@
+package dev.warren.engine.store.jdbc;
+
+import com.zaxxer.hikari.HikariDataSource;
+import dev.warren.engine.store.StoreUnavailableException;
+import dev.warren.engine.store.series.CountedTask;
+import dev.warren.engine.store.series.TaskOutcome;
+import dev.warren.wire.codec.Causes;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.boot.jdbc.DataSourceUnwrapper;
+import org.springframework.dao.ConcurrencyFailureException;
+import org.springframework.dao.DataAccessException;
+import org.springframework.dao.DataIntegrityViolationException;
+import org.springframework.dao.QueryTimeoutException;
+import org.springframework.jdbc.core.BatchPreparedStatementSetter;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.transaction.CannotCreateTransactionException;
+import org.springframework.transaction.TransactionException;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/**
+ * Runs statements and transactions. Thread-safe; blocks.
+ *
+ * <ol>
+ *   <li><b>I1</b> A failure is a {@link StoreUnavailableException}, which is certain unless COMMIT
+ *       was sent. If the database will never accept the values, it is a {@link
+ *       DataIntegrityViolationException}.
+ *   <li><b>I2</b> A transaction that conflicts with another (deadlock, serialization failure, row
+ *       lock) is retried up to three times within 3 s.
+ *   <li><b>I3</b> A statement takes at most 3 s.
+ *   <li><b>I4</b> PostgreSQL ends a transaction that stands still for 8 s.
+ * </ol>
+ */
+final class Database {
+
+  private static final Logger log = LoggerFactory.getLogger(Database.class);
+
+  private static final int STATEMENT_SECONDS = 3;
+  private static final long RETRY_NANOS = 3_000_000_000L;
+  private static final String LOCK_TIMEOUT = "55P03";
+  private static final int MOST_RETRIES = 3;
+  private static final int LONGEST_PAUSE_MILLIS = 50;
+
+  private final boolean isPostgres;
+  private final JdbcTemplate jdbc;
+  private final JdbcClient client;
+  private final TransactionTemplate transactions;
+  private final Consumer<CountedTask> counts;
+
+  /** A database whose tasks nobody counts. */
+  Database(DataSource source) {
+    this(source, task -> {});
+  }
+
+  /**
+   * @param counts receives what has become of tasks; never blocks or throws
+   */
+  Database(DataSource source, Consumer<CountedTask> counts) {
+    this.counts = counts;
+    HikariDataSource pool = DataSourceUnwrapper.unwrap(source, HikariDataSource.class);
+    this.isPostgres = pool != null && pool.getDataSource() instanceof PostgresConnections;
+    this.jdbc = new JdbcTemplate(source);
+    jdbc.setQueryTimeout(STATEMENT_SECONDS);
+    this.client = JdbcClient.create(jdbc);
+    this.transactions = new TransactionTemplate(new JdbcTransactionManager(source));
+  }
+
+  // --- transactions ----------------------------------------------------------------------------
+
+  /** Runs a transaction. */
+  <T extends @Nullable Object> T write(Supplier<T> work) {
+    long begin = System.nanoTime();
+    for (int retries = 0; ; retries++) {
+      try {
+        return once(work);
+      } catch (LostRaceException e) {
+        if (retries == MOST_RETRIES || System.nanoTime() - begin > RETRY_NANOS) {
+          throw new StoreUnavailableException(
+              "the database refused %d times, because of other transactions".formatted(retries + 1),
+              e.getCause(),
+              true);
+        }
+        log.debug("A transaction conflicted with another one; retrying", e);
+        pause(e);
+      }
+    }
+  }
+
+  /** As {@link #write(Supplier)}, without a result. */
+  void write(Runnable work) {
+    write(
+        () -> {
+          work.run();
+          return null;
+        });
+  }
+
+  /** Reads with single statements. */
+  <T extends @Nullable Object> T read(Supplier<T> work) {
+    try {
+      return work.get();
+    } catch (DataAccessException e) {
+      throw unavailable(e, true);
+    }
+  }
+
+  /** Counts tasks as soon as the current transaction has committed. */
+  void count(List<CountedTask> tasks) {
+    if (tasks.isEmpty()) {
+      return;
+    }
+    TransactionSynchronizationManager.registerSynchronization(
+        new TransactionSynchronization() {
+          @Override
+          public void afterCommit() {
+            tasks.forEach(counts);
+          }
+        });
+  }
+
+  /** As above, for tasks that were not read. */
+  void count(Collection<UUID> tasks, TaskOutcome outcome) {
+    if (tasks.isEmpty()) {
+      return;
+    }
+    count(
+        sql("select queue, task, worker from task where id = any(:ids)")
+            .param("ids", SqlValues.ids(tasks))
+            .query(
+                (row, index) ->
+                    new CountedTask(
+                        TaskRows.text(row, "queue"),
+                        TaskRows.text(row, "task"),
+                        Objects.requireNonNullElse(row.getString("worker"), ""),
+                        outcome,
+                        null,
+                        null))
+            .list());
+  }
+
+  private <T extends @Nullable Object> T once(Supplier<T> work) {
+    boolean[] committing = {false};
+    try {
+      return transactions.execute(
+          status -> {
+            if (isPostgres) {
+              client.sql(PostgresConnections.LIMIT_TRANSACTION).query(row -> {});
+            }
+            T done = work.get();
+            committing[0] = true;
+            return done;
+          });
+    } catch (ConcurrencyFailureException e) {
+      if (committing[0]) {
+        throw unavailable(e, false);
+      }
+      throw new LostRaceException(e);
+    } catch (DataIntegrityViolationException e) {
+      throw e; // a retry would fail as well
+    } catch (DataAccessException | TransactionException e) {
+      throw unavailable(e, !committing[0]);
+    }
+  }
+
+  private static StoreUnavailableException unavailable(RuntimeException e, boolean certain) {
+    String what =
+        e instanceof CannotCreateTransactionException
+            ? "there is no connection to the database"
+            : "the database does not answer, or refuses";
+    return new StoreUnavailableException(what, e, certain);
+  }
+
+  /** Whether a transaction may have failed because it waited too long for a lock. */
+  static boolean hasWaited(StoreUnavailableException e) {
+    return Causes.of(e).stream()
+        .anyMatch(
+            cause ->
+                cause instanceof QueryTimeoutException
+                    || cause instanceof ConcurrencyFailureException
+                    || (cause instanceof SQLException sql
+                        && LOCK_TIMEOUT.equals(sql.getSQLState())));
+  }
+
+  private static void pause(LostRaceException why) {
+    try {
+      Thread.sleep(ThreadLocalRandom.current().nextInt(1, LONGEST_PAUSE_MILLIS));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new StoreUnavailableException("interrupted", why, true);
+    }
+  }
+
+  /** The failure of a transaction that conflicted with another one, and will be retried. */
+  static ConcurrencyFailureException lostRace(String why) {
+    return new ConcurrencyFailureException(why);
+  }
+
+  private static final class LostRaceException extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    LostRaceException(ConcurrencyFailureException cause) {
+      super(cause);
+    }
+  }
+
+  // --- statements ------------------------------------------------------------------------------
+
+  /**
+   * A statement with named parameters. Statements for many rows are batches with positional ones.
+   */
+  JdbcClient.StatementSpec sql(String sql) {
+    return client.sql(sql);
+  }
+
+  /** Runs a statement for each item, in their order. */
+  <T> void batch(String sql, List<T> items, ItemBinding<T> binding) {
+    counts(sql, items, binding);
+  }
+
+  /**
+   * Runs a statement for each item, in their order, and returns the items whose statement changed a
+   * row.
+   */
+  <T> List<T> changed(String sql, List<T> items, ItemBinding<T> binding) {
+    int[] counts = counts(sql, items, binding);
+    List<T> changed = new ArrayList<>(items.size());
+    for (int i = 0; i < counts.length; i++) {
+      if (counts[i] > 0) {
+        changed.add(items.get(i));
+      }
+    }
+    return changed;
+  }
+
+  private <T> int[] counts(String sql, List<T> items, ItemBinding<T> binding) {
+    if (items.isEmpty()) {
+      return new int[0];
+    }
+    return jdbc.batchUpdate(
+        sql,
+        new BatchPreparedStatementSetter() {
+          @Override
+          public void setValues(PreparedStatement statement, int i) throws SQLException {
+            binding.bind(new ParameterBinder(statement), items.get(i));
+          }
+
+          @Override
+          public int getBatchSize() {
+            return items.size();
+          }
+        });
+  }
+
+  /** Sets the parameters for one of many items. */
+  @FunctionalInterface
+  interface ItemBinding<T> {
+    void bind(ParameterBinder to, T item) throws SQLException;
+  }
+}

@@ -1,0 +1,170 @@
+package dev.warren.engine.store.jdbc;
+
+import dev.warren.engine.store.Idempotency;
+import dev.warren.engine.store.StoreUnavailableException;
+import dev.warren.engine.store.SubmissionStore.EarlierGroup;
+import dev.warren.engine.store.series.TaskOutcome;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Opens, seals, releases and drops groups. A group may have 100,000 parts, so each step works in
+ * batches, and any producer can complete it.
+ *
+ * <ol>
+ *   <li><b>I1</b> One statement accepts a group: OPEN → SEALED. Then its parts are put into the
+ *       outbox, by the producer that sealed it or, if that one died, by the next relay.
+ *   <li><b>I2</b> No part of a group is in the outbox before the group is SEALED.
+ *   <li><b>I3</b> A DROPPED group is invisible, and its parts are in no outbox. Pruning removes
+ *       them.
+ * </ol>
+ */
+final class GroupLifecycle {
+
+  private static final Logger log = LoggerFactory.getLogger(GroupLifecycle.class);
+
+  private static final int BATCH = 2000;
+
+  /** A running producer puts the parts of a group into the outbox in less time. */
+  private static final Duration SEALER_IS_DEAD = Duration.ofSeconds(3);
+
+  private static final String UNRELEASED =
+      "group_id = :group and publish_at is null and heard_at is null"
+          + " and state in ('SCHEDULED', 'QUEUED')";
+
+  private final Database database;
+  private final TaskInserts intake;
+  private final Retention retention;
+
+  GroupLifecycle(Database database, TaskInserts intake, Retention retention) {
+    this.database = database;
+    this.intake = intake;
+    this.retention = retention;
+  }
+
+  void open(UUID id, String task, String queue, int chunkSize, Instant now) {
+    database.write(
+        () ->
+            database
+                .sql(
+                    "insert into task_group (id, task, queue, stage, items, chunk_size,"
+                        + " submitted_at) values (:id, :task, :queue, 'OPEN', 0, :chunkSize, :now)")
+                .param("id", id)
+                .param("task", task)
+                .param("queue", queue)
+                .param("chunkSize", chunkSize)
+                .param("now", SqlValues.time(now))
+                .update());
+  }
+
+  @Nullable EarlierGroup seal(UUID id, int items, @Nullable Idempotency key, Instant now) {
+    EarlierGroup earlier =
+        database.write(
+            () -> {
+              EarlierGroup known = key == null ? null : intake.claim(key, id);
+              if (known == null) {
+                int sealed =
+                    database
+                        .sql(
+                            "update task_group set stage = 'SEALED', items = :items,"
+                                + " submitted_at = :now where id = :id and stage = 'OPEN'")
+                        .param("items", items)
+                        .param("now", SqlValues.time(now))
+                        .param("id", id)
+                        .update();
+                if (sealed == 0) {
+                  throw new IllegalStateException("group " + id + " is not open");
+                }
+              }
+              return known;
+            });
+    if (earlier == null) {
+      releaseSealed(id, now);
+    } else {
+      drop(id);
+    }
+    return earlier;
+  }
+
+  /** The group is accepted, even if this fails. */
+  private void releaseSealed(UUID id, Instant now) {
+    try {
+      release(id, now);
+    } catch (StoreUnavailableException e) {
+      log.warn("Failed to release group {}; retrying later", id, e);
+    }
+  }
+
+  /** Releases groups that were sealed by a producer that died. */
+  void releaseForgotten(Instant now) {
+    List<UUID> sealed =
+        database.read(
+            () ->
+                database
+                    .sql(
+                        "select id from task_group where stage = 'SEALED'"
+                            + " and submitted_at < :before")
+                    .param("before", SqlValues.time(now.minus(SEALER_IS_DEAD)))
+                    .query(UUID.class)
+                    .list());
+    sealed.forEach(id -> release(id, now));
+  }
+
+  private void release(UUID group, Instant now) {
+    while (database.write(() -> releaseSome(group, now)) > 0) {
+      // continue with the next batch
+    }
+    database.write(
+        () ->
+            database
+                .sql(
+                    "update task_group set stage = 'RELEASED' where id = :group"
+                        + " and stage = 'SEALED' and not exists (select 1 from task where "
+                        + UNRELEASED
+                        + ")")
+                .param("group", group)
+                .update());
+  }
+
+  private int releaseSome(UUID group, Instant now) {
+    List<UUID> parts =
+        database
+            .sql(
+                "select id from task where "
+                    + UNRELEASED
+                    + " order by first_item limit :limit for update")
+            .param("group", group)
+            .param("limit", BATCH)
+            .query(UUID.class)
+            .list();
+    database.count(parts, TaskOutcome.SUBMITTED);
+    return database
+        .sql(
+            "update task set publish_at = greatest(coalesce(due_at, :now), :now)"
+                + " where id = any(:ids)")
+        .param("now", SqlValues.time(now))
+        .param("ids", SqlValues.ids(parts))
+        .update();
+  }
+
+  /** Removes an open group. Pruning removes what remains. */
+  void drop(UUID group) {
+    int dropped =
+        database.write(
+            () ->
+                database
+                    .sql(
+                        "update task_group set stage = 'DROPPED'"
+                            + " where id = :id and stage = 'OPEN'")
+                    .param("id", group)
+                    .update());
+    if (dropped > 0) {
+      retention.removeGroup(group);
+    }
+  }
+}

@@ -1,0 +1,240 @@
+package dev.warren.engine.store.jdbc;
+
+import dev.warren.engine.FailPoint;
+import dev.warren.engine.store.Attempt;
+import dev.warren.engine.store.DatabaseTime;
+import dev.warren.engine.store.ErrorFingerprint;
+import dev.warren.engine.store.ResultStore.Applied;
+import dev.warren.engine.store.StoreUnavailableException;
+import dev.warren.engine.store.StoredTask;
+import dev.warren.engine.store.TaskState;
+import dev.warren.engine.store.TaskUpdate;
+import dev.warren.engine.store.jdbc.AttemptLogs.AttemptLog;
+import dev.warren.engine.store.series.CountedTask;
+import dev.warren.engine.store.state.TaskBuilder;
+import dev.warren.engine.store.state.TaskStateMachine;
+import dev.warren.wire.TaskError;
+import dev.warren.wire.TaskStatus;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ThreadLocalRandom;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Applies replies to tasks: it computes a whole batch in memory, and then writes each changed task
+ * once.
+ */
+final class ResultUpdates {
+
+  private static final String KEEP_ATTEMPT =
+      """
+      insert into task_attempt (task_id, generation, attempt, worker, started_at, ended_at,
+        error_type, error_message)
+      values (?, ?, ?, ?, ?, ?, ?, ?) on conflict do nothing
+      """;
+
+  private static final Duration SKIP_FOR = Duration.ofSeconds(2);
+
+  private final Database database;
+  private final TaskReads reads;
+  private final ErrorGroups errors;
+  private final AttemptLogs logs;
+  private volatile long skipUntil = System.nanoTime(); // written by any thread that applies
+
+  public ResultUpdates(Database database, TaskReads reads) {
+    this.database = database;
+    this.reads = reads;
+    this.errors = new ErrorGroups(database);
+    this.logs = new AttemptLogs(database);
+  }
+
+  /**
+   * Waits for locked rows, which keeps the replies of a task in order. Once that has taken too
+   * long, it leaves locked rows out, until it has met none for a while.
+   */
+  Applied apply(List<TaskUpdate> updates, Instant timestamp) {
+    Instant now = DatabaseTime.micros(timestamp);
+    if (System.nanoTime() - skipUntil >= 0) {
+      try {
+        return apply(updates, now, false);
+      } catch (StoreUnavailableException e) {
+        if (!Database.hasWaited(e)) {
+          throw e;
+        }
+      }
+    }
+    Applied applied = apply(updates, now, true);
+    if (!applied.locked().isEmpty()) {
+      skipUntil = System.nanoTime() + SKIP_FOR.toNanos();
+    }
+    return applied;
+  }
+
+  private Applied apply(List<TaskUpdate> updates, Instant now, boolean skipsLocked) {
+    List<UUID> ids = updates.stream().map(TaskUpdate::id).toList();
+    return database.write(
+        () -> {
+          Batch batch = new Batch(now, skipsLocked ? reads.lockFree(ids) : reads.lockSoon(ids));
+          Set<UUID> locked = new HashSet<>(skipsLocked ? reads.existing(ids) : List.of());
+          locked.removeAll(batch.tasks.keySet());
+          updates.stream().filter(update -> !locked.contains(update.id())).forEach(batch::take);
+          List<StoredTask> changed = List.copyOf(batch.changed.values());
+          Map<UUID, ErrorFingerprint> failures = failures(changed);
+          database.batch(
+              TaskRows.UPDATE,
+              changed,
+              (to, task) -> bind(to, task, batch.heardAt(task.id()), failures.get(task.id())));
+          database.batch(KEEP_ATTEMPT, batch.ended, ResultUpdates::bind);
+          logs.add(batch.logs);
+          errors.add(failures.values(), now);
+          database.count(batch.counted);
+          FailPoint.S12_BEFORE_COMMIT.hit();
+          return new Applied(
+              changed.stream().map(ResultUpdates::shown).toList(),
+              List.copyOf(batch.late.values()),
+              batch.unknown,
+              locked);
+        });
+  }
+
+  /** The fingerprints of the tasks that have failed for good. */
+  private static Map<UUID, ErrorFingerprint> failures(List<StoredTask> changed) {
+    Map<UUID, ErrorFingerprint> failures = new HashMap<>();
+    for (StoredTask task : changed) {
+      TaskError error = task.error();
+      if (task.state() == TaskState.FAILED && error != null) {
+        failures.put(task.id(), ErrorFingerprint.of(error));
+      }
+    }
+    return failures;
+  }
+
+  private static void bind(
+      ParameterBinder to, StoredTask task, Instant heardAt, @Nullable ErrorFingerprint failure)
+      throws SQLException {
+    TaskRows.bindUpdate(
+        to, shown(task), task.dueAt(), task.state().isFinished() ? null : heardAt, failure);
+  }
+
+  /** The remaining items of a part are due at once, which is no eta. */
+  private static StoredTask shown(StoredTask task) {
+    if (task.state() != TaskState.QUEUED) {
+      return task;
+    }
+    TaskBuilder draft = new TaskBuilder(task);
+    draft.dueAt = null;
+    return draft.done();
+  }
+
+  private static void bind(ParameterBinder to, EndedAttempt ended) throws SQLException {
+    Attempt attempt = ended.attempt();
+    to.id(ended.task()).count(ended.generation()).count(attempt.number());
+    to.text(attempt.worker()).timestamp(attempt.startedAt()).timestamp(attempt.endedAt());
+    to.text(attempt.errorType()).text(attempt.errorMessage());
+  }
+
+  private record EndedAttempt(UUID task, int generation, Attempt attempt) {}
+
+  /** The state of one batch. Not thread-safe. */
+  private static final class Batch {
+    private final Instant now;
+    private final Map<UUID, StoredTask> tasks = new HashMap<>();
+    private final Set<UUID> cancelled = new HashSet<>();
+    private final Map<UUID, StoredTask> changed = new LinkedHashMap<>();
+    private final Map<UUID, Instant> silentUntil = new HashMap<>();
+    private final Map<UUID, StoredTask> late = new LinkedHashMap<>();
+    private final List<EndedAttempt> ended = new ArrayList<>();
+    private final List<AttemptLog> logs = new ArrayList<>();
+    private final List<CountedTask> counted = new ArrayList<>();
+    private int unknown;
+
+    Batch(Instant now, List<TaskReads.Locked> locked) {
+      this.now = now;
+      for (TaskReads.Locked row : locked) {
+        tasks.put(row.task().id(), row.task());
+        if (row.cancelRequested()) {
+          cancelled.add(row.task().id());
+        }
+      }
+    }
+
+    void take(TaskUpdate update) {
+      UUID id = update.id();
+      StoredTask before = tasks.get(id);
+      if (before == null) {
+        unknown++;
+      } else if (before.state().isFinished()) {
+        late.put(id, before);
+      } else {
+        boolean mayRunAgain = !cancelled.contains(id);
+        StoredTask after = TaskStateMachine.after(before, update, now, Batch::jitter, mayRunAgain);
+        if (after != before) {
+          tasks.put(id, after);
+          changed.put(id, after);
+          silentUntil.remove(id);
+          Instant dueAt = TaskStateMachine.timestamp(update.extras().dueAt());
+          if (update.status() == TaskStatus.RETRY && dueAt != null && dueAt.isAfter(now)) {
+            silentUntil.put(id, dueAt);
+          }
+          keepAttempts(before, after, update);
+          String log = update.extras().log();
+          if (log != null) {
+            boolean isSentAgain = after.generation() != before.generation(); // its attempts are new
+            int attempt = isSentAgain ? Math.max(1, update.attempt()) : after.attempts();
+            logs.add(new AttemptLog(id, before.generation(), attempt, log));
+          }
+          CountedTask outcome = CountedTask.changed(after, update.doneAt());
+          if (outcome != null) {
+            counted.add(outcome);
+          }
+        }
+      }
+    }
+
+    /**
+     * When the task was last heard of. A task that the broker holds until a known time is not lost.
+     */
+    Instant heardAt(UUID id) {
+      return silentUntil.getOrDefault(id, now);
+    }
+
+    private static double jitter() {
+      return ThreadLocalRandom.current().nextDouble();
+    }
+
+    private void keepAttempts(StoredTask before, StoredTask after, TaskUpdate update) {
+      if (before.state() == TaskState.STARTED && after.attempts() > before.attempts()) {
+        keep(before, null, null); // its end is unknown
+      }
+      boolean reported =
+          update.status() == TaskStatus.FAILURE || update.status() == TaskStatus.RETRY;
+      if (reported && after.state() == TaskState.RETRYING && after.attempts() > 0) {
+        Instant doneAt = TaskStateMachine.timestamp(update.doneAt());
+        keep(after, doneAt == null ? now : doneAt, after.error());
+      }
+    }
+
+    private void keep(StoredTask task, @Nullable Instant endedAt, @Nullable TaskError error) {
+      ended.add(
+          new EndedAttempt(
+              task.id(),
+              task.generation(),
+              new Attempt(
+                  task.attempts(),
+                  task.worker(),
+                  task.startedAt(),
+                  endedAt,
+                  error == null ? null : error.type(),
+                  error == null ? null : error.message())));
+    }
+  }
+}

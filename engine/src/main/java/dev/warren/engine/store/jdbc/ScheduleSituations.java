@@ -1,0 +1,64 @@
+package dev.warren.engine.store.jdbc;
+
+import dev.warren.engine.store.ScheduleStore.LockedSchedule;
+import dev.warren.engine.store.StoredSchedule;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Reads what a decision about locked schedules depends on. */
+final class ScheduleSituations {
+
+  private final Database database;
+
+  ScheduleSituations(Database database) {
+    this.database = database;
+  }
+
+  /** Adds what a decision about schedules depends on. */
+  List<LockedSchedule> of(List<StoredSchedule> schedules) {
+    Collection<String> ids = schedules.stream().map(StoredSchedule::id).toList();
+    Set<String> running =
+        new HashSet<>(
+            database
+                .sql(
+                    "select distinct schedule_id from task where schedule_id = any(:ids)"
+                        + " and finished_at is null")
+                .param("ids", SqlValues.texts(ids))
+                .query(String.class)
+                .list());
+    Map<String, List<Instant>> buffered =
+        schedules.stream().anyMatch(schedule -> schedule.progress().buffered() > 0)
+            ? buffered(ids)
+            : Map.of();
+    return schedules.stream()
+        .map(
+            schedule ->
+                new LockedSchedule(
+                    schedule,
+                    running.contains(schedule.id()),
+                    buffered.getOrDefault(schedule.id(), List.of())))
+        .toList();
+  }
+
+  private Map<String, List<Instant>> buffered(Collection<String> ids) {
+    Map<String, List<Instant>> buffered = new HashMap<>();
+    database
+        .sql(
+            "select schedule_id, tick from schedule_run where schedule_id = any(:ids)"
+                + " and outcome = 'BUFFERED' order by tick")
+        .param("ids", SqlValues.texts(ids))
+        .query(
+            row -> {
+              buffered
+                  .computeIfAbsent(TaskRows.text(row, "schedule_id"), id -> new ArrayList<>())
+                  .add(TaskRows.present(TaskRows.timestamp(row, "tick")));
+            });
+    return buffered;
+  }
+}

@@ -1,0 +1,242 @@
+package dev.warren.engine.store.jdbc;
+
+import dev.warren.Progress;
+import dev.warren.engine.store.ErrorFingerprint;
+import dev.warren.engine.store.GroupPart;
+import dev.warren.engine.store.NewRow;
+import dev.warren.engine.store.ScheduledTick;
+import dev.warren.engine.store.StoredTask;
+import dev.warren.engine.store.TaskOptions;
+import dev.warren.engine.store.TaskOrigin;
+import dev.warren.engine.store.TaskState;
+import dev.warren.wire.TaskError;
+import java.nio.charset.StandardCharsets;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Maps tasks to rows of the table {@code task}. */
+final class TaskRows {
+
+  private static final String WITHOUT_TEXTS =
+      "id, task, queue, state, priority, eta, expires, soft_time_limit_ms, time_limit_ms,"
+          + " max_retries, attempts, retries, due_at, worker, submitted_at, started_at,"
+          + " finished_at, progress_current, progress_total, group_id, first_item, items, done,"
+          + " failed, generation, star, cancel_requested, error_type, error_message,"
+          + " labels, trace_parent, schedule_id, scheduled_for, retry_of";
+
+  /** All columns of a task, which has its arguments in another table. */
+  static final String COLUMNS = WITHOUT_TEXTS + ", error_trace, result";
+
+  /** As {@link #COLUMNS}, without the columns that may be long. */
+  static final String BRIEF =
+      WITHOUT_TEXTS + ", cast(null as varchar) as error_trace, cast(null as varchar) as result";
+
+  static final String UNFINISHED = "('SCHEDULED', 'QUEUED', 'STARTED', 'RETRYING')";
+
+  static final String INSERT =
+      """
+      insert into task (id, task, queue, state, priority, eta, expires, soft_time_limit_ms,
+        time_limit_ms, max_retries, attempts, retries, due_at, submitted_at, group_id, first_item, items, done, failed,
+        generation, star, publish_at, accepted, cancel_requested, content_bytes, schedule_id,
+        scheduled_for, trace_parent, labels, retry_of)
+      values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, 0, 0, ?, ?, ?, ?, ?, 0, 0, ?, ?, ?, ?, false, ?, ?, ?, ?, ?, ?)
+      """;
+
+  static final String INSERT_LABEL =
+      "insert into task_label (name, label_value, task_id) values (?, ?, ?)";
+
+  static final String INSERT_CONTENT =
+      "insert into task_content (task_id, args, kwargs) values (?, ?, ?)";
+
+  /** Writes the columns that a reply or a cancellation may change. */
+  static final String UPDATE =
+      """
+      update task set state = ?, attempts = ?, retries = ?, due_at = ?, worker = ?, started_at = ?,
+        finished_at = ?, progress_current = ?, progress_total = ?, result = ?, error_type = ?,
+        error_message = ?, error_trace = ?, done = ?, failed = ?, generation = ?, publish_at = ?,
+        heard_at = ?, accepted = true, result_bytes = ?, error_fingerprint = ?
+      where id = ?
+      """;
+
+  private TaskRows() {}
+
+  static void bindInsert(ParameterBinder to, NewRow row) throws SQLException {
+    StoredTask task = row.task();
+    TaskOptions options = task.options();
+    GroupPart part = task.part();
+    to.id(task.id()).text(task.task()).text(task.queue()).text(task.state().name());
+    to.count(options.priority()).timestamp(options.eta()).timestamp(options.expires());
+    to.millis(options.softTimeLimit()).millis(options.timeLimit()).count(options.maxRetries());
+    to.timestamp(task.dueAt()).timestamp(task.submittedAt());
+    to.id(part == null ? null : part.group()).count(part == null ? null : part.first());
+    to.count(part == null ? null : part.items()).count(part == null ? null : part.generation());
+    to.flag(part == null ? null : part.star());
+    to.timestamp(row.publishAt()).flag(row.accepted()).number(bytes(row.args(), row.kwargs()));
+    TaskOrigin origin = options.origin();
+    ScheduledTick scheduled = origin.scheduled();
+    to.text(scheduled == null ? null : scheduled.schedule());
+    to.timestamp(scheduled == null ? null : scheduled.tick());
+    to.text(origin.traceParent()).text(labels(options.labels())).id(origin.retryOf());
+  }
+
+  static void bindContent(ParameterBinder to, NewRow row) throws SQLException {
+    to.id(row.task().id()).text(row.args()).text(row.kwargs());
+  }
+
+  /**
+   * @param publishAt its place in the outbox, or null
+   * @param heardAt now, or null if it is finished
+   * @param failure the fingerprint of a failed task's error, or null
+   */
+  static void bindUpdate(
+      ParameterBinder to,
+      StoredTask task,
+      @Nullable Instant publishAt,
+      @Nullable Instant heardAt,
+      @Nullable ErrorFingerprint failure)
+      throws SQLException {
+    Progress progress = task.progress();
+    TaskError error = task.error();
+    GroupPart part = task.part();
+    to.text(task.state().name()).count(task.attempts()).count(task.retries());
+    to.timestamp(task.dueAt()).text(task.worker());
+    to.timestamp(task.startedAt()).timestamp(task.finishedAt());
+    to.number(progress == null ? null : progress.current());
+    to.number(progress == null ? null : progress.total());
+    to.text(task.result()).text(error == null ? null : error.type());
+    to.text(error == null ? null : error.message()).text(error == null ? null : error.trace());
+    to.count(part == null ? null : part.done()).count(part == null ? null : part.failed());
+    to.count(part == null ? null : part.generation());
+    to.timestamp(publishAt).timestamp(heardAt);
+    to.number(bytes(task.result(), error == null ? null : error.trace()));
+    to.text(failure == null ? null : failure.id()).id(task.id());
+  }
+
+  private static long bytes(@Nullable String... texts) {
+    long bytes = 0;
+    for (String text : texts) {
+      bytes += text == null ? 0 : text.getBytes(StandardCharsets.UTF_8).length;
+    }
+    return bytes;
+  }
+
+  static StoredTask task(ResultSet row, int index) throws SQLException {
+    return new StoredTask(
+        uuid(row, "id"),
+        text(row, "task"),
+        text(row, "queue"),
+        options(row),
+        TaskState.valueOf(text(row, "state")),
+        row.getInt("attempts"),
+        row.getInt("retries"),
+        timestamp(row, "due_at"),
+        row.getString("worker"),
+        present(timestamp(row, "submitted_at")),
+        timestamp(row, "started_at"),
+        timestamp(row, "finished_at"),
+        progress(row),
+        row.getString("result"),
+        error(row),
+        part(row));
+  }
+
+  static UUID uuid(ResultSet row, String column) throws SQLException {
+    return present(row.getObject(column, UUID.class));
+  }
+
+  static String text(ResultSet row, String column) throws SQLException {
+    return present(row.getString(column));
+  }
+
+  static @Nullable Instant timestamp(ResultSet row, String column) throws SQLException {
+    OffsetDateTime timestamp = row.getObject(column, OffsetDateTime.class);
+    return timestamp == null ? null : timestamp.toInstant();
+  }
+
+  static <T> T present(@Nullable T value) throws SQLException {
+    if (value == null) {
+      throw new SQLException("a column that is never null is null");
+    }
+    return value;
+  }
+
+  private static TaskOptions options(ResultSet row) throws SQLException {
+    return new TaskOptions(
+        row.getObject("priority", Integer.class),
+        timestamp(row, "eta"),
+        timestamp(row, "expires"),
+        duration(row, "soft_time_limit_ms"),
+        duration(row, "time_limit_ms"),
+        row.getInt("max_retries"),
+        labels(row.getString("labels")),
+        origin(row));
+  }
+
+  private static TaskOrigin origin(ResultSet row) throws SQLException {
+    String schedule = row.getString("schedule_id");
+    Instant tick = timestamp(row, "scheduled_for");
+    return new TaskOrigin(
+        row.getString("trace_parent"),
+        schedule == null || tick == null ? null : new ScheduledTick(schedule, tick),
+        row.getObject("retry_of", UUID.class));
+  }
+
+  /** Neither names nor values have line breaks, and names have no equals sign. */
+  private static @Nullable String labels(Map<String, String> labels) {
+    return labels.isEmpty()
+        ? null
+        : labels.entrySet().stream()
+            .map(label -> label.getKey() + "=" + label.getValue())
+            .collect(Collectors.joining("\n"));
+  }
+
+  static SortedMap<String, String> labels(@Nullable String lines) {
+    SortedMap<String, String> labels = new TreeMap<>();
+    for (String label : lines == null ? new String[0] : lines.split("\n")) {
+      int end = label.indexOf('=');
+      labels.put(label.substring(0, end), label.substring(end + 1));
+    }
+    return labels;
+  }
+
+  private static @Nullable Duration duration(ResultSet row, String column) throws SQLException {
+    Long millis = row.getObject(column, Long.class);
+    return millis == null ? null : Duration.ofMillis(millis);
+  }
+
+  private static @Nullable Progress progress(ResultSet row) throws SQLException {
+    Long current = row.getObject("progress_current", Long.class);
+    return current == null ? null : new Progress(current, row.getLong("progress_total"));
+  }
+
+  static @Nullable TaskError error(ResultSet row) throws SQLException {
+    String type = row.getString("error_type");
+    String message = row.getString("error_message");
+    return type == null
+        ? null
+        : new TaskError(type, message == null ? "" : message, row.getString("error_trace"));
+  }
+
+  private static @Nullable GroupPart part(ResultSet row) throws SQLException {
+    UUID group = row.getObject("group_id", UUID.class);
+    return group == null
+        ? null
+        : new GroupPart(
+            group,
+            row.getInt("first_item"),
+            row.getInt("items"),
+            row.getInt("done"),
+            row.getInt("failed"),
+            row.getInt("generation"),
+            row.getBoolean("star"));
+  }
+}

@@ -1,0 +1,160 @@
+package dev.warren.engine.submit;
+
+import dev.warren.engine.request.ErrorDetail;
+import dev.warren.engine.request.FieldErrors;
+import dev.warren.engine.store.DatabaseTime;
+import dev.warren.engine.store.TaskOptions;
+import dev.warren.engine.store.TaskOrigin;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.media.Schema.AdditionalPropertiesValue;
+import jakarta.validation.constraints.DecimalMin;
+import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.Min;
+import java.math.BigDecimal;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.temporal.ChronoUnit;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+/** The options in the body of a task, a group or a schedule. */
+@Schema(name = "NewTaskOptions", additionalProperties = AdditionalPropertiesValue.FALSE)
+public record OptionsBody(
+    @Min(0)
+        @Max(YEAR)
+        @ErrorDetail("must be seconds from 0 to " + YEAR)
+        @Schema(description = "seconds that it must not start before; not together with eta")
+        @Nullable BigDecimal countdown,
+    @Schema(implementation = OffsetDateTime.class, description = "timestamp of the earliest start")
+        @Nullable JsonNode eta,
+    @Min(0) @Max(255) @ErrorDetail("must be an integer from 0 to 255") @Nullable Integer priority,
+    @Schema(
+            oneOf = {BigDecimal.class, OffsetDateTime.class},
+            description =
+                "seconds from now, or a timestamp with an offset, after which it does not start")
+        @Nullable JsonNode expires,
+    @DecimalMin("0.001")
+        @Max(WEEK)
+        @ErrorDetail(LIMIT_RULE)
+        @Schema(description = "seconds that one attempt may take before it is interrupted")
+        @Nullable BigDecimal softTimeLimit,
+    @DecimalMin("0.001")
+        @Max(WEEK)
+        @ErrorDetail(LIMIT_RULE)
+        @Schema(description = "seconds that one attempt may take")
+        @Nullable BigDecimal timeLimit,
+    @Min(0)
+        @Max(100)
+        @ErrorDetail("must be an integer from 0 to 100")
+        @Schema(description = "how often it may fail and run again")
+        @Nullable Integer maxRetries,
+    @ErrorDetail(LABELS_RULE)
+        @Schema(description = "names and values to find the task by", maxProperties = MOST_LABELS)
+        @Nullable Map<String, JsonNode> labels) {
+
+  private static final long YEAR = 366 * 86_400; // seconds
+  private static final long WEEK = 7 * 86_400;
+  private static final int MOST_LABELS = 10;
+  private static final Pattern LABEL = Pattern.compile("[A-Za-z0-9_.-]{1,64}");
+  private static final Pattern LABEL_VALUE = Pattern.compile("[^\\p{Cntrl}\\p{Cs}]{1,200}");
+  private static final String LIMIT_RULE = "must be seconds from 0.001 to " + WEEK;
+  private static final String LABELS_RULE =
+      "must be an object with at most " + MOST_LABELS + " members";
+  private static final String TIMESTAMP =
+      "a timestamp with an offset, such as 2026-01-31T12:00:00Z,";
+
+  /** Converts the options, and checks the rules that need the clock or several members. */
+  TaskOptions toOptions(Instant time, FieldErrors errors) {
+    Instant now =
+        DatabaseTime.micros(time); // as precise as the timestamps that it is compared with
+    Instant start = start(now, errors);
+    return new TaskOptions(
+        priority,
+        start.isAfter(now) ? DatabaseTime.micros(start) : null,
+        expires == null ? null : expiry(expires, DatabaseTime.micros(start), now, errors),
+        limit(softTimeLimit),
+        limit(timeLimit),
+        Objects.requireNonNullElse(maxRetries, 0),
+        labels == null ? new TreeMap<>() : checked(labels, errors),
+        TaskOrigin.CALL);
+  }
+
+  private Instant start(Instant now, FieldErrors errors) {
+    if (eta == null) {
+      return countdown == null ? now : now.plus(duration(countdown));
+    }
+    Instant start = timestamp(eta);
+    if (countdown != null) {
+      errors.add("/options/countdown", "and /options/eta exclude each other; send one of them");
+    } else if (start == null || start.isAfter(now.plusSeconds(YEAR))) {
+      errors.add("/options/eta", "must be " + TIMESTAMP + " within 366 days");
+    } else if (start.isAfter(now)) {
+      return start;
+    }
+    return now;
+  }
+
+  private static @Nullable Instant expiry(
+      JsonNode expires, Instant start, Instant now, FieldErrors errors) {
+    boolean isSeconds =
+        expires.isNumber() && expires.decimalValue().abs().compareTo(BigDecimal.valueOf(YEAR)) <= 0;
+    Instant expiry = isSeconds ? now.plus(duration(expires.decimalValue())) : timestamp(expires);
+    if (expiry == null || !expiry.isAfter(now) || expiry.isAfter(now.plusSeconds(YEAR))) {
+      errors.add(
+          "/options/expires",
+          "must be seconds from now, or " + TIMESTAMP + " in the future and within 366 days");
+      return null;
+    }
+    if (!expiry.isAfter(start)) {
+      errors.add(
+          "/options/expires",
+          "must be later than the task may start (/options/eta or /options/countdown)");
+    }
+    return DatabaseTime.micros(expiry);
+  }
+
+  private static SortedMap<String, String> checked(
+      Map<String, JsonNode> labels, FieldErrors errors) {
+    String pointer = "/options/labels";
+    SortedMap<String, String> read = new TreeMap<>();
+    if (labels.size() > MOST_LABELS) {
+      errors.add(pointer, LABELS_RULE);
+      return read;
+    }
+    for (Map.Entry<String, JsonNode> label : labels.entrySet()) {
+      String value = label.getValue().isString() ? label.getValue().asString() : "";
+      if (!LABEL.matcher(label.getKey()).matches()) {
+        errors.add(pointer, "must have names of 1 to 64 letters, digits, '_', '.' and '-'");
+      } else if (!LABEL_VALUE.matcher(value).matches()) {
+        errors.add(
+            pointer + "/" + label.getKey(),
+            "must be a string of 1 to 200 characters, none of them a control character");
+      }
+      read.put(label.getKey(), value);
+    }
+    return read;
+  }
+
+  private static @Nullable Duration limit(@Nullable BigDecimal seconds) {
+    return seconds == null ? null : duration(seconds).truncatedTo(ChronoUnit.MILLIS);
+  }
+
+  private static Duration duration(BigDecimal seconds) {
+    return Duration.ofNanos(seconds.movePointRight(9).longValue());
+  }
+
+  private static @Nullable Instant timestamp(JsonNode text) {
+    try {
+      return text.isString() ? OffsetDateTime.parse(text.asString()).toInstant() : null;
+    } catch (DateTimeException e) {
+      return null;
+    }
+  }
+}

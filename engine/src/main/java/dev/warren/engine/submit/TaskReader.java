@@ -1,0 +1,123 @@
+package dev.warren.engine.submit;
+
+import dev.warren.WarrenSettings;
+import dev.warren.engine.request.FieldErrors;
+import dev.warren.engine.request.RefusalException;
+import dev.warren.engine.request.RequestBinder;
+import dev.warren.engine.store.TaskOptions;
+import dev.warren.wire.ChordMessage;
+import java.time.Clock;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Turns a {@link NewTaskBody} into a task. Applies the defaults, and the rules that need settings,
+ * the clock or several members. Thread-safe.
+ */
+@Component
+public final class TaskReader {
+
+  private static final String OWN = ChordMessage.TASK;
+
+  /** Celery's tasks that run another task for each of many items. */
+  private static final Set<String> CHUNKS = Set.of("celery.map", "celery.starmap");
+
+  private final WarrenSettings settings;
+  private final RequestBinder binder;
+  private final Clock clock;
+
+  public TaskReader(WarrenSettings settings, RequestBinder binder, Clock clock) {
+    this.settings = settings;
+    this.binder = binder;
+    this.clock = clock;
+  }
+
+  /**
+   * Reads a task.
+   *
+   * @throws RefusalException {@code invalid-task} that names each wrong field by a JSON pointer
+   */
+  public NewTask read(JsonNode body) {
+    FieldErrors errors = new FieldErrors();
+    NewTask task = read(body, errors);
+    errors.raise();
+    return task;
+  }
+
+  /**
+   * Reads a task.
+   *
+   * @param errors receives the errors
+   * @return the task, whose wrong fields are empty
+   */
+  public NewTask read(JsonNode body, FieldErrors errors) {
+    NewTaskBody call = binder.bind(body, NewTaskBody.class, errors);
+    NewTask task =
+        new NewTask(
+            name(call.task(), errors),
+            Objects.requireNonNullElse(call.args(), List.of()),
+            Objects.requireNonNullElse(call.kwargs(), Map.of()),
+            queue(call.queue(), errors),
+            options(call.options(), errors));
+    requireNoChunkOfChunks(task, errors);
+    return task;
+  }
+
+  /** The name of a group's task. The task runs in chunks, so it cannot be a chunk itself. */
+  public static String itemsTask(@Nullable String task, FieldErrors errors) {
+    String name = name(task, errors);
+    if (CHUNKS.contains(name)) {
+      errors.add("/task", "must be the task that runs each item, not " + name);
+    }
+    return name;
+  }
+
+  private static String name(@Nullable String name, FieldErrors errors) {
+    if (OWN.equals(name)) {
+      errors.add("/task", "must not be '" + OWN + "': that task is Warren's own");
+    }
+    return name == null ? "" : name;
+  }
+
+  /** A chunk of chunks would bypass the isolation and the limits of the innermost task. */
+  private static void requireNoChunkOfChunks(NewTask task, FieldErrors errors) {
+    if (!CHUNKS.contains(task.task())) {
+      return;
+    }
+    JsonNode signature = task.kwargs().get("task");
+    boolean isNamed = signature != null;
+    if (!isNamed && !task.args().isEmpty()) {
+      signature = task.args().get(0);
+    }
+    String inner = signature == null ? "" : signature.path("task").asString("");
+    if (CHUNKS.contains(inner) || inner.equals(OWN)) {
+      errors.add(
+          isNamed ? "/kwargs/task/task" : "/args/0/task",
+          "must be the task that runs each item, not " + inner);
+    }
+  }
+
+  /** The options; {@link TaskOptions#NONE} if the body has none. */
+  public TaskOptions options(@Nullable OptionsBody options, FieldErrors errors) {
+    return options == null ? TaskOptions.NONE : options.toOptions(clock.instant(), errors);
+  }
+
+  /** The queue's name. The error text lists the configured queues, also for a wrong type. */
+  public String queue(@Nullable JsonNode queue, FieldErrors errors) {
+    if (queue == null) {
+      return settings.defaultQueue();
+    }
+    if (!queue.isString() || !settings.queues().containsKey(queue.asString())) {
+      errors.add(
+          "/queue",
+          "must be one of the queues that this producer knows (warren.queues.<name>.max-length): "
+              + String.join(", ", settings.queues().keySet()));
+    }
+    return queue.asString("");
+  }
+}

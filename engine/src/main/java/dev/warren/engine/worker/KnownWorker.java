@@ -1,0 +1,43 @@
+package dev.warren.engine.worker;
+
+import java.time.Duration;
+import java.util.Locale;
+
+/**
+ * A worker that this producer has heard of.
+ *
+ * @param event its last event
+ * @param silence the time since then
+ */
+public record KnownWorker(WorkerEvent event, Status status, Duration silence) {
+
+  /** Whether a worker still reports. */
+  public enum Status {
+    /** It reports. */
+    ONLINE,
+    /** It has missed its last heartbeats. */
+    SILENT,
+    /** It has ended, or has been silent for 10 minutes. */
+    OFFLINE;
+
+    @Override
+    public String toString() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  /** The worker's name. */
+  public String name() {
+    return event.worker();
+  }
+
+  /** Whether it is one of Warren's workers; else it is one of Celery's. */
+  public boolean isWarren() {
+    return event.isWarren();
+  }
+
+  /** Whether the worker may still run tasks. */
+  public boolean isLive() {
+    return status != Status.OFFLINE;
+  }
+}

@@ -1,0 +1,113 @@
+package dev.warren.engine.worker;
+
+import dev.warren.engine.worker.KnownWorker.Status;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+
+/**
+ * The workers that this producer has heard of, Warren's and Celery's. Each producer keeps its own
+ * registry in memory. Thread-safe; never blocks.
+ *
+ * <ul>
+ *   <li>R1: At most {@value #MOST} workers are known. Beyond that, the registry forgets the one
+ *       that has been silent for the longest time.
+ *   <li>R2: A worker that has ended is forgotten after {@link #FORGOTTEN}.
+ * </ul>
+ */
+public final class WorkerRegistry {
+
+  static final int MOST = 10_000;
+  static final Duration FORGOTTEN = Duration.ofHours(1);
+  private static final Duration LOST = Duration.ofMinutes(10);
+  private static final Duration LATE = Duration.ofSeconds(4);
+  private static final double NANOS = 1e9;
+
+  private final CeleryWorkers celery;
+  private final Throughput throughput;
+  private final LongSupplier nanoTime;
+
+  /** By name, in the order of their last events. Guarded by this. */
+  private final Map<String, Heard> workers =
+      new LinkedHashMap<>() {
+        private static final long serialVersionUID = 1L;
+
+        @Override
+        protected boolean removeEldestEntry(Map.Entry<String, Heard> eldest) {
+          return size() > MOST;
+        }
+      };
+
+  /** An event, and when it came. */
+  private record Heard(WorkerEvent event, long at) {}
+
+  /**
+   * An empty registry.
+   *
+   * @param celery completes the events of Celery's workers
+   * @param throughput receives what workers have finished
+   * @param nanoTime a clock that behaves like {@link System#nanoTime}
+   */
+  public WorkerRegistry(CeleryWorkers celery, Throughput throughput, LongSupplier nanoTime) {
+    this.celery = celery;
+    this.throughput = throughput;
+    this.nanoTime = nanoTime;
+  }
+
+  /** Records an event. */
+  public synchronized void add(WorkerEvent event) {
+    long now = nanoTime.getAsLong();
+    Heard last = workers.remove(event.worker()); // to the end of the order
+    WorkerEvent before = last == null ? null : last.event;
+    WorkerEvent complete =
+        event.isWarren()
+            ? event
+            : celery.complete(event, before, last == null ? 0 : (now - last.at) / NANOS);
+    complete
+        .queues()
+        .forEach(
+            (queue, share) ->
+                throughput.add(queue, before == null ? null : before.queues().get(queue), share));
+    workers.put(event.worker(), new Heard(complete, now));
+  }
+
+  /** All known workers, by name. */
+  public synchronized List<KnownWorker> all() {
+    long now = nanoTime.getAsLong();
+    workers
+        .values()
+        .removeIf(
+            heard -> status(heard, now) == Status.OFFLINE && now - heard.at >= FORGOTTEN.toNanos());
+    return workers.values().stream()
+        .map(heard -> known(heard, now))
+        .sorted(Comparator.comparing(KnownWorker::name))
+        .toList();
+  }
+
+  /** The workers that may still run tasks, by name. */
+  public List<KnownWorker> live() {
+    return all().stream().filter(KnownWorker::isLive).toList();
+  }
+
+  /** A worker by its name. */
+  public synchronized Optional<KnownWorker> find(String name) {
+    return Optional.ofNullable(workers.get(name)).map(heard -> known(heard, nanoTime.getAsLong()));
+  }
+
+  private static KnownWorker known(Heard heard, long now) {
+    return new KnownWorker(heard.event, status(heard, now), Duration.ofNanos(now - heard.at));
+  }
+
+  private static Status status(Heard heard, long now) {
+    long silence = now - heard.at;
+    if (heard.event.isEnd() || silence >= LOST.toNanos()) {
+      return Status.OFFLINE;
+    }
+    double late = 2 * heard.event.frequency() * NANOS + LATE.toNanos();
+    return silence > late ? Status.SILENT : Status.ONLINE;
+  }
+}

@@ -1,0 +1,78 @@
+package dev.warren.engine.worker;
+
+import dev.warren.control.ControlSender;
+import dev.warren.control.RemoteControl;
+import dev.warren.engine.ObserveProperties;
+import dev.warren.engine.ObserveProperties.Observe;
+import dev.warren.rabbit.Broker;
+import dev.warren.rabbit.WorkerEventListener;
+import dev.warren.wire.WireFormat;
+import dev.warren.wire.celery.ControlRequest;
+import java.time.Clock;
+import java.util.Map;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Listens to workers, and lets other parts of the producer send commands to them. */
+@Configuration(proxyBeanMethods = false)
+@EnableConfigurationProperties(ObserveProperties.class)
+class WorkersConfiguration {
+
+  private static final Logger log = LoggerFactory.getLogger(WorkersConfiguration.class);
+
+  @Bean(destroyMethod = "close")
+  RemoteControl workerCommands(Broker broker, WireFormat wire, ControlSender control) {
+    return new RemoteControl(broker, wire, control);
+  }
+
+  @Bean
+  CeleryWorkers celeryWorkers() {
+    return new CeleryWorkers();
+  }
+
+  @Bean
+  Throughput throughput(Broker broker) {
+    return new Throughput(broker.settings().queues().keySet(), System::nanoTime);
+  }
+
+  @Bean
+  WorkerRegistry workerRegistry(CeleryWorkers celery, Throughput throughput) {
+    return new WorkerRegistry(celery, throughput, System::nanoTime);
+  }
+
+  @Bean(destroyMethod = "close")
+  WorkerEventListener workerEvents(
+      Broker broker,
+      WireFormat wire,
+      ControlSender control,
+      WorkerRegistry registry,
+      Clock clock,
+      ObserveProperties properties) {
+    WorkerEventListener listener =
+        new WorkerEventListener(
+            broker,
+            () -> control.send(ControlRequest.toAll("heartbeat", Map.of(), null)),
+            body -> add(registry, wire.mapper(), body, clock));
+    if (properties.observe() != Observe.OFF) {
+      listener.start();
+    }
+    return listener;
+  }
+
+  /** Anyone who may publish on the virtual host can send such a message. */
+  private static void add(WorkerRegistry registry, JsonMapper json, byte[] body, Clock clock) {
+    try {
+      WorkerEvent event = WorkerEvent.read(json.readTree(body), clock.instant());
+      if (event != null) {
+        registry.add(event);
+      }
+    } catch (JacksonException e) {
+      log.debug("the event of a worker is not JSON", e);
+    }
+  }
+}

@@ -1,0 +1,358 @@
+package dev.warren.engine.bulk;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.warren.engine.TickingClock;
+import dev.warren.engine.capacity.TaskCapacity;
+import dev.warren.engine.search.TaskFilterReader;
+import dev.warren.engine.store.BulkOperation;
+import dev.warren.engine.store.BulkOperation.Action;
+import dev.warren.engine.store.BulkOperation.Order;
+import dev.warren.engine.store.BulkOperation.Progress;
+import dev.warren.engine.store.BulkOperation.State;
+import dev.warren.engine.store.GroupPart;
+import dev.warren.engine.store.NewRow;
+import dev.warren.engine.store.ResultStore.Cancelled;
+import dev.warren.engine.store.StoreIds;
+import dev.warren.engine.store.StoredTask;
+import dev.warren.engine.store.SubmissionStore.Content;
+import dev.warren.engine.store.TaskFilter;
+import dev.warren.engine.store.TaskOptions;
+import dev.warren.engine.store.TaskQuery;
+import dev.warren.engine.store.TaskQuery.Place;
+import dev.warren.engine.store.TaskState;
+import dev.warren.engine.store.TaskStore;
+import dev.warren.engine.store.jdbc.BulkOperations;
+import dev.warren.engine.store.jdbc.StoreFixture;
+import dev.warren.engine.submit.Resubmission;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.springframework.jdbc.core.JdbcTemplate;
+
+/** What bulk operations do, whatever the database is. */
+public abstract class BulkContract {
+
+  private static final String ARGS = "[12345678901234567890]";
+
+  private final TickingClock clock = new TickingClock();
+  private final List<Cancelled> revoked = new ArrayList<>();
+  private JdbcTemplate jdbc;
+  private TaskStore tasks;
+  private BulkOperations operations;
+  private BulkLoop loop;
+
+  /** An empty database with the store's tables. */
+  protected abstract DataSource emptyDatabase();
+
+  @BeforeEach
+  void open() {
+    DataSource source = emptyDatabase();
+    jdbc = new JdbcTemplate(source);
+    tasks = StoreFixture.on(source);
+    operations = StoreFixture.bulkOperationsOn(source);
+    loop = loop();
+  }
+
+  private BulkLoop loop() {
+    TaskCapacity capacity = new TaskCapacity(tasks, 100_000);
+    return new BulkLoop(operations, revoked::addAll, cancelled -> {}, capacity, () -> {}, clock);
+  }
+
+  @Test
+  void retryRunsEachMatchOnceMoreAndNothingElse() {
+    List<UUID> failed = add(130, TaskState.FAILED, "mail.send");
+    add(3, TaskState.SUCCEEDED, "mail.send");
+    add(3, TaskState.FAILED, "report");
+    BulkOperation operation = start(Action.RETRY, "state:failed task:mail.*");
+    clock.tick(Duration.ofSeconds(1));
+    add(1, TaskState.FAILED, "mail.send");
+
+    BulkOperation done = finish(operation);
+
+    assertThat(done.progress().done()).isEqualTo(130);
+    assertThat(list(TaskState.QUEUED))
+        .map(StoredTask::id)
+        .containsExactlyInAnyOrderElementsOf(
+            failed.stream().map(id -> BulkLoop.newId(operation.id(), id)).toList());
+    UUID again = BulkLoop.newId(operation.id(), failed.get(0));
+    assertThat(tasks.content(again).orElseThrow().args()).isEqualTo(ARGS);
+    assertThat(tasks.claimDue(clock.instant(), clock.instant().plusSeconds(9), 200, Set.of()))
+        .hasSize(130);
+  }
+
+  @Test
+  void twoOperationsAtTheSameTimeRetryATaskOnce() {
+    add(1, TaskState.FAILED, "mail.send");
+    CountDownLatch bothHaveReadIt = new CountDownLatch(2);
+    BiFunction<StoredTask, Content, NewRow> again =
+        (task, content) -> {
+          bothHaveReadIt.countDown();
+          try {
+            bothHaveReadIt.await(500, TimeUnit.MILLISECONDS); // in vain if the other has to wait
+          } catch (InterruptedException e) {
+            throw new IllegalStateException(e);
+          }
+          return Resubmission.row(UUID.randomUUID(), task, content, clock.instant());
+        };
+    TaskFilter failed = new TaskFilterReader("filter", clock.instant()).read("state:failed");
+
+    List<CompletableFuture<Void>> producers =
+        Stream.of(start(Action.RETRY, "state:failed"), start(Action.RETRY, "state:failed"))
+            .map(
+                one ->
+                    CompletableFuture.runAsync(
+                        () -> operations.advance(one.id(), failed, clock.instant(), again, c -> {}),
+                        job -> new Thread(job).start()))
+            .toList();
+    producers.forEach(CompletableFuture::join);
+
+    assertThat(list(TaskState.QUEUED)).hasSize(1);
+  }
+
+  @Test
+  void aSecondOperationLeavesOutWhatTheFirstHasRetried() {
+    add(2, TaskState.FAILED, "mail.send");
+    finish(start(Action.RETRY, "state:failed"));
+    clock.tick(Duration.ofSeconds(1));
+    add(1, TaskState.FAILED, "mail.send");
+
+    BulkOperation second = finish(start(Action.RETRY, "state:failed"));
+
+    assertThat(second.progress().done()).isEqualTo(1);
+    assertThat(list(TaskState.QUEUED)).hasSize(3);
+  }
+
+  @Test
+  void anOperationLeavesOutATaskThatWasRetriedAloneEvenIfThatRetryIsDeleted() {
+    add(2, TaskState.FAILED, "mail.send");
+    StoredTask corrected = list(TaskState.FAILED).get(0);
+    add(List.of(retryOf(corrected)), TaskState.SUCCEEDED);
+    finish(start(Action.DELETE, "state:succeeded"));
+    assertThat(list(TaskState.SUCCEEDED)).isEmpty();
+
+    finish(start(Action.RETRY, "state:failed"));
+
+    assertThat(list(TaskState.QUEUED))
+        .hasSize(1)
+        .noneMatch(task -> corrected.id().equals(task.options().origin().retryOf()));
+  }
+
+  @Test
+  void aRetryThatTheBrokerRefusedDoesNotCount() {
+    add(1, TaskState.FAILED, "mail.send");
+    NewRow retry = retryOf(list(TaskState.FAILED).get(0));
+    tasks.add(List.of(new NewRow(retry.task(), "[]", "{}", retry.publishAt(), false, null)));
+    assertThat(tasks.withdraw(List.of(retry.task().id()))).hasSize(1);
+
+    finish(start(Action.RETRY, "state:failed"));
+
+    assertThat(list(TaskState.QUEUED)).hasSize(1);
+  }
+
+  private NewRow retryOf(StoredTask task) {
+    return Resubmission.row(
+        UUID.randomUUID(), task, tasks.content(task.id()).orElseThrow(), clock.instant());
+  }
+
+  @Test
+  void twoProducersDoNotRepeatATask() {
+    add(500, TaskState.FAILED, "mail.send");
+    BulkOperation operation = start(Action.RETRY, "state:failed");
+    BulkLoop other = loop();
+
+    CompletableFuture<Void> beside = CompletableFuture.runAsync(() -> finish(operation, other));
+    finish(operation);
+    beside.join();
+
+    assertThat(current(operation).progress().done()).isEqualTo(500);
+    assertThat(list(TaskState.QUEUED)).hasSize(500);
+  }
+
+  @Test
+  void cancelEndsWaitingTasksAndAsksWorkersToStopRunningOnes() {
+    add(2, TaskState.QUEUED, "mail.send");
+    List<UUID> running = add(1, TaskState.STARTED, "mail.send");
+    add(1, TaskState.SUCCEEDED, "mail.send");
+
+    BulkOperation done = finish(start(Action.CANCEL, ""));
+
+    assertThat(done.progress().done()).isEqualTo(3);
+    assertThat(list(TaskState.REVOKED)).hasSize(2);
+    assertThat(list(TaskState.STARTED)).map(StoredTask::id).isEqualTo(running);
+    assertThat(revoked).hasSize(3);
+  }
+
+  @Test
+  void deleteLeavesPartsOfGroups() {
+    List<UUID> failed = add(2, TaskState.FAILED, "mail.send");
+    GroupPart part = new GroupPart(UUID.randomUUID(), 0, 1, 0, 0, 0, false);
+    UUID kept = add(TaskState.FAILED, "mail.send", part);
+
+    BulkOperation done = finish(start(Action.DELETE, "state:finished"));
+
+    assertThat(done.progress().done()).isEqualTo(2);
+    assertThat(done.progress().skipped()).isEqualTo(Map.of("part-of-group", 1L));
+    assertThat(list(TaskState.FAILED)).map(StoredTask::id).containsExactly(kept);
+    assertThat(tasks.content(failed.get(0))).isEmpty();
+  }
+
+  @Test
+  void aTaskWithoutArgumentsIsSkipped() {
+    add(1, TaskState.FAILED, "mail.send");
+    jdbc.update("delete from task_content");
+
+    BulkOperation done = finish(start(Action.RETRY, "state:failed"));
+
+    assertThat(done.progress().skipped()).isEqualTo(Map.of("arguments-removed", 1L));
+  }
+
+  @Test
+  void aBatchThatFailsChangesNothingAndEndsTheOperation() {
+    add(1, TaskState.QUEUED, "mail.send");
+    BulkLoop broken =
+        new BulkLoop(
+            operations,
+            cancelled -> {
+              throw new IllegalStateException("planned");
+            },
+            cancelled -> {},
+            new TaskCapacity(tasks, 100_000),
+            () -> {},
+            clock);
+
+    BulkOperation failed = finish(start(Action.CANCEL, "state:queued"), broken);
+
+    assertThat(failed.state()).isEqualTo(State.FAILED);
+    assertThat(failed.error()).isEqualTo("planned");
+    assertThat(list(TaskState.QUEUED)).hasSize(1);
+  }
+
+  @Test
+  void aStoppedOperationStays() {
+    add(150, TaskState.FAILED, "mail.send");
+    BulkOperation operation = start(Action.RETRY, "state:failed");
+    loop.advance(operation);
+
+    operations.end(operation.id(), State.STOPPED, null, clock.instant());
+    finish(operation);
+
+    assertThat(current(operation).state()).isEqualTo(State.STOPPED);
+    assertThat(list(TaskState.QUEUED)).hasSize(100);
+  }
+
+  @Test
+  void theSearchFindsAMatchBehindManyOtherTasks() {
+    UUID rare = add(TaskState.FAILED, "rare", null);
+    clock.tick(Duration.ofSeconds(1));
+    add(5_100, TaskState.FAILED, "mail.send");
+
+    BulkSearch.Result found =
+        new BulkSearch(operations)
+            .search(
+                Action.DELETE,
+                new TaskFilterReader("filter", clock.instant()).read("state:failed task:rare"),
+                clock.instant());
+
+    assertThat(found.sample()).map(StoredTask::id).containsExactly(rare);
+    assertThat(found.matches().exact()).isTrue();
+    finish(start(Action.DELETE, "state:failed task:rare"));
+    assertThat(tasks.find(rare)).isEmpty();
+  }
+
+  @Test
+  void oldOperationsAreForgottenAndTheirNumberIsBounded() {
+    BulkOperation old = finish(start(Action.CANCEL, ""));
+    clock.tick(Duration.ofDays(31));
+
+    BulkOperation running = start(Action.CANCEL, "");
+
+    assertThat(operations.list(null, 10)).map(BulkOperation::id).containsExactly(running.id());
+    assertThat(old.state()).isEqualTo(State.DONE);
+    assertThat(operations.add(operation(Action.CANCEL, ""), 1)).isFalse();
+  }
+
+  private BulkOperation start(Action action, String filter) {
+    BulkOperation operation = operation(action, filter);
+    assertThat(operations.add(operation, 100)).isTrue();
+    return operation;
+  }
+
+  private BulkOperation operation(Action action, String filter) {
+    Instant now = clock.instant();
+    return new BulkOperation(
+        StoreIds.next(now.toEpochMilli()),
+        new Order(action, filter, now, 1000, "ops"),
+        new BulkOperation.Matches(0, true),
+        State.RUNNING,
+        new Progress(Place.upTo(now), now, 0, Map.of()),
+        null,
+        now,
+        null);
+  }
+
+  private BulkOperation finish(BulkOperation operation) {
+    return finish(operation, loop);
+  }
+
+  private BulkOperation finish(BulkOperation operation, BulkLoop by) {
+    BulkOperation current = current(operation);
+    while (current.state() == State.RUNNING) {
+      by.advance(current);
+      clock.tick(Duration.ofMillis(100));
+      current = current(operation);
+    }
+    return current;
+  }
+
+  private BulkOperation current(BulkOperation operation) {
+    return operations.find(operation.id()).orElseThrow();
+  }
+
+  private List<StoredTask> list(TaskState state) {
+    return tasks.list(new TaskQuery(Set.of(state), null, null, null, null, 10_000)).tasks();
+  }
+
+  private List<UUID> add(int count, TaskState state, String name) {
+    List<NewRow> rows = IntStream.range(0, count).mapToObj(i -> row(name, null)).toList();
+    return add(rows, state);
+  }
+
+  private UUID add(TaskState state, String name, @Nullable GroupPart part) {
+    return add(List.of(row(name, part)), state).get(0);
+  }
+
+  private List<UUID> add(List<NewRow> rows, TaskState state) {
+    tasks.add(rows);
+    List<UUID> ids = rows.stream().map(row -> row.task().id()).toList();
+    if (state != TaskState.QUEUED) {
+      jdbc.batchUpdate(
+          "update task set state = ?, publish_at = null, finished_at = case when ? then"
+              + " submitted_at end where id = ?",
+          ids.stream().map(id -> new Object[] {state.name(), state.isFinished(), id}).toList());
+    }
+    return ids;
+  }
+
+  private NewRow row(String name, @Nullable GroupPart part) {
+    Instant now = clock.instant();
+    StoredTask task =
+        StoredTask.submitted(
+            StoreIds.next(now.toEpochMilli()), name, "tasks", TaskOptions.NONE, now, part);
+    return new NewRow(task, ARGS, "{}", now, true, null);
+  }
+}

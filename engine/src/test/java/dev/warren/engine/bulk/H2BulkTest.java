@@ -1,0 +1,12 @@
+package dev.warren.engine.bulk;
+
+import dev.warren.engine.store.jdbc.StoreFixture;
+import javax.sql.DataSource;
+
+class H2BulkTest extends BulkContract {
+
+  @Override
+  protected DataSource emptyDatabase() {
+    return StoreFixture.migrated(StoreFixture.memorySource());
+  }
+}

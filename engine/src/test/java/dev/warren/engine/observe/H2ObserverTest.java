@@ -1,0 +1,12 @@
+package dev.warren.engine.observe;
+
+import dev.warren.engine.store.jdbc.StoreFixture;
+import javax.sql.DataSource;
+
+class H2ObserverTest extends ObserverContract {
+
+  @Override
+  protected DataSource emptyDatabase() {
+    return StoreFixture.migrated(StoreFixture.memorySource());
+  }
+}

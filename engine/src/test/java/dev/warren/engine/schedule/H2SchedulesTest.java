@@ -1,0 +1,12 @@
+package dev.warren.engine.schedule;
+
+import dev.warren.engine.store.jdbc.StoreFixture;
+import javax.sql.DataSource;
+
+class H2SchedulesTest extends SchedulesContract {
+
+  @Override
+  protected DataSource emptyDatabase() {
+    return StoreFixture.migrated(StoreFixture.memorySource());
+  }
+}

@@ -1,0 +1,411 @@
+package dev.warren.engine.schedule;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.warren.engine.TickingClock;
+import dev.warren.engine.request.RefusalException;
+import dev.warren.engine.request.RefusalException.Refusal;
+import dev.warren.engine.store.ResultStore;
+import dev.warren.engine.store.ScheduleRun;
+import dev.warren.engine.store.ScheduleRun.Outcome;
+import dev.warren.engine.store.ScheduleStore.ScheduleChange;
+import dev.warren.engine.store.StoredSchedule;
+import dev.warren.engine.store.StoredSchedule.Definition;
+import dev.warren.engine.store.StoredSchedule.Progress;
+import dev.warren.engine.store.StoredSchedule.Status;
+import dev.warren.engine.store.StoredTask;
+import dev.warren.engine.store.TaskState;
+import dev.warren.engine.store.TaskUpdate;
+import dev.warren.engine.store.state.Updates;
+import dev.warren.wire.TaskStatus;
+import io.micrometer.core.instrument.Timer;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * What schedules do, whatever their database is. Two producers share it; a test moves its clock.
+ */
+public abstract class SchedulesContract {
+
+  private static final Duration HOUR = Duration.ofHours(1);
+  private static final String HOURLY = "'when':[{'every':'1h'}]";
+
+  private final TickingClock clock = new TickingClock(); // 2026-11-22T12:00:00Z
+  private DataSource source;
+  private ScheduleFixture one;
+  private ScheduleFixture other;
+
+  /** An empty database with the producer's tables. */
+  protected abstract DataSource emptyDatabase();
+
+  @BeforeEach
+  void makeTwoProducersOnOneDatabase() {
+    source = emptyDatabase();
+    one = new ScheduleFixture(source, clock, 1_000_000);
+    other = new ScheduleFixture(source, clock, 1_000_000);
+  }
+
+  @Test
+  void aTickHasOneTaskWithItsArguments() {
+    one.put("hourly", "{" + HOURLY + ",'task':'t','args':['${tick}','${previousTick}']}");
+
+    clock.tick(HOUR);
+    one.poll();
+    other.poll();
+    finish("t");
+    clock.tick(HOUR);
+    other.poll();
+
+    List<StoredTask> tasks = one.tasksOf("t");
+    assertThat(tasks).hasSize(2);
+    assertThat(one.tasks.content(tasks.get(1).id()).orElseThrow().args())
+        .isEqualTo("[\"2026-11-22T13:00:00Z\",null]");
+    assertThat(one.tasks.content(tasks.get(0).id()).orElseThrow().args())
+        .isEqualTo("[\"2026-11-22T14:00:00Z\",\"2026-11-22T13:00:00Z\"]");
+    assertThat(one.tasks.claimDue(clock.instant(), clock.instant().plusSeconds(4), 9, Set.of()))
+        .singleElement()
+        .satisfies(
+            claim ->
+                assertThat(claim.task().options().origin().scheduled())
+                    .hasToString("ScheduledTick[schedule=hourly, tick=2026-11-22T14:00:00Z]"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "none | MISSED late x72",
+        "last | MISSED window x48, MISSED late x23, FIRED",
+        "all  | MISSED window x48, 24 x FIRED"
+      })
+  void afterThreeDaysWithoutAProducerTicksAreCaughtUp(String catchUp, String expected) {
+    one.put(
+        "hourly", "{%s,'task':'t','overlap':'allow','catchUp':'%s'}".formatted(HOURLY, catchUp));
+
+    clock.tick(Duration.ofDays(3).plus(Duration.ofMinutes(1)));
+    other.poll();
+
+    String fired = String.join(", ", Collections.nCopies(24, "FIRED"));
+    assertThat(one.outcomes("hourly")).isEqualTo(expected.replace("24 x FIRED", fired));
+  }
+
+  @Test
+  void aClockThatIsSetBackRepeatsNoTick() {
+    one.put("hourly", "{" + HOURLY + ",'task':'t','overlap':'allow'}");
+    clock.tick(HOUR.multipliedBy(2));
+    one.poll();
+
+    clock.tick(HOUR.negated());
+    one.poll();
+    clock.tick(HOUR);
+    other.poll();
+
+    assertThat(one.outcomes("hourly")).isEqualTo("MISSED late, FIRED");
+  }
+
+  /** As if yesterday's backup had only the schedule. */
+  @Test
+  void aTickThatFiresAgainFindsItsTask() {
+    one.put("hourly", "{" + HOURLY + ",'task':'t','overlap':'allow'}");
+    StoredSchedule before = one.schedules.find("hourly");
+    clock.tick(HOUR);
+    one.poll();
+
+    one.store.change("hourly", locked -> ScheduleChange.to(before));
+    clock.tick(Duration.ofSeconds(1));
+    one.store.pruneRuns(clock.instant(), 100);
+    one.poll();
+
+    assertThat(one.outcomes("hourly")).isEqualTo("DUPLICATE");
+    assertThat(one.tasksOf("t")).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "skip          | FIRED, SKIPPED overlap, FIRED",
+        "queueOne      | FIRED, FIRED, SKIPPED buffer-full",
+        "queueAll      | FIRED, FIRED, BUFFERED",
+        "allow         | FIRED, FIRED, FIRED"
+      })
+  void aTickThatMeetsARunningTaskFollowsThePolicy(String overlap, String expected) {
+    one.put("hourly", "{%s,'task':'t','overlap':'%s'}".formatted(HOURLY, overlap));
+    clock.tick(HOUR);
+    one.poll();
+    clock.tick(HOUR);
+    one.poll();
+    if (overlap.equals("skip")) {
+      finish("t");
+    }
+    clock.tick(HOUR);
+    other.poll();
+    finish("t");
+    other.poll();
+
+    assertThat(one.outcomes("hourly")).isEqualTo(expected);
+  }
+
+  /** The task of a lost worker stays STARTED, and runs again. */
+  @ParameterizedTest
+  @CsvSource({
+    "STARTED, SKIPPED overlap",
+    "RETRY, SKIPPED overlap",
+    "FAILURE, FIRED",
+    "REVOKED, FIRED"
+  })
+  void aTaskIsRunningUntilItHasAFinalState(TaskStatus status, String expected) {
+    one.put("hourly", "{" + HOURLY + ",'task':'t'}");
+    clock.tick(HOUR);
+    one.poll();
+    UUID task = one.tasksOf("t").get(0).id();
+    TaskUpdate update =
+        switch (status) {
+          case STARTED -> Updates.started(task, 1);
+          case RETRY -> Updates.retry(task, 1);
+          case FAILURE -> Updates.failure(task, "no");
+          default -> Updates.revoked(task, "cancelled");
+        };
+    one.tasks.apply(List.of(update), clock.instant());
+
+    clock.tick(HOUR);
+    one.poll();
+
+    assertThat(one.outcomes("hourly")).isEqualTo("FIRED, " + expected);
+  }
+
+  @Test
+  void newerTimeZoneDataCorrectTheNextTick() {
+    one.put("nightly", "{'when':[{'cron':'0 2 * * *'}],'zone':'Europe/Berlin','task':'t'}");
+    StoredSchedule right = one.schedules.find("nightly");
+    Progress progress = right.progress();
+    Instant wrong = progress.activeSince().plus(HOUR);
+    StoredSchedule outdated =
+        new StoredSchedule(
+            right.id(),
+            new Definition("t", right.definition().json(), "2000a"),
+            right.status(),
+            null,
+            new Progress(wrong, wrong, null, 0, 0, progress.activeSince(), null),
+            null,
+            right.revision());
+    one.store.change("nightly", locked -> ScheduleChange.to(outdated));
+
+    assertThat(new TimeZoneData(other.store, other.reader, clock).updateSome()).isTrue();
+
+    assertThat(one.schedules.find("nightly")).isEqualTo(right);
+  }
+
+  @Test
+  void metersShowTicksThatAreLateMissedOrSkipped() {
+    one.put("hourly", "{" + HOURLY + ",'task':'t','catchUp':'none'}");
+    clock.tick(Duration.ofDays(3).plusMinutes(1));
+    one.poll();
+    clock.tick(Duration.ofMinutes(59).plusSeconds(5));
+    one.poll();
+    clock.tick(HOUR);
+    one.poll();
+
+    assertThat(one.outcomes("hourly")).isEqualTo("MISSED late x72, FIRED, SKIPPED overlap");
+    assertThat(one.meters.get("warren.schedule.missed").tag("id", "hourly").counter().count())
+        .isEqualTo(72);
+    assertThat(one.meters.get("warren.schedule.skipped").counter().count()).isEqualTo(1);
+    assertThat(one.meters.get("warren.schedule.lag").timer())
+        .returns(1L, Timer::count)
+        .returns(5.0, timer -> timer.totalTime(TimeUnit.SECONDS));
+  }
+
+  @Test
+  void aTickMayReplaceTheTaskOfTheOneBefore() {
+    one.put("hourly", "{" + HOURLY + ",'task':'t','overlap':'cancelRunning'}");
+    clock.tick(HOUR);
+    one.poll();
+    UUID first = one.tasksOf("t").get(0).id();
+    one.tasks.apply(List.of(Updates.started(first, 1)), clock.instant());
+
+    clock.tick(HOUR);
+    one.poll();
+    assertThat(one.outcomes("hourly")).isEqualTo("FIRED, BUFFERED");
+    one.tasks.apply(List.of(Updates.revoked(first, "cancelled")), clock.instant());
+    one.poll();
+
+    assertThat(one.outcomes("hourly")).isEqualTo("FIRED, FIRED");
+    assertThat(one.tasks.find(first)).get().returns(TaskState.REVOKED, StoredTask::state);
+  }
+
+  @Test
+  void failuresInARowPauseAScheduleUntilSomebodyResumesIt() {
+    one.put("hourly", "{" + HOURLY + ",'task':'t','pauseAfterFailures':2}");
+    for (int i = 0; i < 2; i++) {
+      clock.tick(HOUR);
+      one.poll();
+      UUID latest = one.tasksOf("t").get(0).id();
+      one.tasks.apply(List.of(Updates.failure(latest, "no")), clock.instant());
+    }
+
+    clock.tick(HOUR);
+    one.poll();
+
+    StoredSchedule paused = one.schedules.find("hourly");
+    assertThat(paused.status()).isEqualTo(Status.PAUSED);
+    assertThat(paused.note()).contains(one.tasksOf("t").get(0).id().toString());
+    one.schedules.resume("hourly", true);
+    clock.tick(Duration.ofSeconds(1));
+    other.poll();
+    assertThat(one.outcomes("hourly")).isEqualTo("FIRED, FIRED, FIRED");
+  }
+
+  @Test
+  void ticksWaitForRoomInTheStoreAndNoneIsLost() {
+    ScheduleFixture small = new ScheduleFixture(source, clock, 2);
+    small.put("hourly", "{" + HOURLY + ",'task':'t','overlap':'allow','catchUp':'none'}");
+    for (int i = 0; i < 5; i++) {
+      clock.tick(HOUR);
+      small.poll();
+    }
+    assertThat(small.outcomes("hourly")).isEqualTo("FIRED, FIRED");
+
+    one.poll(); // has room
+
+    assertThat(one.outcomes("hourly")).isEqualTo("FIRED, FIRED, FIRED, FIRED, FIRED");
+  }
+
+  @Test
+  void manySchedulesOfOneSecondFireInSeveralPasses() {
+    for (int i = 0; i < 250; i++) {
+      one.put("hourly-" + i, "{" + HOURLY + ",'task':'t'}");
+    }
+
+    clock.tick(HOUR);
+    one.poll();
+
+    assertThat(one.tasksOf("t")).hasSize(250);
+  }
+
+  /** Two producers poll, while four callers change the schedules. */
+  @Test
+  void eachTickHasOneOutcomeWhateverHappensAtTheSameTime() throws Exception {
+    List<Callable<Void>> work = new ArrayList<>();
+    for (int i = 0; i < 5; i++) {
+      one.put("s" + i, "{'when':[{'every':'1s'}],'task':'t" + i + "','overlap':'allow'}");
+    }
+    for (ScheduleFixture producer : List.of(one, other)) {
+      work.add(() -> repeat(300, i -> producer.poll(), () -> clock.tick(Duration.ofMillis(500))));
+      work.add(() -> repeat(150, i -> change(producer, new Random(i)), () -> {}));
+      work.add(() -> repeat(150, i -> change(producer, new Random(-i)), () -> {}));
+    }
+    ExecutorService threads = Executors.newFixedThreadPool(work.size());
+    for (Future<Void> done : threads.invokeAll(work, 60, TimeUnit.SECONDS)) {
+      done.get();
+    }
+    threads.shutdown();
+
+    for (int i = 0; i < 5; i++) {
+      List<ScheduleRun> fired =
+          one.runsOf("s" + i).stream().filter(run -> run.outcome() == Outcome.FIRED).toList();
+      assertThat(fired).extracting(ScheduleRun::tick).doesNotHaveDuplicates();
+      assertThat(one.runsOf("s" + i)).noneMatch(run -> run.outcome() == Outcome.DUPLICATE);
+      assertThat(new HashSet<>(one.tasksOf("t" + i).stream().map(StoredTask::id).toList()))
+          .hasSize(fired.size());
+    }
+  }
+
+  private static void change(ScheduleFixture producer, Random random) {
+    String id = "s" + random.nextInt(5);
+    try {
+      switch (random.nextInt(4)) {
+        case 0 -> producer.schedules.pause(id, null);
+        case 1 -> producer.schedules.resume(id, random.nextBoolean());
+        case 2 ->
+            producer.put(
+                id,
+                "{'when':[{'every':'%ds'}],'task':'t%s','overlap':'allow'}"
+                    .formatted(1 + random.nextInt(3), id.substring(1)));
+        default -> producer.schedules.delete(id);
+      }
+    } catch (RefusalException e) {
+      assertThat(e.refusal()).isEqualTo(Refusal.SCHEDULE_NOT_FOUND);
+    }
+  }
+
+  /** Something that is done again and again. */
+  private interface Step {
+    void run(int number);
+  }
+
+  private static Void repeat(int times, Step step, Runnable after) {
+    for (int i = 0; i < times; i++) {
+      step.run(i);
+      after.run();
+    }
+    return null;
+  }
+
+  @Test
+  void theNewestBuildOfTheCodeCountsAndAChangeByACallerWins() {
+    Instant old = clock.instant().minus(Duration.ofDays(2));
+    Instant recent = clock.instant().minus(Duration.ofDays(1));
+    declare("{" + HOURLY + ",'task':'old'}", old, false);
+    declare("{" + HOURLY + ",'task':'new'}", recent, false);
+    declare("{" + HOURLY + ",'task':'old'}", old, false); // a worker that is not replaced yet
+    assertThat(one.schedules.find("nightly").definition().task()).isEqualTo("new");
+
+    clock.tick(Duration.ofMinutes(16)); // a rollback
+    declare("{" + HOURLY + ",'task':'old'}", old, false);
+    assertThat(one.schedules.find("nightly").definition().task()).isEqualTo("old");
+
+    one.put("nightly", "{" + HOURLY + ",'task':'mine'}");
+    declare("{" + HOURLY + ",'task':'new'}", recent, false);
+    assertThat(one.schedules.find("nightly").definition().task()).isEqualTo("mine");
+    assertThat(one.schedules.reset("nightly").definition().task()).isEqualTo("new");
+
+    declare("{" + HOURLY + ",'task':'bound'}", recent.plusSeconds(1), true);
+    assertThatThrownBy(() -> one.put("nightly", "{" + HOURLY + ",'task':'mine'}"))
+        .isInstanceOf(RefusalException.class)
+        .hasMessageContaining("override");
+  }
+
+  @Test
+  void codeMaySwitchAScheduleOffAndOnAgain() {
+    declare("{" + HOURLY + ",'task':'t'}", clock.instant(), false);
+    one.declarations.declare("nightly", null, clock.instant().plusSeconds(1), false);
+    assertThat(one.schedules.find("nightly").status()).isEqualTo(Status.PAUSED);
+
+    clock.tick(HOUR.multipliedBy(3));
+    declare("{" + HOURLY + ",'task':'t'}", clock.instant(), false);
+
+    StoredSchedule on = one.schedules.find("nightly");
+    assertThat(on.status()).isEqualTo(Status.ACTIVE);
+    assertThat(on.progress().nextTick()).isEqualTo(clock.instant().plus(HOUR));
+  }
+
+  private void declare(String definition, Instant build, boolean isBinding) {
+    one.declarations.declare("nightly", ScheduleFixture.json(definition), build, isBinding);
+  }
+
+  /** Ends all unfinished tasks of a name. */
+  private void finish(String task) {
+    ResultStore store = one.tasks;
+    one.tasksOf(task).stream()
+        .filter(one -> !one.state().isFinished())
+        .forEach(one -> store.apply(List.of(Updates.success(one.id(), "1")), clock.instant()));
+  }
+}

@@ -1,0 +1,19 @@
+package dev.warren.engine.submit;
+
+import dev.warren.WarrenSettings;
+import dev.warren.engine.request.RequestBinder;
+import jakarta.validation.Validation;
+import java.time.Clock;
+
+/** Binds request bodies without Spring. */
+public final class RequestFixture {
+
+  public static final RequestBinder BINDER =
+      new RequestBinder(Validation.buildDefaultValidatorFactory().getValidator());
+
+  private RequestFixture() {}
+
+  public static TaskReader tasks(WarrenSettings settings, Clock clock) {
+    return new TaskReader(settings, BINDER, clock);
+  }
+}

@@ -1,5 +1,0 @@
-/** Tasks of Java clients and Python programs, as the events of workers describe them. */
-@NullMarked
-package dev.warren.producer.observe;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,21 @@
+package dev.warren.producer.web;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.warren.engine.request.RefusalException;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class ProblemExceptionTest {
+
+  @ParameterizedTest
+  @EnumSource
+  void eachRefusalOfTheEngineIsAProblemWithItsFacts(RefusalException.Refusal refusal) {
+    ProblemException problem =
+        ProblemException.of(new RefusalException(refusal, "why").with("line", 3));
+
+    assertThat(problem.response().getBody())
+        .containsEntry("detail", "why")
+        .containsEntry("line", 3);
+  }
+}
