@@ -6,6 +6,8 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -46,6 +48,10 @@ public final class TaskCall<R> implements Callable<R> {
     private @Nullable Duration timeLimit;
     private @Nullable Integer priority;
     private @Nullable String queue;
+    private @Nullable UUID id;
+    private @Nullable String idempotencyKey;
+    private Map<String, String> headers = Map.of();
+    private Map<String, Object> stored = Map.of();
 
     private Options copy() {
       Options copy = new Options();
@@ -55,6 +61,10 @@ public final class TaskCall<R> implements Callable<R> {
       copy.timeLimit = timeLimit;
       copy.priority = priority;
       copy.queue = queue;
+      copy.id = id;
+      copy.idempotencyKey = idempotencyKey;
+      copy.headers = headers;
+      copy.stored = stored;
       return copy;
     }
   }
@@ -173,6 +183,75 @@ public final class TaskCall<R> implements Callable<R> {
     return with(others -> others.queue = queue);
   }
 
+  /**
+   * Returns this call with a header, which the task reads from its context.
+   *
+   * @param name not one of Celery's protocol, and not one that begins with {@code warren_}
+   */
+  public TaskCall<R> header(String name, String value) {
+    return with(others -> others.headers = plus(others.headers, name, value));
+  }
+
+  /**
+   * Returns this call with a label, by which the console and the REST API find the task. Only for
+   * {@link StoredTasks}; a task has up to 10.
+   */
+  public TaskCall<R> label(String name, String value) {
+    Map<Object, Object> labels = new LinkedHashMap<>();
+    if (options.stored.get("labels") instanceof Map<?, ?> earlier) {
+      labels.putAll(earlier);
+    }
+    return stored("labels", plus(labels, name, value));
+  }
+
+  /**
+   * Returns this call with retries after a failed attempt. If the task declares more, its number
+   * counts. Only for {@link StoredTasks}.
+   *
+   * @param retries 0 to 100
+   */
+  public TaskCall<R> maxRetries(int retries) {
+    return stored("maxRetries", retries);
+  }
+
+  /**
+   * Returns this call with a key that makes it safe to repeat. All calls of one task with one key
+   * have the same id, and the first is stored. While the store keeps it, a call with other
+   * arguments is refused. Only for {@link StoredTasks}.
+   */
+  public TaskCall<R> idempotencyKey(String key) {
+    return with(
+        others -> {
+          others.idempotencyKey = Objects.requireNonNull(key, "key");
+          others.id = null;
+        });
+  }
+
+  /**
+   * Returns this call with its id, in place of an {@link #idempotencyKey(String)}. A second call
+   * with the same id changes nothing. Only for {@link StoredTasks}.
+   *
+   * @throws IllegalArgumentException if the id is no UUID
+   */
+  public TaskCall<R> withId(String id) {
+    UUID uuid = TaskId.parse(id);
+    return with(
+        others -> {
+          others.id = uuid;
+          others.idempotencyKey = null;
+        });
+  }
+
+  private TaskCall<R> stored(String option, Object value) {
+    return with(others -> others.stored = plus(others.stored, option, value));
+  }
+
+  private static <K, V> Map<K, V> plus(Map<K, V> map, K name, V value) {
+    Map<K, V> more = new LinkedHashMap<>(map);
+    more.put(Objects.requireNonNull(name, "name"), Objects.requireNonNull(value, "value"));
+    return Collections.unmodifiableMap(more);
+  }
+
   /** Returns this call with a callback that receives the value. See {@link Callbacks}. */
   public TaskCall<R> onSuccess(Consumer<? super R> callback) {
     return new TaskCall<>(
@@ -227,6 +306,26 @@ public final class TaskCall<R> implements Callable<R> {
   /** Returns the queue for this call, or null for the pool's queue. */
   public @Nullable String queue() {
     return options.queue;
+  }
+
+  /** Returns the headers. */
+  public Map<String, String> headers() {
+    return options.headers;
+  }
+
+  /** Returns the options that only a stored task has, with the names and values of the REST API. */
+  public Map<String, Object> storedOptions() {
+    return options.stored;
+  }
+
+  /** Returns the id that the caller has chosen, or null. */
+  public @Nullable UUID id() {
+    return options.id;
+  }
+
+  /** Returns the key that makes this call safe to repeat, or null. */
+  public @Nullable String idempotencyKey() {
+    return options.idempotencyKey;
   }
 
   /** Returns the callbacks for the result. */

@@ -64,6 +64,11 @@ public interface Warren extends AutoCloseable {
    */
   WorkerPool pool(String queue);
 
+  /** Returns the tasks that an engine stores. Never blocks, and needs no running engine. */
+  default StoredTasks stored() {
+    throw new UnsupportedOperationException(getClass().getName() + " has no stored tasks");
+  }
+
   /**
    * Opens a queue of items for this process. Declares the queue if it does not exist.
    *

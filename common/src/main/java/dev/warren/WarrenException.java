@@ -81,11 +81,28 @@ public class WarrenException extends RuntimeException {
   public static final class OutcomeUnknownException extends WarrenException {
     private static final long serialVersionUID = 1L;
 
+    private final @Nullable String taskId;
+
     /** Creates an exception for a queue, after attempts for {@code tried}. */
     public OutcomeUnknownException(String queue, Duration tried) {
       super(
           "the broker did not report within %s whether it took the message for queue '%s': it may be there or not"
               .formatted(tried, queue));
+      this.taskId = null;
+    }
+
+    /** Creates an exception for a task that may be stored or not. */
+    public OutcomeUnknownException(String taskId, Throwable cause) {
+      super(
+          "task %s may be stored or not; enqueue the call again with withId(\"%s\"), which stores it at most once"
+              .formatted(taskId, taskId),
+          cause);
+      this.taskId = taskId;
+    }
+
+    /** Returns the id of the task that may be stored; null if this is not about a stored task. */
+    public @Nullable String taskId() {
+      return taskId;
     }
   }
 
@@ -283,6 +300,48 @@ public class WarrenException extends RuntimeException {
     /** Creates an exception that names the cause and the remedy. */
     public ConfigurationException(String message, @Nullable Throwable cause) {
       super(message, cause);
+    }
+  }
+
+  /** No engine has answered, or its database has not. Stored tasks are not affected. */
+  public static final class EngineUnavailableException extends WarrenException {
+    private static final long serialVersionUID = 1L;
+
+    /** Creates an exception that names the cause and the remedy. */
+    public EngineUnavailableException(String message) {
+      super(message);
+    }
+  }
+
+  /** The store, or the queue before it, has as many tasks as it may have. Nothing was added. */
+  public static final class StoreFullException extends WarrenException {
+    private static final long serialVersionUID = 1L;
+
+    /** Creates an exception that names the bound. */
+    public StoreFullException(String message) {
+      super(message);
+    }
+  }
+
+  /**
+   * The engine refuses a call, for a reason for which the REST API would. The task does not run.
+   */
+  public static final class TaskRefusedException extends WarrenException {
+    private static final long serialVersionUID = 1L;
+
+    /** Creates an exception with the engine's reason. */
+    public TaskRefusedException(String taskId, String reason) {
+      super("task %s was refused: %s".formatted(taskId, reason));
+    }
+  }
+
+  /** The store has no task with an id. */
+  public static final class NoSuchTaskException extends WarrenException {
+    private static final long serialVersionUID = 1L;
+
+    /** Creates an exception for an id. */
+    public NoSuchTaskException(String taskId) {
+      super("no stored task has the id %s, or it finished too long ago".formatted(taskId));
     }
   }
 }

@@ -36,6 +36,9 @@ import org.springframework.boot.context.properties.bind.ConstructorBinding;
  * @param events what this client reports to monitors of Celery
  * @param streams whether the broker has streams, which keep cancellations and pauses for workers
  *     that are not connected. Set it to false in all programs if the broker has none. Default: true
+ * @param intake the queue through which stored tasks reach the engine. Each store in a virtual host
+ *     needs its own, such as warren.intake.billing, in its engines and its clients. Default:
+ *     warren.intake
  */
 @ConfigurationProperties("warren")
 public record WarrenSettings(
@@ -48,7 +51,8 @@ public record WarrenSettings(
     Boolean coalesceReplies,
     @Nullable Duration callTimeout,
     Events events,
-    Boolean streams) {
+    Boolean streams,
+    String intake) {
 
   /**
    * What a client reports to monitors of Celery.
@@ -80,7 +84,8 @@ public record WarrenSettings(
       @Nullable Boolean coalesceReplies,
       @Nullable Duration callTimeout,
       @Nullable Events events,
-      @Nullable Boolean streams) {
+      @Nullable Boolean streams,
+      @Nullable String intake) {
     this.defaultQueue = queueName("warren.default-queue", defaultQueue, "tasks");
     this.queues = known(queues, this.defaultQueue);
     this.publishTimeout = positive("warren.publish-timeout", publishTimeout, 30);
@@ -91,6 +96,7 @@ public record WarrenSettings(
     this.callTimeout = callTimeout == null ? null : positive("warren.call-timeout", callTimeout, 0);
     this.events = events == null ? new Events(null) : events;
     this.streams = streams == null || streams;
+    this.intake = queueName("warren.intake", intake, "warren.intake");
   }
 
   /**
@@ -119,6 +125,7 @@ public record WarrenSettings(
         coalesceReplies,
         callTimeout,
         events,
+        null,
         null);
   }
 
@@ -146,12 +153,13 @@ public record WarrenSettings(
         coalesceReplies,
         null,
         null,
+        null,
         null);
   }
 
   /** Returns settings with all defaults. */
   public static WarrenSettings defaults() {
-    return new WarrenSettings(null, null, null, null, null, null, null, null, null, null);
+    return new WarrenSettings(null, null, null, null, null, null, null, null, null, null, null);
   }
 
   /**
@@ -211,6 +219,11 @@ public record WarrenSettings(
     return with(draft -> draft.streams = value);
   }
 
+  /** Returns these settings with another {@link #intake()}. */
+  public WarrenSettings withIntake(String queue) {
+    return with(draft -> draft.intake = queue);
+  }
+
   private WarrenSettings with(Consumer<Draft> change) {
     Draft draft = new Draft();
     change.accept(draft);
@@ -224,7 +237,8 @@ public record WarrenSettings(
         draft.coalesceReplies,
         draft.callTimeout,
         draft.events,
-        draft.streams);
+        draft.streams,
+        draft.intake);
   }
 
   /** A copy of these settings that one value is changed in. */
@@ -239,6 +253,7 @@ public record WarrenSettings(
     @Nullable Duration callTimeout = callTimeout();
     Events events = events();
     Boolean streams = streams();
+    String intake = intake();
   }
 
   /** Returns the settings of a queue. A queue that is not configured is used with any arguments. */

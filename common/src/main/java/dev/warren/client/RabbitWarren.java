@@ -7,6 +7,7 @@ import dev.warren.JoinableQueue;
 import dev.warren.ProcessPoolSettings;
 import dev.warren.QueueSettings;
 import dev.warren.QueueType;
+import dev.warren.StoredTasks;
 import dev.warren.Warren;
 import dev.warren.WarrenException;
 import dev.warren.WarrenException.BrokerUnavailableException;
@@ -17,6 +18,7 @@ import dev.warren.WorkerPool;
 import dev.warren.client.result.CallbackRunner;
 import dev.warren.client.result.PendingResults;
 import dev.warren.client.result.Revoker;
+import dev.warren.client.stored.RabbitStoredTasks;
 import dev.warren.client.submit.Acceptances;
 import dev.warren.client.submit.ClientContext;
 import dev.warren.client.submit.InputFeeders;
@@ -70,6 +72,7 @@ public final class RabbitWarren implements Warren, ClientContext {
 
   private final WarrenTelemetry telemetry;
   private final OwnedPools owned;
+  private final RabbitStoredTasks stored;
   private volatile @Nullable ReplyListener replies; // set once, under this lock
   private @Nullable LostTaskDetector lostTasks; // guarded by this
   private volatile boolean closed;
@@ -86,6 +89,7 @@ public final class RabbitWarren implements Warren, ClientContext {
     this.events = new SentEvents(broker, wire);
     this.queues = new ItemQueues(broker, wire, this::requireOpen);
     this.feeders = new InputFeeders(broker.settings().publishTimeout(), this.telemetry);
+    this.stored = new RabbitStoredTasks(this);
   }
 
   /** Connects to a URI; see {@link Warren#connect(String, WarrenSettings, WarrenTelemetry)}. */
@@ -126,6 +130,11 @@ public final class RabbitWarren implements Warren, ClientContext {
     }
     listener.awaitOpen();
     return new RabbitWorkerPool(this, queue, listener::queue);
+  }
+
+  @Override
+  public StoredTasks stored() {
+    return stored;
   }
 
   /** Declares the queue of a pool, and returns whether it is replicated. */
@@ -274,6 +283,7 @@ public final class RabbitWarren implements Warren, ClientContext {
       search.close();
     }
     queues.close();
+    stored.close();
     timer.shutdownNow();
     feeders.endAll();
     pending.failAll(

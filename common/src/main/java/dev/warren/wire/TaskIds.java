@@ -40,6 +40,16 @@ public final class TaskIds {
     return new UUID(high, RANDOM.nextLong() & BELOW_VARIANT | VARIANT);
   }
 
+  /** Returns the UUID that a text is in its usual form; null for any other text. */
+  public static @Nullable UUID parse(String text) {
+    try {
+      UUID id = UUID.fromString(text);
+      return id.toString().equalsIgnoreCase(text) ? id : null;
+    } catch (IllegalArgumentException e) {
+      return null;
+    }
+  }
+
   /** Returns the timestamp in an id; null if it has none, as the ids of Celery's clients. */
   public static @Nullable Instant createdAt(String id) {
     try {

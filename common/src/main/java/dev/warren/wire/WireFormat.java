@@ -111,6 +111,11 @@ public final class WireFormat {
     return json.mapper();
   }
 
+  /** Returns the format of the messages between a client and an engine. */
+  public IntakeFormat intake() {
+    return new IntakeFormat(json);
+  }
+
   /** Returns the reader for values that do not need the {@link #mapper()}. */
   public PlainValues plainValues() {
     return plainValues;

@@ -58,6 +58,7 @@ class CodeSizeTest {
         .extracting(CodeSizeTest::name)
         .filteredOn(name -> !name.equals("package-info"))
         .filteredOn(name -> !name.equals("HostName")) // the deprecated one stands for the other
+        .filteredOn(name -> !name.equals("TaskStatus")) // of a stored task, and of a reply
         .doesNotHaveDuplicates();
   }
 

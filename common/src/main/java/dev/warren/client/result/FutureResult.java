@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * The base class of all handles. The first value or failure ends a handle. The handle then calls
  * its callback, and only after that becomes ready.
  */
-abstract class FutureResult<R> implements AsyncResult<R> {
+public abstract class FutureResult<R> implements AsyncResult<R> {
 
   private final String id;
   private final Callbacks<? super R> callbacks;
@@ -27,18 +27,18 @@ abstract class FutureResult<R> implements AsyncResult<R> {
   private final CompletableFuture<R> result = new CompletableFuture<>();
   private final AtomicBoolean ended = new AtomicBoolean();
 
-  FutureResult(String id, Callbacks<? super R> callbacks, CallbackRunner runner) {
+  protected FutureResult(String id, Callbacks<? super R> callbacks, CallbackRunner runner) {
     this.id = id;
     this.callbacks = callbacks;
     this.runner = runner;
   }
 
   /** Describes the handle and its state, for the message of a timeout. */
-  abstract String whereabouts();
+  protected abstract String whereabouts();
 
   // --- ending ----------------------------------------------------------------------------------
 
-  final void accepted() {
+  protected final void accepted() {
     accepted.complete(null);
   }
 

@@ -193,7 +193,7 @@ public final class MapResult<R> extends FutureResult<List<@Nullable R>> {
   }
 
   @Override
-  String whereabouts() {
+  protected String whereabouts() {
     Progress progress = progress();
     return "map or group %s has done %d of %d items"
         .formatted(id(), progress.current(), progress.total());

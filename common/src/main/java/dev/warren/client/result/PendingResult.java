@@ -5,9 +5,11 @@ import dev.warren.Progress;
 import dev.warren.WarrenException;
 import dev.warren.WarrenException.EncodingException;
 import dev.warren.WarrenException.TaskFailedException;
+import dev.warren.WarrenException.TaskRefusedException;
 import dev.warren.WarrenException.TaskRevokedException;
 import dev.warren.WarrenException.WorkerLostException;
 import dev.warren.rabbit.connection.Nanos;
+import dev.warren.wire.IntakeFormat;
 import dev.warren.wire.ReplyMessage;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.TaskStatus;
@@ -133,7 +135,8 @@ public final class PendingResult<R> extends FutureResult<R> {
     }
     switch (reply.status()) {
       case SUCCESS -> succeedWith(reply.result());
-      case FAILURE, REVOKED -> fail(failure(reply));
+      case FAILURE, REVOKED ->
+          fail(failure(id(), reply.status() == TaskStatus.REVOKED, reply.error()));
       case PROGRESS -> progress = read(reply.result());
       case STARTED, RETRY -> {}
     }
@@ -166,16 +169,19 @@ public final class PendingResult<R> extends FutureResult<R> {
         cause);
   }
 
-  private WarrenException failure(ReplyMessage reply) {
-    TaskError error = reply.error();
+  /** Returns the exception for the error of a task. */
+  public static WarrenException failure(String id, boolean isRevoked, @Nullable TaskError error) {
     if (error == null) {
-      return new TaskFailedException(id(), "Exception", "", null);
+      return new TaskFailedException(id, "Exception", "", null);
     }
-    if (error.type().equals("WorkerLostError"))
-      return new WorkerLostException(id(), error.message());
-    return reply.status() == TaskStatus.REVOKED
-        ? new TaskRevokedException(id(), error.message())
-        : new TaskFailedException(id(), error.type(), error.message(), error.trace());
+    return switch (error.type()) {
+      case "WorkerLostError" -> new WorkerLostException(id, error.message());
+      case IntakeFormat.REFUSED -> new TaskRefusedException(id, error.message());
+      default ->
+          isRevoked
+              ? new TaskRevokedException(id, error.message())
+              : new TaskFailedException(id, error.type(), error.message(), error.trace());
+    };
   }
 
   private Progress read(@Nullable Object value) {
@@ -224,7 +230,7 @@ public final class PendingResult<R> extends FutureResult<R> {
   }
 
   @Override
-  String whereabouts() {
+  protected String whereabouts() {
     return "task %s (%s) %s".formatted(id(), task, state());
   }
 

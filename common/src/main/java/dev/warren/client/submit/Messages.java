@@ -3,6 +3,7 @@ package dev.warren.client.submit;
 import dev.warren.Chain;
 import dev.warren.TaskCall;
 import dev.warren.wire.TaskMessage;
+import dev.warren.wire.celery.CustomHeaders;
 import dev.warren.wire.celery.Signature;
 import dev.warren.wire.codec.Timestamps;
 import java.time.Duration;
@@ -24,6 +25,12 @@ public final class Messages {
 
   /** Returns a message with the options of a call. */
   static TaskMessage withOptions(TaskMessage message, TaskCall<?> call) {
+    requireDirect(call);
+    return timed(call.headers().isEmpty() ? message : message.withHeaders(headers(call)), call);
+  }
+
+  /** Returns a message with the times, the limits and the priority of a call. */
+  public static TaskMessage timed(TaskMessage message, TaskCall<?> call) {
     return message
         .expiringAt(call.expires())
         .notBefore(call.eta())
@@ -42,7 +49,9 @@ public final class Messages {
   public static Signature following(
       @Nullable String id, Chain.Link link, @Nullable String queue, @Nullable String replyTo) {
     TaskCall<?> call = link.call();
+    requireDirect(call);
     Map<String, @Nullable Object> options = new LinkedHashMap<>();
+    put(options, "headers", call.headers().isEmpty() ? null : headers(call));
     put(options, "task_id", id);
     put(options, "reply_to", replyTo);
     put(options, "queue", queue);
@@ -53,6 +62,33 @@ public final class Messages {
     put(options, "priority", call.priority());
     return new Signature(
         call.task().name(), call.args(), call.kwargs(), options, null, !link.takesResult());
+  }
+
+  /**
+   * Returns the headers of a call.
+   *
+   * @throws IllegalArgumentException if the protocol uses one of the names
+   */
+  public static Map<String, @Nullable Object> headers(TaskCall<?> call) {
+    for (String name : call.headers().keySet()) {
+      if (!CustomHeaders.isFree(name)) {
+        throw new IllegalArgumentException(
+            "the header '%s' belongs to the protocol; choose another name".formatted(name));
+      }
+    }
+    return new LinkedHashMap<>(call.headers());
+  }
+
+  private static void requireDirect(TaskCall<?> call) {
+    if (!call.storedOptions().isEmpty() || call.id() != null || call.idempotencyKey() != null) {
+      throw new IllegalArgumentException(
+          "the call of %s has %s, which only a stored task can have; use StoredTasks.enqueue"
+              .formatted(
+                  call.task(),
+                  call.storedOptions().isEmpty()
+                      ? "an id or an idempotency key"
+                      : call.storedOptions().keySet()));
+    }
   }
 
   private static void put(

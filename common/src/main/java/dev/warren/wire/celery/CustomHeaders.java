@@ -1,6 +1,7 @@
 package dev.warren.wire.celery;
 
 import dev.warren.wire.TaskFormat;
+import dev.warren.wire.codec.Json;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -45,7 +46,7 @@ public final class CustomHeaders {
 
   /** Warren's own headers that tasks may read. */
   private static final Set<String> READABLE =
-      Set.of("warren_schedule", "warren_scheduled_for", "warren_wants_log");
+      Set.of("warren_schedule", "warren_scheduled_for", "warren_wants_log", "warren_retries");
 
   private CustomHeaders() {}
 
@@ -59,6 +60,11 @@ public final class CustomHeaders {
       }
     }
     return own == null ? Map.of() : own;
+  }
+
+  /** Returns whether a caller may give a header this name. */
+  public static boolean isFree(String name) {
+    return Json.isName(name) && isOwn(name) && !READABLE.contains(name) && !name.matches("B?CC");
   }
 
   private static boolean isOwn(String name) {
@@ -103,7 +109,7 @@ public final class CustomHeaders {
   }
 
   /** Converts a value to AMQP's types. */
-  private static @Nullable Object plain(JsonNode node) {
+  public static @Nullable Object plain(JsonNode node) {
     if (node.isArray()) {
       List<@Nullable Object> list = new ArrayList<>(node.size());
       node.forEach(element -> list.add(plain(element)));

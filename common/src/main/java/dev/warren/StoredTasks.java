@@ -1,0 +1,76 @@
+package dev.warren;
+
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Tasks that an engine keeps in its database, as it keeps those of the REST API. They outlive this
+ * process, any process can look them up, and the console shows, cancels and retries them.
+ * Thread-safe.
+ *
+ * <pre>{@code
+ * TaskId<Receipt> id = tasks.enqueue(CONFIRM.with(7).label("customer", "7"));
+ * Receipt receipt = tasks.result(id).get(Duration.ofSeconds(10));
+ * }</pre>
+ *
+ * <p>All calls reach the engine through the broker. Those that need its answer throw {@link
+ * WarrenException.EngineUnavailableException} if there is none within 5 s.
+ */
+public interface StoredTasks {
+
+  /**
+   * Stores a task. Blocks until the engine has committed it. If no engine answers within 2 s,
+   * returns once the broker has the task, which an engine stores later. While its queue is full,
+   * the task waits in the store.
+   *
+   * @throws WarrenException.TaskRefusedException if the engine refuses the call, with the reason
+   * @throws WarrenException.EngineUnavailableException if no engine has ever run on this broker
+   * @throws WarrenException.StoreFullException if too many tasks are unfinished
+   * @throws WarrenException.BrokerUnavailableException if the broker is away for the publish
+   *     timeout
+   * @throws WarrenException.OutcomeUnknownException if the broker's answer was lost. Only after
+   *     this exception may the task run. Enqueue the call again {@link TaskCall#withId with its id}
+   * @throws WarrenException.EncodingException if the arguments are not JSON, or too large
+   * @throws IllegalArgumentException if the call has callbacks, which would die with this process
+   */
+  <R> TaskId<R> enqueue(TaskCall<R> call);
+
+  /**
+   * Stores many tasks, much faster than one by one, and returns their ids in the same order. This
+   * is no transaction: after an exception, some of them may be stored. Calls with an {@link
+   * TaskCall#idempotencyKey} can all be enqueued again.
+   *
+   * @throws WarrenException as {@link #enqueue}, for the first call that fails
+   */
+  <R> List<TaskId<R>> enqueueAll(Iterable<? extends TaskCall<R>> calls);
+
+  /** Returns a task as it is now; empty if no task has this id, or it finished too long ago. */
+  <R> Optional<TaskStatus<R>> find(TaskId<R> id);
+
+  /**
+   * Returns a handle for a task's result. Never blocks. The handle fails with {@link
+   * WarrenException.NoSuchTaskException} for an unknown id, and with {@link
+   * WarrenException.EngineUnavailableException} if no engine answers for the publish timeout. The
+   * task is not affected by that, and a new handle may be asked for.
+   *
+   * @throws WarrenException if this process waits for {@link WarrenSettings#maxPending} results
+   *     already
+   */
+  <R> AsyncResult<R> result(TaskId<R> id);
+
+  /**
+   * Cancels a task. One that has not begun never runs, and one that runs is interrupted.
+   *
+   * @return false if the task had finished before
+   * @throws WarrenException.NoSuchTaskException if no task has this id
+   */
+  boolean cancel(TaskId<?> id);
+
+  /**
+   * Stores the call of a finished task again, and returns the id of the new task.
+   *
+   * @throws WarrenException.NoSuchTaskException if no task has this id
+   * @throws WarrenException.TaskRefusedException if it has not finished, or its arguments are gone
+   */
+  <R> TaskId<R> retry(TaskId<R> id);
+}

@@ -1,0 +1,227 @@
+package dev.warren.client.stored;
+
+import dev.warren.AsyncResult;
+import dev.warren.Callbacks;
+import dev.warren.Progress;
+import dev.warren.TaskId;
+import dev.warren.TaskStatus;
+import dev.warren.WarrenException;
+import dev.warren.WarrenException.EngineUnavailableException;
+import dev.warren.WarrenException.NoSuchTaskException;
+import dev.warren.WarrenException.PoolClosedException;
+import dev.warren.WarrenException.TaskRevokedException;
+import dev.warren.client.result.FutureResult;
+import dev.warren.client.result.PendingResult;
+import dev.warren.client.submit.ClientContext;
+import dev.warren.rabbit.connection.Deadline;
+import dev.warren.wire.IntakeFormat;
+import dev.warren.wire.IntakeFormat.Operation;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * The handles of stored tasks. Thread-safe; never blocks.
+ *
+ * <p>An engine reports the changes of a task for {@link IntakeFormat#WATCH_FOR} after it was asked,
+ * and this class asks again as often. So no engine keeps anything for a client, and a lost answer
+ * or a lost engine only delays a result.
+ */
+final class AwaitedResults {
+
+  private static final int IDS_OF_A_REQUEST = 1000;
+
+  private static final Logger log = LoggerFactory.getLogger(AwaitedResults.class);
+
+  private final ClientContext warren;
+  private final EngineLine line;
+  private final Map<String, List<Handle<?>>> handles =
+      new HashMap<>(); // guarded by this, as is the next
+  private @Nullable String correlationId;
+
+  AwaitedResults(ClientContext warren, EngineLine line) {
+    this.warren = warren;
+    this.line = line;
+  }
+
+  <R> AsyncResult<R> await(TaskId<R> id) {
+    Handle<R> handle = new Handle<>(id);
+    synchronized (this) {
+      if (handles.size() >= warren.broker().settings().maxPending()) {
+        throw new WarrenException(
+            "this process waits for %d results of stored tasks already (warren.max-pending)"
+                .formatted(handles.size()));
+      }
+      warren.requireOpen();
+      handles.computeIfAbsent(handle.id(), first -> new ArrayList<>(1)).add(handle);
+    }
+    var unused = handle.future().whenComplete((value, failure) -> forget(handle));
+    watch(List.of(handle.id()));
+    return handle;
+  }
+
+  private synchronized void forget(Handle<?> handle) {
+    handles.computeIfPresent(
+        handle.id(), (id, all) -> all.remove(handle) && all.isEmpty() ? null : all);
+  }
+
+  private synchronized List<Handle<?>> of(String id) {
+    return List.copyOf(handles.getOrDefault(id, List.of()));
+  }
+
+  private synchronized List<Handle<?>> all() {
+    return handles.values().stream().flatMap(List::stream).toList();
+  }
+
+  /** The first call begins to listen, and to repeat the requests. */
+  private synchronized String correlationId() {
+    if (correlationId == null) {
+      CompletableFuture<Void> closed = line.future();
+      correlationId =
+          line.listen(
+              reply -> {
+                if (reply.error() == null) {
+                  heard(EngineLine.value(reply));
+                }
+              },
+              closed);
+      var unused =
+          closed.whenComplete(
+              (never, why) ->
+                  all()
+                      .forEach(
+                          handle ->
+                              handle.fail(
+                                  new PoolClosedException(
+                                      "closed before task "
+                                          + handle.id()
+                                          + " had a result; it stays stored"))));
+      repeat();
+    }
+    return correlationId;
+  }
+
+  private void repeat() {
+    line.after(
+        IntakeFormat.WATCH_FOR,
+        new CompletableFuture<>(),
+        () -> {
+          repeat();
+          List<Handle<?>> all = all();
+          all.stream()
+              .filter(handle -> handle.patience.hasPassed())
+              .forEach(handle -> handle.fail(line.silent()));
+          watch(all.stream().map(Handle::id).distinct().toList());
+        });
+  }
+
+  private void watch(List<String> ids) {
+    for (int from = 0; from < ids.size(); from += IDS_OF_A_REQUEST) {
+      List<String> some = ids.subList(from, Math.min(ids.size(), from + IDS_OF_A_REQUEST));
+      CompletableFuture<Void> sent = new CompletableFuture<>();
+      var unused =
+          sent.whenComplete(
+              (never, why) -> {
+                if (why instanceof EngineUnavailableException none) {
+                  some.forEach(id -> of(id).forEach(handle -> handle.fail(none)));
+                }
+              });
+      line.request(Operation.WATCH, Map.of("ids", some), correlationId(), sent);
+    }
+  }
+
+  private void heard(JsonNode answer) {
+    if (answer.has("id")) {
+      of(answer.path("id").asString("")).forEach(handle -> handle.report(answer));
+      return;
+    }
+    answer.path("watched").forEach(id -> of(id.asString("")).forEach(Handle::isWatched));
+    answer.path("unknown").forEach(id -> of(id.asString("")).forEach(Handle::isUnknown));
+  }
+
+  private final class Handle<R> extends FutureResult<R> {
+
+    private final TaskId<R> task;
+    private volatile Deadline patience =
+        patience(); // these three are written by the thread of answers
+    private volatile @Nullable Deadline mayStillArrive;
+    private volatile @Nullable TaskStatus<R> latest;
+
+    Handle(TaskId<R> task) {
+      super(task.toString(), Callbacks.none(), warren.callbacks());
+      this.task = task;
+      accepted();
+    }
+
+    private Deadline patience() {
+      return Deadline.in(warren.broker().settings().publishTimeout().plus(IntakeFormat.WATCH_FOR));
+    }
+
+    void isWatched() {
+      patience = patience();
+    }
+
+    /** Another engine may be storing the task at this moment, so one answer is not enough. */
+    void isUnknown() {
+      Deadline grace = mayStillArrive;
+      if (grace == null) {
+        mayStillArrive = Deadline.in(IntakeFormat.WATCH_FOR);
+      } else if (grace.hasPassed()) {
+        fail(new NoSuchTaskException(id()));
+      }
+    }
+
+    void report(JsonNode json) {
+      TaskStatus<R> status = new ReportedStatus<>(task, json, warren.wire().mapper());
+      latest = status;
+      try {
+        if (status.state() == TaskStatus.State.SUCCEEDED) {
+          succeed(status.result());
+        } else if (status.state().isFinished()) {
+          fail(
+              Objects.requireNonNullElseGet(
+                  status.failure(), () -> PendingResult.failure(id(), false, null)));
+        }
+      } catch (WarrenException e) {
+        fail(e);
+      }
+    }
+
+    @Override
+    public Progress progress() {
+      TaskStatus<R> status = latest;
+      return status == null ? Progress.UNKNOWN : status.progress();
+    }
+
+    @Override
+    public boolean cancel() {
+      boolean isFirst = fail(new TaskRevokedException(id(), "cancelled by its caller"));
+      if (isFirst) {
+        var unused =
+            line.ask(Operation.CANCEL, Map.of("id", id()))
+                .whenComplete(
+                    (answer, failure) -> {
+                      if (failure != null) {
+                        log.warn(
+                            "Failed to cancel task {}, which may still run: {}",
+                            id(),
+                            failure.getMessage());
+                      }
+                    });
+      }
+      return isFirst;
+    }
+
+    @Override
+    protected String whereabouts() {
+      return Objects.toString(latest, "task " + id() + " is stored, and has not finished");
+    }
+  }
+}

@@ -1,0 +1,261 @@
+package dev.warren.client.stored;
+
+import dev.warren.WarrenException;
+import dev.warren.WarrenException.BrokerUnavailableException;
+import dev.warren.WarrenException.EngineUnavailableException;
+import dev.warren.WarrenException.NoSuchQueueException;
+import dev.warren.WarrenException.NoSuchTaskException;
+import dev.warren.WarrenException.PoolClosedException;
+import dev.warren.WarrenException.QueueFullException;
+import dev.warren.WarrenException.StoreFullException;
+import dev.warren.WarrenException.TaskRefusedException;
+import dev.warren.client.submit.ClientContext;
+import dev.warren.rabbit.TaskSender;
+import dev.warren.rabbit.connection.Backoff;
+import dev.warren.rabbit.connection.IntakeTopology;
+import dev.warren.rabbit.publish.PublishOutcome;
+import dev.warren.rabbit.publish.PublishRetries;
+import dev.warren.rabbit.publish.RetryingPublish;
+import dev.warren.rabbit.reply.ReplyListener;
+import dev.warren.wire.IntakeFormat;
+import dev.warren.wire.IntakeFormat.Operation;
+import dev.warren.wire.ReplyMessage;
+import dev.warren.wire.TaskError;
+import dev.warren.wire.codec.WireMessage;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
+
+/** Sends messages to the engines of a store, and receives their answers. Thread-safe. */
+final class EngineLine implements ReplyListener.Handler, AutoCloseable {
+
+  private static final Duration FIRST_PAUSE = Duration.ofMillis(20);
+  private static final Duration LONGEST_PAUSE = Duration.ofSeconds(1);
+
+  private final ClientContext warren;
+  private final String intake;
+  private final TaskSender sender;
+  private final Map<String, Consumer<ReplyMessage>> listeners = new ConcurrentHashMap<>();
+  private final Set<CompletableFuture<?>> open = ConcurrentHashMap.newKeySet();
+  private final AtomicLong numbers = new AtomicLong();
+  private volatile Consumer<JsonNode> late = answer -> {};
+  private @Nullable ReplyListener replies; // guarded by this
+  private boolean isClosed; // guarded by this
+
+  EngineLine(ClientContext warren) {
+    this.warren = warren;
+    this.intake = warren.broker().settings().intake();
+    this.sender = new TaskSender(warren.broker(), warren.wire());
+  }
+
+  /** Returns the listener of answers. The first call declares its queue in the background. */
+  synchronized ReplyListener replies() {
+    if (isClosed) {
+      throw closed();
+    }
+    if (replies == null) {
+      // The engine has limited the result in an answer, but not what is around it.
+      replies = new ReplyListener(warren.broker(), warren.wire().ofAnySize(), this);
+    }
+    return replies;
+  }
+
+  /**
+   * Returns a future that fails when this line closes.
+   *
+   * @throws PoolClosedException if it is closed already
+   */
+  synchronized <T extends @Nullable Object> CompletableFuture<T> future() {
+    if (isClosed) {
+      throw closed();
+    }
+    CompletableFuture<T> future = new CompletableFuture<>();
+    open.add(future);
+    var unused = future.whenComplete((value, failure) -> open.remove(future));
+    return future;
+  }
+
+  /** Passes answers to a listener until a future completes. Returns their correlation id. */
+  String listen(Consumer<ReplyMessage> listener, CompletableFuture<?> until) {
+    String id = Long.toString(numbers.incrementAndGet());
+    listeners.put(id, listener);
+    var unused = until.whenComplete((value, failure) -> listeners.remove(id));
+    return id;
+  }
+
+  /** Asks an engine. Never blocks. The future has the answer, or fails within a few seconds. */
+  CompletableFuture<JsonNode> ask(Operation operation, Map<String, ?> members) {
+    CompletableFuture<JsonNode> answer = future();
+    String id = listen(reply -> complete(answer, reply, members), answer);
+    failAfter(IntakeTopology.REQUEST_TIMEOUT, answer, this::silent);
+    request(operation, members, id, answer);
+    return answer;
+  }
+
+  /** Sends a request whose answers go to a listener. Fails the future if it cannot be sent. */
+  void request(
+      Operation operation,
+      Map<String, ?> members,
+      String correlationId,
+      CompletableFuture<?> until) {
+    WireMessage request =
+        warren.wire().intake().request(operation, members, correlationId, replies().queue());
+    publish(
+        IntakeTopology.requests(intake),
+        request,
+        IntakeTopology.REQUEST_TIMEOUT.dividedBy(2),
+        until,
+        () -> {});
+  }
+
+  private static void complete(
+      CompletableFuture<JsonNode> answer, ReplyMessage reply, Map<String, ?> asked) {
+    TaskError error = reply.error();
+    if (error == null) {
+      answer.complete(value(reply));
+      return;
+    }
+    String id = String.valueOf(asked.get("id"));
+    answer.completeExceptionally(
+        switch (error.type()) {
+          case IntakeFormat.NO_SUCH_TASK -> new NoSuchTaskException(id);
+          case IntakeFormat.REFUSED -> new TaskRefusedException(id, error.message());
+          default -> new EngineUnavailableException(error.message());
+        });
+  }
+
+  static JsonNode value(ReplyMessage reply) {
+    return reply.result() instanceof JsonNode value ? value : MissingNode.getInstance();
+  }
+
+  EngineUnavailableException silent() {
+    return new EngineUnavailableException(
+        "no engine answers on queue '%s'; start the producer, or the application that has the engine"
+            .formatted(IntakeTopology.requests(intake)));
+  }
+
+  private void failAfter(
+      Duration time, CompletableFuture<?> future, Supplier<WarrenException> why) {
+    after(time, future, () -> future.completeExceptionally(why.get()));
+  }
+
+  /** Runs an action later, unless a future completes first. */
+  void after(Duration time, CompletableFuture<?> unless, Runnable action) {
+    try {
+      Future<?> timeout = warren.timer().schedule(action, time.toNanos(), TimeUnit.NANOSECONDS);
+      var unused = unless.whenComplete((value, failure) -> timeout.cancel(false));
+    } catch (RejectedExecutionException e) {
+      unless.completeExceptionally(closed());
+    }
+  }
+
+  /**
+   * Publishes until the broker has a message or a future is complete; fails it after the timeout.
+   */
+  void publish(
+      String queue,
+      WireMessage message,
+      Duration timeout,
+      CompletableFuture<?> until,
+      Runnable confirmed) {
+    new RetryingPublish(warren.timer()) {
+      @Override
+      protected boolean isWanted() {
+        return !until.isDone();
+      }
+
+      @Override
+      protected CompletableFuture<PublishOutcome> publishOnce() {
+        return replies().isDeclared(String.valueOf(message.replyTo()))
+            ? sender.send(queue, message)
+            : CompletableFuture.failedFuture(
+                new BrokerUnavailableException(
+                    "the broker has not yet declared reply queue '" + message.replyTo() + "'",
+                    null));
+      }
+
+      @Override
+      protected PublishRetries.Policy policy() {
+        return new PublishRetries.Policy(
+            queue, false, null, timeout, new Backoff(FIRST_PAUSE, LONGEST_PAUSE));
+      }
+
+      @Override
+      protected void accepted() {
+        confirmed.run();
+      }
+
+      @Override
+      protected void failed(Throwable why) {
+        until.completeExceptionally(explained(why, queue));
+      }
+
+      @Override
+      protected void stopped() {
+        until.completeExceptionally(closed());
+      }
+    }.publish();
+  }
+
+  private Throwable explained(Throwable why, String queue) {
+    if (why instanceof NoSuchQueueException) {
+      return new EngineUnavailableException(
+          "no engine has run in this virtual host, because queue '%s' does not exist; start the producer, or add warren-engine-spring-boot-starter to an application"
+              .formatted(queue));
+    }
+    return why instanceof QueueFullException
+        ? new StoreFullException(
+            "queue '%s' is full: nothing was added; see that an engine runs, and that its store has room"
+                .formatted(queue))
+        : why;
+  }
+
+  @Override
+  public void onReply(ReplyMessage reply) {
+    Consumer<ReplyMessage> listener = listeners.get(reply.taskId());
+    if (listener != null) {
+      listener.accept(reply);
+    } else {
+      late.accept(value(reply));
+    }
+  }
+
+  /** Sets what receives the answers for which nobody waits any more. */
+  void onLateAnswer(Consumer<JsonNode> receiver) {
+    late = receiver;
+  }
+
+  @Override
+  public void onRepliesLost(String queue, String why) {
+    // Each wait for an answer has a timeout.
+  }
+
+  private static PoolClosedException closed() {
+    return new PoolClosedException(
+        "this Warren is closed; a task that was on its way may be stored or not");
+  }
+
+  @Override
+  public void close() {
+    ReplyListener listener;
+    synchronized (this) {
+      isClosed = true;
+      listener = replies;
+    }
+    open.forEach(future -> future.completeExceptionally(closed()));
+    if (listener != null) {
+      listener.close();
+    }
+  }
+}

@@ -1,0 +1,228 @@
+package dev.warren.client.stored;
+
+import dev.warren.WarrenException.OutcomeUnknownException;
+import dev.warren.WarrenException.StoreFullException;
+import dev.warren.WarrenException.TaskRefusedException;
+import dev.warren.WarrenSettings;
+import dev.warren.rabbit.connection.Deadline;
+import dev.warren.rabbit.connection.OncePerMinute;
+import dev.warren.wire.IntakeFormat;
+import dev.warren.wire.IntakeFormat.Operation;
+import dev.warren.wire.ReplyMessage;
+import dev.warren.wire.codec.WireMessage;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
+
+/**
+ * Sends new tasks to the intake. Thread-safe.
+ *
+ * <ol>
+ *   <li><b>I1</b> An entry completes when an engine has answered, or when the broker has had it for
+ *       {@link #PATIENCE}. From then until the next answer, the broker's confirm is enough.
+ *   <li><b>I2</b> At most {@value #MOST_IN_FLIGHT} messages are open. Entries that arrive meanwhile
+ *       share the next message, and no entry waits for another one to arrive.
+ *   <li><b>I3</b> A task that was sent is never refused for want of room, because its caller may
+ *       have returned. So a caller asks for room first, unless a recent answer has told.
+ * </ol>
+ */
+final class IntakeSender {
+
+  private static final Duration PATIENCE = Duration.ofSeconds(2);
+  private static final Duration ROOM_HOLDS = Duration.ofSeconds(1);
+  private static final int MOST_IN_FLIGHT = 2;
+  private static final int MOST_ENTRIES = 500;
+  private static final int MOST_BYTES = 256 * 1024;
+
+  private static final Logger log = LoggerFactory.getLogger(IntakeSender.class);
+
+  private record Waiting(Intake.Entry entry, Deadline deadline, CompletableFuture<Void> sent) {}
+
+  private final EngineLine line;
+  private final WarrenSettings settings;
+  private final OncePerMinute logLimit = new OncePerMinute();
+  private final Deque<Waiting> waiting =
+      new ArrayDeque<>(); // guarded by this, as are the next four
+  private int inFlight;
+  private boolean isFull;
+  private Deadline roomKnown = Deadline.in(Duration.ZERO);
+  private @Nullable CompletableFuture<?> roomQuestion;
+  private volatile boolean isSilent; // written by the timer and by the thread of answers
+
+  IntakeSender(EngineLine line, WarrenSettings settings) {
+    this.line = line;
+    this.settings = settings;
+    line.onLateAnswer(this::heardLate);
+  }
+
+  /**
+   * Blocks for an engine's answer, unless one is recent or engines are silent.
+   *
+   * @throws StoreFullException if an engine has said so
+   */
+  void requireRoom() throws InterruptedException {
+    CompletableFuture<?> question = askForRoom();
+    try {
+      if (question != null && !isSilent) {
+        question.get(PATIENCE.toNanos(), TimeUnit.NANOSECONDS);
+      }
+    } catch (TimeoutException e) {
+      fallSilent();
+    } catch (ExecutionException e) {
+      log.debug("Failed to ask for room; sending the task shows why", e);
+    }
+    synchronized (this) {
+      if (isFull) {
+        throw new StoreFullException(
+            "the store has as many unfinished tasks as warren.producer.max-tasks allows: nothing was added; try again later, add workers, or raise the bound");
+      }
+    }
+  }
+
+  private synchronized @Nullable CompletableFuture<?> askForRoom() {
+    if (roomKnown.hasPassed() && (roomQuestion == null || roomQuestion.isDone())) {
+      roomQuestion =
+          line.ask(Operation.ROOM, Map.of()).whenComplete((answer, failure) -> noteRoom(answer));
+    }
+    return roomKnown.hasPassed() ? roomQuestion : null;
+  }
+
+  private synchronized void noteRoom(@Nullable JsonNode answer) {
+    isFull = answer != null && answer.path("room").asLong(1) <= 0;
+    roomKnown = Deadline.in(ROOM_HOLDS);
+  }
+
+  /** Never blocks. The future fails with a {@link TaskRefusedException} if the engine refuses. */
+  CompletableFuture<Void> send(Intake.Entry entry) {
+    Waiting one =
+        new Waiting(entry, Deadline.in(settings.publishTimeout()), new CompletableFuture<>());
+    synchronized (this) {
+      if (waiting.size() >= settings.maxPending()) {
+        return CompletableFuture.failedFuture(
+            new StoreFullException(
+                "%d tasks wait for the broker in this process (warren.max-pending): nothing was added"
+                    .formatted(waiting.size())));
+      }
+      waiting.add(one);
+    }
+    sendWaiting();
+    return one.sent;
+  }
+
+  private void sendWaiting() {
+    for (List<Waiting> batch = nextBatch(); !batch.isEmpty(); batch = nextBatch()) {
+      publish(batch);
+    }
+  }
+
+  private synchronized List<Waiting> nextBatch() {
+    if (waiting.isEmpty() || inFlight == MOST_IN_FLIGHT) {
+      return List.of();
+    }
+    inFlight++;
+    List<Waiting> batch = new ArrayList<>(List.of(waiting.remove()));
+    long bytes = batch.get(0).entry.bytes().length;
+    while (!waiting.isEmpty() && batch.size() < MOST_ENTRIES) {
+      bytes += waiting.element().entry.bytes().length;
+      if (bytes > MOST_BYTES) {
+        break;
+      }
+      batch.add(waiting.remove());
+    }
+    return batch;
+  }
+
+  private void publish(List<Waiting> batch) {
+    try {
+      CompletableFuture<JsonNode> answer = line.future();
+      WireMessage message =
+          IntakeFormat.message(
+              batch.stream().map(one -> one.entry.bytes()).toList(),
+              line.listen(reply -> answered(reply, answer), answer),
+              line.replies().queue());
+      line.publish(
+          settings.intake(),
+          message,
+          batch.get(0).deadline.left(),
+          answer,
+          () -> confirmed(answer));
+      var unused =
+          answer.whenComplete(
+              (value, failure) -> {
+                settle(batch, value, failure);
+                sendWaiting();
+              });
+    } catch (RuntimeException e) {
+      settle(batch, null, e);
+    }
+  }
+
+  private void answered(ReplyMessage reply, CompletableFuture<JsonNode> answer) {
+    isSilent = false;
+    noteRoom(EngineLine.value(reply));
+    answer.complete(EngineLine.value(reply));
+  }
+
+  /** An engine that answers to earlier tasks stores them again. */
+  private void heardLate(JsonNode answer) {
+    if (answer.has("refused")) {
+      isSilent = false;
+    }
+  }
+
+  private void confirmed(CompletableFuture<JsonNode> answer) {
+    if (isSilent) {
+      answer.complete(MissingNode.getInstance());
+    } else if (!answer.isDone()) {
+      line.after(
+          PATIENCE,
+          answer,
+          () -> {
+            fallSilent();
+            answer.complete(MissingNode.getInstance());
+          });
+    }
+  }
+
+  private void fallSilent() {
+    isSilent = true;
+    if (logLimit.tryAcquire("silent")) {
+      log.warn(
+          "No engine has answered within {} s; new tasks wait in queue '{}' until one stores them",
+          PATIENCE.toSeconds(),
+          settings.intake());
+    }
+  }
+
+  private void settle(List<Waiting> batch, @Nullable JsonNode answer, @Nullable Throwable failure) {
+    synchronized (this) {
+      inFlight--;
+    }
+    for (Waiting one : batch) {
+      String id = one.entry.id().toString();
+      JsonNode refusal = answer == null ? null : answer.path("refused").get(id);
+      if (failure != null) {
+        one.sent.completeExceptionally(
+            failure instanceof OutcomeUnknownException
+                ? new OutcomeUnknownException(id, failure)
+                : failure);
+      } else if (refusal != null) {
+        one.sent.completeExceptionally(new TaskRefusedException(id, refusal.asString("")));
+      } else {
+        one.sent.complete(null);
+      }
+    }
+  }
+}

@@ -1,0 +1,183 @@
+package dev.warren.client.stored;
+
+import dev.warren.AsyncResult;
+import dev.warren.StoredTasks;
+import dev.warren.TaskCall;
+import dev.warren.TaskId;
+import dev.warren.TaskStatus;
+import dev.warren.WarrenException;
+import dev.warren.WarrenException.NoSuchTaskException;
+import dev.warren.WarrenException.OutcomeUnknownException;
+import dev.warren.WarrenException.TaskRefusedException;
+import dev.warren.client.submit.ClientContext;
+import dev.warren.client.submit.Messages;
+import dev.warren.schedule.Hash;
+import dev.warren.wire.IntakeFormat;
+import dev.warren.wire.IntakeFormat.Operation;
+import dev.warren.wire.TaskIds;
+import dev.warren.wire.TaskMessage;
+import dev.warren.wire.TraceHeaders;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+/** The implementation of {@link StoredTasks} on a broker. Thread-safe. */
+public final class RabbitStoredTasks implements StoredTasks, Intake, AutoCloseable {
+
+  /** The namespace of the ids that idempotency keys give. Stored tasks depend on it. */
+  private static final UUID KEYS = UUID.fromString("8a7d3c52-0f1e-4b6a-9d44-5e2c71b0a9f3");
+
+  /** How many tasks of one {@link #enqueueAll} are on their way at most. */
+  private static final int WINDOW = 2000;
+
+  private final ClientContext warren;
+  private final IntakeFormat format;
+  private final EngineLine line;
+  private final IntakeSender sender;
+  private final AwaitedResults results;
+
+  /** Touches the broker only when it is first used. */
+  public RabbitStoredTasks(ClientContext warren) {
+    this.warren = warren;
+    this.format = warren.wire().intake();
+    this.line = new EngineLine(warren);
+    this.sender = new IntakeSender(line, warren.broker().settings());
+    this.results = new AwaitedResults(warren, line);
+  }
+
+  @Override
+  public Entry write(TaskCall<?> call) {
+    if (!call.callbacks().isEmpty()) {
+      throw new IllegalArgumentException(
+          "a stored task outlives this process, so the call of %s cannot have callbacks; use result(id)"
+              .formatted(call.task()));
+    }
+    UUID id = id(call);
+    Map<String, @Nullable Object> headers = Messages.headers(call);
+    headers.putIfAbsent(TraceHeaders.PARENT, warren.telemetry().traceParent());
+    TaskMessage task =
+        Messages.timed(
+                TaskMessage.of(id.toString(), call.task().name(), call.args(), call.kwargs()), call)
+            .withHeaders(headers);
+    String queue =
+        Objects.requireNonNullElse(call.queue(), warren.broker().settings().defaultQueue());
+    return new Entry(id, format.entry(id, task, queue, call.storedOptions()));
+  }
+
+  private static UUID id(TaskCall<?> call) {
+    if (call.idempotencyKey() != null) {
+      return Hash.uuid(KEYS, call.task().name() + "\n" + call.idempotencyKey());
+    }
+    return Objects.requireNonNullElseGet(
+        call.id(), () -> TaskIds.at(System.currentTimeMillis(), 7));
+  }
+
+  @Override
+  public CompletableFuture<Void> send(Entry entry) {
+    return sender
+        .send(entry)
+        .exceptionallyCompose(
+            failure ->
+                failure instanceof TaskRefusedException
+                    ? CompletableFuture.completedFuture(null)
+                    : CompletableFuture.failedFuture(failure));
+  }
+
+  @Override
+  public <R> TaskId<R> enqueue(TaskCall<R> call) {
+    return enqueueAll(List.of(call)).get(0);
+  }
+
+  @Override
+  public <R> List<TaskId<R>> enqueueAll(Iterable<? extends TaskCall<R>> calls) {
+    List<TaskId<R>> ids = new ArrayList<>();
+    Deque<CompletableFuture<Void>> open = new ArrayDeque<>();
+    try {
+      for (TaskCall<R> call : calls) {
+        Entry entry = write(call);
+        sender.requireRoom();
+        ids.add(TaskId.of(entry.id().toString(), call.task()));
+        open.add(sender.send(entry));
+        if (open.size() == WINDOW) {
+          await(open.remove());
+        }
+      }
+      for (CompletableFuture<Void> sent : open) {
+        await(sent);
+      }
+      return ids;
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw ids.isEmpty()
+          ? new WarrenException("interrupted: nothing was added", e)
+          : new OutcomeUnknownException(ids.get(ids.size() - 1).toString(), e);
+    }
+  }
+
+  @Override
+  public <R> Optional<TaskStatus<R>> find(TaskId<R> id) {
+    try {
+      return Optional.of(
+          new ReportedStatus<>(
+              id, ask(Operation.FIND, Map.of("id", id.toString())), warren.wire().mapper()));
+    } catch (NoSuchTaskException e) {
+      return Optional.empty();
+    }
+  }
+
+  @Override
+  public <R> AsyncResult<R> result(TaskId<R> id) {
+    return results.await(id);
+  }
+
+  @Override
+  public boolean cancel(TaskId<?> id) {
+    return ask(Operation.CANCEL, Map.of("id", id.toString())).path("unfinished").asBoolean(false);
+  }
+
+  @Override
+  public <R> TaskId<R> retry(TaskId<R> id) {
+    UUID next =
+        TaskIds.at(System.currentTimeMillis(), 7); // a request that is sent twice adds one task
+    ask(Operation.RETRY, Map.of("id", id.toString(), "as", next.toString()));
+    return id.withUuid(next);
+  }
+
+  private JsonNode ask(Operation operation, Map<String, ?> members) {
+    try {
+      return await(line.ask(operation, members));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new WarrenException("interrupted while waiting for an engine's answer", e);
+    }
+  }
+
+  /** Each of these futures ends by a timeout of its own. */
+  private static <T extends @Nullable Object> T await(CompletableFuture<T> answer)
+      throws InterruptedException {
+    try {
+      return answer.get();
+    } catch (ExecutionException e) {
+      WarrenException failure =
+          e.getCause() instanceof WarrenException known
+              ? known
+              : new WarrenException("the call failed", e);
+      failure.setStackTrace(new Throwable().getStackTrace()); // the caller's, not the timer's
+      throw failure;
+    }
+  }
+
+  @Override
+  public void close() {
+    line.close();
+  }
+}

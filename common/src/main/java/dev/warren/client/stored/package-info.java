@@ -1,0 +1,8 @@
+/**
+ * Stored tasks, as a client reaches them through the broker. Entry point: {@link
+ * dev.warren.client.stored.RabbitStoredTasks}.
+ */
+@NullMarked
+package dev.warren.client.stored;
+
+import org.jspecify.annotations.NullMarked;

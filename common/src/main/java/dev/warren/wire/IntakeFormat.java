@@ -1,0 +1,180 @@
+package dev.warren.wire;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.warren.WarrenException;
+import dev.warren.wire.codec.Decoded;
+import dev.warren.wire.codec.Json;
+import dev.warren.wire.codec.WireMessage;
+import java.io.ByteArrayOutputStream;
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * The messages between a client and an engine. Thread-safe.
+ *
+ * <p>New tasks go to the intake, one <em>entry</em> a line. An entry is the body of {@code POST
+ * /api/v1/tasks}, which begins with the task's {@code id}, and may have a {@code traceparent}.
+ * Outboxes keep entries, so every later version must read them.
+ *
+ * <p>A request is a JSON object with an {@link Operation}. Each answer is a reply whose task id is
+ * the correlation id of its message.
+ */
+public final class IntakeFormat {
+
+  /** The content type of a message of entries. */
+  public static final String ENTRIES = "application/x-ndjson";
+
+  /** The header in which a Celery client names the queue of a task that it sends to the intake. */
+  public static final String QUEUE = "warren_queue";
+
+  /** The header in which a Celery client may send options of the REST API. */
+  public static final String OPTIONS = "warren_options";
+
+  /** The type of the error of a call that the engine has refused. */
+  public static final String REFUSED = "TaskRefused";
+
+  /** The type of the error of a request about a task that the store does not have. */
+  public static final String NO_SUCH_TASK = "NoSuchTask";
+
+  private static final String BEGINNING = "{\"id\":\"";
+  private static final int ID_LENGTH = 36;
+  private static final int NANO_DIGITS = 9;
+
+  /** What a client asks of an engine. */
+  public enum Operation {
+    /** How many more tasks the store takes: {@code room}. */
+    ROOM,
+    /** The task {@code id}. */
+    FIND,
+    /**
+     * Each task of {@code ids} that has finished, now and for a while; and the {@code unknown} ids.
+     */
+    WATCH,
+    /** Cancels the task {@code id}: whether it was {@code unfinished}. */
+    CANCEL,
+    /** Stores the call of task {@code id} again, {@code as} another id. */
+    RETRY
+  }
+
+  /** How long the engine reports changes after a WATCH, and so how often a client repeats it. */
+  public static final Duration WATCH_FOR = Duration.ofSeconds(2);
+
+  private final Json json;
+
+  IntakeFormat(Json json) {
+    this.json = json;
+  }
+
+  /**
+   * Writes an entry.
+   *
+   * @param more options beside those that the message has
+   * @throws WarrenException.EncodingException if an argument is not JSON, or the entry too large
+   */
+  public byte[] entry(UUID id, TaskMessage task, String queue, Map<String, ?> more) {
+    Map<String, @Nullable Object> headers = new LinkedHashMap<>(task.headers());
+    String trace = TraceHeaders.valid(headers.remove(TraceHeaders.PARENT));
+    Map<String, @Nullable Object> options = new LinkedHashMap<>();
+    options.put("eta", Objects.toString(task.eta(), null));
+    options.put("expires", Objects.toString(task.expires(), null));
+    options.put("priority", task.priority());
+    options.put("softTimeLimit", seconds(task.softTimeLimit()));
+    options.put("timeLimit", seconds(task.timeLimit()));
+    options.put("headers", headers.isEmpty() ? null : headers);
+    options.values().removeIf(Objects::isNull);
+    options.putAll(more);
+    byte[] entry =
+        json.write(
+            "the arguments of task " + task.task(),
+            out -> {
+              out.writeStartObject();
+              out.writeStringProperty("id", id.toString());
+              if (trace != null) {
+                out.writeStringProperty(TraceHeaders.PARENT, trace);
+              }
+              out.writeStringProperty("task", task.task());
+              out.writeStringProperty("queue", queue);
+              out.writeArrayPropertyStart("args");
+              task.args().forEach(out::writePOJO);
+              out.writeEndArray();
+              out.writeObjectPropertyStart("kwargs");
+              task.kwargs().forEach(out::writePOJOProperty);
+              out.writeEndObject();
+              if (!options.isEmpty()) {
+                out.writePOJOProperty("options", options);
+              }
+              out.writeEndObject();
+            });
+    for (int i = 0; i < entry.length; i++) {
+      if (entry[i] == '\n') { // between the tokens of a raw value
+        entry[i] = ' ';
+      }
+    }
+    return entry;
+  }
+
+  private static @Nullable BigDecimal seconds(@Nullable Duration time) {
+    return time == null
+        ? null
+        : BigDecimal.valueOf(time.toSeconds()).add(BigDecimal.valueOf(time.getNano(), NANO_DIGITS));
+  }
+
+  /** Returns the id of an entry, even if the rest is unreadable; null if it has none. */
+  public static @Nullable UUID id(byte[] entry) {
+    String beginning =
+        new String(entry, 0, Math.min(entry.length, BEGINNING.length() + ID_LENGTH), UTF_8);
+    return beginning.startsWith(BEGINNING)
+        ? TaskIds.parse(beginning.substring(BEGINNING.length()))
+        : null;
+  }
+
+  /** Returns the message of entries. */
+  public static WireMessage message(List<byte[]> entries, String correlationId, String replyTo) {
+    ByteArrayOutputStream body = new ByteArrayOutputStream();
+    for (byte[] entry : entries) {
+      body.writeBytes(entry);
+      body.write('\n');
+    }
+    return new WireMessage(ENTRIES, "utf-8", correlationId, replyTo, Map.of(), body.toByteArray());
+  }
+
+  /** Returns the entries of a message. */
+  public static List<byte[]> entries(WireMessage message) {
+    byte[] body = message.body();
+    List<byte[]> entries = new ArrayList<>();
+    int begin = 0;
+    for (int i = 0; i <= body.length; i++) {
+      if (i == body.length || body[i] == '\n') {
+        if (i > begin) {
+          entries.add(Arrays.copyOfRange(body, begin, i));
+        }
+        begin = i + 1;
+      }
+    }
+    return entries;
+  }
+
+  /** Writes a request. */
+  public WireMessage request(
+      Operation operation, Map<String, ?> members, String correlationId, String replyTo) {
+    Map<String, Object> all = new LinkedHashMap<>(members);
+    all.put("operation", operation.name());
+    byte[] body = json.ofAnySize().write("a request", out -> out.writePOJO(all));
+    return new WireMessage(Json.CONTENT_TYPE, "utf-8", correlationId, replyTo, Map.of(), body);
+  }
+
+  /** Returns the JSON of a message as it was written, with kombu's marks of types. */
+  public Decoded<JsonNode> body(WireMessage message) {
+    return json.read(message);
+  }
+}
