@@ -84,7 +84,8 @@ final class IsolationBenchmark {
         NothingWorker.NOTHING.name(), worker, NothingWorker.class.getMethod("nothing", int.class));
     ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
     try (ThreadExecutor threads = new ThreadExecutor(registry, timer);
-        ProcessExecutor processes = new ProcessExecutor(registry, wire, children(), orders())) {
+        ProcessExecutor processes =
+            new ProcessExecutor(registry, wire, children(), () -> orders())) {
       Calls inThreads = new Calls(threads, wire);
       Calls inProcesses = new Calls(processes, wire);
       for (int i = 0; i < 2; i++) {

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.bind.ConstructorBinding;
 
 /**
  * Counterparts of Celery's own worker settings, {@code warren.worker.celery.*}.
@@ -23,21 +24,39 @@ import org.jspecify.annotations.Nullable;
  * @param sharedQueues task queues that Celery's workers consume, too. A task that this worker
  *     defers returns to the queue itself, behind newer tasks, for any worker. A queue that Celery
  *     declared always counts as shared. Default: none
+ * @param results how a result's decimals, times, UUIDs and bytes are written for callers that are
+ *     not Warren's. json: as numbers and strings, so that Python rounds a decimal to a float.
+ *     typed: as Celery 5.3 and later write them, so that the caller gets Python's types. text:
+ *     decimals as strings, as Celery 5.2 writes them. Default: json
  */
 public record CeleryProperties(
     ZoneId timeZone,
     Boolean inheritPriority,
     Map<String, String> exceptions,
     @Nullable String delayedDelivery,
-    List<String> sharedQueues) {
+    List<String> sharedQueues,
+    Results results) {
+
+  /** How results are written for Celery's callers. */
+  public enum Results {
+    /** Plain JSON. */
+    JSON,
+    /** The typed JSON of Celery 5.3 and later. */
+    TYPED,
+    /** Plain JSON, with decimals as strings. */
+    TEXT
+  }
 
   /** Sets the defaults. */
+  @ConstructorBinding
   public CeleryProperties(
       @Nullable ZoneId timeZone,
       @Nullable Boolean inheritPriority,
       @Nullable Map<String, String> exceptions,
       @Nullable String delayedDelivery,
-      @Nullable List<String> sharedQueues) {
+      @Nullable List<String> sharedQueues,
+      @Nullable Results results) {
+    this.results = results == null ? Results.JSON : results;
     this.sharedQueues = sharedQueues == null ? List.of() : List.copyOf(sharedQueues);
     this.timeZone = timeZone == null ? ZoneId.of("UTC") : timeZone;
     this.inheritPriority = inheritPriority != null && inheritPriority;
@@ -51,9 +70,24 @@ public record CeleryProperties(
     }
   }
 
+  /**
+   * Settings with the default {@link #results()}.
+   *
+   * @deprecated use {@link #defaults()} and the {@code with…} methods
+   */
+  @Deprecated
+  public CeleryProperties(
+      @Nullable ZoneId timeZone,
+      @Nullable Boolean inheritPriority,
+      @Nullable Map<String, String> exceptions,
+      @Nullable String delayedDelivery,
+      @Nullable List<String> sharedQueues) {
+    this(timeZone, inheritPriority, exceptions, delayedDelivery, sharedQueues, null);
+  }
+
   /** Returns settings with all defaults. */
   public static CeleryProperties defaults() {
-    return new CeleryProperties(null, null, null, null, null);
+    return new CeleryProperties(null, null, null, null, null, null);
   }
 
   /** Returns these settings with another {@link #timeZone()}. */
@@ -81,6 +115,11 @@ public record CeleryProperties(
     return with(draft -> draft.sharedQueues = value);
   }
 
+  /** Returns these settings with other {@link #results()}. */
+  public CeleryProperties withResults(Results value) {
+    return with(draft -> draft.results = value);
+  }
+
   private CeleryProperties with(Consumer<Draft> change) {
     Draft draft = new Draft();
     change.accept(draft);
@@ -89,7 +128,8 @@ public record CeleryProperties(
         draft.inheritPriority,
         draft.exceptions,
         draft.delayedDelivery,
-        draft.sharedQueues);
+        draft.sharedQueues,
+        draft.results);
   }
 
   /** A copy of these settings that one value is changed in. */
@@ -99,5 +139,6 @@ public record CeleryProperties(
     Map<String, String> exceptions = exceptions();
     @Nullable String delayedDelivery = delayedDelivery();
     List<String> sharedQueues = sharedQueues();
+    Results results = results();
   }
 }

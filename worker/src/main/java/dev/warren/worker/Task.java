@@ -21,9 +21,9 @@ import java.lang.annotation.Target;
  * parameters' names (compile with {@code -parameters}, as Spring Boot's build does). Jackson
  * converts each argument to the parameter's type. A parameter that is {@code Optional} or
  * {@code @Nullable} may be left out; a varargs parameter takes the positional arguments that
- * remain. The return value is sent as JSON. Any exception becomes the caller's {@code
- * TaskFailedException}. A parameter of type {@link TaskContext} takes no argument: the task reports
- * its progress through it.
+ * remain, and a map with {@link Kwargs} the keyword arguments. The return value is sent as JSON.
+ * Any exception becomes the caller's {@code TaskFailedException}. A parameter of type {@link
+ * TaskContext} takes no argument: the task reports its progress through it.
  *
  * <p>Each slot runs on its own thread, so a bean with tasks must be thread-safe. A task should end
  * soon after its thread is interrupted: this is how a worker that shuts down stops it.

@@ -136,7 +136,9 @@ public interface TaskContext {
    *
    * <pre>{@code return context.replaceWith(CONVERT.with(file));}</pre>
    *
-   * <p>Never returns: throws an exception that the task must not catch.
+   * <p>Never returns: throws an exception that the task must not catch. If the task method is
+   * {@code @Transactional}, its transaction commits before the replacement is sent. Inside any
+   * other transaction the exception causes a rollback, and the task then fails.
    */
   default <R> R replaceWith(TaskCall<R> call) {
     return replaceWith(Chain.of(call));

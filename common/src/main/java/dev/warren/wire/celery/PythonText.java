@@ -1,5 +1,6 @@
 package dev.warren.wire.celery;
 
+import dev.warren.wire.codec.WrittenValue;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.Iterator;
@@ -70,6 +71,8 @@ public final class PythonText {
       writeNode(node, depth);
     } else if (value instanceof RawValue json) { // from a child process
       writeNode(JSON.readTree(String.valueOf(json.rawValue())), depth);
+    } else if (value instanceof WrittenValue written) {
+      write(written.value(), depth);
     } else if (value instanceof Boolean is) {
       out.append(is ? "True" : "False");
     } else if (value instanceof CharSequence text) {

@@ -3,6 +3,7 @@ package dev.warren.wire.codec;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import tools.jackson.core.exc.StreamConstraintsException;
 import tools.jackson.databind.JsonNode;
@@ -24,12 +25,43 @@ final class TypedJson {
   private static final String MARK = "\"__type__\"";
   private static final JsonNodeFactory NODES = JsonLimits.NODES;
   private static final int HEX_DIGITS = 32;
+  private static final Set<String> FOLLOWERS = Set.of("link", "link_error", "chain", "chord");
 
   private TypedJson() {}
 
   /** Returns a document without typed values. May modify the given document. */
   static JsonNode plain(byte[] text, JsonNode document) {
-    return isIn(text) ? plain(document) : document;
+    if (!isIn(text)) {
+      return document;
+    }
+    if (document instanceof ArrayNode body && body.size() == 3 && body.get(2).isObject()) {
+      body.set(0, plain(body.get(0)));
+      body.set(1, plain(body.get(1)));
+      followers(body.get(2));
+      return body;
+    }
+    return plain(document);
+  }
+
+  /**
+   * Reads the options of the tasks that follow. Their arguments stay typed, because a Python worker
+   * may get them.
+   */
+  private static void followers(JsonNode node) {
+    if (!(node instanceof ObjectNode signature) || !node.path("task").isString()) {
+      node.forEach(TypedJson::followers);
+      return;
+    }
+    if (node.path("task").asString().matches("celery\\.(group|chain|chord)")) {
+      followers(node.path("kwargs"));
+    }
+    for (Map.Entry<String, JsonNode> option : signature.path("options").properties()) {
+      if (FOLLOWERS.contains(option.getKey())) {
+        followers(option.getValue());
+      } else {
+        option.setValue(plain(option.getValue()));
+      }
+    }
   }
 
   /** Returns whether a document may contain typed values. */

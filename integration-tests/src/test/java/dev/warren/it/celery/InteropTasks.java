@@ -24,6 +24,14 @@ import tools.jackson.databind.JsonNode;
 @Component
 class InteropTasks {
 
+  /** Returns when it began, after a pause. */
+  @Task("t.turn")
+  public long turn(long millis) throws InterruptedException {
+    long began = System.nanoTime();
+    Thread.sleep(millis);
+    return began;
+  }
+
   @Task("t.add")
   public int add(int a, int b) {
     return a + b;

@@ -89,6 +89,26 @@ class SharedQueueTest {
   }
 
   @Test
+  void aLoneWorkerRunsItsTasksInTheirOrder() throws Exception {
+    python.kill9();
+    java = javaWorker();
+    TaskRef<Long> turn = TaskRef.of("t.turn", Long.class);
+
+    // The first waits long enough for the second to be offered; the others arrive meanwhile.
+    List<AsyncResult<Long>> turns = new ArrayList<>();
+    for (int i = 0; i < 5; i++) {
+      turns.add(pool.applyAsync(turn, i == 0 ? 1200 : 0));
+      Thread.sleep(200);
+    }
+
+    List<Long> order = new ArrayList<>();
+    for (AsyncResult<Long> one : turns) {
+      order.add(one.get(Deadline.TASK));
+    }
+    assertThat(order).isSorted();
+  }
+
+  @Test
   void aPolicyBoundsIt() {
     python.kill9();
     broker.ctl(

@@ -9,7 +9,6 @@ import org.springframework.core.MethodIntrospector;
 import org.springframework.core.MethodIntrospector.MetadataLookup;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.stereotype.Component;
-import org.springframework.util.ClassUtils;
 
 /** Finds the methods of an application's beans that have an annotation, without creating beans. */
 final class AnnotatedMethods {
@@ -25,11 +24,11 @@ final class AnnotatedMethods {
   /** Finds the methods in the order of the beans. */
   static <A extends Annotation> void forEach(
       ListableBeanFactory beans, Class<A> annotation, Found<A> found) {
-    for (String name : beans.getBeanDefinitionNames()) {
-      Class<?> type = beans.getType(name, false);
+    BeanClasses classes = new BeanClasses(beans);
+    for (String name : classes.names()) {
+      Class<?> type = classes.of(name);
       if (type != null && !isSprings(type)) {
-        of(ClassUtils.getUserClass(type), annotation)
-            .forEach((method, its) -> found.take(name, method, its));
+        of(type, annotation).forEach((method, its) -> found.take(name, method, its));
       }
     }
   }
@@ -40,10 +39,10 @@ final class AnnotatedMethods {
    */
   private static boolean isSprings(Class<?> type) {
     return type.getName().startsWith("org.springframework.")
-        && !AnnotatedElementUtils.isAnnotated(ClassUtils.getUserClass(type), Component.class);
+        && !AnnotatedElementUtils.isAnnotated(type, Component.class);
   }
 
-  private static <A extends Annotation> Map<Method, A> of(Class<?> type, Class<A> annotation) {
+  static <A extends Annotation> Map<Method, A> of(Class<?> type, Class<A> annotation) {
     return MethodIntrospector.selectMethods(
         type,
         (MetadataLookup<@Nullable A>)

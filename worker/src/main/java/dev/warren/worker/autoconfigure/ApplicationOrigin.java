@@ -139,6 +139,13 @@ record ApplicationOrigin(
         .toList();
   }
 
+  /** This origin with one more setting. */
+  ApplicationOrigin with(String name, String value) {
+    Map<String, String> more = new LinkedHashMap<>(settings);
+    more.put(name, value);
+    return new ApplicationOrigin(sources, more, systemProperties, defaults, secrets);
+  }
+
   /** The orders for a child process. */
   ProcessOrders orders(WorkerProperties properties, int maxMessageBytes) {
     Map<String, String> all = new LinkedHashMap<>(settings);

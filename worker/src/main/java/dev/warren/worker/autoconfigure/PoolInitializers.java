@@ -2,12 +2,12 @@ package dev.warren.worker.autoconfigure;
 
 import dev.warren.WarrenException.ConfigurationException;
 import dev.warren.worker.PoolInitializer;
+import dev.warren.worker.execute.BeanMethod;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.ListableBeanFactory;
 
 /** Runs the {@link PoolInitializer} methods of this process's beans. */
@@ -40,11 +40,11 @@ final class PoolInitializers implements Runnable {
               .formatted(place),
           null);
     }
-    Object bean = beans.getBean(beanName);
+    BeanMethod way = ProxiedMethods.of(beans.getBean(beanName), method, Object.class);
     try {
-      Method callable = AopUtils.selectInvocableMethod(method, bean.getClass());
+      Method callable = way.invocable();
       callable.setAccessible(true); // a public method of a package-private bean
-      callable.invoke(bean);
+      callable.invoke(way.receiver());
     } catch (InvocationTargetException e) { // the user's code
       Throwable thrown = e.getCause() == null ? e : e.getCause();
       throw new ConfigurationException(

@@ -2,6 +2,7 @@ package dev.warren.worker.autoconfigure;
 
 import dev.warren.WarrenException.ConfigurationException;
 import dev.warren.wire.WireFormat;
+import dev.warren.worker.PoolInitializer;
 import dev.warren.worker.Task;
 import dev.warren.worker.TaskInterceptor;
 import dev.warren.worker.execute.OnceTransactions;
@@ -10,8 +11,12 @@ import dev.warren.worker.execute.TaskRateLimit;
 import dev.warren.worker.execute.TaskRegistry;
 import dev.warren.worker.execute.TaskRules;
 import java.lang.reflect.Method;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
 import java.time.Duration;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.ListableBeanFactory;
@@ -22,6 +27,9 @@ import org.springframework.boot.convert.DurationStyle;
  * method.
  */
 final class TaskBeans {
+
+  /** The property in which a child gets its worker's {@link #names}. */
+  static final String NAMES = "warren-task-beans";
 
   private final ListableBeanFactory beans;
   private final TaskRegistry registry;
@@ -38,6 +46,29 @@ final class TaskBeans {
    *     cannot run
    */
   void register() {
+    new BeanClasses(beans).revealLazy();
+    registerKnown();
+  }
+
+  /**
+   * Registers the tasks in a child, whose beans are all lazy.
+   *
+   * @param names what {@link #names} returns in the worker
+   */
+  void register(String names) {
+    new BeanClasses(beans).reveal(names.lines().toList());
+    registerKnown();
+  }
+
+  /** The beans with tasks or initializers, one in a line. */
+  String names() {
+    Set<String> names = new LinkedHashSet<>();
+    AnnotatedMethods.forEach(beans, Task.class, (name, method, task) -> names.add(name));
+    AnnotatedMethods.forEach(beans, PoolInitializer.class, (name, method, its) -> names.add(name));
+    return String.join("\n", names);
+  }
+
+  private void registerKnown() {
     AnnotatedMethods.forEach(beans, Task.class, this::register);
     if (registry.names().isEmpty()) {
       throw new ConfigurationException(
@@ -50,10 +81,11 @@ final class TaskBeans {
 
   private void register(String beanName, Method method, Task task) {
     Object bean = beans.getBean(beanName);
+    Type declared = new BeanClasses(beans).declared(beanName).getType();
     registry.register(
         task.value(),
-        bean,
-        AopUtils.selectInvocableMethod(method, bean.getClass()),
+        ProxiedMethods.of(
+            bean, method, declared instanceof ParameterizedType ? declared : Object.class),
         new TaskRules(
             task.isolation(),
             duration(task, "softTimeLimit", task.softTimeLimit()),

@@ -38,6 +38,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.autoconfigure.context.LifecycleAutoConfiguration;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.info.BuildProperties;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -59,7 +60,8 @@ public class WorkerAutoConfiguration {
 
   @Bean
   TaskRegistry warrenTaskRegistry(WireFormat wire, WorkerProperties properties) {
-    return new TaskRegistry(wire.mapper(), properties.celery().exceptions());
+    return new TaskRegistry(
+        wire.mapper(), properties.celery().exceptions(), properties.celery().results());
   }
 
   @Bean
@@ -96,7 +98,7 @@ public class WorkerAutoConfiguration {
         WireFormat wire,
         TaskRegistry registry,
         WorkerProperties properties,
-        Environment environment,
+        ApplicationContext application,
         ObjectProvider<ApplicationOrigin> origin,
         ObjectProvider<WorkerTelemetry> telemetry,
         ObjectProvider<WarrenTelemetry> spans) {
@@ -105,8 +107,16 @@ public class WorkerAutoConfiguration {
           wire,
           registry,
           properties,
-          slotThreads(properties, environment),
-          timer -> executor(broker.settings(), wire, registry, properties, origin, timer),
+          slotThreads(properties, application.getEnvironment()),
+          timer ->
+              executor(
+                  broker.settings(),
+                  wire,
+                  registry,
+                  properties,
+                  origin,
+                  new TaskBeans(application, registry),
+                  timer),
           telemetry.getIfAvailable(() -> WorkerTelemetry.NONE),
           spans.getIfAvailable(() -> WarrenTelemetry.NONE));
     }
@@ -140,6 +150,7 @@ public class WorkerAutoConfiguration {
         TaskRegistry registry,
         WorkerProperties properties,
         ObjectProvider<ApplicationOrigin> origin,
+        TaskBeans tasks,
         ScheduledExecutorService timer) {
       TaskRules rules =
           new TaskRules(
@@ -153,7 +164,7 @@ public class WorkerAutoConfiguration {
           rules,
           new ThreadExecutor(
               registry, timer, TaskLogs.orWarning(properties.captureLogs()), properties.stackAt()),
-          () -> processes(settings, wire, registry, properties, origin));
+          () -> processes(settings, wire, registry, properties, origin, tasks));
     }
 
     private static ProcessExecutor processes(
@@ -161,7 +172,8 @@ public class WorkerAutoConfiguration {
         WireFormat wire,
         TaskRegistry registry,
         WorkerProperties properties,
-        ObjectProvider<ApplicationOrigin> origin) {
+        ObjectProvider<ApplicationOrigin> origin,
+        TaskBeans tasks) {
       ApplicationOrigin application = origin.getIfAvailable();
       if (application == null) {
         throw new ConfigurationException(
@@ -188,7 +200,10 @@ public class WorkerAutoConfiguration {
               settings.maxMessageBytes(),
               child.cache(),
               child.exposeOutput()),
-          application.orders(properties, settings.maxMessageBytes()));
+          () ->
+              application
+                  .with(TaskBeans.NAMES, tasks.names())
+                  .orders(properties, settings.maxMessageBytes()));
     }
 
     @Bean
@@ -252,6 +267,7 @@ public class WorkerAutoConfiguration {
         TaskBeans tasks,
         Initializer initializer,
         WorkerProperties properties,
+        Environment environment,
         ObjectProvider<WarrenTelemetry> telemetry) {
       ScheduledExecutorService timer = ChildTasks.timer();
       return new ChildTasks(
@@ -259,7 +275,7 @@ public class WorkerAutoConfiguration {
           new ThreadExecutor(
               registry, timer, TaskLogs.of(properties.captureLogs()), properties.stackAt()),
           () -> {
-            tasks.register();
+            tasks.register(environment.getProperty(TaskBeans.NAMES, ""));
             initializer.run();
           },
           timer,

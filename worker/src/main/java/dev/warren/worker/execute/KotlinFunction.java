@@ -3,15 +3,21 @@ package dev.warren.worker.execute;
 import dev.warren.WarrenException.ConfigurationException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import kotlin.Unit;
+import java.util.stream.Stream;
+import kotlin.jvm.JvmClassMappingKt;
+import kotlin.reflect.KClass;
 import kotlin.reflect.KFunction;
 import kotlin.reflect.KParameter;
+import kotlin.reflect.KType;
+import kotlin.reflect.jvm.KCallablesJvm;
 import kotlin.reflect.jvm.ReflectJvmMapping;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * A task in Kotlin: callers may omit parameters that are nullable or have a default value. Needs
@@ -32,6 +38,14 @@ final class KotlinFunction {
   private KotlinFunction(KFunction<?> function) {
     this.function = function;
     this.parameters = function.getParameters(); // the first one is the bean
+  }
+
+  /** A class of its own, because the JVM loads Kotlin's types when it verifies this call. */
+  private static final class Access {
+    /** For a public function of a private class. */
+    static void open(KFunction<?> function) {
+      KCallablesJvm.setAccessible(function, true);
+    }
   }
 
   private static boolean hasReflection() {
@@ -63,7 +77,41 @@ final class KotlinFunction {
             .anyMatch(annotation -> annotation.annotationType().getName().equals(METADATA));
     KFunction<?> function =
         isKotlin && HAS_REFLECTION ? ReflectJvmMapping.getKotlinFunction(method) : null;
-    return function == null ? null : new KotlinFunction(function);
+    if (function == null || Modifier.isStatic(method.getModifiers())) {
+      return null;
+    }
+    Access.open(function);
+    return new KotlinFunction(function);
+  }
+
+  /** Returns whether a mapper reads and writes value classes as their values. */
+  static boolean isKnownTo(JsonMapper mapper) {
+    return mapper.registeredModules().stream()
+        .anyMatch(module -> module.getClass().getName().endsWith(".KotlinModule"));
+  }
+
+  /** Returns whether a parameter or the result is of a value class other than {@code Result}. */
+  boolean hasValueClass() {
+    return Stream.concat(
+            parameters.stream().skip(1).map(KParameter::getType),
+            Stream.of(function.getReturnType()))
+        .map(KotlinFunction::valueClass)
+        .anyMatch(type -> type != null && !type.getName().equals("kotlin.Result"));
+  }
+
+  /** Returns the value class of a parameter, which the Java method does not show; or null. */
+  @Nullable Class<?> valueClass(int index) {
+    return valueClass(parameters.get(index + 1).getType());
+  }
+
+  private static @Nullable Class<?> valueClass(KType type) {
+    return type.getClassifier() instanceof KClass<?> known && known.isValue()
+        ? JvmClassMappingKt.getJavaClass(known)
+        : null;
+  }
+
+  @Nullable String name(int index) {
+    return parameters.get(index + 1).getName();
   }
 
   /** Returns whether callers may omit the parameter at an index of the Java method. */
@@ -87,8 +135,7 @@ final class KotlinFunction {
       }
     }
     try {
-      Object result = function.callBy(arguments);
-      return result == Unit.INSTANCE ? null : result;
+      return function.callBy(arguments);
     } catch (Exception e) { // Kotlin does not declare what it throws
       throw e instanceof InvocationTargetException thrown ? thrown.getTargetException() : e;
     }

@@ -8,6 +8,7 @@ final class ReplacedException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   private final transient List<Signature> steps;
+  private volatile boolean rolledBack;
 
   /**
    * @param steps the tasks that run in its place, one after the other
@@ -15,6 +16,15 @@ final class ReplacedException extends RuntimeException {
   ReplacedException(List<Signature> steps) {
     super("replaced by other tasks; let this exception leave the task", null, false, false);
     this.steps = steps;
+  }
+
+  void rolledBack() {
+    rolledBack = true;
+  }
+
+  /** Whether the transaction around the call of {@code replaceWith} was rolled back. */
+  boolean isRolledBack() {
+    return rolledBack;
   }
 
   List<Signature> steps() {

@@ -205,7 +205,9 @@ final class RunningTask implements TaskContext {
     if (thread == null || isPart) {
       throw new IllegalStateException("only a running task can be replaced, and no item of a map");
     }
-    return new ReplacedException(steps);
+    ReplacedException replacement = new ReplacedException(steps);
+    ReplacementAdvice.watchTransaction(replacement);
+    return replacement;
   }
 
   @Override

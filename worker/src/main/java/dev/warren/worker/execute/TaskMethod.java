@@ -2,12 +2,14 @@ package dev.warren.worker.execute;
 
 import dev.warren.WarrenException.ConfigurationException;
 import dev.warren.wire.codec.PlainValues;
+import dev.warren.worker.Kwargs;
 import dev.warren.worker.TaskContext;
 import java.lang.reflect.Array;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Parameter;
+import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -16,13 +18,18 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Flow;
 import java.util.concurrent.Future;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectReader;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.type.TypeBindings;
 
 /**
  * A user's method as a task. Binds arguments to the parameters as Python does for a function, and
@@ -30,13 +37,24 @@ import tools.jackson.databind.json.JsonMapper;
  */
 final class TaskMethod implements TaskHandler {
 
+  private static final String NO_PROMISE = "it must return its value, not a future of it";
+  private static final Set<String> REACTIVE =
+      Set.of(
+          "org.reactivestreams.Publisher",
+          "kotlinx.coroutines.Job",
+          "kotlinx.coroutines.flow.Flow");
+
   private final Object bean;
   private final Method method;
+  private final Method invocable;
   private final @Nullable KotlinFunction kotlin;
   private final JsonMapper mapper;
   private final PlainValues plain;
   private final List<Slot> slots;
   private final int contextIndex; // -1 for none
+  private final int kwargsIndex; // -1 for none
+  private final @Nullable Slot otherKeywords;
+  private final int[] places; // of each slot, among the parameters
   private final boolean varargs;
 
   /**
@@ -52,31 +70,82 @@ final class TaskMethod implements TaskHandler {
       @Nullable Object omitted,
       ObjectReader reader) {}
 
-  TaskMethod(Object bean, Method method, JsonMapper mapper) {
-    this.bean = bean;
-    this.method = method;
+  TaskMethod(BeanMethod of, JsonMapper mapper) {
+    this.bean = of.receiver();
+    this.method = of.written();
+    this.invocable = of.invocable();
     this.mapper = mapper;
     this.plain = new PlainValues(mapper);
     this.varargs = method.isVarArgs();
-    if (Future.class.isAssignableFrom(method.getReturnType())
-        || CompletionStage.class.isAssignableFrom(method.getReturnType())) {
-      throw new ConfigurationException(
-          this + " cannot be a task: it must return its value, not a future of it", null);
+    TypeBindings variables = variables(of);
+    if (isPromise(resolve(method.getGenericReturnType(), variables).getRawClass())) {
+      throw new ConfigurationException(this + " cannot be a task: " + NO_PROMISE, null);
     }
     if (!Modifier.isPublic(method.getModifiers())) {
       throw new ConfigurationException(this + " cannot be a task: it must be public", null);
     }
-    this.kotlin = KotlinFunction.of(method);
-    method.setAccessible(true); // a public method of a package-private bean
+    this.kotlin = KotlinFunction.of(invocable);
+    if (kotlin != null && kotlin.hasValueClass() && !KotlinFunction.isKnownTo(mapper)) {
+      throw new ConfigurationException(
+          this + " cannot be a task: a value class needs jackson-module-kotlin; add it", null);
+    }
+    invocable.setAccessible(true); // a public method of a package-private bean
     this.contextIndex = contextIndex(method);
-    List<Slot> found = new ArrayList<>();
     Parameter[] parameters = method.getParameters();
-    for (int i = 0; i < parameters.length; i++) {
-      if (i != contextIndex) {
-        found.add(slot(parameters[i], i));
+    this.kwargsIndex = kwargsIndex(parameters);
+    this.otherKeywords =
+        kwargsIndex < 0 ? null : slot(parameters[kwargsIndex], kwargsIndex, variables);
+    this.places =
+        IntStream.range(0, parameters.length)
+            .filter(i -> i != contextIndex && i != kwargsIndex)
+            .toArray();
+    this.slots = Arrays.stream(places).mapToObj(i -> slot(parameters[i], i, variables)).toList();
+  }
+
+  /** Whether a value of this type stands for work that is not done yet. */
+  private static boolean isPromise(Class<?> type) {
+    return Future.class.isAssignableFrom(type)
+        || CompletionStage.class.isAssignableFrom(type)
+        || Flow.Publisher.class.isAssignableFrom(type)
+        || isReactive(type);
+  }
+
+  private static boolean isReactive(Class<?> type) {
+    return REACTIVE.contains(type.getName())
+        || Arrays.stream(type.getInterfaces()).anyMatch(TaskMethod::isReactive)
+        || (type.getSuperclass() != null && isReactive(type.getSuperclass()));
+  }
+
+  /** What the type variables of the method's class stand for in this bean. */
+  private TypeBindings variables(BeanMethod of) {
+    JavaType type = mapper.constructType(of.beanClass());
+    if (of.beanClass().getTypeParameters().length > 0) {
+      JavaType declared = mapper.constructType(of.declared());
+      if (declared.hasRawClass(of.beanClass())) {
+        type = declared;
+      } else if (declared.isTypeOrSuperTypeOf(of.beanClass())) {
+        type = mapper.getTypeFactory().constructSpecializedType(declared, of.beanClass(), true);
       }
     }
-    this.slots = List.copyOf(found);
+    JavaType owner = type.findSuperType(method.getDeclaringClass());
+    return owner == null ? TypeBindings.emptyBindings() : owner.getBindings();
+  }
+
+  private JavaType resolve(Type type, TypeBindings variables) {
+    return mapper.getTypeFactory().resolveMemberType(type, variables);
+  }
+
+  private int kwargsIndex(Parameter[] parameters) {
+    int[] marked =
+        IntStream.range(0, parameters.length)
+            .filter(i -> parameters[i].isAnnotationPresent(Kwargs.class))
+            .toArray();
+    if (marked.length > 1
+        || (marked.length == 1 && !Map.class.isAssignableFrom(parameters[marked[0]].getType()))) {
+      throw new ConfigurationException(
+          this + " cannot be a task: @Kwargs marks one parameter, which is a Map", null);
+    }
+    return marked.length == 0 ? -1 : marked[0];
   }
 
   private int contextIndex(Method of) {
@@ -89,18 +158,29 @@ final class TaskMethod implements TaskHandler {
     return index;
   }
 
-  private Slot slot(Parameter parameter, int index) {
-    JavaType declared = mapper.constructType(parameter.getParameterizedType());
+  private Slot slot(Parameter parameter, int index, TypeBindings variables) {
+    Class<?> boxed = kotlin == null ? null : kotlin.valueClass(index);
+    JavaType declared =
+        resolve(boxed == null ? parameter.getParameterizedType() : boxed, variables);
     JavaType type = parameter.isVarArgs() ? declared.getContentType() : declared;
     boolean optional =
         declared.hasRawClass(Optional.class)
-            || parameter.getAnnotatedType().isAnnotationPresent(Nullable.class)
+            || isNullable(parameter)
             || (kotlin != null && kotlin.isOptional(index));
     Object omitted =
         declared.hasRawClass(Optional.class)
             ? Optional.empty()
             : kotlin == null ? null : kotlin.omitted(index);
-    return new Slot(parameter.getName(), type, optional, omitted, mapper.readerFor(type));
+    String name = kotlin == null || parameter.isNamePresent() ? null : kotlin.name(index);
+    return new Slot(
+        name == null ? parameter.getName() : name, type, optional, omitted, mapper.readerFor(type));
+  }
+
+  /** Accepts the annotation of any library. */
+  private static boolean isNullable(Parameter parameter) {
+    return Stream.of(parameter.getAnnotations(), parameter.getAnnotatedType().getAnnotations())
+        .flatMap(Arrays::stream)
+        .anyMatch(annotation -> annotation.annotationType().getSimpleName().equals("Nullable"));
   }
 
   @Override
@@ -110,11 +190,16 @@ final class TaskMethod implements TaskHandler {
     if (contextIndex >= 0) {
       values[contextIndex] = context;
     }
-    if (kotlin != null) {
-      return kotlin.call(bean, values);
+    Object value = KotlinResult.unwrap(kotlin == null ? invoke(values) : kotlin.call(bean, values));
+    if (value instanceof Future || value instanceof CompletionStage) {
+      throw new IllegalStateException(this + " cannot be a task: " + NO_PROMISE);
     }
+    return value;
+  }
+
+  private @Nullable Object invoke(@Nullable Object[] values) throws Throwable {
     try {
-      return method.invoke(bean, values);
+      return invocable.invoke(bean, values);
     } catch (InvocationTargetException e) {
       throw e.getTargetException();
     }
@@ -127,26 +212,27 @@ final class TaskMethod implements TaskHandler {
       throw new TaskArgumentException(
           "takes %d arguments (%s) but %d were given".formatted(fixed, signature(), args.size()));
     }
-    requireKnown(kwargs.keySet(), fixed);
     @Nullable Object[] values = new Object[method.getParameterCount()];
+    if (otherKeywords == null) {
+      requireKnown(kwargs.keySet(), fixed);
+    } else {
+      ObjectNode others = mapper.createObjectNode().setAll(kwargs);
+      slots.subList(0, fixed).forEach(slot -> others.remove(slot.name()));
+      values[kwargsIndex] = convert(otherKeywords, others);
+    }
     for (int i = 0; i < fixed; i++) {
       Slot slot = slots.get(i);
       JsonNode named = kwargs.isEmpty() ? null : kwargs.get(slot.name());
       if (i < args.size() && named != null) {
         throw new TaskArgumentException("argument '" + slot.name() + "' was given twice");
       }
-      values[place(i)] = value(slot, i < args.size() ? args.get(i) : named);
+      values[places[i]] = value(slot, i < args.size() ? args.get(i) : named);
     }
     if (varargs) {
-      values[place(fixed)] =
+      values[places[fixed]] =
           rest(slots.get(fixed), args.subList(Math.min(fixed, args.size()), args.size()));
     }
     return values;
-  }
-
-  /** The index of an argument among the parameters, which may include the context. */
-  private int place(int slot) {
-    return contextIndex >= 0 && slot >= contextIndex ? slot + 1 : slot;
   }
 
   private void requireKnown(Set<String> names, int fixed) {
@@ -196,9 +282,13 @@ final class TaskMethod implements TaskHandler {
   }
 
   private String namesHint() {
-    return Arrays.stream(method.getParameters()).allMatch(Parameter::isNamePresent)
-        ? ""
-        : "; its names are not in the class file: compile it with -parameters";
+    if (kotlin == null
+        && !Arrays.stream(method.getParameters()).allMatch(Parameter::isNamePresent)) {
+      return "; its names are not in the class file: compile it with -parameters";
+    }
+    return slots.stream().anyMatch(slot -> slot.type().isMapLikeType())
+        ? "; a Map collects other keywords if it is marked @Kwargs"
+        : "";
   }
 
   private String signature() {
@@ -207,6 +297,9 @@ final class TaskMethod implements TaskHandler {
       boolean rest = varargs && i == slots.size() - 1;
       Slot slot = slots.get(i);
       parts.add(slot.name() + (rest ? "..." : slot.optional() ? "?" : ""));
+    }
+    if (otherKeywords != null) {
+      parts.add("**" + otherKeywords.name());
     }
     return String.join(", ", parts);
   }

@@ -3,6 +3,7 @@ package dev.warren.worker.execute;
 import dev.warren.WarrenException.ConfigurationException;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.WireFormat;
+import dev.warren.worker.CeleryProperties;
 import dev.warren.worker.TaskContext;
 import dev.warren.worker.TaskInterceptor;
 import java.lang.reflect.Method;
@@ -26,6 +27,7 @@ public final class TaskRegistry {
 
   private final JsonMapper mapper;
   private final PythonNames pythonNames;
+  private final PythonValues pythonValues;
   private final Map<String, TaskHandler> handlers = new LinkedHashMap<>();
   private final Map<String, TaskMethod> methods = new LinkedHashMap<>();
   private final Map<String, TaskRules> rules = new ConcurrentHashMap<>();
@@ -42,8 +44,19 @@ public final class TaskRegistry {
    * @param exceptions Python exception classes by Java exception class
    */
   public TaskRegistry(JsonMapper mapper, Map<String, String> exceptions) {
+    this(mapper, exceptions, CeleryProperties.Results.JSON);
+  }
+
+  /**
+   * As above.
+   *
+   * @param results how results are written for Celery's callers
+   */
+  public TaskRegistry(
+      JsonMapper mapper, Map<String, String> exceptions, CeleryProperties.Results results) {
     this.mapper = mapper;
     this.pythonNames = new PythonNames(exceptions);
+    this.pythonValues = new PythonValues(mapper, results);
     handlers.put(MapTask.MAP, new MapTask(this, false));
     handlers.put(MapTask.STARMAP, new MapTask(this, true));
     handlers.put(AccumulateTask.NAME, new AccumulateTask());
@@ -61,13 +74,18 @@ public final class TaskRegistry {
    * @throws ConfigurationException if the name is taken, or the method cannot be a task
    */
   public void register(String name, Object bean, Method method, TaskRules itsRules) {
+    register(name, BeanMethod.of(bean, method), itsRules);
+  }
+
+  /** As above, for a bean that may have a proxy. */
+  public void register(String name, BeanMethod method, TaskRules itsRules) {
     if (name.isBlank() || name.startsWith("celery.")) {
       throw new ConfigurationException(
           "@Task(\"%s\") on %s: a task needs a name that does not start with 'celery.'"
-              .formatted(name, method),
+              .formatted(name, method.written()),
           null);
     }
-    TaskMethod task = new TaskMethod(bean, method, mapper);
+    TaskMethod task = new TaskMethod(method, mapper);
     TaskMethod other = methods.putIfAbsent(name, task);
     if (other != null) {
       throw new ConfigurationException(
@@ -100,6 +118,10 @@ public final class TaskRegistry {
     String called = MapTask.called(task);
     TaskRules its = rules.getOrDefault(called, TaskRules.NONE);
     return called.equals(task.task()) ? its : its.withoutRetries();
+  }
+
+  PythonValues pythonValues() {
+    return pythonValues;
   }
 
   PythonNames pythonNames() {

@@ -3,6 +3,8 @@ package dev.warren.worker.execute;
 import dev.warren.Progress;
 import dev.warren.wire.LogLine;
 import dev.warren.wire.TaskMessage;
+import dev.warren.wire.celery.Signature;
+import dev.warren.wire.celery.Step;
 import dev.warren.wire.codec.Causes;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -25,6 +27,10 @@ import tools.jackson.databind.JsonNode;
  * keeps its thread until it ends by itself.
  */
 public final class ThreadExecutor implements TaskExecutor {
+
+  private static final String ROLLED_BACK =
+      "the transaction around replaceWith was rolled back, so the replacement does not run; call"
+          + " replaceWith in the @Transactional task method itself, or after the transaction";
 
   private final TaskRegistry registry;
   private final ScheduledExecutorService timer;
@@ -104,12 +110,14 @@ public final class ThreadExecutor implements TaskExecutor {
       Object value = registry.call(task.task(), args(task), kwargs(task), context);
       Duration exceeded = limits.hard();
       return exceeded == null
-          ? Outcome.succeeded(value)
+          ? Outcome.succeeded(forCaller(task, value))
           : Outcome.timeLimitExceeded(exceeded, null, null);
     } catch (UnknownTaskException e) {
       return Outcome.unknownTask(String.valueOf(e.getMessage()));
     } catch (ReplacedException e) {
-      return Outcome.replaced(e.steps());
+      return e.isRolledBack()
+          ? Outcome.failed(new IllegalStateException(ROLLED_BACK), null)
+          : Outcome.replaced(e.steps());
     } catch (ChunkFailedException e) {
       return ended(task, e.failure(), task.wantsPartial() ? e.values() : null, limits, revoked);
     } catch (Throwable thrown) {
@@ -156,6 +164,17 @@ public final class ThreadExecutor implements TaskExecutor {
     }
     Outcome failed = Outcome.failed(thrown, partial);
     return hasJavaCaller(task) ? failed : failed.inPython(thrown, registry.pythonNames());
+  }
+
+  private @Nullable Object forCaller(TaskMessage task, @Nullable Object value) {
+    String queue = task.replyTo();
+    List<Signature> chain = task.canvas().chain();
+    if (queue == null && !chain.isEmpty()) {
+      queue = Step.of(chain.get(0)).replyTo(); // of the last step
+    }
+    return queue == null || queue.startsWith("warren.")
+        ? value
+        : registry.pythonValues().of(task.task(), value);
   }
 
   /** Whether the reply goes to a client or a producer of Warren, in whatever version. */

@@ -20,9 +20,11 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Starts children. Thread-safe.
@@ -60,7 +62,7 @@ final class ChildLauncher implements AutoCloseable {
   private static final List<Path> PROGRAMS = List.of(Path.of("/usr/bin"), Path.of("/bin"));
 
   private final ChildSettings settings;
-  private final Frame orders;
+  private final SingletonSupplier<Frame> orders;
   private final ChildClassPath code;
   private final JvmCommand java;
   private final List<String> prefix = new ArrayList<>();
@@ -84,9 +86,9 @@ final class ChildLauncher implements AutoCloseable {
    * @param orders the application that a child runs, and its settings
    * @throws ConfigurationException if no child can be started here
    */
-  ChildLauncher(ChildSettings settings, ProcessOrders orders) {
+  ChildLauncher(ChildSettings settings, Supplier<ProcessOrders> orders) {
     this.settings = settings;
-    this.orders = OrderFrames.frame(orders);
+    this.orders = SingletonSupplier.of(() -> OrderFrames.frame(orders.get()));
     Path setsid = program("setsid");
     Path setpriv = program("setpriv");
     this.ownGroup = setsid != null;
@@ -194,7 +196,7 @@ final class ChildLauncher implements AutoCloseable {
       }
       Child child = new Child(process, door, TaskFrames.mostBytes(settings.maxMessageBytes()));
       child.over().thenRun(() -> Deletion.of(own));
-      child.attend(orders);
+      child.attend(orders.obtain());
       return child;
     } catch (IOException | RuntimeException e) {
       door.close();

@@ -26,6 +26,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -68,11 +69,14 @@ public final class ProcessExecutor implements TaskExecutor {
    * Starts nothing yet.
    *
    * @param registry the known tasks; a child has the same
-   * @param orders the application that a child runs
+   * @param orders the application that a child runs; asked for when the first child starts
    * @throws dev.warren.WarrenException.ConfigurationException if no child can be started here
    */
   public ProcessExecutor(
-      TaskRegistry registry, WireFormat wire, ChildSettings settings, ProcessOrders orders) {
+      TaskRegistry registry,
+      WireFormat wire,
+      ChildSettings settings,
+      Supplier<ProcessOrders> orders) {
     this.registry = registry;
     this.frames = new TaskFrames(wire);
     this.exposesOutput = settings.exposesOutput();

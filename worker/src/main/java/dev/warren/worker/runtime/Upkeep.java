@@ -1,6 +1,7 @@
 package dev.warren.worker.runtime;
 
 import dev.warren.rabbit.Broker;
+import dev.warren.rabbit.connection.QueueCounts;
 import dev.warren.rabbit.connection.Threads;
 import dev.warren.worker.consume.AdaptivePrefetch;
 import dev.warren.worker.consume.Consumers;
@@ -68,10 +69,20 @@ final class Upkeep implements Executor, AutoCloseable {
   private void offerWaitingLong() {
     try {
       slot.slots().requeueHeldFor(renewAfter);
-      slot.slots().offerWaitingLong(broker::isEmpty);
+      slot.slots().offerWaitingLong(this::mayHaveIdleWorker);
     } catch (RuntimeException e) {
       log.debug("failed to offer waiting tasks to other workers: {}", e.toString());
     }
+  }
+
+  /** Without another consumer, an offered task would only come back behind newer ones. */
+  private boolean mayHaveIdleWorker(String source) {
+    if (!broker.isEmpty(source)) {
+      return false;
+    }
+    Integer own = consumers.consuming().get(source);
+    QueueCounts counts = own == null ? null : broker.counts(source);
+    return own == null || counts == null || counts.consumers() > own;
   }
 
   private void adaptPrefetch() {

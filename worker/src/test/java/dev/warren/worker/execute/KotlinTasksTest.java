@@ -31,7 +31,12 @@ class KotlinTasksTest {
       """
       data class Order(val item: String, val count: Int = 1)
 
+      @JvmInline value class Cents(val amount: Long) {
+        init { require(amount >= 0) { "negative" } }
+      }
       class Tasks {
+        fun twice(price: Cents, tip: Cents? = null): Cents = Cents(2 * price.amount + (tip?.amount ?: 0))
+        fun half(n: Int): Result<Int> = runCatching { require(n % 2 == 0) { "odd" }; n / 2 }
         fun greet(name: String, greeting: String = "Hello", mark: String?): String =
           greeting + " " + name + (mark ?: ".")
 
@@ -92,6 +97,21 @@ class KotlinTasksTest {
   }
 
   @Test
+  void aValueClassTravelsAsItsValue() throws Throwable {
+    assertThat(MAPPER.writeValueAsString(call("twice", "21"))).isEqualTo("42");
+    assertThat(MAPPER.writeValueAsString(call("twice", "21", "8"))).isEqualTo("50");
+    assertThatThrownBy(() -> call("twice", "-1")).hasStackTraceContaining("negative");
+  }
+
+  @Test
+  void aResultIsItsValueOrItsFailure() throws Throwable {
+    assertThat(call("half", "8")).isEqualTo(4);
+    assertThatThrownBy(() -> call("half", "7"))
+        .isInstanceOf(IllegalArgumentException.class)
+        .hasMessage("odd");
+  }
+
+  @Test
   void aSuspendFunctionIsRefusedAtTheStart() {
     assertThatThrownBy(() -> call("waits"))
         .isInstanceOf(ConfigurationException.class)
@@ -101,10 +121,11 @@ class KotlinTasksTest {
   private static Object call(String name, String... args) throws Throwable {
     Method method =
         Arrays.stream(tasks.getClass().getMethods())
-            .filter(m -> m.getName().equals(name))
+            .filter(m -> m.getName().matches(name + "(-[^$]+)?"))
             .findFirst()
             .orElseThrow();
     List<JsonNode> values = Arrays.stream(args).map(MAPPER::readTree).toList();
-    return new TaskMethod(tasks, method, MAPPER).call(values, Map.of(), mock(TaskContext.class));
+    return new TaskMethod(BeanMethod.of(tasks, method), MAPPER)
+        .call(values, Map.of(), mock(TaskContext.class));
   }
 }

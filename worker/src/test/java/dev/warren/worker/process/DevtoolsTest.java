@@ -47,7 +47,7 @@ class DevtoolsTest {
     ProcessOrders orders =
         new ProcessOrders(Map.of(), Map.of(), List.of(Application.class.getName()));
 
-    try (ProcessExecutor executor = new ProcessExecutor(registry, wire, settings, orders)) {
+    try (ProcessExecutor executor = new ProcessExecutor(registry, wire, settings, () -> orders)) {
       TaskMessage task = TaskMessage.of("i", "answer", List.of(), Map.of());
       Outcome outcome = executor.run(task, () -> false, progress -> {}, stuck -> {});
 

@@ -1,0 +1,160 @@
+package dev.warren.worker.autoconfigure;
+
+import dev.warren.worker.PoolInitializer;
+import dev.warren.worker.Schedule;
+import dev.warren.worker.Task;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.aop.scope.ScopedProxyUtils;
+import org.springframework.beans.factory.FactoryBean;
+import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.beans.factory.annotation.AnnotatedBeanDefinition;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.support.RootBeanDefinition;
+import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.ClassPathScanningCandidateComponentProvider;
+import org.springframework.core.ResolvableType;
+import org.springframework.util.ClassUtils;
+
+/**
+ * The classes of an application's beans, behind their proxies. A bean that does not exist yet shows
+ * only its declared type, which may be an interface, until it is {@link #reveal revealed}.
+ */
+final class BeanClasses {
+  private static final String REVEALED = BeanClasses.class.getName();
+  private static final String SPRING = "org.springframework.";
+  private static final List<String> ANNOTATIONS =
+      Stream.of(Task.class, Schedule.class, PoolInitializer.class).map(Class::getName).toList();
+
+  private final ConfigurableListableBeanFactory beans;
+
+  BeanClasses(ListableBeanFactory beans) {
+    this.beans =
+        beans instanceof ConfigurableApplicationContext context
+            ? context.getBeanFactory()
+            : (ConfigurableListableBeanFactory) beans;
+  }
+
+  /** All beans, also those without a definition. A scoped bean is listed once, as its proxy. */
+  Set<String> names() {
+    Set<String> names = new LinkedHashSet<>(List.of(beans.getBeanDefinitionNames()));
+    names.addAll(List.of(beans.getSingletonNames()));
+    names.removeIf(ScopedProxyUtils::isScopedTarget);
+    return names;
+  }
+
+  /** The class of a bean, as far as it is known; null if not at all. */
+  @Nullable Class<?> of(String name) {
+    String scoped = ScopedProxyUtils.getTargetBeanName(name);
+    if (beans.containsBeanDefinition(scoped)) {
+      return of(scoped);
+    }
+    if (beans.containsBeanDefinition(name)
+        && beans.getBeanDefinition(name).getAttribute(REVEALED) instanceof Class<?> revealed) {
+      return revealed;
+    }
+    Object bean = beans.containsSingleton(name) ? beans.getSingleton(name) : null;
+    if (bean instanceof FactoryBean<?> factory) {
+      bean = factory.isSingleton() && mayMakeTasks(factory) ? beans.getBean(name) : null;
+    }
+    Class<?> type =
+        bean == null ? beans.getType(name, false) : AopProxyUtils.ultimateTargetClass(bean);
+    return type == null ? null : ClassUtils.getUserClass(type);
+  }
+
+  private static boolean mayMakeTasks(FactoryBean<?> factory) {
+    String name = factory.getClass().getName();
+    return !name.startsWith(SPRING)
+        || name.startsWith(SPRING + "aop.")
+        || name.startsWith(SPRING + "transaction.");
+  }
+
+  /** The type that a bean is declared with, which may have type arguments that its class lacks. */
+  ResolvableType declared(String name) {
+    return beans.containsBeanDefinition(name)
+        ? beans.getMergedBeanDefinition(name).getResolvableType()
+        : ResolvableType.NONE;
+  }
+
+  /** Creates beans, so that their classes are known. Skips names that this process lacks. */
+  void reveal(Collection<String> names) {
+    for (String name : names) {
+      if (beans.containsBeanDefinition(name)) {
+        Class<?> type = AopProxyUtils.ultimateTargetClass(beans.getBean(name));
+        beans.getBeanDefinition(name).setAttribute(REVEALED, ClassUtils.getUserClass(type));
+      }
+    }
+  }
+
+  /**
+   * Reveals the lazy beans and prototypes that may hide tasks: a class of the application with
+   * tasks fits the type that their {@code @Bean} method returns. Other beans stay lazy.
+   */
+  void revealLazy() {
+    Set<String> packages = new LinkedHashSet<>();
+    Set<String> lazy = new LinkedHashSet<>();
+    for (String name : beans.getBeanDefinitionNames()) {
+      Method factory = beans.containsSingleton(name) ? null : ownFactoryMethod(name);
+      if (factory != null) {
+        lazy.add(name);
+        packages.add(factory.getDeclaringClass().getPackageName());
+      }
+    }
+    if (lazy.isEmpty()) {
+      return;
+    }
+    if (AutoConfigurationPackages.has(beans)) {
+      packages.addAll(AutoConfigurationPackages.get(beans));
+    }
+    packages.remove(""); // would scan the whole class path
+    List<Class<?>> withTasks = scan(packages);
+    lazy.removeIf(
+        name -> {
+          Class<?> declared = of(name);
+          return declared == null
+              || withTasks.stream()
+                  .noneMatch(type -> type != declared && declared.isAssignableFrom(type));
+        });
+    reveal(lazy);
+  }
+
+  private @Nullable Method ownFactoryMethod(String name) {
+    if (!(beans.getMergedBeanDefinition(name) instanceof RootBeanDefinition definition)
+        || ScopedProxyUtils.isScopedTarget(name)) {
+      return null;
+    }
+    Method factory = definition.getResolvedFactoryMethod();
+    return factory == null
+            || Modifier.isFinal(factory.getReturnType().getModifiers())
+            || factory.getDeclaringClass().getName().startsWith(SPRING)
+        ? null
+        : factory;
+  }
+
+  private List<Class<?>> scan(Set<String> packages) {
+    var scanner =
+        new ClassPathScanningCandidateComponentProvider(false) {
+          @Override
+          protected boolean isCandidateComponent(AnnotatedBeanDefinition definition) {
+            return true; // also inner and abstract classes
+          }
+        };
+    scanner.addIncludeFilter(
+        (reader, readers) ->
+            ANNOTATIONS.stream().anyMatch(reader.getAnnotationMetadata()::hasAnnotatedMethods));
+    return packages.stream()
+        .flatMap(name -> scanner.findCandidateComponents(name).stream())
+        .map(definition -> Objects.requireNonNull(definition.getBeanClassName()))
+        .<Class<?>>map(name -> ClassUtils.resolveClassName(name, beans.getBeanClassLoader()))
+        .toList();
+  }
+}

@@ -1,0 +1,22 @@
+package dev.warren.worker.execute;
+
+import java.lang.reflect.Method;
+import java.lang.reflect.Type;
+
+/**
+ * A method of a bean, and the way to call it.
+ *
+ * @param receiver the object to call, which may be a proxy
+ * @param written the method as its author wrote it, with names and annotations
+ * @param invocable the method of the receiver that leads to it
+ * @param beanClass the class of the bean behind its proxies
+ * @param declared the type that the bean is declared with, for type arguments that its class lacks
+ */
+public record BeanMethod(
+    Object receiver, Method written, Method invocable, Class<?> beanClass, Type declared) {
+
+  /** A method of an object without a proxy. */
+  public static BeanMethod of(Object bean, Method method) {
+    return new BeanMethod(bean, method, method, bean.getClass(), bean.getClass());
+  }
+}

@@ -1,0 +1,191 @@
+package dev.warren.worker.execute;
+
+import com.fasterxml.jackson.annotation.JsonFormat;
+import dev.warren.rabbit.connection.OncePerMinute;
+import dev.warren.wire.codec.WrittenValue;
+import dev.warren.worker.CeleryProperties.Results;
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
+import java.time.temporal.TemporalAccessor;
+import java.util.Date;
+import java.util.Locale;
+import java.util.Set;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tools.jackson.core.Base64Variant;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.util.JsonGeneratorDelegate;
+import tools.jackson.databind.BeanDescription;
+import tools.jackson.databind.BeanProperty;
+import tools.jackson.databind.ObjectWriter;
+import tools.jackson.databind.SerializationConfig;
+import tools.jackson.databind.SerializationContext;
+import tools.jackson.databind.ValueSerializer;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.module.SimpleModule;
+import tools.jackson.databind.ser.ValueSerializerModifier;
+
+/**
+ * Writes results for Celery's callers, as {@code warren.worker.celery.results} says. Thread-safe.
+ *
+ * @see <a href="https://github.com/celery/kombu/blob/main/kombu/utils/json.py">json.py</a>
+ */
+final class PythonValues {
+  private static final Logger log = LoggerFactory.getLogger(PythonValues.class);
+  private static final Set<Class<?>> PLAIN =
+      Set.of(String.class, Integer.class, Long.class, Boolean.class, Double.class);
+  private static final Set<Class<?>> TYPED =
+      Set.of(
+          Instant.class,
+          OffsetDateTime.class,
+          ZonedDateTime.class,
+          LocalDateTime.class,
+          LocalDate.class,
+          LocalTime.class,
+          Date.class,
+          UUID.class);
+
+  // Before Python 3.11, fromisoformat takes neither Z nor more than six digits.
+  private static final DateTimeFormatter TIME = pattern("HH:mm:ss.SSSSSS");
+  private static final DateTimeFormatter LOCAL = pattern("uuuu-MM-dd'T'HH:mm:ss.SSSSSS");
+  private static final DateTimeFormatter OFFSET = pattern("uuuu-MM-dd'T'HH:mm:ss.SSSSSSxxxxx");
+
+  private final Results results;
+  private final ObjectWriter writer;
+  private final OncePerMinute warnings = new OncePerMinute();
+
+  PythonValues(JsonMapper mapper, Results results) {
+    this.results = results;
+    this.writer =
+        results == Results.TYPED
+            ? mapper
+                .rebuild()
+                .addModule(new SimpleModule("warren-typed").setSerializerModifier(new Types()))
+                .build()
+                .writer()
+            : mapper.writer();
+  }
+
+  private static DateTimeFormatter pattern(String pattern) {
+    return DateTimeFormatter.ofPattern(pattern, Locale.ROOT);
+  }
+
+  /** The result of a task, in a form that any mapper writes as the caller wants it. */
+  @Nullable Object of(String task, @Nullable Object value) {
+    return value == null || PLAIN.contains(value.getClass())
+        ? value
+        : new WrittenValue(value, json -> writer.writeValue(new Scalars(json, task), value));
+  }
+
+  private static JsonGenerator begin(JsonGenerator json, String type) {
+    return json.writeStartObject().writeStringProperty("__type__", type).writeName("__value__");
+  }
+
+  private static JsonGenerator typed(JsonGenerator json, String type, String value) {
+    return begin(json, type).writeString(value).writeEndObject();
+  }
+
+  /** Decimals and bytes, which are seen here also if they come from a tree of JSON. */
+  private final class Scalars extends JsonGeneratorDelegate {
+    private final String task;
+
+    Scalars(JsonGenerator json, String task) {
+      super(json, false);
+      this.task = task;
+    }
+
+    @Override
+    public JsonGenerator writeNumber(BigDecimal number) {
+      switch (results) {
+        case TYPED -> typed(delegate, "decimal", number.toString());
+        case TEXT -> delegate.writeString(number.toString());
+        case JSON -> {
+          delegate.writeNumber(number);
+          if (losesDigits(number) && warnings.tryAcquire(task)) {
+            log.warn(
+                "a result of task {} has a decimal with more digits than its caller's float keeps;"
+                    + " set warren.worker.celery.results to typed or text",
+                task);
+          }
+        }
+      }
+      return this;
+    }
+
+    @Override
+    public JsonGenerator writeBinary(Base64Variant variant, byte[] bytes, int from, int length) {
+      if (results != Results.TYPED) {
+        return super.writeBinary(variant, bytes, from, length);
+      }
+      begin(delegate, "base64").writeBinary(bytes, from, length).writeEndObject();
+      return this;
+    }
+  }
+
+  /** Python reads a number without fraction and exponent as an integer of any length. */
+  private static boolean losesDigits(BigDecimal number) {
+    double rounded = number.doubleValue();
+    return number.scale() != 0
+        && (Double.isInfinite(rounded) || BigDecimal.valueOf(rounded).compareTo(number) != 0);
+  }
+
+  private static final class Types extends ValueSerializerModifier {
+    private static final long serialVersionUID = 1L;
+
+    @Override
+    public ValueSerializer<?> modifySerializer(
+        SerializationConfig config, BeanDescription.Supplier bean, ValueSerializer<?> plain) {
+      return TYPED.contains(bean.getBeanClass()) ? new Typed(plain) : plain;
+    }
+  }
+
+  private static final class Typed extends ValueSerializer<Object> {
+    private final ValueSerializer<?> plain;
+
+    Typed(ValueSerializer<?> plain) {
+      this.plain = plain;
+    }
+
+    /** A property with a format of its own keeps it. */
+    @Override
+    public ValueSerializer<?> createContextual(
+        SerializationContext context, @Nullable BeanProperty property) {
+      return property != null && property.getAnnotation(JsonFormat.class) != null
+          ? plain.createContextual(context, property)
+          : this;
+    }
+
+    @Override
+    public void serialize(Object value, JsonGenerator json, SerializationContext context) {
+      if (value instanceof UUID id) {
+        begin(json, "uuid")
+            .writeStartObject()
+            .writeStringProperty("hex", id.toString().replace("-", ""))
+            .writeEndObject()
+            .writeEndObject();
+      } else if (value instanceof LocalDate date) {
+        typed(json, "date", date.toString());
+      } else if (value instanceof LocalTime time) {
+        typed(json, "time", TIME.format(time));
+      } else if (value instanceof LocalDateTime time) {
+        typed(json, "datetime", LOCAL.format(time));
+      } else {
+        TemporalAccessor time =
+            value instanceof Date date ? date.toInstant() : (TemporalAccessor) value;
+        typed(
+            json,
+            "datetime",
+            OFFSET.format(time instanceof Instant at ? at.atOffset(ZoneOffset.UTC) : time));
+      }
+    }
+  }
+}
