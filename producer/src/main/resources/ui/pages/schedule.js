@@ -4,7 +4,7 @@ import { get, post, remove } from "../api.js";
 import { ask, attempt, say } from "../parts/dialogs.js";
 import { card, chip, code, count, empty, exactTime, facts, json, time, tone, word } from "../parts/format.js";
 import { definition, edit } from "../parts/schedule-form.js";
-import { when } from "./schedules.js";
+import { condition, when } from "./schedules.js";
 
 export const title = (page) => `Schedule ${page.path[1]}`;
 
@@ -43,7 +43,7 @@ async function backfill(page, { id }) {
     action: async (values) => ({ ...values, found: await post(["schedules", id, "backfill"], { ...values, dryRun: true }) }) });
   if (!range) return;
   const { from, to, found } = range;
-  ask({ title: `Run ${count(found.ticks, "tick")}?`, text: "Ticks that have run are left out.", confirm: "Run them",
+  ask({ title: `Run ${count(found.toRun, "tick")}?`, text: "Ticks that have run are left out. The others run in turn, unless overlap is allow.", confirm: "Run them",
     action: async () => {
       const done = await post(["schedules", id, "backfill"], { from, to });
       say(`${count(done.submitted, "task")} submitted`);
@@ -62,7 +62,7 @@ export function view(page, { schedule, runs }) {
   const { preview } = page.state;
   return html`
     <div class="head">
-      <div><p class="crumb"><a href="#/schedules">Schedules</a></p><h1>${schedule.id}</h1></div>${chip(schedule.status)}
+      <div><p class="crumb"><a href="#/schedules">Schedules</a></p><h1>${schedule.id}</h1></div>${condition(schedule)}
       <div class="actions">
         ${page.may("operate", "submit") ? html`<button @click=${() => runNow(page, schedule)}>Run now</button>
           <button @click=${() => backfill(page, schedule)}>Run past ticks</button>
@@ -74,12 +74,13 @@ export function view(page, { schedule, runs }) {
           <button @click=${() => drop(page, schedule)}>Delete</button>` : nothing}
       </div>
     </div>
+    ${schedule.problem ? html`<div class="notice"><span>${schedule.problem}</span></div>` : nothing}
     ${schedule.note ? html`<div class="notice"><span>${schedule.note}</span></div>` : nothing}
     ${schedule.differs.length ? html`<div class="notice"><span>${schedule.differs.join(", ")}: changed here, not in the code.
       ${page.may("operate") ? html`<a href="#" @click=${(e) => (e.preventDefault(), attempt("As in the code", () => post(["schedules", schedule.id, "reset"])).then(page.refresh))}>Return to the code</a>` : nothing}</span></div>` : nothing}
     <div class="columns">
       ${card("Schedule", html`<div class="body">${facts([
-        ["When", html`${schedule.words ?? nothing} <code>${when(schedule)}</code>`], ["Time zone", schedule.zone], ["Task", schedule.task],
+        ["When", html`${schedule.words ?? nothing} <code>${when(schedule)}</code>`], ["Time zone", schedule.zone], ["Dialect", schedule.dialect], ["Task", schedule.task],
         ["Queue", schedule.queue], ["Arguments", schedule.args ? html`<code>${JSON.stringify(schedule.args)}</code>` : null],
         ["Missed ticks", schedule.catchUp], ["If one still runs", schedule.overlap], ["Fired", schedule.fired],
         ["Comes from", schedule.origin === "code" ? "the code of workers" : "the REST API"],

@@ -18,6 +18,9 @@ export async function load(page) {
 export const when = (schedule) =>
   schedule.when.map((one) => one.cron ?? (one.every ? `every ${one.every}` : `${one.at.length} timestamps`)).join(", ");
 
+/** A schedule whose tasks do not get done is not shown as well. */
+export const condition = ({ status, health }) => chip(status === "PAUSED" || health === "OK" ? status : health);
+
 /** The ticks of a week by day; several at one minute are counted. */
 function days(ticks) {
   const byDay = Map.groupBy
@@ -35,7 +38,7 @@ export const view = (page, { schedules, next, calendar }) => html`
         <thead><tr><th>Schedule</th><th>Status</th><th>When</th><th>Last run</th><th>Next</th></tr></thead>
         <tbody>${schedules.map((one) => html`<tr>
           <td><a href=${`#/schedules/${one.id}`}>${one.id}</a><span class="sub">${one.task}</span></td>
-          <td class="fit">${chip(one.status)}</td>
+          <td class="fit">${condition(one)}${one.warnings.length ? html`<span class="sub">${count(one.warnings.length, "warning")}</span>` : nothing}</td>
           <td>${one.words ?? html`<code>${when(one)}</code>`}<span class="sub">${one.zone}</span></td>
           <td>${one.lastRun ? html`${chip(one.lastRun.state ?? one.lastRun.outcome)} <span class="muted">${time(one.lastRun.tick)}</span>` : nothing}</td>
           <td class="fit">${one.status === "ACTIVE" ? time(one.nextAt) : nothing}</td></tr>`)}</tbody></table></div>`

@@ -177,7 +177,7 @@ export function view(page, { task, attempts, why, same, related }) {
     ${page.state.stack && !isFinal ? stack(page.state.stack) : nothing}
     <div class="columns">
       ${card("Task", html`<div class="body">${facts([
-        ["Id", html`<code>${task.id}</code>`],
+        ["Id", html`<code>${task.messageId ?? task.id}</code>`],
         ["Submitted by", isObserved ? "another program; only that program can run it again" : null],
         ["Queue", isObserved ? task.queue : named("queues", task.queue)],
         ["Group", task.group ? html`<a href=${`#/groups/${task.group.id}`}>${task.group.id}</a>` : null],

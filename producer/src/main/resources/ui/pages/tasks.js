@@ -1,7 +1,7 @@
 // Find tasks, and cancel or run again the chosen ones.
 import { html, nothing } from "../lib/lit-html.js";
 import { get, optional, post } from "../api.js";
-import { buttons, search } from "../parts/bulk.js";
+import { buttons, search, zoned } from "../parts/bulk.js";
 import { ask, say } from "../parts/dialogs.js";
 import { suggest } from "../parts/suggest.js";
 import { FINAL, card, count, empty, facts, number, time, word } from "../parts/format.js";
@@ -16,9 +16,10 @@ const EXAMPLES = {
   mail: "a part of the task's name; an id finds its task",
   "task:mail.*,sms.*": "* matches any text, a comma means or; also queue, worker, error, schedule",
   "-queue:slow": "a minus leaves out",
-  "args.0:7": "an argument; also kwargs.user.id:123",
+  "args.0:7": "an argument; also kwargs.user.id:123 and args.1:>9.5",
   "label.customer:4711": "a label",
   "submitted:<2h": "within the last 2 hours; also started, finished, due",
+  "finished:2026-01-31": "on that day, in the time zone that the console shows",
   "run:>30s": "run time; also wait, and ranges such as 1s..5s",
   "attempts:>1": "also retries",
   "state:unfinished": "also group, trace, fingerprint",
@@ -37,7 +38,7 @@ const isHeld = (page) => !isLive(page) || page.state.chosen.size > 0 || Boolean(
 async function list(page) {
   const { state } = page;
   const { range, columns, live, ...filter } = Object.fromEntries(page.query);
-  const parameters = { ...filter, source: sourceOf(page), args: chosenColumns(page).includes("args"), limit: 50 };
+  const parameters = { ...filter, ...(filter.q && { q: zoned(filter.q) }), source: sourceOf(page), args: chosenColumns(page).includes("args"), limit: 50 };
   const asked = JSON.stringify(parameters);
   const stays = () => state.list?.asked === asked && isHeld(page);
   if (stays()) return state.list;
@@ -50,7 +51,7 @@ async function list(page) {
 export async function load(page) {
   page.state.chosen ??= new Set();
   const q = search(page.query);
-  const by = /(^|\s)state:(failed|succeeded|revoked|expired)/i.test(q) ? "task" : "outcome"; // one outcome is one line
+  const by = /(^|\s)state:(failed|succeeded|revoked|cancell?ed|expired)/i.test(q) ? "task" : "outcome"; // one outcome is one line
   try {
     const [found, counts, [chart]] = await Promise.all([
       list(page),
@@ -153,12 +154,13 @@ const tools = (page, tasks) => html`<div class="tools">
   ${chooser(page)}</div>`;
 
 export function view(page, data) {
-  const { tasks, next, searchedTo, counts, chart, dropped, wrong } = data;
+  const { tasks, next, searchedTo, counts, chart, dropped, warnings = [], wrong } = data;
   const shown = { choice: { label: unseen("Choose"), kind: "fit choice", cell: (task) => choice(page, task) }, ...columns(chosenColumns(page)) };
   return html`
     <div class="head"><h1>Tasks</h1></div>
     ${tabs(page, counts)} ${filters(page)}
     ${wrong ? nothing : html`<div class="low">${seriesCard(page, observes(page) ? "Tasks over time, from all sources" : "Tasks over time", chart, ranges(page))}</div>`}
+    ${warnings.map((text) => html`<p class="muted">${text}.</p>`)}
     ${dropped ? html`<p class="muted">This producer has left out ${count(dropped, "task")} of other programs since its start.</p>` : nothing}
     ${card("Newest first", tasks.length ? table(shown, tasks) : none(page, data), tools(page, tasks))}
     <div class="head">

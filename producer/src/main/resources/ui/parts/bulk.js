@@ -2,7 +2,7 @@
 import { html, nothing } from "../lib/lit-html.js";
 import { post } from "../api.js";
 import { ask, attempt, say } from "./dialogs.js";
-import { count, duration, quoted } from "./format.js";
+import { count, duration, quoted, settings } from "./format.js";
 
 const ACTIONS = {
   cancel: { label: "Cancel all", verb: "Cancel", after: "", text: "Tasks that run are interrupted. The others do not begin.", scopes: ["operate", "cancel"], danger: true },
@@ -13,11 +13,17 @@ const UNFINISHED = ["SCHEDULED", "QUEUED", "STARTED", "RETRYING"];
 
 export const title = ({ action, filter }) => `${ACTIONS[action].verb}${ACTIONS[action].after}: ${filter || "all tasks"}`;
 
+/** A search whose dates are in the time zone that the console shows. */
+export const zoned = (q) =>
+  q && !settings.utc && /(^|\s)-?(submitted|started|finished|due|since):\S*\d{4}-\d\d-\d\d/i.test(q) && !/(^|\s)zone:/i.test(q)
+    ? `${q} zone:${Intl.DateTimeFormat().resolvedOptions().timeZone}`
+    : q;
+
 /** The filter of a list of tasks as one search. */
 export function search(query) {
   const term = (name) => query.get(name) && `${name}:${quoted(query.get(name))}`;
   const state = query.get("state") && `state:${query.get("state").toLowerCase()}`;
-  return [state, term("task"), term("queue"), term("group"), query.get("q")].filter(Boolean).join(" ");
+  return [state, term("task"), term("queue"), term("group"), zoned(query.get("q"))].filter(Boolean).join(" ");
 }
 
 /** Counts first, and begins only when the user has seen the number. */
@@ -44,7 +50,7 @@ export async function start(action, filter) {
 export function buttons(page) {
   const { query } = page;
   const state = query.get("state");
-  const hasState = state || /(^|\s)state:/.test(query.get("q") ?? "");
+  const hasState = state || /(^|\s)state:/i.test(query.get("q") ?? "");
   const fitting = Object.keys(ACTIONS).filter((action) =>
     page.may(...ACTIONS[action].scopes) && (action === "cancel" ? !state || UNFINISHED.includes(state) : hasState && !UNFINISHED.includes(state)));
   return search(query) && fitting.length

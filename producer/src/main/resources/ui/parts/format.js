@@ -26,6 +26,8 @@ const STATES = {
   REVOKED: ["", "cancelled"],
   EXPIRED: ["warn", "expired"],
   ACTIVE: ["good", "active"],
+  FAILING: ["bad", "failing"],
+  STALLED: ["warn", "stalled"],
   PAUSED: ["warn", "paused"],
   DONE: ["good", "done"],
   STOPPED: ["warn", "stopped"],

@@ -3,7 +3,7 @@ import { put } from "../api.js";
 import { ask } from "./dialogs.js";
 import { json } from "./format.js";
 
-const DEFINITION = ["when", "except", "zone", "start", "end", "limit", "jitter", "catchUp", "catchUpWindow", "overlap",
+const DEFINITION = ["when", "except", "zone", "dialect", "start", "end", "limit", "jitter", "catchUp", "catchUpWindow", "overlap",
   "pauseAfterFailures", "task", "args", "kwargs", "queue", "options"];
 
 /** The fields of a view that a PUT takes. */
@@ -21,7 +21,7 @@ export async function edit(page, schedule) {
     fields: [
       ...(isNew ? [{ name: "id", label: "Name", hint: "Small letters, digits, dots and hyphens" }] : []),
       { name: "text", label: "Definition (JSON)", value: json(isNew ? NEW : definition(schedule)), rows: 14,
-        hint: "when: cron, every (such as 15m) or at. catchUp: none, last, all. overlap: skip, queueOne, queueAll, cancelRunning, allow." },
+        hint: "when: cron, every (such as 15m) or at. dialect: spring, crontab, quartz. catchUp: none, last, all. overlap: skip, queueOne, queueAll, cancelRunning, allow." },
     ],
     action: ({ id, text }) => put(["schedules", isNew ? id : schedule.id], text),
   });

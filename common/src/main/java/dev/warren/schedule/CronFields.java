@@ -1,36 +1,38 @@
 package dev.warren.schedule;
 
 import java.time.DateTimeException;
+import java.time.DayOfWeek;
 import java.time.ZoneId;
 import java.time.zone.ZoneRulesProvider;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.springframework.scheduling.support.CronExpression;
 
 /**
- * The text of a cron expression: a macro, five fields (minute to weekday), or six (with seconds
- * first). The prefix {@code TZ=Europe/Berlin } chooses a time zone. The value {@code H} is a number
- * that depends on the schedule's id, so that daily schedules spread over the day.
+ * The text of a cron expression: a macro, five fields (minute to weekday), six (with seconds first)
+ * or seven (with a year last). The prefix {@code TZ=Europe/Berlin } chooses a time zone. The value
+ * {@code H} is a number that depends on the schedule's id, so that daily schedules spread over the
+ * day.
  *
- * @param fields the six fields, without {@code H}
+ * @param fields six or seven fields, in upper case and without {@code H}
  * @param zone the time zone in the text; null without one
+ * @param dialect whose rules apply
+ * @param rival another dialect that the text may come from, if the schedule names none; or null
  */
-public record CronFields(List<String> fields, @Nullable ZoneId zone) {
+public record CronFields(
+    List<String> fields, @Nullable ZoneId zone, CronDialect dialect, @Nullable CronDialect rival) {
 
   private static final int LONGEST = 200;
-  private static final String ZONE = "TZ=";
-  private static final Pattern BLANKS = Pattern.compile("\\s+");
+  private static final Pattern ZONE =
+      Pattern.compile("(?i)(?:CRON_)?TZ=[\"']?([^\\s\"']*)[\"']?\\s*");
+  private static final Pattern BLANKS = Pattern.compile("[\\s\\h]+"); // also from web pages
 
-  /** February has no earlier day, and Spring's result is then wrong or before the start. */
-  private static final int MOST_BEFORE_LAST_DAY = 27;
-
-  private static final Pattern BEFORE_LAST_DAY = Pattern.compile("L-([0-9]+)");
   private static final Pattern PERIODIC = Pattern.compile("[*/-]");
 
   private static final Map<String, String> MACROS =
@@ -38,7 +40,7 @@ public record CronFields(List<String> fields, @Nullable ZoneId zone) {
           "@yearly", "0 0 1 1 *",
           "@annually", "0 0 1 1 *",
           "@monthly", "0 0 1 * *",
-          "@weekly", "0 0 * * 0",
+          "@weekly", "0 0 * * SUN",
           "@daily", "0 0 * * *",
           "@midnight", "0 0 * * *",
           "@hourly", "0 * * * *");
@@ -64,50 +66,69 @@ public record CronFields(List<String> fields, @Nullable ZoneId zone) {
     }
   }
 
+  /** As below, for a schedule that names no dialect. */
+  public static CronFields read(String text, String id) {
+    return read(text, id, null);
+  }
+
   /**
    * Reads a text.
    *
    * @param id the schedule's id, on which {@code H} depends
+   * @param named the schedule's dialect. Null: Quartz for seven fields, else Spring
    * @throws IllegalArgumentException with the reason, if it is none; nothing else is thrown
    */
-  public static CronFields read(String text, String id) {
+  public static CronFields read(String text, String id, @Nullable CronDialect named) {
     if (text.length() > LONGEST) {
       throw new IllegalArgumentException("must have at most " + LONGEST + " characters");
     }
-    String rest = text.strip();
+    String rest = BLANKS.matcher(text).replaceAll(" ").strip();
     ZoneId zone = null;
-    if (rest.startsWith(ZONE)) {
-      String[] parts = BLANKS.split(rest.substring(ZONE.length()), 2);
-      zone = zone(parts[0]);
-      rest = parts.length == 1 ? "" : parts[1];
+    Matcher prefix = ZONE.matcher(rest);
+    if (prefix.lookingAt()) {
+      zone = zone(prefix.group(1));
+      rest = rest.substring(prefix.end());
     }
-    String[] words = BLANKS.split(MACROS.getOrDefault(rest, rest));
-    if (words.length < 5 || words.length > 6) {
-      throw new IllegalArgumentException(
-          "must have 5 fields (minute, hour, day, month, weekday), 6 with seconds first, or be one"
-              + " of "
-              + MACROS.keySet().stream().sorted().collect(Collectors.joining(", ")));
-    }
-    List<String> fields = new ArrayList<>(Arrays.asList(words));
-    if (words.length == 5) {
+    String macro = MACROS.get(rest.toLowerCase(Locale.ROOT));
+    List<String> fields =
+        new ArrayList<>(
+            List.of(
+                BLANKS.split(macro == null ? rest.toUpperCase(Locale.ROOT) : "0 " + macro, -1)));
+    requireFields(rest, fields.size(), named);
+    CronDialect dialect =
+        named != null ? named : fields.size() == 7 ? CronDialect.QUARTZ : CronDialect.SPRING;
+    CronDialect rival = named == null ? rival(fields) : null;
+    if (fields.size() == 5) {
       fields.add(0, "0");
     }
     for (Field field : Field.values()) {
-      fields.set(field.ordinal(), withoutHash(fields.get(field.ordinal()), field, id));
+      fields.set(field.ordinal(), withoutHash(fields.get(field.ordinal()), field, id, dialect));
     }
-    requireDayOfEachMonth(fields.get(Field.DAY.ordinal()));
-    return new CronFields(List.copyOf(fields), zone);
+    return new CronFields(List.copyOf(fields), zone, dialect, rival);
   }
 
-  private static void requireDayOfEachMonth(String days) {
-    Matcher matcher = BEFORE_LAST_DAY.matcher(days);
-    while (matcher.find()) {
-      String offset = matcher.group(1);
-      if (offset.length() > 2 || Integer.parseInt(offset) > MOST_BEFORE_LAST_DAY) {
-        throw new IllegalArgumentException(
-            "must have a day of each month: L-%d is the earliest".formatted(MOST_BEFORE_LAST_DAY));
-      }
+  private static void requireFields(String text, int fields, @Nullable CronDialect named) {
+    if (text.startsWith("@") && fields < 5) {
+      throw new IllegalArgumentException(
+          "must be one of %s; for an interval, use every instead of cron"
+              .formatted(MACROS.keySet().stream().sorted().collect(Collectors.joining(", "))));
     }
+    if (fields < 5 || fields > 7) {
+      throw new IllegalArgumentException(
+          "must have 5 fields (minute, hour, day, month, weekday), 6 with seconds first, or 7 with"
+              + " a year last, and no command; or be a macro such as @daily");
+    }
+    if (fields == 5 && named == CronDialect.QUARTZ) {
+      throw new IllegalArgumentException("must have 6 or 7 fields for Quartz, with seconds first");
+    }
+  }
+
+  /** Only crontab has five fields, and Quartz needs a question mark. */
+  private static @Nullable CronDialect rival(List<String> fields) {
+    if (fields.size() == 5) {
+      return CronDialect.CRONTAB;
+    }
+    return fields.size() == 6 && fields.get(3).equals("?") ? CronDialect.QUARTZ : null;
   }
 
   /**
@@ -127,13 +148,22 @@ public record CronFields(List<String> fields, @Nullable ZoneId zone) {
         "must name a time zone of the IANA database, such as Europe/Berlin or UTC");
   }
 
-  /** The expression that Spring evaluates. */
-  public CronExpression expression() {
-    try {
-      return CronExpression.parse(String.join(" ", fields));
-    } catch (RuntimeException e) { // of several kinds: DateTimeException, ArithmeticException, …
-      throw new IllegalArgumentException("is not a cron expression: " + e.getMessage(), e);
-    }
+  /**
+   * The local times that the fields match.
+   *
+   * @throws IllegalArgumentException with the reason, if a field is wrong
+   */
+  public CronTimes expression() {
+    return new CronTimes(fields, dialect);
+  }
+
+  /**
+   * The day that a number or a name in the weekday field stands for.
+   *
+   * @throws IllegalArgumentException if it is none
+   */
+  public DayOfWeek weekday(String text) {
+    return DayOfWeek.of(CronUnit.weekday(CronUnit.WEEKDAY.value(text, dialect, text), dialect));
   }
 
   /**
@@ -144,26 +174,31 @@ public record CronFields(List<String> fields, @Nullable ZoneId zone) {
     return fields.subList(0, 3).stream().anyMatch(field -> PERIODIC.matcher(field).find());
   }
 
-  private static String withoutHash(String field, Field kind, String id) {
+  private static String withoutHash(String field, Field kind, String id, CronDialect dialect) {
     if (field.indexOf('H') < 0) {
       return field;
     }
     return Arrays.stream(field.split(",", -1))
-        .map(part -> hashed(part, kind, id))
+        .map(
+            part ->
+                hashed(
+                    part, kind, id, kind == Field.WEEKDAY && dialect == CronDialect.QUARTZ ? 1 : 0))
         .collect(Collectors.joining(","));
   }
 
-  private static String hashed(String part, Field kind, String id) {
+  /** Replaces an {@code H}; {@code shift} moves the range of the field. */
+  private static String hashed(String part, Field kind, String id, int shift) {
     Matcher matcher = HASHED.matcher(part);
     if (!matcher.matches()) {
       return part;
     }
-    int first = matcher.group(1) == null ? kind.first : Integer.parseInt(matcher.group(1));
-    int last = matcher.group(2) == null ? kind.last : Integer.parseInt(matcher.group(2));
+    int first = matcher.group(1) == null ? kind.first + shift : Integer.parseInt(matcher.group(1));
+    int last = matcher.group(2) == null ? kind.last + shift : Integer.parseInt(matcher.group(2));
     int step = matcher.group(3) == null ? 0 : Integer.parseInt(matcher.group(3));
-    if (first < kind.first || last > kind.last || first > last) {
+    if (first < kind.first + shift || last > kind.last + shift || first > last) {
       throw new IllegalArgumentException(
-          "has a range of H outside of %d-%d: %s".formatted(kind.first, kind.last, part));
+          "has a range of H outside of %d-%d: %s"
+              .formatted(kind.first + shift, kind.last + shift, part));
     }
     int values = step == 0 ? last - first + 1 : Math.min(step, last - first + 1);
     int value = first + (int) Hash.of(id + "\n" + kind).below(values);

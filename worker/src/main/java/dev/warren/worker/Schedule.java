@@ -33,7 +33,7 @@ public @interface Schedule {
     NONE,
     /** The last one. */
     LAST,
-    /** All, oldest first. */
+    /** All, oldest first; one after the other, unless they may overlap. */
     ALL
   }
 
@@ -51,6 +51,18 @@ public @interface Schedule {
     ALLOW
   }
 
+  /** Whose rules a cron expression follows, where the rules differ. */
+  enum Dialect {
+    /** Quartz for seven fields, else Spring. The start warns if another dialect has other days. */
+    DEFAULT,
+    /** Monday is 1, and begins a step of weekdays. Day and weekday must both match. */
+    SPRING,
+    /** Sunday is 0, and begins a step. Day or weekday must match, unless one begins with *. */
+    CRONTAB,
+    /** Sunday is 1, and Saturday 7. */
+    QUARTZ
+  }
+
   /** Several schedules of a method. */
   @Documented
   @Target(ElementType.METHOD)
@@ -63,10 +75,14 @@ public @interface Schedule {
   String id() default "";
 
   /**
-   * A cron expression with five fields (minute to weekday), or six with seconds first. {@code -}
-   * switches the schedule off. Placeholders such as {@code ${report.cron}} are resolved.
+   * A cron expression with five fields (minute to weekday), six with seconds first, or seven with a
+   * year last. {@code -} switches the schedule off. Placeholders such as {@code ${report.cron}} are
+   * resolved.
    */
   String cron() default "";
+
+  /** The dialect of {@link #cron} and {@link #exceptCron}. */
+  Dialect dialect() default Dialect.DEFAULT;
 
   /** An interval, as {@code 30s}, {@code 15m} or {@code 24h}. Placeholders are resolved. */
   String every() default "";
@@ -113,7 +129,10 @@ public @interface Schedule {
   /** Keyword arguments, a JSON object, with the same replacements. */
   String kwargs() default "{}";
 
-  /** The queue of the task. Empty: the producer's default queue. Placeholders are resolved. */
+  /**
+   * The queue of the task. Empty: a queue that this worker consumes, if possible the producer's
+   * default queue. Placeholders are resolved.
+   */
   String queue() default "";
 
   /** Options as in the REST API, a JSON object: {@code {"maxRetries": 3}}. */

@@ -46,6 +46,7 @@ public final class ScheduleCommands {
       List.of(
           new Column("id", false),
           new Column("status", false),
+          new Column("health", false),
           new Column("nextTick", true),
           new Column("lastTick", true),
           new Column("task", false),
@@ -122,7 +123,9 @@ public final class ScheduleCommands {
 
     @Override
     public Integer call() {
-      write(api().send("PUT", path(""), Body.json(content())), "id");
+      Answer schedule = api().send("PUT", path(""), Body.json(content()));
+      schedule.json().path("warnings").forEach(warning -> note(warning.asString()));
+      write(schedule, "id");
       return ExitCode.DONE;
     }
 
@@ -210,7 +213,7 @@ public final class ScheduleCommands {
     @Option(names = "--to", required = true, paramLabel = "TIMESTAMP")
     private String to;
 
-    @Option(names = "--dry-run", description = "Only count the ticks")
+    @Option(names = "--dry-run", description = "Only count the ticks that would run")
     private boolean dryRun;
 
     @Option(names = "--again", description = "Also ticks that have run")
@@ -235,6 +238,9 @@ public final class ScheduleCommands {
     @Option(names = "--zone", paramLabel = "ZONE", description = "As Europe/Berlin")
     private @Nullable String zone;
 
+    @Option(names = "--dialect", paramLabel = "NAME", description = "spring, crontab or quartz")
+    private @Nullable String dialect;
+
     @Option(names = "-n", paramLabel = "N", defaultValue = "10", description = "Default: 10")
     private int ticks;
 
@@ -246,6 +252,9 @@ public final class ScheduleCommands {
       fields.put("n", String.valueOf(ticks));
       if (zone != null) {
         fields.put("zone", JsonText.quoted(zone));
+      }
+      if (dialect != null) {
+        fields.put("dialect", JsonText.quoted(dialect));
       }
       Answer preview = api().send("POST", "schedules/preview", Body.json(JsonText.object(fields)));
       preview.json().path("warnings").forEach(warning -> note(warning.asString()));

@@ -149,7 +149,8 @@ public final class Observer {
             brief(call.kwargs()),
             call.root(),
             call.parent(),
-            call.dueAt()),
+            call.dueAt(),
+            call.messageId()),
         new Step(
             step.state(),
             step.at(),

@@ -107,8 +107,8 @@ final class TaskEventReader {
 
   private void read(JsonNode event, List<ObservedTask> tasks) {
     TaskState state = state(event);
-    if (state == null) {
-      return; // an event of the application's own
+    if (state == null || isProbe(event)) {
+      return; // an event of the application's own, or of Warren's
     }
     UUID id = id(event, "uuid");
     double seconds = event.path("timestamp").asDouble(0);
@@ -138,6 +138,16 @@ final class TaskEventReader {
             Math.max(0, event.path("retries").asInt(0)),
             submittedAt(at),
             state == TaskState.STARTED ? at : null));
+  }
+
+  /**
+   * Whether an event names a probe of the search for lost tasks. Celery's own uses of that task
+   * have arguments. The probe's other events lack a name, so they store nothing.
+   */
+  private static boolean isProbe(JsonNode event) {
+    return event.path("name").asString("").equals("celery.accumulate")
+        && event.path("args").asString("").matches("(\\(\\)|\\[])?")
+        && event.path("kwargs").asString("").matches("(\\{})?");
   }
 
   private static String type(JsonNode event) {
@@ -180,7 +190,8 @@ final class TaskEventReader {
         text(event, "kwargs", LONGEST_TEXT),
         id(event, "root_id"),
         id(event, "parent_id"),
-        time(event.path("eta").asString("")));
+        time(event.path("eta").asString("")),
+        messageId(event));
   }
 
   private static @Nullable TaskError error(JsonNode event) {
@@ -218,12 +229,12 @@ final class TaskEventReader {
 
   private static @Nullable UUID id(JsonNode event, String member) {
     String text = event.path(member).asString("");
-    try {
-      UUID id = UUID.fromString(text);
-      return id.toString().equalsIgnoreCase(text) ? id : null;
-    } catch (IllegalArgumentException e) {
-      return null;
-    }
+    return text.isEmpty() || text.length() > LONGEST_NAME ? null : ObservedTask.idOf(text);
+  }
+
+  private static @Nullable String messageId(JsonNode event) {
+    String text = event.path("uuid").asString("");
+    return ObservedTask.idOf(text).toString().equals(text) ? null : text;
   }
 
   /** A timestamp; null if there is none, or if the database cannot hold it. */

@@ -4,15 +4,21 @@ import dev.warren.engine.request.RefusalException;
 import dev.warren.engine.store.DatabaseTime;
 import dev.warren.engine.store.ScheduleStore;
 import dev.warren.engine.store.ScheduleStore.ScheduleChange;
+import dev.warren.engine.store.ScheduleStore.Standing;
+import dev.warren.engine.store.ScheduleStore.TaskOfSchedule;
 import dev.warren.engine.store.StoredSchedule;
 import dev.warren.engine.store.StoredSchedule.Declaration;
 import dev.warren.engine.store.StoredSchedule.Progress;
 import dev.warren.engine.store.StoredSchedule.Status;
+import dev.warren.engine.store.TaskState;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Takes over schedules that code declares. Thread-safe; blocks for the database.
@@ -46,6 +52,68 @@ public final class CodeDeclarations {
     this.schedules = schedules;
     this.reader = reader;
     this.clock = clock;
+  }
+
+  /**
+   * Adds a queue to a definition that names none, so that the workers with its code get its tasks.
+   * A schedule whose tasks succeed keeps its queue.
+   *
+   * @param consumed the queues of those workers
+   * @return the same definition if it needs no queue, or if this producer knows none of these
+   */
+  JsonNode withQueue(String id, JsonNode definition, List<String> consumed) {
+    if (!(definition instanceof ObjectNode fields) || fields.hasNonNull("queue")) {
+      return definition;
+    }
+    Instant now = clock.instant();
+    if (consumed.contains(reader.read(id, definition, now).call().queue())) {
+      return definition;
+    }
+    List<String> choices = new ArrayList<>(consumed);
+    Declaration known = store.find(id).map(StoredSchedule::declaration).orElse(null);
+    String current =
+        known == null ? null : Schedules.json(known.json()).path("queue").stringValue(null);
+    if (current != null && (consumed.contains(current) || succeedsIn(id, current))) {
+      choices.add(0, current);
+    }
+    for (String queue : choices) {
+      ObjectNode chosen = fields.deepCopy().put("queue", queue);
+      if (isValid(id, chosen, now)) {
+        return chosen;
+      }
+    }
+    return definition;
+  }
+
+  Instant now() {
+    return clock.instant();
+  }
+
+  private boolean succeedsIn(String id, String queue) {
+    Standing standing = store.standings(List.of(id)).get(id);
+    TaskOfSchedule last = standing == null ? null : standing.last();
+    return last != null && last.state() == TaskState.SUCCEEDED && last.queue().equals(queue);
+  }
+
+  private boolean isValid(String id, JsonNode definition, Instant now) {
+    try {
+      reader.read(id, definition, now);
+      return true;
+    } catch (RefusalException e) {
+      return false;
+    }
+  }
+
+  /** Why the workers with a definition's code do not get its tasks; null if they may. */
+  @Nullable String unreachable(String id, JsonNode definition, List<String> consumed) {
+    if (definition.hasNonNull("queue") || consumed.isEmpty()) {
+      return null;
+    }
+    String queue = reader.read(id, definition, clock.instant()).call().queue();
+    return consumed.contains(queue)
+        ? null
+        : "Its workers consume %s, but it submits to '%s'; add their queue to the producer's warren.queues"
+            .formatted(consumed, queue);
   }
 
   /**

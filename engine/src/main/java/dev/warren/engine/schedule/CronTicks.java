@@ -1,6 +1,7 @@
 package dev.warren.engine.schedule;
 
 import dev.warren.schedule.CronFields;
+import dev.warren.schedule.CronTimes;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -9,11 +10,10 @@ import java.time.ZoneOffset;
 import java.time.zone.ZoneOffsetTransition;
 import java.time.zone.ZoneRules;
 import org.jspecify.annotations.Nullable;
-import org.springframework.scheduling.support.CronExpression;
 
 /**
- * Ticks of a cron expression. Spring evaluates the expression on local times, and this class maps
- * them to timestamps. Where a clock change skips or repeats local times:
+ * Ticks of a cron expression. {@link CronTimes} has its local times, and this class maps them to
+ * timestamps. Where a clock change skips or repeats local times:
  *
  * <ol>
  *   <li><b>I1</b> A fixed expression, such as {@code 30 2 * * *}, runs once for each of its local
@@ -26,18 +26,25 @@ import org.springframework.scheduling.support.CronExpression;
  */
 final class CronTicks implements TickSource {
 
-  private final CronExpression expression;
+  private final CronTimes expression;
+  private final ZoneId zone;
   private final boolean isPeriodic;
   private final ZoneRules rules;
 
   /**
    * @param zone applies if the text has none
-   * @throws IllegalArgumentException with the reason, if Spring refuses the fields
+   * @throws IllegalArgumentException with the reason, if a field is wrong
    */
   CronTicks(CronFields cron, ZoneId zone) {
     this.expression = cron.expression();
     this.isPeriodic = cron.isPeriodic();
-    this.rules = (cron.zone() == null ? zone : cron.zone()).getRules();
+    this.zone = cron.zone() == null ? zone : cron.zone();
+    this.rules = this.zone.getRules();
+  }
+
+  @Override
+  public ZoneId zone() {
+    return zone;
   }
 
   @Override
@@ -47,17 +54,11 @@ final class CronTicks implements TickSource {
   }
 
   private @Nullable Instant nextFixed(Instant after) {
-    LocalDateTime local = next(LocalDateTime.ofInstant(after, rules.getOffset(after)));
+    LocalDateTime local = expression.next(LocalDateTime.ofInstant(after, rules.getOffset(after)));
     while (local != null && !first(local).isAfter(after)) {
-      local = next(local); // a repeated local time has run already
+      local = expression.next(local); // a repeated local time has run already
     }
     return local == null ? null : first(local);
-  }
-
-  /** Spring may return an earlier time; a search that continued there would never end. */
-  private @Nullable LocalDateTime next(LocalDateTime from) {
-    LocalDateTime next = expression.next(from);
-    return next == null || !next.isAfter(from) ? null : next;
   }
 
   /** The first timestamp that shows a local time, or the end of the gap that skips it. */
@@ -76,7 +77,7 @@ final class CronTicks implements TickSource {
     LocalDateTime from = LocalDateTime.ofInstant(after, offset);
     ZoneOffsetTransition change = rules.nextTransition(after);
     while (true) {
-      LocalDateTime local = next(from);
+      LocalDateTime local = expression.next(from);
       if (local == null) {
         return null;
       }

@@ -146,6 +146,10 @@ public final class DueSchedules {
       StoredSchedule before = locked.schedule();
       try {
         ScheduleDefinition schedule = reader.stored(before);
+        if (before.status() != Status.ACTIVE) {
+          ScheduleChange past = backfilled(locked, schedule, ScheduleChange.to(before));
+          return past.tasks().isEmpty() ? null : past;
+        }
         Situation situation = new Situation(locked.isRunning(), locked.buffered());
         Decision decision =
             Firing.decide(schedule.ticks(), schedule.policy(), before.progress(), situation, now);
@@ -159,18 +163,44 @@ public final class DueSchedules {
         }
         added += rows.size();
         handled.add(new Handled(schedule, decision));
-        return new ScheduleChange(
-            StoredSchedules.at(before, decision.progress()),
-            decision.unbuffered().stream().map(tick -> new RunKey(tick, Kind.TICK)).toList(),
-            decision.runs(),
-            rows,
-            decision.cancelsRunning());
+        ScheduleChange change =
+            new ScheduleChange(
+                StoredSchedules.at(before, decision.progress()),
+                decision.unbuffered().stream().map(tick -> new RunKey(tick, Kind.TICK)).toList(),
+                decision.runs(),
+                rows,
+                decision.cancelsRunning());
+        return rows.isEmpty() ? backfilled(locked, schedule, change) : change;
       } catch (StoreUnavailableException e) {
         throw e; // the next poll tries again
       } catch (RuntimeException e) {
+        if (before.status() != Status.ACTIVE) {
+          if (logLimit.tryAcquire(before.id())) {
+            log.error("Failed to continue the backfill of schedule {}", before.id(), e);
+          }
+          return null;
+        }
         log.error("Failed to handle schedule {}; it is paused", before.id(), e);
         return paused(before, "it cannot be handled: " + e.getMessage());
       }
+    }
+
+    /** Adds the next tick of a backfill to a change without tasks, if it is that tick's turn. */
+    private ScheduleChange backfilled(
+        LockedSchedule locked, ScheduleDefinition schedule, ScheduleChange change) {
+      ScheduleRun waiting = locked.backfill();
+      if (waiting == null || locked.isRunning() || !hasRoom(1)) {
+        return change;
+      }
+      added++;
+      Instant tick = waiting.tick();
+      UUID task = ScheduleRuns.taskId(schedule, tick, waiting.reason() != null, now);
+      List<RunKey> replaced = new ArrayList<>(change.replaced());
+      replaced.add(waiting.key());
+      List<ScheduleRun> runs = new ArrayList<>(change.runs());
+      runs.add(ScheduleRun.of(tick, Kind.BACKFILL, now, Outcome.FIRED, task));
+      NewRow row = tasks.task(schedule, task, tick, schedule.ticks().previous(tick), now, null);
+      return new ScheduleChange(change.schedule(), replaced, runs, List.of(row), false);
     }
 
     private List<NewRow> tasks(ScheduleDefinition schedule, Progress before, Decision decision) {

@@ -1,6 +1,7 @@
 package dev.warren.engine.schedule;
 
 import dev.warren.schedule.CronFields;
+import dev.warren.schedule.CronTimes;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -8,7 +9,6 @@ import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Set;
-import org.springframework.scheduling.support.CronExpression;
 
 /**
  * Times at which a schedule has no ticks: local dates, and cron expressions.
@@ -19,11 +19,12 @@ import org.springframework.scheduling.support.CronExpression;
 final class ExcludedTimes {
 
   private final Set<LocalDate> dates;
+  private final List<CronFields> expressions;
   private final List<Rule> rules;
   private final ZoneId zone;
 
   /** An expression that excludes each unit of local time whose start it matches. */
-  private record Rule(CronExpression expression, CronTicks ticks, ChronoUnit unit, ZoneId zone) {
+  private record Rule(CronTimes expression, CronTicks ticks, ChronoUnit unit, ZoneId zone) {
 
     static Rule of(CronFields cron, ZoneId zone) {
       ZoneId own = cron.zone() == null ? zone : cron.zone();
@@ -43,8 +44,18 @@ final class ExcludedTimes {
    */
   ExcludedTimes(Set<LocalDate> dates, List<CronFields> expressions, ZoneId zone) {
     this.dates = dates;
+    this.expressions = expressions;
     this.rules = expressions.stream().map(cron -> Rule.of(cron, zone)).toList();
     this.zone = zone;
+  }
+
+  ZoneId zone() {
+    return zone;
+  }
+
+  /** The same dates and local times in another time zone. */
+  ExcludedTimes in(ZoneId other) {
+    return other.equals(zone) ? this : new ExcludedTimes(dates, expressions, other);
   }
 
   /**

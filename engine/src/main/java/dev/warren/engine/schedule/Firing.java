@@ -25,6 +25,8 @@ import org.jspecify.annotations.Nullable;
  *       behind it.
  *   <li><b>I2</b> A tick that is handled within {@link #ON_TIME} of its fire time is on time, and
  *       meets {@link Overlap}. An earlier tick is missed, and {@link CatchUp} decides first.
+ *   <li><b>I3</b> With {@link CatchUp#ALL}, no tick is skipped because of catching up: the ticks
+ *       wait, and so do those that come while others still wait.
  * </ol>
  */
 final class Firing {
@@ -38,6 +40,7 @@ final class Firing {
   private final Instant now;
   private final Deque<Instant> buffer;
   private boolean isRunning;
+  private boolean isCatchingUp;
 
   private final List<ScheduleRun> runs = new ArrayList<>();
   private final List<Instant> unbuffered = new ArrayList<>();
@@ -78,6 +81,7 @@ final class Firing {
     this.now = now;
     this.buffer = new ArrayDeque<>(situation.buffered());
     this.isRunning = situation.isRunning();
+    this.isCatchingUp = buffer.size() > policy.overlap().buffer();
     this.lastTick = before.lastTick();
     this.fired = before.fired();
   }
@@ -113,6 +117,7 @@ final class Firing {
     int onTime = firstAfter(due.ticks(), reference().minus(ON_TIME));
     int inWindow = Math.min(onTime, firstAfter(due.ticks(), now.minus(policy.catchUpWindow())));
     int caughtUp = firstCaughtUp(inWindow, onTime, due.ticks().size());
+    isCatchingUp |= caughtUp < onTime || isOwed(due.ticks());
     for (int i = 0; i < due.ticks().size() && isBelowLimit(buffer.size()); i++) {
       Instant tick = due.ticks().get(i);
       if (i >= caughtUp) {
@@ -121,6 +126,12 @@ final class Firing {
         add(tick, Outcome.MISSED, missedBecause(i < inWindow));
       }
     }
+  }
+
+  /** Whether ticks that are on time have piled up all the same, in a pause or a short outage. */
+  private boolean isOwed(List<Instant> due) {
+    return !due.isEmpty()
+        && (due.get(0).isBefore(before.activeSince()) || (due.size() > 1 && !isRunning));
   }
 
   /** While the store is full, ticks wait, and do not become late. */
@@ -172,11 +183,18 @@ final class Firing {
       }
     } else if (!isRunning || overlap == Overlap.ALLOW) {
       fire(tick);
-    } else if (buffer.size() < overlap.buffer()) {
+    } else if (buffer.size() < room()) {
       buffer(tick);
     } else {
-      add(tick, Outcome.SKIPPED, overlap.buffer() == 0 ? "overlap" : "buffer-full");
+      add(tick, Outcome.SKIPPED, room() == 0 ? "overlap" : "buffer-full");
     }
+  }
+
+  /** How many ticks may wait. */
+  private int room() {
+    return isCatchingUp && policy.catchUp() == CatchUp.ALL
+        ? 2 * MOST_CAUGHT_UP
+        : policy.overlap().buffer();
   }
 
   private void replaceRunning(Instant tick) {

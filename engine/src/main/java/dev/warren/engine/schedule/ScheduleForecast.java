@@ -34,7 +34,7 @@ public final class ScheduleForecast {
    * A tick of a definition.
    *
    * @param fireAt the tick and its share of the jitter
-   * @param local the tick in the time zone of the schedule
+   * @param local the tick in the time zone of its cron expression, else of the schedule
    */
   public record TickView(Instant tick, Instant fireAt, String local) {}
 
@@ -48,7 +48,7 @@ public final class ScheduleForecast {
 
   public PreviewView preview(String id, JsonNode definition, int ticks, Instant now) {
     ScheduleDefinition schedule = reader.read(id, definition, now);
-    ZoneId zone = ZoneId.of(schedule.fields().path("zone").asString());
+
     List<TickView> next =
         schedule.ticks().next(now, ticks).stream()
             .map(
@@ -56,20 +56,22 @@ public final class ScheduleForecast {
                     new TickView(
                         tick,
                         schedule.ticks().fireTime(tick),
-                        LocalDateTime.ofInstant(tick, zone).toString()))
+                        LocalDateTime.ofInstant(tick, schedule.ticks().zoneOf(tick)).toString()))
             .toList();
     return new PreviewView(
-        next, TicksInWords.of(id, schedule.fields()), warnings(schedule, next, zone, now));
+        next, TicksInWords.of(id, schedule.fields()), warnings(schedule, next, now));
   }
 
   private static List<String> warnings(
-      ScheduleDefinition schedule, List<TickView> ticks, ZoneId zone, Instant now) {
-    List<String> warnings = new ArrayList<>();
+      ScheduleDefinition schedule, List<TickView> ticks, Instant now) {
+    List<String> warnings =
+        new ArrayList<>(ScheduleWarnings.of(schedule.id(), schedule.fields(), now));
     if (ticks.isEmpty()) {
       warnings.add("there are no further ticks");
       return warnings;
     }
     Instant last = ticks.get(ticks.size() - 1).tick();
+    ZoneId zone = schedule.ticks().zoneOf(last);
     ZoneOffsetTransition change = zone.getRules().nextTransition(now);
     while (change != null && !change.getInstant().isAfter(last)) {
       warnings.add(

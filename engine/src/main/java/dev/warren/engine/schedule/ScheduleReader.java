@@ -125,7 +125,8 @@ public final class ScheduleReader {
     JsonNode when = schedule.fields().path("when");
     for (int i = 0; i < when.size(); i++) {
       if (when.get(i).has("cron")) {
-        CronFields cron = CronFields.read(when.get(i).get("cron").asString(), schedule.id());
+        CronFields cron =
+            TicksReader.cronOf(schedule.id(), schedule.fields(), when.get(i).get("cron"));
         if (new CronTicks(cron, zone).next(now) == null) {
           FieldErrors errors = new FieldErrors();
           errors.add("/when/%d/cron".formatted(i), "has no run within the next 10 years");

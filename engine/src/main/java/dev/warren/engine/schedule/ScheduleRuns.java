@@ -5,6 +5,7 @@ import dev.warren.engine.capacity.NotAcceptedException.Reason;
 import dev.warren.engine.capacity.TaskCapacity;
 import dev.warren.engine.request.RefusalException;
 import dev.warren.engine.request.RefusalException.Refusal;
+import dev.warren.engine.schedule.SchedulePolicy.Overlap;
 import dev.warren.engine.store.DatabaseTime;
 import dev.warren.engine.store.Idempotency;
 import dev.warren.engine.store.NewRow;
@@ -13,6 +14,7 @@ import dev.warren.engine.store.ScheduleRun.Kind;
 import dev.warren.engine.store.ScheduleRun.Outcome;
 import dev.warren.engine.store.ScheduleRun.RunKey;
 import dev.warren.engine.store.ScheduleStore;
+import dev.warren.engine.store.ScheduleStore.LockedSchedule;
 import dev.warren.engine.store.ScheduleStore.ScheduleChange;
 import dev.warren.engine.store.StoreIds;
 import dev.warren.engine.store.StoredSchedule;
@@ -23,7 +25,9 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Runs schedules on demand: now, or for past ticks. Thread-safe; blocks for the database. */
@@ -103,12 +107,14 @@ public final class ScheduleRuns {
    * The effect of a backfill.
    *
    * @param ticks how many ticks there are
-   * @param submitted how many tasks were submitted; the other ticks have run before
+   * @param toRun how many of them run, or would without {@code dryRun}; the others have run before,
+   *     or wait already
+   * @param submitted how many of them were accepted; 0 for a dry run
    */
-  public record BackfillView(int ticks, int submitted, boolean dryRun) {}
+  public record BackfillView(int ticks, int toRun, int submitted, boolean dryRun) {}
 
   /**
-   * Submits the tasks of past ticks, oldest first.
+   * Runs past ticks, oldest first: each after the end of the one before, unless they may overlap.
    *
    * @throws RefusalException {@code too-many-ticks}
    */
@@ -122,39 +128,64 @@ public final class ScheduleRuns {
           "a call can run %d ticks; the %dth is %s"
               .formatted(MOST_TICKS, MOST_TICKS, ticks.get(MOST_TICKS - 1)));
     }
-    if (request.isDryRun() || ticks.isEmpty()) {
-      return new BackfillView(ticks.size(), 0, request.isDryRun());
+    int toRun = toRun(schedule, ticks, request.again()).size();
+    if (request.isDryRun() || toRun == 0) {
+      return new BackfillView(ticks.size(), toRun, 0, request.isDryRun());
     }
-    capacity.require(ticks.size());
-    int added =
+    capacity.require(schedule.policy().overlap() == Overlap.ALLOW ? toRun : 1);
+    List<Instant> accepted = new ArrayList<>();
+    submitted(
         store.change(
             id,
             locked -> {
               if (locked == null) {
                 throw Schedules.unknown(id);
               }
-              return backfill(locked.schedule(), schedule, ticks, request.again());
-            });
-    submitted(added);
-    return new BackfillView(ticks.size(), added, false);
+              accepted.clear(); // after a conflict, the store asks again
+              accepted.addAll(toRun(schedule, ticks, request.again()));
+              return backfill(locked, schedule, accepted, request.again());
+            }));
+    return new BackfillView(ticks.size(), accepted.size(), accepted.size(), false);
+  }
+
+  private List<Instant> toRun(ScheduleDefinition schedule, List<Instant> ticks, boolean again) {
+    if (again || ticks.isEmpty()) {
+      return ticks;
+    }
+    Set<Instant> handled =
+        store.handled(
+            schedule.id(),
+            ticks.stream().collect(Collectors.toMap(schedule.ticks()::taskId, tick -> tick)));
+    return ticks.stream().filter(tick -> !handled.contains(tick)).toList();
   }
 
   private ScheduleChange backfill(
-      StoredSchedule stored, ScheduleDefinition schedule, List<Instant> ticks, boolean again) {
+      LockedSchedule locked, ScheduleDefinition schedule, List<Instant> ticks, boolean again) {
     Instant now = clock.instant();
     List<ScheduleRun> runs = new ArrayList<>();
     List<NewRow> rows = new ArrayList<>();
-    Instant previous = schedule.ticks().previous(ticks.get(0));
+    boolean mayOverlap = schedule.policy().overlap() == Overlap.ALLOW;
+    boolean isIdle = !locked.isRunning() && locked.backfill() == null;
     for (Instant tick : ticks) {
-      UUID task = again ? StoreIds.next(now.toEpochMilli()) : schedule.ticks().taskId(tick);
-      Instant submitted = now.plus(rows.size(), ChronoUnit.MICROS); // keeps their order
-      runs.add(ScheduleRun.of(tick, Kind.BACKFILL, now, Outcome.FIRED, task));
-      rows.add(tasks.task(schedule, task, tick, previous, submitted, null));
-      previous = tick;
+      if (mayOverlap || (isIdle && rows.isEmpty())) {
+        UUID task = taskId(schedule, tick, again, now);
+        Instant submitted = now.plus(rows.size(), ChronoUnit.MICROS); // keeps their order
+        runs.add(ScheduleRun.of(tick, Kind.BACKFILL, now, Outcome.FIRED, task));
+        rows.add(
+            tasks.task(schedule, task, tick, schedule.ticks().previous(tick), submitted, null));
+      } else {
+        runs.add(
+            new ScheduleRun(
+                tick, Kind.BACKFILL, now, Outcome.BUFFERED, again ? "again" : null, null, 1, tick));
+      }
     }
-    List<RunKey> replaced =
-        again ? ticks.stream().map(tick -> new RunKey(tick, Kind.BACKFILL)).toList() : List.of();
-    return new ScheduleChange(stored, replaced, runs, rows, false);
+    List<RunKey> replaced = again ? runs.stream().map(ScheduleRun::key).toList() : List.of();
+    return new ScheduleChange(locked.schedule(), replaced, runs, rows, false);
+  }
+
+  /** The id of the task of a past tick. */
+  static UUID taskId(ScheduleDefinition schedule, Instant tick, boolean again, Instant now) {
+    return again ? StoreIds.next(now.toEpochMilli()) : schedule.ticks().taskId(tick);
   }
 
   private void submitted(int added) {

@@ -3,9 +3,12 @@ package dev.warren.engine.schedule;
 import dev.warren.schedule.Hash;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -28,8 +31,7 @@ public final class Ticks {
   private static final Duration FIRST_LOOK_BACK = Duration.ofMinutes(1);
 
   private final String id;
-  private final List<TickSource> sources;
-  private final ExcludedTimes except;
+  private final List<Zoned> zones;
   private final Window window;
   private final Duration jitter;
 
@@ -41,24 +43,54 @@ public final class Ticks {
    */
   record Window(@Nullable Instant start, @Nullable Instant end) {}
 
+  /** The sources of one time zone, and the exceptions in that zone. */
+  private record Zoned(List<TickSource> sources, ExcludedTimes except) {}
+
   Ticks(String id, List<TickSource> sources, ExcludedTimes except, Window window, Duration jitter) {
     this.id = id;
-    this.sources = List.copyOf(sources);
-    this.except = except;
+    Map<ZoneId, List<TickSource>> byZone = new LinkedHashMap<>();
+    for (TickSource source : sources) {
+      byZone
+          .computeIfAbsent(
+              Objects.requireNonNullElse(source.zone(), except.zone()), zone -> new ArrayList<>())
+          .add(source);
+    }
+    this.zones =
+        byZone.entrySet().stream()
+            .map(one -> new Zoned(one.getValue(), except.in(one.getKey())))
+            .toList();
     this.window = window;
     this.jitter = jitter;
   }
 
   /** The first tick after a timestamp; null if there is none within {@link #HORIZON}. */
   public @Nullable Instant next(Instant after) {
+    return zones.stream()
+        .map(zoned -> next(zoned, after))
+        .filter(Objects::nonNull)
+        .min(Comparator.naturalOrder())
+        .orElse(null);
+  }
+
+  /** The time zone in which a tick was asked for. */
+  ZoneId zoneOf(Instant tick) {
+    return zones.stream()
+        .filter(zoned -> tick.equals(next(zoned, tick.minusNanos(1))))
+        .findFirst()
+        .orElseThrow()
+        .except
+        .zone();
+  }
+
+  private @Nullable Instant next(Zoned zoned, Instant after) {
     Instant start = window.start();
     Instant from = start != null && start.isAfter(after) ? start.minusNanos(1) : after;
     for (int excluded = 0; excluded < MOST_EXCLUDED; excluded++) {
-      Instant tick = earliest(from);
+      Instant tick = earliest(zoned.sources, from);
       if (tick == null || window.end() != null && tick.isAfter(window.end())) {
         return null;
       }
-      Instant allowed = except.skip(tick);
+      Instant allowed = zoned.except.skip(tick);
       if (allowed.equals(tick)) {
         return tick;
       }
@@ -67,7 +99,7 @@ public final class Ticks {
     return null;
   }
 
-  private @Nullable Instant earliest(Instant after) {
+  private static @Nullable Instant earliest(List<TickSource> sources, Instant after) {
     return sources.stream()
         .map(source -> source.next(after))
         .filter(Objects::nonNull)

@@ -28,6 +28,11 @@ public record TicksBody(
         @Nullable List<JsonNode> when,
     @Nullable ExceptBody except,
     @Schema(implementation = String.class, example = "Europe/Berlin") @Nullable JsonNode zone,
+    @Schema(
+            implementation = String.class,
+            example = "crontab",
+            description = "whose rules the cron expressions follow: spring, crontab or quartz")
+        @Nullable JsonNode dialect,
     @Schema(description = "no tick is earlier") @Nullable OffsetDateTime start,
     @Schema(description = "no tick is later") @Nullable OffsetDateTime end,
     @DurationMin

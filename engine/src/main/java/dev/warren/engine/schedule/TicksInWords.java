@@ -2,7 +2,6 @@ package dev.warren.engine.schedule;
 
 import dev.warren.schedule.CronFields;
 import dev.warren.schedule.DurationText;
-import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.Month;
 import java.time.format.TextStyle;
@@ -32,7 +31,10 @@ public final class TicksInWords {
   public static @Nullable String of(String id, JsonNode fields) {
     List<String> all = new ArrayList<>();
     for (JsonNode time : fields.path("when")) {
-      String words = time.has("cron") ? cron(id, time.get("cron").asString(), fields) : plain(time);
+      String words =
+          time.has("cron")
+              ? cron(TicksReader.cronOf(id, fields, time.get("cron")), fields)
+              : plain(time);
       if (words == null) {
         return null;
       }
@@ -68,12 +70,11 @@ public final class TicksInWords {
     return number == 1 ? unit : number + " " + unit + "s";
   }
 
-  private static @Nullable String cron(String id, String text, JsonNode fields) {
-    CronFields cron = CronFields.read(text, id);
+  private static @Nullable String cron(CronFields cron, JsonNode fields) {
     List<String> parts = cron.fields();
-    String day = day(parts.get(3), parts.get(4), parts.get(5));
+    String day = day(parts.get(3), parts.get(4), parts.get(5), cron);
     String time = time(parts.get(0), parts.get(1), parts.get(2));
-    if (day == null || time == null) {
+    if (day == null || time == null || (parts.size() > 6 && !parts.get(6).equals("*"))) {
       return null;
     }
     String zone = cron.zone() == null ? fields.path("zone").asString("") : cron.zone().getId();
@@ -107,9 +108,9 @@ public final class TicksInWords {
     return step > 0 && 60 % step == 0 ? "every " + counted(step, unit) : null; // */7 is uneven
   }
 
-  private static @Nullable String day(String day, String month, String weekday) {
+  private static @Nullable String day(String day, String month, String weekday, CronFields cron) {
     if (day.matches(ANY) && month.equals("*")) {
-      return weekday.matches(ANY) ? "every day" : weekdays(weekday.toUpperCase(Locale.ROOT));
+      return weekday.matches(ANY) ? "every day" : weekdays(weekday, cron);
     }
     if (!day.matches(NUMBER) || !weekday.matches(ANY)) {
       return null;
@@ -125,9 +126,9 @@ public final class TicksInWords {
         : null;
   }
 
-  private static @Nullable String weekdays(String field) {
+  private static @Nullable String weekdays(String field, CronFields cron) {
     boolean isRange = field.contains("-");
-    List<String> names = Arrays.stream(field.split("[,-]")).map(TicksInWords::weekday).toList();
+    List<String> names = Arrays.stream(field.split("[,-]")).map(one -> weekday(one, cron)).toList();
     if (names.contains("") || isRange && (names.size() != 2 || field.contains(","))) {
       return null;
     }
@@ -135,15 +136,11 @@ public final class TicksInWords {
   }
 
   /** The name of a day; empty if the field is none. */
-  private static String weekday(String field) {
-    for (DayOfWeek day : DayOfWeek.values()) {
-      String name = day.getDisplayName(TextStyle.FULL, Locale.ENGLISH);
-      boolean isNumber = field.equals(String.valueOf(day.getValue()));
-      boolean isSunday = day == DayOfWeek.SUNDAY && field.equals("0");
-      if (isNumber || isSunday || name.substring(0, 3).toUpperCase(Locale.ROOT).equals(field)) {
-        return name;
-      }
+  private static String weekday(String field, CronFields cron) {
+    try {
+      return cron.weekday(field).getDisplayName(TextStyle.FULL, Locale.ENGLISH);
+    } catch (IllegalArgumentException e) {
+      return "";
     }
-    return "";
   }
 }

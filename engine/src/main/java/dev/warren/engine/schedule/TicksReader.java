@@ -6,6 +6,7 @@ import dev.warren.engine.schedule.Ticks.Window;
 import dev.warren.engine.schedule.TicksBody.CronOrAtBody;
 import dev.warren.engine.schedule.TicksBody.EveryBody;
 import dev.warren.engine.schedule.TicksBody.ExceptBody;
+import dev.warren.schedule.CronDialect;
 import dev.warren.schedule.CronFields;
 import dev.warren.schedule.DurationText;
 import java.time.DateTimeException;
@@ -34,6 +35,7 @@ final class TicksReader {
   private final String id;
   private final RequestBinder binder;
   private final FieldErrors errors;
+  private @Nullable CronDialect dialect;
 
   TicksReader(String id, RequestBinder binder, FieldErrors errors) {
     this.id = id;
@@ -49,6 +51,7 @@ final class TicksReader {
    */
   Ticks read(TicksBody body, ZoneId otherwise, ObjectNode normal) {
     ZoneId zone = body.zone() == null ? otherwise : zone(body.zone());
+    dialect = body.dialect() == null ? null : dialect(body.dialect());
     List<JsonNode> when = Objects.requireNonNullElse(body.when(), List.of());
     ArrayNode times = normal.putArray("when");
     List<TickSource> sources =
@@ -80,7 +83,25 @@ final class TicksReader {
         .put("start", Objects.toString(window.start(), null))
         .put("end", Objects.toString(window.end(), null))
         .put("jitter", DurationText.of(jitter));
+    if (dialect != null) { // only then, so that the normal form of other schedules stays the same
+      normal.put("dialect", dialect.toString());
+    }
     return new Ticks(id, sources, excluded, window, jitter);
+  }
+
+  /** Reads a valid cron expression of a schedule whose fields have their normal form. */
+  static CronFields cronOf(String id, JsonNode fields, JsonNode text) {
+    String dialect = fields.path("dialect").stringValue(null);
+    return CronFields.read(text.asString(), id, dialect == null ? null : CronDialect.of(dialect));
+  }
+
+  private @Nullable CronDialect dialect(JsonNode name) {
+    try {
+      return CronDialect.of(name.asString(""));
+    } catch (IllegalArgumentException e) {
+      errors.add("/dialect", String.valueOf(e.getMessage()));
+      return null;
+    }
   }
 
   private ZoneId zone(JsonNode name) {
@@ -129,8 +150,8 @@ final class TicksReader {
   private @Nullable CronFields cron(@Nullable String text, String pointer) {
     try {
       if (text != null) {
-        CronFields cron = CronFields.read(text, id);
-        cron.expression(); // throws if Spring refuses it
+        CronFields cron = CronFields.read(text, id, dialect);
+        cron.expression(); // throws if a field is wrong
         return cron;
       }
       errors.add(pointer, "must be a string");

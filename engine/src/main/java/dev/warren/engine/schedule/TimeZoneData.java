@@ -17,8 +17,11 @@ import org.slf4j.LoggerFactory;
  */
 public final class TimeZoneData {
 
-  /** The version of this JVM's data, such as 2026a. */
-  static final String VERSION = ZoneRulesProvider.getVersions("Europe/London").lastKey();
+  /**
+   * The version of this JVM's data, such as 2026a, and of the rules for ticks. Raise the latter if
+   * a stored schedule gets other ticks.
+   */
+  static final String VERSION = ZoneRulesProvider.getVersions("Europe/London").lastKey() + ".1";
 
   private static final int AT_ONCE = 500;
   private static final Logger log = LoggerFactory.getLogger(TimeZoneData.class);

@@ -2,7 +2,9 @@ package dev.warren.engine.schedule;
 
 import dev.warren.control.RemoteControl;
 import dev.warren.engine.SchedulesProperties;
+import dev.warren.engine.capacity.NotAcceptedException;
 import dev.warren.engine.request.RefusalException;
+import dev.warren.engine.request.RefusalException.Refusal;
 import dev.warren.engine.store.StoreUnavailableException;
 import dev.warren.engine.worker.KnownWorker;
 import dev.warren.engine.worker.WorkerRegistry;
@@ -13,12 +15,16 @@ import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
-import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
@@ -42,8 +48,11 @@ public final class WorkerDeclarations implements AutoCloseable {
   private final OncePerMinute logLimit = new OncePerMinute();
   private final ScheduledExecutorService thread = Threads.scheduler("warren-declarations");
 
-  /** The answers of workers by hash. The thread's. */
-  private final Map<String, Declared> answers = new HashMap<>();
+  /** The answers of workers by hash. Written by the thread. */
+  private final Map<String, Declared> answers = new ConcurrentHashMap<>();
+
+  /** By the id of their schedule. Written by the thread. */
+  private final Map<String, Fault> faults = new ConcurrentHashMap<>();
 
   /** When each schedule was declared last, on nanoTime's clock. The thread's. */
   private final Map<String, Noted> noted = new HashMap<>();
@@ -51,7 +60,14 @@ public final class WorkerDeclarations implements AutoCloseable {
   /** What the code of some workers declares. */
   private record Declared(String hash, Instant build, JsonNode schedules) {}
 
-  private record Noted(Declared declared, long at) {}
+  private record Noted(Declared declared, List<String> queues, long at) {}
+
+  /**
+   * Why a schedule in code cannot work.
+   *
+   * @param detail one sentence for people
+   */
+  public record Fault(String detail, Instant since) {}
 
   public WorkerDeclarations(
       WorkerRegistry workers,
@@ -77,18 +93,49 @@ public final class WorkerDeclarations implements AutoCloseable {
     thread.shutdown(); // no interrupt: in the middle of a write it would close H2's file
   }
 
-  private void check() {
-    Set<String> live = new HashSet<>();
+  /** The schedules in the code of running workers that cannot work, by id. Never blocks. */
+  public Map<String, Fault> faults() {
+    return new TreeMap<>(faults);
+  }
+
+  /**
+   * Checks that a schedule would stay deleted. Never blocks.
+   *
+   * @throws RefusalException {@code managed-by-code} if a running worker declares it
+   */
+  public void requireUndeclared(String id) {
     for (KnownWorker worker : workers.all()) {
-      String hash = worker.event().warren("schedules").path("hash").asString("");
+      Declared declared =
+          worker.status() == KnownWorker.Status.ONLINE ? answers.get(hash(worker)) : null;
+      if (declared != null && declared.schedules.has(id) && !isOff(declared.schedules.path(id))) {
+        throw new RefusalException(
+            Refusal.MANAGED_BY_CODE,
+            "the code of worker %s declares this schedule, so it would return; pause it, or remove its @Schedule first"
+                .formatted(OneLine.of(worker.name())));
+      }
+    }
+  }
+
+  private static String hash(KnownWorker worker) {
+    return worker.event().warren("schedules").path("hash").asString("");
+  }
+
+  private static boolean isOff(JsonNode schedule) {
+    return schedule.path("off").asBoolean(false);
+  }
+
+  private void check() {
+    Map<String, Set<String>> live = new HashMap<>(); // the queues of the workers with each hash
+    for (KnownWorker worker : workers.all()) {
+      String hash = hash(worker);
       if (worker.status() == KnownWorker.Status.ONLINE && !hash.isEmpty()) {
-        live.add(hash);
+        live.computeIfAbsent(hash, any -> new TreeSet<>()).addAll(worker.event().queues().keySet());
         if (!answers.containsKey(hash)) {
           ask(worker.name(), hash);
         }
       }
     }
-    answers.keySet().retainAll(live);
+    answers.keySet().retainAll(live.keySet());
     Map<String, Declared> newest = new HashMap<>();
     for (Declared declared : answers.values()) {
       for (String id : declared.schedules.propertyNames()) {
@@ -96,7 +143,10 @@ public final class WorkerDeclarations implements AutoCloseable {
       }
     }
     noted.keySet().retainAll(newest.keySet());
-    newest.forEach(this::note);
+    faults.keySet().retainAll(newest.keySet());
+    newest.forEach(
+        (id, declared) ->
+            note(id, declared, List.copyOf(live.getOrDefault(declared.hash, Set.of()))));
   }
 
   private static Declared newer(Declared one, Declared other) {
@@ -116,29 +166,39 @@ public final class WorkerDeclarations implements AutoCloseable {
     }
   }
 
-  private void note(String id, Declared declared) {
+  private void note(String id, Declared declared, List<String> queues) {
     Noted last = noted.get(id);
     long now = System.nanoTime();
     if (last != null
         && last.declared.equals(declared)
+        && last.queues.equals(queues)
         && now - last.at < CodeDeclarations.NOTED_EVERY.toNanos()) {
       return;
     }
     JsonNode schedule = declared.schedules.path(id);
     try {
+      JsonNode definition =
+          isOff(schedule) ? null : declarations.withQueue(id, schedule.path("definition"), queues);
       declarations.declare(
-          id,
-          schedule.path("off").asBoolean(false) ? null : schedule.path("definition"),
-          declared.build,
-          schedule.path("override").asBoolean(false));
-      noted.put(id, new Noted(declared, now));
-    } catch (RefusalException e) {
-      if (logLimit.tryAcquire(id)) {
-        log.warn(
-            "Schedule {} in the code of workers is refused: {}", OneLine.of(id), e.getMessage());
-      }
+          id, definition, declared.build, schedule.path("override").asBoolean(false));
+      noted.put(id, new Noted(declared, queues, now));
+      fault(id, definition == null ? null : declarations.unreachable(id, definition, queues));
+    } catch (RefusalException | NotAcceptedException e) {
+      fault(id, "The producer refuses its @Schedule: " + e.getMessage());
     } catch (StoreUnavailableException e) {
       log.debug("Database unavailable; schedules in code are noted later", e);
+    }
+  }
+
+  private void fault(String id, @Nullable String detail) {
+    if (detail == null) {
+      faults.remove(id);
+      return;
+    }
+    faults.merge(
+        id, new Fault(detail, declarations.now()), (before, is) -> new Fault(detail, before.since));
+    if (logLimit.tryAcquire(id)) {
+      log.warn("Schedule {} in the code of workers cannot work. {}", OneLine.of(id), detail);
     }
   }
 }

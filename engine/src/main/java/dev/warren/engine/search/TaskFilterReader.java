@@ -2,6 +2,7 @@ package dev.warren.engine.search;
 
 import dev.warren.engine.request.RefusalException;
 import dev.warren.engine.request.RefusalException.Refusal;
+import dev.warren.engine.store.ObservedTask;
 import dev.warren.engine.store.TaskFilter;
 import dev.warren.engine.store.TaskFilter.Condition;
 import dev.warren.engine.store.TaskFilter.Field;
@@ -11,10 +12,15 @@ import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
+import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.time.temporal.TemporalAccessor;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -22,6 +28,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -35,9 +42,21 @@ public final class TaskFilterReader {
 
   private static final int LONGEST = 1024;
   private static final int MOST_TERMS = 32;
+  private static final int DATE_LENGTH = "2026-01-31".length();
   private static final String LABEL = "label.";
   private static final String ARGS = "args.";
   private static final String KWARGS = "kwargs.";
+
+  private static final String ZONE = "zone";
+  private static final Pattern LABEL_NAME = Pattern.compile("[A-Za-z0-9_.-]+");
+
+  /** Words of other search languages, which would be parts of a task's name here. */
+  private static final Pattern FOREIGN =
+      Pattern.compile("(?s)-|-?(AND|OR|NOT|&&|\\|\\|?|[!–—].*|[\\w.]*[=<>].*)");
+
+  /** What the console calls states. */
+  private static final Map<String, String> STATE_WORDS =
+      Map.of("RUNNING", "STARTED", "CANCELLED", "REVOKED", "CANCELED", "REVOKED");
 
   private static final Pattern RANGE = Pattern.compile("(?s)(.+?)\\.\\.(.+)");
   private static final Pattern LIMIT = Pattern.compile("([<>])(.+)");
@@ -55,14 +74,27 @@ public final class TaskFilterReader {
 
   private final String parameter;
   private final Instant now;
+  private final ZoneId zone;
+  private final boolean takesAnyId;
 
   /**
    * @param parameter where the caller has the search, for problems
    * @param now the timestamp that durations refer to
    */
   public TaskFilterReader(String parameter, Instant now) {
+    this(parameter, now, ZoneOffset.UTC, false);
+  }
+
+  private TaskFilterReader(String parameter, Instant now, ZoneId zone, boolean takesAnyId) {
     this.parameter = parameter;
     this.now = now;
+    this.zone = zone;
+    this.takesAnyId = takesAnyId;
+  }
+
+  /** A reader for lists with observed tasks, whose ids may be any text. */
+  public TaskFilterReader withAnyId() {
+    return new TaskFilterReader(parameter, now, zone, true);
   }
 
   /**
@@ -80,23 +112,81 @@ public final class TaskFilterReader {
     if (text.indexOf('\0') >= 0) { // PostgreSQL has none in texts
       throw wrong("a search has no NUL character", text.indexOf('\0'));
     }
-    List<Condition> conditions = new ArrayList<>();
-    for (int at = 0; at < text.length(); at++) {
-      if (Character.isWhitespace(text.charAt(at))) {
-        continue;
-      }
-      if (conditions.size() == MOST_TERMS) {
-        throw wrong("a search has at most " + MOST_TERMS + " terms", at);
-      }
-      try {
-        SearchTerm term = SearchTerm.read(text, at);
-        conditions.add(condition(term.isNegated(), term.field(), term.values()));
-        at = term.end();
-      } catch (IllegalArgumentException e) {
-        throw wrong(String.valueOf(e.getMessage()), at);
+    Map<Integer, SearchTerm> terms = terms(text);
+    TaskFilterReader reader = this;
+    for (Map.Entry<Integer, SearchTerm> term : terms.entrySet()) {
+      if (ZONE.equals(term.getValue().field())) {
+        if (reader != this) {
+          throw wrong("a search has one zone", term.getKey());
+        }
+        reader =
+            new TaskFilterReader(
+                parameter, now, at(term.getKey(), () -> zone(term.getValue())), takesAnyId);
       }
     }
+    return reader.filter(terms);
+  }
+
+  /** The terms by their positions. */
+  private Map<Integer, SearchTerm> terms(String text) {
+    Map<Integer, SearchTerm> terms = new LinkedHashMap<>();
+    int empty = -1; // the position of the term before, if it ends with its colon
+    for (int next = 0; next < text.length(); next++) {
+      if (SearchTerm.isSpace(text.charAt(next))) {
+        continue;
+      }
+      int begin = next;
+      if (terms.size() == MOST_TERMS) {
+        throw wrong("a search has at most " + MOST_TERMS + " terms", begin);
+      }
+      SearchTerm term = at(begin, () -> SearchTerm.read(text, begin));
+      String written = text.substring(begin, term.end());
+      if (term.field() == null && empty >= 0) {
+        throw wrong("a value follows its colon without a space", empty);
+      }
+      if (term.field() == null && FOREIGN.matcher(written).matches()) {
+        throw wrong(
+            "'%s' is no term; write field:value, field:a,b for or, and -field:value for not. To find a task of this name, put it in quotation marks"
+                .formatted(written),
+            begin);
+      }
+      terms.put(begin, term);
+      empty = written.endsWith(":") ? begin : -1;
+      next = term.end();
+    }
+    return terms;
+  }
+
+  private TaskFilter filter(Map<Integer, SearchTerm> terms) {
+    List<Condition> conditions = new ArrayList<>();
+    terms.forEach(
+        (position, term) -> {
+          if (!ZONE.equals(term.field())) {
+            conditions.add(
+                at(position, () -> condition(term.isNegated(), term.field(), term.values())));
+          }
+        });
     return new TaskFilter(conditions);
+  }
+
+  private <T> T at(int position, Supplier<T> read) {
+    try {
+      return read.get();
+    } catch (IllegalArgumentException e) {
+      throw wrong(String.valueOf(e.getMessage()), position);
+    }
+  }
+
+  private static ZoneId zone(SearchTerm term) {
+    try {
+      if (!term.isNegated() && term.values().size() == 1) {
+        return ZoneId.of(term.values().get(0));
+      }
+    } catch (DateTimeException e) {
+      // refused below
+    }
+    throw new IllegalArgumentException(
+        "zone names the time zone of dates; use zone:Europe/Berlin or zone:+02:00");
   }
 
   private Condition condition(boolean isNegated, @Nullable String name, List<String> values) {
@@ -108,6 +198,9 @@ public final class TaskFilterReader {
     }
     if (name.startsWith(LABEL)) {
       String label = name.substring(LABEL.length());
+      if (!LABEL_NAME.matcher(label).matches()) {
+        throw new IllegalArgumentException("no label can have the name '%s'".formatted(label));
+      }
       return new Condition(
           Field.LABEL,
           isNegated,
@@ -115,6 +208,11 @@ public final class TaskFilterReader {
     }
     if (name.startsWith(ARGS) || name.startsWith(KWARGS)) {
       List<String> path = List.of(name.substring(name.indexOf('.') + 1).split("\\.", -1));
+      if (name.startsWith(ARGS) ? !path.get(0).matches("[0-9]{1,9}") : name.equals(KWARGS)) {
+        throw new IllegalArgumentException(
+            "'%s' is no argument; use args.0:7 for a position, or kwargs.name:value"
+                .formatted(name));
+      }
       return new Condition(
           name.startsWith(ARGS) ? Field.ARGS : Field.KWARGS,
           isNegated,
@@ -137,7 +235,8 @@ public final class TaskFilterReader {
 
   private static IllegalArgumentException unknown(String field) {
     return new IllegalArgumentException(
-        "there is no field '%s'; fields are %s".formatted(field, words(Field.values())));
+        "there is no field '%s'; fields are %s, since and zone. Put a name with a colon in quotation marks"
+            .formatted(field, words(Field.values())));
   }
 
   private static String words(Enum<?>... all) {
@@ -147,15 +246,19 @@ public final class TaskFilterReader {
   }
 
   private Value value(Field field, String text) {
+    String small = text.toLowerCase(Locale.ROOT);
     Value value =
         switch (field) {
           case SCHEDULE ->
               text.contains("*") ? new TaskFilter.Text(text) : new TaskFilter.Exact(text);
           case TASK, QUEUE, WORKER, ERROR -> new TaskFilter.Text(text);
           case FINGERPRINT ->
-              FINGERPRINT.matcher(text).matches() ? new TaskFilter.Exact(text) : null;
-          case TRACE -> TRACE.matcher(text).matches() ? TaskFilter.TextRange.ofTrace(text) : null;
-          case ID, GROUP -> id(text) == null ? null : new TaskFilter.Id(UUID.fromString(text));
+              FINGERPRINT.matcher(small).matches() ? new TaskFilter.Exact(small) : null;
+          case TRACE -> TRACE.matcher(small).matches() ? TaskFilter.TextRange.ofTrace(small) : null;
+          case ID, GROUP ->
+              id(text) != null || (field == Field.ID && takesAnyId)
+                  ? new TaskFilter.Id(ObservedTask.idOf(text))
+                  : null;
           case STATE -> states(text.toUpperCase(Locale.ROOT));
           case SUBMITTED, STARTED, FINISHED, DUE -> time(text);
           case LABEL -> new TaskFilter.Label(text, null);
@@ -182,7 +285,8 @@ public final class TaskFilterReader {
       case LABEL -> "use label:name or label.name:value";
       case ARGS -> "use args.0:7 or args.0.name:value";
       case KWARGS -> "use kwargs.name:value";
-      case STATE -> "use " + words(TaskState.values()) + ", unfinished or finished";
+      case STATE ->
+          "use " + words(TaskState.values()) + ", running, cancelled, unfinished or finished";
       default -> "use a name; * matches any characters";
     };
   }
@@ -201,7 +305,7 @@ public final class TaskFilterReader {
         Arrays.stream(TaskState.values())
             .filter(
                 state ->
-                    state.name().equals(name)
+                    state.name().equals(STATE_WORDS.getOrDefault(name, name))
                         || name.equals(state.isFinished() ? "FINISHED" : "UNFINISHED"))
             .collect(Collectors.toSet());
     return states.isEmpty() ? null : new TaskFilter.States(states);
@@ -210,6 +314,11 @@ public final class TaskFilterReader {
   /** An age such as {@code <2h}, a date or timestamp with its side, or a range of these. */
   private @Nullable Value time(String text) {
     Matcher limit = LIMIT.matcher(text);
+    Instant day = text.length() == DATE_LENGTH ? timestamp(text) : null;
+    if (day != null) {
+      Instant next = LocalDate.parse(text).plusDays(1).atStartOfDay(zone).toInstant();
+      return new TaskFilter.Both(new TaskFilter.Time(true, day), new TaskFilter.Time(false, next));
+    }
     if (!limit.matches()) {
       return range(text, this::ageOrTimestamp, TaskFilter.Time::new);
     }
@@ -236,11 +345,17 @@ public final class TaskFilterReader {
     return new TaskFilter.Both(above.apply(rises, one), above.apply(!rises, other));
   }
 
-  private static @Nullable Instant timestamp(String text) {
+  private @Nullable Instant timestamp(String text) {
     try {
-      return text.length() == "2026-01-31".length()
-          ? LocalDate.parse(text).atStartOfDay(ZoneOffset.UTC).toInstant()
-          : OffsetDateTime.parse(text).toInstant();
+      if (text.length() == DATE_LENGTH) {
+        return LocalDate.parse(text).atStartOfDay(zone).toInstant();
+      }
+      TemporalAccessor time =
+          DateTimeFormatter.ISO_DATE_TIME.parseBest(
+              text, OffsetDateTime::from, LocalDateTime::from);
+      return time instanceof LocalDateTime local
+          ? local.atZone(zone).toInstant()
+          : Instant.from(time);
     } catch (DateTimeException e) {
       return null;
     }
@@ -274,7 +389,10 @@ public final class TaskFilterReader {
       case ">" -> new TaskFilter.Numbers(number + 1, Integer.MAX_VALUE);
       case "<" -> new TaskFilter.Numbers(0, number - 1);
       case "" -> new TaskFilter.Numbers(number, number);
-      default -> new TaskFilter.Numbers(Long.parseLong(count.group(2)), number);
+      default -> {
+        long other = Long.parseLong(count.group(2));
+        yield new TaskFilter.Numbers(Math.min(other, number), Math.max(other, number));
+      }
     };
   }
 

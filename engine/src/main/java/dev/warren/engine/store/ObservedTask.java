@@ -1,6 +1,8 @@
 package dev.warren.engine.store;
 
+import dev.warren.schedule.Hash;
 import dev.warren.wire.TaskError;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.Objects;
@@ -18,6 +20,24 @@ import org.jspecify.annotations.Nullable;
 public record ObservedTask(
     UUID id, Call call, Step step, int retries, Instant submittedAt, @Nullable Instant startedAt) {
 
+  private static final UUID MESSAGE_IDS = UUID.fromString("7d1f0c6e-52b4-4a0e-9a43-1c5be0d2f8a7");
+
+  /** By how much the clocks of two programs may differ without an effect on {@link #merge}. */
+  private static final Duration SKEW = Duration.ofSeconds(2);
+
+  /** The UUID of a task whose caller chose its id, which may be any text. */
+  public static UUID idOf(String messageId) {
+    try {
+      UUID id = UUID.fromString(messageId);
+      if (id.toString().equalsIgnoreCase(messageId)) {
+        return id;
+      }
+    } catch (IllegalArgumentException e) {
+      // another text
+    }
+    return Hash.uuid(MESSAGE_IDS, messageId);
+  }
+
   /**
    * What was called, as text. Each field is null while no event has it.
    *
@@ -27,6 +47,7 @@ public record ObservedTask(
    * @param root the first task of the workflow
    * @param parent the task that has submitted this one
    * @param dueAt the earliest start
+   * @param messageId the id that the caller chose; null if it is the text of the task's UUID
    */
   public record Call(
       @Nullable String task,
@@ -35,7 +56,13 @@ public record ObservedTask(
       @Nullable String kwargs,
       @Nullable UUID root,
       @Nullable UUID parent,
-      @Nullable Instant dueAt) {
+      @Nullable Instant dueAt,
+      @Nullable String messageId) {
+
+    /** Whether both name their task, and differ in it. */
+    private boolean isOtherThan(Call other) {
+      return task != null && other.task != null && !task.equals(other.task);
+    }
 
     private Call merge(Call other) {
       return new Call(
@@ -45,7 +72,8 @@ public record ObservedTask(
           greater(kwargs, other.kwargs),
           greater(root, other.root),
           greater(parent, other.parent),
-          greater(dueAt, other.dueAt));
+          greater(dueAt, other.dueAt),
+          greater(messageId, other.messageId));
     }
   }
 
@@ -88,16 +116,37 @@ public record ObservedTask(
 
   /**
    * Joins what two events, or sets of events, say about the task. Neither their order nor a
-   * repetition has an effect.
+   * repetition has an effect, as long as the id is used once. If a task is sent again with the id
+   * of one that has ended, it takes that one's place.
    */
   public ObservedTask merge(ObservedTask other) {
+    if (other.follows(this)) {
+      return other;
+    }
+    if (follows(other)) {
+      return this;
+    }
+    Call both = call.merge(other.call);
+    if (call.isOtherThan(other.call) && !submittedAt.equals(other.submittedAt)) {
+      both = submittedAt.isAfter(other.submittedAt) ? call : other.call; // as after replace
+    }
     return new ObservedTask(
         id,
-        call.merge(other.call),
+        both,
         step.merge(other.step),
         Math.max(retries, other.retries),
         submittedAt.isBefore(other.submittedAt) ? submittedAt : other.submittedAt,
         greater(startedAt, other.startedAt));
+  }
+
+  /** Whether this task was sent or received after another one with its id had ended. */
+  public boolean follows(ObservedTask other) {
+    Instant end = other.finishedAt();
+    if (end == null || call.task == null) {
+      return false;
+    }
+    boolean hasSameClock = step.worker != null && step.worker.equals(other.step.worker);
+    return step.at.isAfter(end) && submittedAt.isAfter(hasSameClock ? end : end.plus(SKEW));
   }
 
   /** How many attempts have begun. */

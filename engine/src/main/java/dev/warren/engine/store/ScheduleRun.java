@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param tick the tick, or the first one; for {@link Kind#MANUAL} the time of the call
  * @param at when that was decided
- * @param reason why it did not fire: overlap, buffer-full, late, window, limit or paused; else null
+ * @param reason why it did not fire: overlap, buffer-full, late, window, limit or paused. For a
+ *     backfill that waits: again, if the tick is to run once more. Else null
  * @param task the task of the tick, or null
  * @param count how many ticks it stands for; null if they were too many to be counted
  * @param until the last of them

@@ -9,6 +9,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -66,13 +67,40 @@ public interface ScheduleStore {
    */
   @Nullable UUID lastOfFailures(String schedule, int failures, Instant since);
 
+  /** How the tasks of each of these schedules fare. */
+  Map<String, Standing> standings(Collection<String> ids);
+
+  /**
+   * How the tasks of a schedule fare.
+   *
+   * @param last the task that ended last; null if there is none. Cancelled tasks do not count
+   * @param waiting the oldest task that no worker has begun, or null
+   */
+  record Standing(@Nullable TaskOfSchedule last, @Nullable TaskOfSchedule waiting) {}
+
+  /** A task of a schedule, in brief. */
+  record TaskOfSchedule(
+      UUID id, TaskState state, String queue, Instant submittedAt, @Nullable String errorType) {}
+
+  /**
+   * The ticks among these that have run, or wait for their turn.
+   *
+   * @param ticks at least one, by the ids of their tasks
+   */
+  Set<Instant> handled(String schedule, Map<UUID, Instant> ticks);
+
   /**
    * A schedule whose row is locked.
    *
    * @param isRunning whether one of its tasks is unfinished
    * @param buffered the ticks that wait for the end of a task, oldest first
+   * @param backfill the oldest run of a backfill that waits for its turn, or null
    */
-  record LockedSchedule(StoredSchedule schedule, boolean isRunning, List<Instant> buffered) {}
+  record LockedSchedule(
+      StoredSchedule schedule,
+      boolean isRunning,
+      List<Instant> buffered,
+      @Nullable ScheduleRun backfill) {}
 
   /**
    * What a transaction writes.

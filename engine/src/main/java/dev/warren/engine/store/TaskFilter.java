@@ -109,7 +109,8 @@ public record TaskFilter(List<Condition> conditions) {
    * A value in the arguments.
    *
    * @param path names of members, and indexes of lists
-   * @param text the value as JSON has it, a text without its quotation marks
+   * @param text a text in which {@code *} stands for any characters; or a number, which matches by
+   *     its value; or a limit or range of numbers, as {@code >5} or {@code 1..5}
    */
   public record Argument(List<String> path, String text) implements Value {}
 

@@ -2,7 +2,9 @@ package dev.warren.engine.observe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.warren.engine.search.TaskFilterReader;
 import dev.warren.engine.store.NewRow;
+import dev.warren.engine.store.ObservedTask;
 import dev.warren.engine.store.StoreIds;
 import dev.warren.engine.store.StoredTask;
 import dev.warren.engine.store.TaskFilter;
@@ -36,6 +38,8 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.jdbc.core.JdbcTemplate;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -116,6 +120,89 @@ public abstract class ObserverContract {
 
   private List<StoredTask> list(TaskFilter filter) {
     return store.list(new TaskQuery(Set.of(), null, null, null, filter, null, 1000)).tasks();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "invoice-17",
+        "0123456789abcdef0123456789abcdef",
+        "42",
+        "größe/1 2",
+        "0193AB00-0000-4000-8000-00000000000A"
+      })
+  void aTaskIsShownWithTheIdThatItsCallerChose(String chosen) {
+    UUID any = UUID.randomUUID();
+    UUID child = UUID.randomUUID();
+
+    add(
+        observer(10),
+        List.of(
+            event(any, "received", 9, Map.of("uuid", chosen, "name", "p.add", "root_id", chosen)),
+            event(any, "succeeded", 8, Map.of("uuid", chosen)),
+            event(
+                child,
+                "received",
+                7,
+                Map.of("name", "p.next", "root_id", chosen, "parent_id", chosen))));
+
+    UUID id = ObservedTask.idOf(chosen);
+    assertThat(list(new TaskFilterReader("q", NOW).withAnyId().read("id:\"" + chosen + "\"")))
+        .singleElement()
+        .returns(TaskState.SUCCEEDED, StoredTask::state);
+    assertThat(store.messageIds(List.of(id, child))).isEqualTo(Map.of(id, chosen));
+    assertThat(store.workflow(child).parent()).extracting(StoredTask::id).isEqualTo(id);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 6})
+  void aTaskThatIsSentAgainWithItsIdShowsItsLatestRun(int atOnce) {
+    UUID id = UUID.randomUUID();
+    List<String> events =
+        List.of(
+            received(id, 20),
+            event(id, "started", 19, Map.of()),
+            failed(id, 18),
+            event(id, "received", 9, Map.of("name", "p.aaa", "args", "(1,)")),
+            event(id, "started", 8, Map.of()),
+            succeeded(id, 7));
+    Observer observer = observer(10);
+
+    for (int i = 0; i < events.size(); i += atOnce) {
+      add(observer, events.subList(i, i + atOnce));
+    }
+
+    assertThat(store.find(id).orElseThrow())
+        .returns(TaskState.SUCCEEDED, StoredTask::state)
+        .returns("p.aaa", StoredTask::task)
+        .returns(null, StoredTask::error);
+    assertThat(store.arguments(id).orElseThrow().args()).isEqualTo("(1,)");
+  }
+
+  @Test
+  void aProbeOfTheSearchForLostTasksIsNoTask() {
+    UUID probe = UUID.randomUUID();
+    UUID real = UUID.randomUUID();
+    Observer observer = observer(10);
+
+    add(
+        observer,
+        List.of(
+            event(
+                probe,
+                "received",
+                9,
+                Map.of("name", "celery.accumulate", "args", "()", "kwargs", "{}")),
+            succeeded(probe, 8),
+            event(
+                real,
+                "received",
+                9,
+                Map.of(
+                    "name", "celery.accumulate", "args", "([1, 2],)", "kwargs", "{'index': 0}"))));
+
+    assertThat(list(TaskFilter.ALL)).extracting(StoredTask::id).containsExactly(real);
+    assertThat(observer.dropped()).isZero();
   }
 
   @Test
@@ -392,7 +479,7 @@ public abstract class ObserverContract {
             "no JSON",
             "7",
             event(id, "of-an-application", 1, Map.of()),
-            event(id, "started", 1, Map.of("uuid", "no-uuid")),
+            event(id, "started", 1, Map.of("uuid", "")),
             event(id, "started", 1, Map.of("timestamp", 1e300)),
             event(id, "received", 1, Map.of("name", "\0".repeat(5_000), "args", 7))));
 

@@ -92,7 +92,9 @@ class ClockChangesTest {
       ticks.add(tick);
     }
 
-    Set<Instant> expected = expected(fields.expression(), isFixed, change, from, to);
+    Set<Instant> expected =
+        expected(
+            CronExpression.parse(String.join(" ", fields.fields())), isFixed, change, from, to);
     assertThat(ticks).as("%s at %s", expression, change).isEqualTo(expected);
   }
 

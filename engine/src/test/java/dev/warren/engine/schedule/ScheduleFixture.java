@@ -1,5 +1,6 @@
 package dev.warren.engine.schedule;
 
+import dev.warren.QueueSettings;
 import dev.warren.WarrenSettings;
 import dev.warren.engine.SchedulesProperties;
 import dev.warren.engine.capacity.TaskCapacity;
@@ -41,7 +42,8 @@ final class ScheduleFixture {
     store = StoreFixture.schedulesOn(source);
     reader =
         new ScheduleReader(
-            RequestFixture.tasks(WarrenSettings.defaults(), clock),
+            RequestFixture.tasks(
+                WarrenSettings.defaults().withQueue("side", QueueSettings.AS_IT_IS), clock),
             RequestFixture.BINDER,
             SchedulesProperties.defaults());
     schedules = new Schedules(store, reader, clock);

@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.warren.engine.TickingClock;
 import dev.warren.engine.request.RefusalException;
 import dev.warren.engine.request.RefusalException.Refusal;
+import dev.warren.engine.schedule.ScheduleHealth.Level;
+import dev.warren.engine.schedule.ScheduleRuns.Backfill;
+import dev.warren.engine.schedule.ScheduleRuns.BackfillView;
 import dev.warren.engine.store.ResultStore;
 import dev.warren.engine.store.ScheduleRun;
 import dev.warren.engine.store.ScheduleRun.Outcome;
@@ -18,6 +21,7 @@ import dev.warren.engine.store.StoredTask;
 import dev.warren.engine.store.TaskState;
 import dev.warren.engine.store.TaskUpdate;
 import dev.warren.engine.store.state.Updates;
+import dev.warren.schedule.DurationText;
 import dev.warren.wire.TaskStatus;
 import io.micrometer.core.instrument.Timer;
 import java.time.Duration;
@@ -26,6 +30,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
@@ -39,6 +44,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 /**
  * What schedules do, whatever their database is. Two producers share it; a test moves its clock.
@@ -105,6 +111,141 @@ public abstract class SchedulesContract {
 
     String fired = String.join(", ", Collections.nCopies(24, "FIRED"));
     assertThat(one.outcomes("hourly")).isEqualTo(expected.replace("24 x FIRED", fired));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "skip, 1h, PT5H1M, 5",
+    "queueOne, 1h, PT5H1M, 5",
+    "queueAll, 1m, PT2H, 120",
+    "skip, 3s, PT15S, 5"
+  })
+  void missedTicksRunInTurn(String overlap, String every, Duration outage, int missed) {
+    one.put(
+        "s",
+        "{'when':[{'every':'%s'}],'task':'t','catchUp':'all','overlap':'%s'}"
+            .formatted(every, overlap));
+    clock.tick(outage);
+    one.poll();
+    clock.tick(Objects.requireNonNull(DurationText.parse(every))); // one more, while they wait
+
+    for (int done = 0; done <= missed; done++) {
+      other.poll();
+      assertThat(one.tasksOf("t")).hasSize(done + 1);
+      finish("t");
+    }
+
+    assertThat(one.runsOf("s")).hasSize(missed + 1).allMatch(run -> run.outcome() == Outcome.FIRED);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"skip, false, 1", "skip, true, 1", "cancelRunning, false, 1", "allow, false, 3"})
+  void aBackfillFollowsTheOverlapAndCountsWhatWillRun(
+      String overlap, boolean isPaused, int atOnce) {
+    one.put(
+        "hourly",
+        "{%s,'task':'t','overlap':'%s','args':['${previousTick}']}".formatted(HOURLY, overlap));
+    clock.tick(HOUR);
+    one.poll();
+    finish("t");
+    if (isPaused) {
+      one.schedules.pause("hourly", "for now");
+    }
+    Instant to = clock.instant();
+    Instant from = to.minus(HOUR.multipliedBy(3));
+
+    assertThat(one.runs.backfill("hourly", new Backfill(from, to, true, false)))
+        .isEqualTo(new BackfillView(4, 3, 0, true));
+    assertThat(one.runs.backfill("hourly", new Backfill(from, to, false, false)))
+        .isEqualTo(new BackfillView(4, 3, 3, false));
+    assertThat(one.runs.backfill("hourly", new Backfill(from, to, true, false)).toRun()).isZero();
+    other.poll();
+    assertThat(one.tasksOf("t")).hasSize(1 + atOnce);
+    for (int i = 0; i < 3; i++) {
+      clock.tick(Duration.ofSeconds(1));
+      finish("t");
+      other.poll();
+    }
+
+    assertThat(one.outcomes("hourly")).isEqualTo("FIRED, FIRED, FIRED, FIRED");
+    assertThat(one.tasks.content(one.tasksOf("t").get(0).id()).orElseThrow().args())
+        .isEqualTo("[\"2026-11-22T11:00:00Z\"]");
+    assertThat(one.schedules.find("hourly").note()).isEqualTo(isPaused ? "for now" : null);
+  }
+
+  @Test
+  void aScheduleWhoseTasksWaitOrFailIsNotHealthy() {
+    one.put("hourly", "{" + HOURLY + ",'task':'t'}");
+    clock.tick(HOUR);
+    one.poll();
+    assertThat(health().level()).isEqualTo(Level.OK);
+
+    clock.tick(Duration.ofMinutes(2));
+    assertThat(health().level()).isEqualTo(Level.STALLED);
+
+    one.tasks.apply(List.of(Updates.failure(one.tasksOf("t").get(0).id(), "no")), clock.instant());
+    clock.tick(Duration.ofMinutes(58));
+    one.poll();
+    assertThat(health().level()).isEqualTo(Level.FAILING);
+
+    finish("t");
+    assertThat(health()).isEqualTo(new ScheduleHealth(Level.OK, null));
+  }
+
+  private ScheduleHealth health() {
+    return ScheduleHealth.of(one.store.standings(List.of("hourly")).get("hourly"), clock.instant());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "side tasks   | new       | tasks | false",
+        "other side   | new       | side  | false",
+        "side         | waits     | side  | false",
+        "side         | succeeded | tasks | false",
+        "other        | succeeded | tasks | false",
+        "other        | new       | tasks | true"
+      })
+  void aScheduleInCodeSubmitsToAQueueOfItsWorkers(
+      String queues, String history, String expected, boolean isFault) {
+    String definition = "{" + HOURLY + ",'task':'t'}";
+    if (!history.equals("new")) {
+      declare(definition, clock.instant(), false);
+      clock.tick(HOUR);
+      one.poll();
+    }
+    if (history.equals("succeeded")) {
+      finish("t");
+    }
+    List<String> consumed = List.of(queues.split(" "));
+
+    JsonNode chosen =
+        one.declarations.withQueue("nightly", ScheduleFixture.json(definition), consumed);
+    one.declarations.declare("nightly", chosen, clock.instant(), false);
+
+    assertThat(one.reader.stored(one.schedules.find("nightly")).call().queue()).isEqualTo(expected);
+    assertThat(one.declarations.unreachable("nightly", chosen, consumed) != null)
+        .isEqualTo(isFault);
+  }
+
+  @Test
+  void exceptionsAndLocalTimesAreThoseOfTheExpressionsZone() {
+    String definition =
+        "{'when':[{'cron':'TZ=Asia/Tokyo 0 7 * * *'}],'except':{'cron':['* * * * SAT,SUN'],'dates':['2026-11-24']},'task':'t'}";
+
+    var preview =
+        new ScheduleForecast(one.store, one.reader)
+            .preview("any", ScheduleFixture.json(definition), 5, clock.instant());
+
+    assertThat(preview.ticks())
+        .extracting(ScheduleForecast.TickView::local)
+        .containsExactly(
+            "2026-11-23T07:00",
+            "2026-11-25T07:00",
+            "2026-11-26T07:00",
+            "2026-11-27T07:00",
+            "2026-11-30T07:00");
   }
 
   @Test

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class TaskFilterReaderTest {
@@ -154,5 +155,51 @@ class TaskFilterReaderTest {
         assertThat(e).hasMessageNotContaining("\n");
       }
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+    -Task:x                                     | -task:x
+    STATE:Running,cancelled                     | state:started,revoked
+    Label.Customer:7 KWARGS.userId:1            | label.Customer:7 kwargs.userId:1
+    task:a\u00a0queue:b                          | task:a queue:b
+    fingerprint:0123456789ABCDEF                | fingerprint:0123456789abcdef
+    attempts:5..2                               | attempts:2..5
+    submitted:>2026-07-01 zone:Europe/Berlin    | submitted:>2026-06-30T22:00:00Z
+    zone:-05:00 due:<2026-07-01T14:30           | due:<2026-07-01T19:30:00Z
+    finished:2026-03-29 zone:Europe/Berlin      | finished:2026-03-28T23:00:00Z..2026-03-29T22:00:00Z
+    "mail:send"                                 | task:*mail:send*
+    """)
+  void aSearchMeansWhatPeopleMeanByIt(String written, String meant) {
+    assertThat(reader.read(written)).isEqualTo(reader.read(meant));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "-Tsak:x",
+        "task_name:x",
+        "--task:x",
+        "–task:x",
+        "!task:x",
+        "- task:x",
+        "task=x",
+        "-attempts>1",
+        "a OR b",
+        "NOT task:x",
+        "args.0: 7",
+        "args.name:x",
+        "args[0]:7",
+        "label.größe:1",
+        "task:“a b”",
+        "zone:Berlin",
+        "zone:UTC zone:UTC",
+        "-id:0193ab"
+      })
+  void aTermThatCannotApplyIsRefused(String search) {
+    assertThatThrownBy(() -> reader.read(search)).isInstanceOf(RefusalException.class);
   }
 }

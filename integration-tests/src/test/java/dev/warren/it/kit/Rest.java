@@ -100,6 +100,11 @@ public final class Rest {
             .PUT(BodyPublishers.ofString(body)));
   }
 
+  /** Deletes what a path names. */
+  public Answer delete(String path) {
+    return send(HttpRequest.newBuilder(uri(path)).DELETE());
+  }
+
   boolean answers(String path, int status) {
     try {
       return get(path).status() == status;

@@ -59,7 +59,26 @@ class ReleasedJavaApiTest {
     types.removeIf(type -> type.getOldClass().isEmpty());
     assertThat(types).hasSizeGreaterThan(30);
     types.removeIf(type -> type.isBinaryCompatible() && type.isSourceCompatible());
+    types.removeIf(ReleasedJavaApiTest::onlyGainsElementsWithDefaults);
     assertThat(types.isEmpty()).withFailMessage(() -> describe(release, types)).isTrue();
+  }
+
+  /** japicmp takes such an element of an annotation for an abstract method. */
+  private static boolean onlyGainsElementsWithDefaults(JApiClass type) {
+    return type.isBinaryCompatible()
+        && type.getCompatibilityChanges().stream().allMatch(change -> change.isSourceCompatible())
+        && type.getMethods().stream()
+            .filter(method -> !method.isSourceCompatible())
+            .allMatch(
+                method ->
+                    method.getOldMethod().isEmpty()
+                        && method
+                                .getNewMethod()
+                                .orElseThrow()
+                                .getMethodInfo2()
+                                .getAttribute("AnnotationDefault")
+                            != null)
+        && type.getNewClass().orElseThrow().isAnnotation();
   }
 
   private static List<JApiClass> compare(Path released, Path today) {

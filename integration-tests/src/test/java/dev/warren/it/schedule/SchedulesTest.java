@@ -70,6 +70,39 @@ class SchedulesTest {
   }
 
   @Test
+  void aScheduleThatWouldReturnIsNotDeleted() {
+    Deadline.await(
+        "it exists",
+        Deadline.TASK,
+        () -> producer.rest().get(PATH + "nightly").json().has("origin"));
+
+    assertThat(producer.rest().delete(PATH + "nightly").json().path("detail").asString())
+        .contains("pause it, or remove its @Schedule");
+    assertThat(producer.rest().get(PATH + "nightly").json().has("origin")).isTrue();
+  }
+
+  @Test
+  void aScheduleOfWorkersWhoseQueueTheProducerLacksIsAProblem() {
+    String own = TestBroker.shared().newVirtualHost();
+    try (EmbeddedProducer lacking = ProducerProcess.on(own).startEmbedded();
+        EmbeddedWorker billing =
+            WorkerProcess.on(own).queue("billing").running(ScheduledWorker.class).startEmbedded()) {
+      assertThat(billing).isNotNull();
+      Deadline.await(
+          "the overview names it",
+          Deadline.TASK,
+          () ->
+              lacking
+                  .rest()
+                  .get("/api/v1/overview")
+                  .json()
+                  .path("problems")
+                  .toString()
+                  .contains("Its workers consume [billing]"));
+    }
+  }
+
+  @Test
   void aScheduleInCodeIsShownWithItsOrigin() {
     JsonNode schedule =
         Deadline.awaitValue(

@@ -3,6 +3,7 @@ package dev.warren.producer.overview;
 import dev.warren.QueueStatus;
 import dev.warren.engine.load.RefreshedValue;
 import dev.warren.engine.load.Work;
+import dev.warren.engine.schedule.WorkerDeclarations;
 import dev.warren.engine.store.Backlog;
 import dev.warren.engine.store.ScheduleStore;
 import dev.warren.engine.store.StoreUnavailableException;
@@ -37,6 +38,7 @@ final class Overview implements AutoCloseable {
   private final Producers producers;
   private final TaskSeries series;
   private final ScheduleStore schedules;
+  private final WorkerDeclarations declarations;
   private final ProblemWatch problems = new ProblemWatch();
   private final ScheduledExecutorService thread = Threads.scheduler("warren-overview");
   private final RefreshedValue<OverviewView> latest =
@@ -45,11 +47,16 @@ final class Overview implements AutoCloseable {
           late -> new StoreUnavailableException("the database did not answer in time", late, true));
 
   Overview(
-      SituationReader situations, Producers producers, TaskSeries series, ScheduleStore schedules) {
+      SituationReader situations,
+      Producers producers,
+      TaskSeries series,
+      ScheduleStore schedules,
+      WorkerDeclarations declarations) {
     this.situations = situations;
     this.producers = producers;
     this.series = series;
     this.schedules = schedules;
+    this.declarations = declarations;
   }
 
   void start() {
@@ -81,6 +88,13 @@ final class Overview implements AutoCloseable {
     problems.observe(situation);
     Instant hourAgo = situation.now().minus(HOUR);
     List<ProblemView> all = new ArrayList<>(problems.latest());
+    declarations
+        .faults()
+        .forEach(
+            (id, fault) ->
+                all.add(
+                    new ProblemView(
+                        "schedule-broken", "schedule", id, fault.detail(), fault.since())));
     schedules
         .missed(hourAgo, MOST_SCHEDULES)
         .forEach(

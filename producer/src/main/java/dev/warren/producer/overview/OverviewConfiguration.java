@@ -4,6 +4,7 @@ import dev.warren.engine.ObserveProperties;
 import dev.warren.engine.ObserveProperties.Observe;
 import dev.warren.engine.load.QueueLoads;
 import dev.warren.engine.pause.PausedQueues;
+import dev.warren.engine.schedule.WorkerDeclarations;
 import dev.warren.engine.store.ScheduleStore;
 import dev.warren.engine.store.jdbc.ProducerInstances;
 import dev.warren.engine.store.jdbc.StoreHealth;
@@ -40,7 +41,11 @@ class OverviewConfiguration {
 
   @Bean(initMethod = "start", destroyMethod = "close")
   Overview overview(
-      SituationReader situations, Producers producers, TaskSeries series, ScheduleStore schedules) {
-    return new Overview(situations, producers, series, schedules);
+      SituationReader situations,
+      Producers producers,
+      TaskSeries series,
+      ScheduleStore schedules,
+      WorkerDeclarations declarations) {
+    return new Overview(situations, producers, series, schedules, declarations);
   }
 }

@@ -5,10 +5,13 @@ import com.fasterxml.jackson.annotation.Nulls;
 import dev.warren.engine.request.ErrorDetail;
 import dev.warren.engine.request.StrictJson;
 import dev.warren.engine.schedule.EntityTag;
+import dev.warren.engine.schedule.ScheduleHealth;
 import dev.warren.engine.schedule.Schedules;
 import dev.warren.engine.schedule.Schedules.Put;
+import dev.warren.engine.schedule.WorkerDeclarations;
 import dev.warren.engine.store.ScheduleStore;
 import dev.warren.engine.store.ScheduleStore.RunOfTask;
+import dev.warren.engine.store.ScheduleStore.Standing;
 import dev.warren.engine.store.StoredSchedule;
 import dev.warren.engine.store.StoredSchedule.Status;
 import dev.warren.producer.audit.AuditNote;
@@ -34,6 +37,7 @@ import jakarta.validation.constraints.Size;
 import java.net.URI;
 import java.security.Principal;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -52,7 +56,6 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /** Lists, creates, changes and deletes schedules. Blocks for the database. */
 @RestController
@@ -65,6 +68,7 @@ public final class ScheduleController {
 
   private final Schedules schedules;
   private final ScheduleStore store;
+  private final WorkerDeclarations declarations;
   private final ReadLimiter readLimiter;
   private final RequestBody body;
   private final ObjectBody objectBody;
@@ -74,6 +78,7 @@ public final class ScheduleController {
   ScheduleController(
       Schedules schedules,
       ScheduleStore store,
+      WorkerDeclarations declarations,
       ReadLimiter readLimiter,
       RequestBody body,
       ObjectBody objectBody,
@@ -81,6 +86,7 @@ public final class ScheduleController {
       Clock clock) {
     this.schedules = schedules;
     this.store = store;
+    this.declarations = declarations;
     this.readLimiter = readLimiter;
     this.body = body;
     this.objectBody = objectBody;
@@ -135,14 +141,8 @@ public final class ScheduleController {
     String after = Cursor.read(cursor, values -> values[0]);
     List<StoredSchedule> found = readLimiter.call(() -> store.list(text, chosen, after, size + 1));
     Cursor.Page<StoredSchedule> page = Cursor.pageByText(found, size, last -> Cursor.of(last.id()));
-    Map<String, RunOfTask> runs =
-        readLimiter.call(
-            () -> store.latestRuns(page.entries().stream().map(StoredSchedule::id).toList()));
     return new ScheduleListView(
-        page.entries().stream()
-            .<JsonNode>map(one -> view(one, runs.get(one.id()), request.getUserPrincipal()))
-            .toList(),
-        page.next());
+        readLimiter.call(() -> views(page.entries(), request.getUserPrincipal())), page.next());
   }
 
   @GetMapping("/{id}")
@@ -178,7 +178,7 @@ public final class ScheduleController {
     return answer(put.isNew() ? HttpStatus.CREATED : HttpStatus.OK, put.schedule(), request);
   }
 
-  /** Tasks that it has submitted stay. */
+  /** Tasks that it has submitted stay. A schedule that a running worker declares is refused. */
   @DeleteMapping("/{id}")
   @Audited("schedule.delete")
   @Operation(summary = "Delete a schedule")
@@ -186,6 +186,8 @@ public final class ScheduleController {
   void delete(@PathVariable String id, HttpServletRequest request) {
     readLimiter.call(
         () -> {
+          schedules.find(id);
+          declarations.requireUndeclared(id);
           schedules.delete(id);
           return id;
         });
@@ -235,17 +237,30 @@ public final class ScheduleController {
 
   private ResponseEntity<JsonNode> answer(
       HttpStatus status, StoredSchedule schedule, HttpServletRequest request) {
-    RunOfTask last = store.latestRuns(List.of(schedule.id())).get(schedule.id());
+
     ResponseEntity.BodyBuilder answer =
         ResponseEntity.status(status).header(HttpHeaders.ETAG, EntityTag.of(schedule));
     if (status == HttpStatus.CREATED) {
       answer.location(URI.create(request.getContextPath() + PATH + "/" + schedule.id()));
     }
-    return answer.body(view(schedule, last, request.getUserPrincipal()));
+    return answer.body(views(List.of(schedule), request.getUserPrincipal()).get(0));
   }
 
-  private ObjectNode view(
-      StoredSchedule schedule, @Nullable RunOfTask last, @Nullable Principal caller) {
-    return ScheduleView.of(schedule, last, Scope.READ_ARGS.isGrantedTo(caller), clock.instant());
+  private List<JsonNode> views(List<StoredSchedule> all, @Nullable Principal caller) {
+    List<String> ids = all.stream().map(StoredSchedule::id).toList();
+    Map<String, RunOfTask> runs = store.latestRuns(ids);
+    Map<String, Standing> standings = store.standings(ids);
+    Instant now = clock.instant();
+    boolean showsArguments = Scope.READ_ARGS.isGrantedTo(caller);
+    return all.stream()
+        .<JsonNode>map(
+            one ->
+                ScheduleView.of(
+                    one,
+                    runs.get(one.id()),
+                    ScheduleHealth.of(standings.get(one.id()), now),
+                    showsArguments,
+                    now))
+        .toList();
   }
 }

@@ -1,5 +1,7 @@
 package dev.warren.producer.schedule;
 
+import dev.warren.engine.schedule.ScheduleHealth;
+import dev.warren.engine.schedule.ScheduleWarnings;
 import dev.warren.engine.schedule.Schedules;
 import dev.warren.engine.schedule.TicksInWords;
 import dev.warren.engine.store.ScheduleStore.RunOfTask;
@@ -28,16 +30,23 @@ final class ScheduleView {
    * @param showsArguments whether the caller may see the arguments of its task
    */
   static ObjectNode of(
-      StoredSchedule schedule, @Nullable RunOfTask last, boolean showsArguments, Instant now) {
+      StoredSchedule schedule,
+      @Nullable RunOfTask last,
+      ScheduleHealth health,
+      boolean showsArguments,
+      Instant now) {
     JsonNode fields = Schedules.json(schedule.definition().json());
     ObjectNode view = JsonNodeFactory.instance.objectNode();
     view.put("id", schedule.id());
     fields.properties().forEach(field -> view.set(field.getKey(), field.getValue()));
+    view.putIfAbsent("dialect", view.nullNode());
     if (!showsArguments) {
       view.putNull("args").putNull("kwargs").put("redacted", true);
     }
     Progress progress = schedule.progress();
     view.put("status", schedule.status().name()).put("note", schedule.note());
+    view.put("health", health.level().name()).put("problem", health.problem());
+    ScheduleWarnings.of(schedule.id(), fields, now).forEach(view.putArray("warnings")::add);
     view.put("nextTick", text(progress.nextTick())).put("nextAt", text(progress.nextAt()));
     view.put("lastTick", text(progress.lastTick())).put("fired", progress.fired());
     view.set("lastRun", last == null ? view.nullNode() : RunView.of(last).json());
@@ -66,6 +75,9 @@ final class ScheduleView {
                 names.add(field.getKey());
               }
             });
+    if (declared.has("dialect") && !fields.has("dialect")) {
+      names.add("dialect");
+    }
     return names;
   }
 

@@ -8,7 +8,6 @@ import dev.warren.engine.store.TaskState;
 import dev.warren.producer.audit.AuditNote;
 import dev.warren.producer.audit.Audited;
 import dev.warren.producer.web.CancelsWork;
-import dev.warren.producer.web.Parameters;
 import dev.warren.producer.web.Problem;
 import dev.warren.producer.web.ProblemException;
 import dev.warren.producer.web.ReadLimiter;
@@ -65,7 +64,7 @@ final class CancelController {
   @Operation(summary = "Cancel a task")
   @CancelsWork
   ResponseEntity<TaskView> cancel(@PathVariable String id, HttpServletRequest request) {
-    UUID task = Parameters.id(id);
+    UUID task = observed.id(id);
     Optional<Cancelled> cancelled = readLimiter.call(() -> cancellations.cancel(task));
     return cancelled.isPresent() ? answer(cancelled.get(), request) : cancelObserved(task, request);
   }
@@ -74,10 +73,11 @@ final class CancelController {
   private ResponseEntity<TaskView> cancelObserved(UUID id, HttpServletRequest request) {
     StoredTask task = observed.find(id);
     boolean isFinished = task.state().isFinished();
+    String messageId = observed.messageId(id);
     if (!isFinished) {
-      revoker.revoke(List.of(id.toString()));
+      revoker.revoke(List.of(messageId == null ? id.toString() : messageId));
     }
-    return answer(task, isFinished, TaskView.observed(task), request);
+    return answer(task, isFinished, TaskView.observed(task, null, messageId), request);
   }
 
   private static ResponseEntity<TaskView> answer(Cancelled cancelled, HttpServletRequest request) {

@@ -1,10 +1,14 @@
 package dev.warren.producer.task;
 
+import dev.warren.engine.store.ObservedTask;
 import dev.warren.engine.store.StoredTask;
 import dev.warren.engine.store.jdbc.ObservedTasks;
+import dev.warren.producer.web.Parameters;
 import dev.warren.producer.web.ProblemException;
 import dev.warren.producer.web.ReadLimiter;
+import java.util.List;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -29,6 +33,26 @@ public final class ObservedLookup {
    */
   public StoredTask find(UUID id) {
     return readLimiter.call(() -> store.find(id)).orElseThrow(() -> TaskLookup.unknown(id));
+  }
+
+  /**
+   * The task that a path names: by its UUID, or by the id that its caller chose.
+   *
+   * @throws ProblemException {@code invalid-parameter} if it is neither
+   */
+  public UUID id(String text) {
+    UUID id = ObservedTask.idOf(text);
+    return id.toString().equalsIgnoreCase(text) || messageId(id) != null ? id : Parameters.id(text);
+  }
+
+  /** The id that the task's caller chose; null if it is the text of the UUID. */
+  public @Nullable String messageId(UUID id) {
+    return readLimiter.call(() -> store.messageIds(List.of(id))).get(id);
+  }
+
+  /** The task as callers see it. Throws as {@link #find} does. */
+  TaskView view(UUID id) {
+    return TaskView.observed(find(id), null, messageId(id));
   }
 
   /** The arguments of the task as Python writes them, each as a JSON string. */

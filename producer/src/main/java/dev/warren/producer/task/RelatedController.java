@@ -4,7 +4,6 @@ import dev.warren.engine.store.StoredTask;
 import dev.warren.engine.store.jdbc.ObservedTasks.Workflow;
 import dev.warren.engine.store.jdbc.RelatedTasks;
 import dev.warren.engine.store.jdbc.RelatedTasks.Related;
-import dev.warren.producer.web.Parameters;
 import dev.warren.producer.web.ReadLimiter;
 import io.swagger.v3.oas.annotations.Operation;
 import java.util.List;
@@ -75,7 +74,7 @@ public final class RelatedController {
       produces = MediaType.APPLICATION_JSON_VALUE)
   @Operation(summary = "List retries of a task, and tasks of its group, schedule, trace and chain")
   RelatedView related(@PathVariable String id) {
-    UUID task = Parameters.id(id);
+    UUID task = observed.id(id);
     return readLimiter
         .call(() -> tasks.of(task))
         .map(RelatedView::of)

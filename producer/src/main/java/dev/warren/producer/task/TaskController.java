@@ -67,7 +67,7 @@ final class TaskController {
       @Parameter(description = "how long to wait for its end: as 10, 10s or 500ms")
           @RequestParam(required = false)
           @Nullable String wait) {
-    UUID task = Parameters.id(id);
+    UUID task = observed.id(id);
     Duration limit = Parameters.wait(wait, maxWait);
     try {
       return polls.get(request, task, limit);
@@ -75,7 +75,7 @@ final class TaskController {
       if (!TaskLookup.isUnknown(e)) {
         throw e;
       }
-      return TaskView.observed(observed.find(task));
+      return observed.view(task);
     }
   }
 
@@ -86,7 +86,7 @@ final class TaskController {
   @GetMapping("/{id}/arguments")
   @Operation(summary = "Ask for a task's arguments")
   ArgumentsView arguments(@PathVariable String id) {
-    UUID task = Parameters.id(id);
+    UUID task = observed.id(id);
     if (tasks.known(task).isEmpty()) {
       return observed.arguments(task);
     }

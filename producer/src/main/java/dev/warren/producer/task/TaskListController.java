@@ -6,6 +6,7 @@ import dev.warren.engine.search.TaskFilterReader;
 import dev.warren.engine.store.FoundTasks;
 import dev.warren.engine.store.QueryStore;
 import dev.warren.engine.store.StoredTask;
+import dev.warren.engine.store.TaskFilter;
 import dev.warren.engine.store.TaskQuery;
 import dev.warren.engine.store.TaskQuery.Place;
 import dev.warren.engine.store.jdbc.BriefArguments;
@@ -24,6 +25,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -76,12 +78,14 @@ public final class TaskListController {
    *     submitted since then. It continues with {@code next}
    * @param dropped how many observed tasks this producer has not stored since its start; present if
    *     the list has such tasks and some are missing
+   * @param warnings present if a term of the search cannot apply to some of the tasks
    */
   public record TaskListView(
       List<TaskView> tasks,
       @Nullable String next,
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Instant searchedTo,
-      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long dropped) {}
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long dropped,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<String> warnings) {}
 
   /** The query parameters that select tasks. */
   record Filters(
@@ -124,16 +128,19 @@ public final class TaskListController {
           @Nullable String args) {
     int size = limit == null ? Parameters.PAGE : limit;
     UUID lastId = Cursor.idIn(cursor);
+    TaskSource tasks = TaskSource.of(source);
+    TaskFilterReader search = new TaskFilterReader("q", clock.instant());
     TaskQuery query =
         new TaskQuery(
             Parameters.states(filters.state()),
             Parameters.name("task", filters.task()),
             Parameters.name("queue", filters.queue()),
             filters.group() == null ? null : Parameters.id("group", filters.group()),
-            RequiredScope.allowed(new TaskFilterReader("q", clock.instant()).read(filters.q())),
+            RequiredScope.allowed(
+                (tasks == TaskSource.REST ? search : search.withAnyId()).read(filters.q())),
             lastId == null ? Cursor.read(cursor, TaskListController::place) : placeBefore(lastId),
             size + (lastId == null ? 1 : SAME_MILLISECOND)); // a further row shows a next page
-    return page(TaskSource.of(source), query, lastId, size, wantsArguments(args));
+    return page(tasks, query, lastId, size, wantsArguments(args));
   }
 
   /**
@@ -174,7 +181,22 @@ public final class TaskListController {
         page.entries(),
         end == null ? page.next() : cursor(end),
         end == null ? null : end.submittedAt(),
-        dropped == 0 ? null : dropped);
+        dropped == 0 ? null : dropped,
+        source == TaskSource.REST ? null : warnings(query));
+  }
+
+  private static @Nullable List<String> warnings(TaskQuery query) {
+    List<String> warnings =
+        query.search().conditions().stream()
+            .map(TaskFilter.Condition::field)
+            .filter(ObservedTasks.UNKNOWN_FIELDS::contains)
+            .distinct()
+            .map(
+                field ->
+                    "The field %s is unknown for tasks of other programs, so none of them has a value there"
+                        .formatted(field.name().toLowerCase(Locale.ROOT)))
+            .toList();
+    return warnings.isEmpty() ? null : warnings;
   }
 
   /**
@@ -196,10 +218,15 @@ public final class TaskListController {
     List<UUID> ids =
         Stream.concat(rest.tasks().stream(), others.tasks().stream()).map(StoredTask::id).toList();
     Map<UUID, String> brief = args ? arguments.of(ids) : Map.of();
+    Map<UUID, String> chosen =
+        observed.messageIds(others.tasks().stream().map(StoredTask::id).toList());
     List<TaskView> tasks =
         Stream.concat(
                 rest.tasks().stream().map(task -> TaskView.brief(task, brief.get(task.id()))),
-                others.tasks().stream().map(task -> TaskView.observed(task, brief.get(task.id()))))
+                others.tasks().stream()
+                    .map(
+                        task ->
+                            TaskView.observed(task, brief.get(task.id()), chosen.get(task.id()))))
             .sorted(Comparator.comparing(TaskListController::placeOf, Place.ORDER).reversed())
             .filter(task -> end == null || Place.ORDER.compare(placeOf(task), end) >= 0)
             .limit(query.limit())

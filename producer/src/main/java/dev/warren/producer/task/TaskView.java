@@ -24,7 +24,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * A task as callers see it.
  *
- * @param source {@code observed} if another program has submitted the task; left out otherwise
  * @param argsBrief the first 100 characters of the arguments; present in lists with {@code
  *     args=true}
  * @param result the value as JSON text; present if the task has succeeded, except in lists and for
@@ -37,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record TaskView(
     UUID id,
-    @JsonInclude(Include.NON_NULL) @Nullable String source,
+    @JsonUnwrapped SubmitterView submitter,
     String task,
     String queue,
     TaskState state,
@@ -56,6 +55,15 @@ public record TaskView(
     @JsonUnwrapped TimesView times,
     @JsonUnwrapped OriginView origin,
     @JsonInclude(Include.NON_NULL) @Nullable PartView group) {
+
+  /**
+   * What marks the task of another program; these are members of the task.
+   *
+   * @param source {@code observed} if another program has submitted the task; left out otherwise
+   * @param messageId the id that it chose for the task, if that is not {@code id}
+   */
+  @JsonInclude(Include.NON_NULL)
+  public record SubmitterView(@Nullable String source, @Nullable String messageId) {}
 
   /**
    * When the task reached its states; these are members of the task.
@@ -159,7 +167,7 @@ public record TaskView(
   public static TaskView of(StoredTask task) {
     boolean isRemoved =
         task.state() == TaskState.SUCCEEDED && task.part() == null && task.result() == null;
-    return of(task, null, isRemoved ? true : null, null);
+    return of(task, null, isRemoved ? true : null, null, null);
   }
 
   /** The view in a list, whose tasks are read without results. */
@@ -168,27 +176,29 @@ public record TaskView(
   }
 
   static TaskView brief(StoredTask task, @Nullable String argsBrief) {
-    return of(task, null, null, argsBrief);
+    return of(task, null, null, argsBrief, null);
   }
 
   /** The view of a task that another program has submitted. */
   static TaskView observed(StoredTask task) {
-    return observed(task, null);
+    return observed(task, null, null);
   }
 
-  static TaskView observed(StoredTask task, @Nullable String argsBrief) {
-    return of(task, TaskSource.OBSERVED.toString(), null, argsBrief);
+  static TaskView observed(
+      StoredTask task, @Nullable String argsBrief, @Nullable String messageId) {
+    return of(task, TaskSource.OBSERVED.toString(), null, argsBrief, messageId);
   }
 
   private static TaskView of(
       StoredTask task,
       @Nullable String source,
       @Nullable Boolean resultRemoved,
-      @Nullable String argsBrief) {
+      @Nullable String argsBrief,
+      @Nullable String messageId) {
     TaskError error = task.error();
     return new TaskView(
         task.id(),
-        source,
+        new SubmitterView(source, messageId),
         task.task(),
         task.queue(),
         task.state(),

@@ -63,7 +63,8 @@ final class FactFinder {
     this.clock = clock;
   }
 
-  Facts find(StoredTask task) {
+  /** The facts; {@code messageId} is the id that another program chose for the task, or null. */
+  Facts find(StoredTask task, @Nullable String messageId) {
     Broker.State state = broker.state();
     return new Facts(
         task,
@@ -71,7 +72,7 @@ final class FactFinder {
         paused.find(task.queue()).orElse(null),
         new BrokerFacts(
             state, watch.since(), state == Broker.State.DOWN ? null : status(task.queue())),
-        workers(task, state != Broker.State.DOWN && !task.state().isFinished()),
+        workers(task, messageId, state != Broker.State.DOWN && !task.state().isFinished()),
         clock.instant());
   }
 
@@ -83,7 +84,7 @@ final class FactFinder {
     }
   }
 
-  private WorkerFacts workers(StoredTask task, boolean isAsking) {
+  private WorkerFacts workers(StoredTask task, @Nullable String messageId, boolean isAsking) {
     List<KnownWorker> ofQueue =
         workers.live().stream()
             .filter(one -> one.event().queues().containsKey(task.queue()))
@@ -94,7 +95,8 @@ final class FactFinder {
             .mapToInt(one -> one.event().slots() == null ? 0 : one.event().slots())
             .sum();
     List<String> names = isAsking ? ofQueue.stream().map(KnownWorker::name).toList() : List.of();
-    String id = StoreIds.inMessage(task.id(), task.generation()).toString();
+    String id =
+        messageId != null ? messageId : StoreIds.inMessage(task.id(), task.generation()).toString();
     CompletableFuture<Map<String, JsonNode>> held =
         ask(names, "query_task", Map.of("ids", List.of(id)));
     CompletableFuture<Map<String, JsonNode>> registered = ask(names, "registered", Map.of());

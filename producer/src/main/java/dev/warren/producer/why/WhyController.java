@@ -4,7 +4,6 @@ import dev.warren.engine.store.StoredTask;
 import dev.warren.engine.store.TaskPlace;
 import dev.warren.producer.task.ObservedLookup;
 import dev.warren.producer.task.TaskLookup;
-import dev.warren.producer.web.Parameters;
 import dev.warren.producer.web.Problem;
 import dev.warren.producer.web.ProblemAdvice;
 import dev.warren.producer.web.ProblemException;
@@ -68,7 +67,7 @@ public final class WhyController {
   @GetMapping
   @Operation(summary = "Ask why a task waits")
   WhyView why(@PathVariable String id) {
-    UUID task = Parameters.id(id);
+    UUID task = observed.id(id);
     synchronized (answers) {
       Answer last = answers.get(task);
       if (last != null && !last.stale().hasPassed()) {
@@ -94,7 +93,7 @@ public final class WhyController {
   }
 
   private WhyView view(StoredTask task) {
-    Facts found = facts.find(task);
+    Facts found = facts.find(task, observed.messageId(task.id()));
     return new WhyView(
         task.id(), task.state().name(), since(task, found.place()), Reasons.of(found));
   }

@@ -128,13 +128,28 @@ class ScheduleApiTest {
     String range = "'from':'%s','to':'%s'".formatted(to.minus(Duration.ofHours(2)), to);
 
     assertThat(post("/backfill", "{" + range + ",'dryRun':true}").json())
-        .hasToString("{\"ticks\":3,\"submitted\":0,\"dryRun\":true}");
+        .hasToString("{\"ticks\":3,\"toRun\":3,\"submitted\":0,\"dryRun\":true}");
     assertThat(post("/backfill", "{" + range + "}").json().path("submitted").asInt()).isEqualTo(3);
     assertThat(post("/backfill", "{" + range + "}").json().path("submitted").asInt()).isZero();
     assertThat(post("/backfill", "{" + range + ",'again':true}").json().path("submitted").asInt())
         .isEqualTo(3);
     post("/backfill", "{'from':'2020-01-01T00:00:00Z','to':'2021-01-01T00:00:00Z'}")
         .isProblem(422, "too-many-ticks");
+  }
+
+  @Test
+  void aScheduleWarnsUntilItNamesItsDialect() throws Exception {
+    String definition = "'when':[{'cron':'0 0 9 ? * 2'}],'task':'report'";
+
+    JsonNode unnamed = put("{" + definition + "}").json();
+    JsonNode named = put("{" + definition + ",'dialect':'quartz'}").json();
+
+    assertThat(unnamed.path("words").asString()).startsWith("every Tuesday");
+    assertThat(unnamed.path("warnings").path(0).asString()).contains("In Quartz it matches Mon");
+    assertThat(named.path("words").asString()).startsWith("every Monday");
+    assertThat(named.path("warnings")).isEmpty();
+    assertThat(named.path("nextTick")).isNotEqualTo(unnamed.path("nextTick"));
+    put("{" + definition + ",'dialect':'unix'}").isProblem(422, "invalid-schedule");
   }
 
   @Test

@@ -7,13 +7,18 @@ import dev.warren.worker.Schedule;
 import dev.warren.worker.Task;
 import dev.warren.worker.execute.DeclaredSchedules;
 import dev.warren.worker.execute.DeclaredSchedules.Declared;
+import dev.warren.worker.execute.TaskRegistry;
+import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
+import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.env.Environment;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Finds and checks the {@link Schedule}s of an application's tasks. Creates no bean. */
@@ -38,6 +43,7 @@ final class ScheduleBeans {
    * @throws ConfigurationException that names the method, if one is wrong
    */
   DeclaredSchedules find() {
+    requireTasks();
     Map<String, Declared> found = new TreeMap<>();
     Class<?>[] type = new Class<?>[1];
     AnnotatedMethods.forEach(
@@ -56,6 +62,49 @@ final class ScheduleBeans {
     return type[0] == null
         ? DeclaredSchedules.NONE
         : new DeclaredSchedules(build.of(type[0]), hash(found), found);
+  }
+
+  private void requireTasks() {
+    for (Class<? extends Annotation> annotation : List.of(Schedule.class, Schedule.List.class)) {
+      AnnotatedMethods.forEach(
+          beans,
+          annotation,
+          (bean, method, schedule) -> {
+            if (!AnnotatedElementUtils.hasAnnotation(method, Task.class)) {
+              throw wrong(method, "only a task can have a schedule; add @Task(\"name\")", null);
+            }
+          });
+    }
+  }
+
+  /**
+   * Checks that each task takes the arguments of its schedules.
+   *
+   * @throws ConfigurationException that names the schedule
+   */
+  void requireFit(DeclaredSchedules schedules, TaskRegistry registry) {
+    schedules
+        .schedules()
+        .forEach(
+            (id, declared) -> {
+              if (declared.off()) {
+                return;
+              }
+              String text = json.writeValueAsString(declared.definition());
+              JsonNode call =
+                  json.readTree(
+                      text.replaceAll(
+                              "(?<!\\$)\\$\\{(tick|previousTick)}", Instant.EPOCH.toString())
+                          .replace("${scheduleId}", id));
+              String task = call.path("task").asString();
+              String misfit = registry.misfit(task, call.path("args"), call.path("kwargs"));
+              if (misfit != null) {
+                throw new ConfigurationException(
+                    "@Schedule %s: its args and kwargs do not fit task %s: %s"
+                        .formatted(id, task, misfit),
+                    null);
+              }
+            });
   }
 
   private Declared declared(String id, Task task, Schedule schedule, Method method) {

@@ -1,16 +1,21 @@
 package dev.warren.worker.autoconfigure;
 
+import dev.warren.schedule.CronDialect;
 import dev.warren.schedule.CronFields;
+import dev.warren.schedule.CronWarnings;
 import dev.warren.schedule.DurationText;
 import dev.warren.worker.Schedule;
 import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.core.env.Environment;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -22,6 +27,7 @@ import tools.jackson.databind.json.JsonMapper;
  */
 final class ScheduleFields {
 
+  private static final Logger log = LoggerFactory.getLogger(ScheduleFields.class);
   private static final String OFF = "-";
 
   private final Environment environment;
@@ -46,6 +52,9 @@ final class ScheduleFields {
     put(fields, "jitter", schedule.jitter(), ScheduleFields::requireDuration);
     put(fields, "catchUpWindow", schedule.catchUpWindow(), ScheduleFields::requireDuration);
     put(fields, "queue", environment.resolveRequiredPlaceholders(schedule.queue()), queue -> {});
+    if (schedule.dialect() != Schedule.Dialect.DEFAULT) {
+      fields.put("dialect", camelCase(schedule.dialect()));
+    }
     fields.put("catchUp", camelCase(schedule.catchUp()));
     fields.put("overlap", camelCase(schedule.overlap()));
     if (schedule.limit() != 0) {
@@ -73,7 +82,7 @@ final class ScheduleFields {
       check("every", every, ScheduleFields::requireDuration);
       return Map.of("every", every);
     }
-    check("cron", cron, text -> CronFields.read(text, id).expression());
+    checkCron("cron", cron, id, schedule);
     return Map.of("cron", cron);
   }
 
@@ -82,12 +91,27 @@ final class ScheduleFields {
       check("exceptDates", date, LocalDate::parse);
     }
     for (String cron : schedule.exceptCron()) {
-      check("exceptCron", cron, text -> CronFields.read(text, id).expression());
+      checkCron("exceptCron", cron, id, schedule);
     }
     Map<String, Object> except = new LinkedHashMap<>(); // in one order, which the hash needs
     except.put("dates", List.of(schedule.exceptDates()));
     except.put("cron", List.of(schedule.exceptCron()));
     return except;
+  }
+
+  private static void checkCron(String name, String cron, String id, Schedule schedule) {
+    CronDialect dialect =
+        schedule.dialect() == Schedule.Dialect.DEFAULT
+            ? null
+            : CronDialect.of(schedule.dialect().name());
+    check(name, cron, text -> CronFields.read(text, id, dialect).expression());
+    CronFields fields = CronFields.read(cron, id, dialect);
+    LocalDate today = LocalDate.now(ZoneOffset.UTC);
+    List<String> warnings =
+        name.equals("cron")
+            ? CronWarnings.of(fields, today)
+            : CronWarnings.ofDialect(fields, today);
+    warnings.forEach(warning -> log.warn("@Schedule {}: {} '{}' {}", id, name, cron, warning));
   }
 
   private JsonNode json(String name, String text, boolean isArray) {

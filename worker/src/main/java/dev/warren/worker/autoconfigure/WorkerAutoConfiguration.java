@@ -228,7 +228,9 @@ public class WorkerAutoConfiguration {
           tasks,
           () -> {
             if (properties.declareSchedules()) {
-              declare(schedules.find(), registry, runtime);
+              DeclaredSchedules found = schedules.find();
+              schedules.requireFit(found, registry);
+              declare(found, registry, runtime);
             }
           },
           initializer,

@@ -206,7 +206,7 @@ final class TaskMethod implements TaskHandler {
   }
 
   /** Binds the arguments, and leaves a place for the context. */
-  private @Nullable Object[] bind(List<JsonNode> args, Map<String, JsonNode> kwargs) {
+  @Nullable Object[] bind(List<JsonNode> args, Map<String, JsonNode> kwargs) {
     int fixed = varargs ? slots.size() - 1 : slots.size();
     if (args.size() > fixed && !varargs) {
       throw new TaskArgumentException(

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
@@ -158,6 +159,18 @@ public final class TaskRegistry {
    */
   public boolean limitTime(String name, @Nullable Duration soft, @Nullable Duration hard) {
     return rules.computeIfPresent(name, (task, its) -> its.limitedTo(soft, hard)) != null;
+  }
+
+  /** Why a registered method does not take these arguments; null if it does. Calls nothing. */
+  public @Nullable String misfit(String name, JsonNode args, JsonNode kwargs) {
+    Map<String, JsonNode> named = new LinkedHashMap<>();
+    kwargs.forEachEntry(named::put);
+    try {
+      Objects.requireNonNull(methods.get(name)).bind(args.valueStream().toList(), named);
+      return null;
+    } catch (TaskArgumentException e) {
+      return e.getMessage();
+    }
   }
 
   /** Sets the schedules of the registered tasks. */

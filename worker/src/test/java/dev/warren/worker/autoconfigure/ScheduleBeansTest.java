@@ -8,9 +8,15 @@ import dev.warren.worker.Schedule;
 import dev.warren.worker.Schedule.Overlap;
 import dev.warren.worker.Task;
 import dev.warren.worker.execute.DeclaredSchedules;
+import dev.warren.worker.execute.TaskRegistry;
+import java.time.Instant;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.mock.env.MockEnvironment;
 import tools.jackson.databind.json.JsonMapper;
@@ -101,9 +107,57 @@ class ScheduleBeansTest {
     public void run() {}
   }
 
+  static class NoTask {
+    @Schedule(cron = "@daily")
+    public void run() {}
+  }
+
+  static class NoTaskTwice {
+    @Schedule(id = "a", cron = "@daily")
+    @Schedule(id = "b", cron = "@hourly")
+    public void run() {}
+  }
+
+  static class Ambiguous {
+    @Task("t")
+    @Schedule(id = "unnamed", cron = "0 6 1 * MON", args = "[\"${tick}\"]")
+    @Schedule(id = "named", cron = "0 6 1 * MON", dialect = Schedule.Dialect.CRONTAB)
+    public void run(Instant tick) {}
+  }
+
+  @Test
+  @ExtendWith(OutputCaptureExtension.class)
+  void theStartWarnsWhereDialectsDisagree(CapturedOutput log) {
+    DeclaredSchedules found = find(Ambiguous.class);
+
+    assertThat(log)
+        .contains("@Schedule unnamed", "In crontab it matches")
+        .doesNotContain("@Schedule named");
+    assertThat(found.schedules().get("named").definition()).containsEntry("dialect", "crontab");
+  }
+
+  @Test
+  void argumentsThatTheTaskDoesNotTakeStopTheStart() {
+    try (var context = new AnnotationConfigApplicationContext(Ambiguous.class)) {
+      TaskRegistry registry = new TaskRegistry(JSON);
+      new TaskBeans(context, registry).register();
+      ScheduleBeans beans = new ScheduleBeans(context, environment, new BuildTime(null), JSON);
+      DeclaredSchedules all = beans.find();
+
+      beans.requireFit(
+          new DeclaredSchedules(all.build(), "", Map.of("unnamed", all.schedules().get("unnamed"))),
+          registry);
+      assertThatThrownBy(() -> beans.requireFit(all, registry))
+          .isInstanceOf(ConfigurationException.class)
+          .hasMessageContainingAll("@Schedule named", "argument 'tick' is missing");
+    }
+  }
+
   @ParameterizedTest
   @ValueSource(
       classes = {
+        NoTask.class,
+        NoTaskTwice.class,
         WrongCron.class,
         TwoTimes.class,
         WrongArguments.class,

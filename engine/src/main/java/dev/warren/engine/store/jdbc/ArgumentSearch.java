@@ -6,19 +6,34 @@ import dev.warren.engine.store.TaskFilter;
 import dev.warren.engine.store.TaskFilter.Argument;
 import dev.warren.engine.store.TaskFilter.Condition;
 import dev.warren.engine.store.TaskFilter.Field;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.springframework.util.PatternMatchUtils;
 import tools.jackson.core.JacksonException;
+import tools.jackson.core.json.JsonReadFeature;
+import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Conditions on arguments, which are JSON in a table of their own. H2 cannot search in JSON. */
 final class ArgumentSearch {
 
-  private static final JsonMapper JSON = JsonMapper.shared();
+  private static final JsonMapper JSON =
+      JsonMapper.builder()
+          .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+          .enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS)
+          .build();
+
+  private static final String NUMBER = "[+-]?[0-9]+(?:\\.[0-9]+)?(?:[eE][+-]?[0-9]{1,6})?";
+  private static final Pattern NUMBERS =
+      Pattern.compile("([<>]=?|(" + NUMBER + ")\\.\\.)?(" + NUMBER + ")");
 
   /** A task may have a megabyte of arguments. */
   private static final int MOST_AT_ONCE = 16;
@@ -67,8 +82,24 @@ final class ArgumentSearch {
               for (String step : argument.path()) {
                 at = at.isArray() ? at.path(index(step)) : at.path(step);
               }
-              return at.isValueNode() && text(at).equals(argument.text());
+              return at.isValueNode() && matches(at, argument.text());
             });
+  }
+
+  private static boolean matches(JsonNode value, String wanted) {
+    Matcher numbers = NUMBERS.matcher(wanted);
+    if (!(value.isIntegralNumber() || value.isBigDecimal()) || !numbers.matches()) {
+      return PatternMatchUtils.simpleMatch(wanted, text(value));
+    }
+    int order = value.decimalValue().compareTo(new BigDecimal(numbers.group(3)));
+    return switch (Objects.requireNonNullElse(numbers.group(1), "")) {
+      case "" -> order == 0;
+      case ">" -> order > 0;
+      case ">=" -> order >= 0;
+      case "<" -> order < 0;
+      case "<=" -> order <= 0;
+      default -> order * value.decimalValue().compareTo(new BigDecimal(numbers.group(2))) <= 0;
+    };
   }
 
   private static JsonNode read(String json) {

@@ -15,10 +15,14 @@ import dev.warren.engine.store.TaskState;
 import dev.warren.engine.store.series.TaskCounts;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Function;
@@ -116,6 +120,80 @@ final class JdbcScheduleStore implements ScheduleStore {
           return null;
         });
     return latest;
+  }
+
+  @Override
+  public Map<String, Standing> standings(Collection<String> ids) {
+    Map<String, TaskOfSchedule> last =
+        oneOfEach(ids, "finished_at is not null and state <> 'REVOKED' order by finished_at desc");
+    Map<String, TaskOfSchedule> waiting =
+        oneOfEach(ids, "finished_at is null and started_at is null order by submitted_at");
+    Map<String, Standing> standings = new HashMap<>();
+    ids.forEach(id -> standings.put(id, new Standing(last.get(id), waiting.get(id))));
+    return standings;
+  }
+
+  private Map<String, TaskOfSchedule> oneOfEach(Collection<String> ids, String first) {
+    Map<String, TaskOfSchedule> found = new HashMap<>();
+    database.read(
+        () -> {
+          List<UUID> tasks =
+              database
+                  .sql(
+                      "select (select id from task where schedule_id = s.id and "
+                          + first
+                          + " limit 1) from schedule s where s.id = any(:ids)")
+                  .param("ids", SqlValues.texts(ids))
+                  .query(UUID.class)
+                  .list()
+                  .stream()
+                  .filter(Objects::nonNull)
+                  .toList();
+          database
+              .sql(
+                  "select id, schedule_id, state, queue, submitted_at, error_type from task where id = any(:ids)")
+              .param("ids", SqlValues.ids(tasks))
+              .query(
+                  row -> {
+                    found.put(
+                        TaskRows.text(row, "schedule_id"),
+                        new TaskOfSchedule(
+                            TaskRows.uuid(row, "id"),
+                            TaskState.valueOf(TaskRows.text(row, "state")),
+                            TaskRows.text(row, "queue"),
+                            TaskRows.present(TaskRows.timestamp(row, "submitted_at")),
+                            row.getString("error_type")));
+                  });
+          return null;
+        });
+    return found;
+  }
+
+  @Override
+  public Set<Instant> handled(String schedule, Map<UUID, Instant> ticks) {
+    Set<Instant> handled = new HashSet<>();
+    database.read(
+        () -> {
+          database
+              .sql("select id from task where id = any(:ids)")
+              .param("ids", SqlValues.ids(List.copyOf(ticks.keySet())))
+              .query(UUID.class)
+              .list()
+              .forEach(task -> handled.add(ticks.get(task)));
+          database
+              .sql(
+                  "select tick from schedule_run where schedule_id = :id and tick between :first and :last"
+                      + " and kind <> 'MANUAL' and outcome in ('FIRED', 'BUFFERED', 'DUPLICATE')")
+              .param("id", schedule)
+              .param("first", SqlValues.time(Collections.min(ticks.values())))
+              .param("last", SqlValues.time(Collections.max(ticks.values())))
+              .query(
+                  row -> {
+                    handled.add(TaskRows.present(TaskRows.timestamp(row, "tick")));
+                  });
+          return null;
+        });
+    return handled;
   }
 
   private record Ended(UUID id, TaskState state) {}

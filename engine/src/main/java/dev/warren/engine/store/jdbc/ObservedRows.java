@@ -31,8 +31,8 @@ final class ObservedRows {
       """
       insert into observed_task (task, queue, args, kwargs, root_id, parent_id, due_at, state,
         state_at, state_clock, worker, result, error_type, error_message, error_trace,
-        error_fingerprint, attempts, retries, submitted_at, started_at, finished_at, id)
-      values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
+        error_fingerprint, attempts, retries, submitted_at, started_at, finished_at, message_id, id)
+      values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
       """;
 
   static final String UPDATE =
@@ -40,7 +40,7 @@ final class ObservedRows {
       update observed_task set task = ?, queue = ?, args = ?, kwargs = ?, root_id = ?,
         parent_id = ?, due_at = ?, state = ?, state_at = ?, state_clock = ?, worker = ?, result = ?,
         error_type = ?, error_message = ?, error_trace = ?, error_fingerprint = ?, attempts = ?,
-        retries = ?, submitted_at = ?, started_at = ?, finished_at = ?
+        retries = ?, submitted_at = ?, started_at = ?, finished_at = ?, message_id = ?
       where id = ?
       """;
 
@@ -61,7 +61,7 @@ final class ObservedRows {
         error == null || step.state() != TaskState.FAILED ? null : ErrorFingerprint.of(error).id());
     to.count(task.attempts()).count(task.retries());
     to.timestamp(task.submittedAt()).timestamp(task.startedAt()).timestamp(task.finishedAt());
-    to.id(task.id());
+    to.text(call.messageId()).id(task.id());
   }
 
   static ObservedTask task(ResultSet row, int index) throws SQLException {
@@ -74,7 +74,8 @@ final class ObservedRows {
             row.getString("kwargs"),
             row.getObject("root_id", UUID.class),
             row.getObject("parent_id", UUID.class),
-            TaskRows.timestamp(row, "due_at")),
+            TaskRows.timestamp(row, "due_at"),
+            row.getString("message_id")),
         new Step(
             TaskState.valueOf(TaskRows.text(row, "state")),
             TaskRows.present(TaskRows.timestamp(row, "state_at")),

@@ -35,6 +35,10 @@ import org.springframework.dao.DuplicateKeyException;
  */
 public final class ObservedTasks implements OldRows {
 
+  /** What events do not say about a task. */
+  public static final Set<Field> UNKNOWN_FIELDS =
+      Set.of(Field.GROUP, Field.SCHEDULE, Field.LABEL, Field.TRACE, Field.ARGS, Field.KWARGS);
+
   /** How long a task is kept after its first event. */
   private static final Duration KEPT = Duration.ofDays(1);
 
@@ -55,11 +59,7 @@ public final class ObservedTasks implements OldRows {
     this.database = new Database(source, counts::add);
     this.listing =
         new TaskListing(
-            database,
-            "observed_task",
-            ObservedRows.BRIEF,
-            Set.of(Field.GROUP, Field.SCHEDULE, Field.LABEL, Field.TRACE, Field.ARGS, Field.KWARGS),
-            ObservedRows::asStored);
+            database, "observed_task", ObservedRows.BRIEF, UNKNOWN_FIELDS, ObservedRows::asStored);
   }
 
   // --- events ------------------------------------------------------------------------------------
@@ -146,6 +146,26 @@ public final class ObservedTasks implements OldRows {
                 .param("id", id)
                 .query(ObservedRows::asStored)
                 .optional());
+  }
+
+  /** The ids that callers chose for these tasks, where they are not the texts of the UUIDs. */
+  public Map<UUID, String> messageIds(List<UUID> ids) {
+    Map<UUID, String> found = new HashMap<>();
+    if (!ids.isEmpty()) {
+      database.read(
+          () -> {
+            database
+                .sql(
+                    "select id, message_id from observed_task where id = any(:ids) and message_id is not null")
+                .param("ids", SqlValues.ids(ids))
+                .query(
+                    row -> {
+                      found.put(TaskRows.uuid(row, "id"), TaskRows.text(row, "message_id"));
+                    });
+            return null;
+          });
+    }
+    return found;
   }
 
   /** The arguments of a task as Python writes them; each is empty if it is unknown. */

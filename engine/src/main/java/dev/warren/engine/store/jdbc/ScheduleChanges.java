@@ -43,6 +43,12 @@ final class ScheduleChanges {
           + " from task where schedule_id = schedule.id and finished_at is null)"
           + " limit :limit for update skip locked";
 
+  private static final String BACKFILLED =
+      "select * from schedule where id in (select distinct schedule_id from schedule_run"
+          + " where outcome = 'BUFFERED' and kind = 'BACKFILL') and not exists (select 1"
+          + " from task where schedule_id = schedule.id and finished_at is null)"
+          + " limit :limit for update skip locked";
+
   private final Database database;
   private final TaskInserts inserts;
   private final CancelStatements cancels;
@@ -98,7 +104,7 @@ final class ScheduleChanges {
         database.write(
             () -> {
               Map<String, StoredSchedule> found = new LinkedHashMap<>();
-              for (String sql : List.of(DUE, WAITING)) {
+              for (String sql : List.of(DUE, WAITING, BACKFILLED)) {
                 database
                     .sql(sql)
                     .param("now", SqlValues.time(now))

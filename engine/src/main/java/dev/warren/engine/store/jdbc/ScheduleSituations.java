@@ -1,5 +1,6 @@
 package dev.warren.engine.store.jdbc;
 
+import dev.warren.engine.store.ScheduleRun;
 import dev.warren.engine.store.ScheduleStore.LockedSchedule;
 import dev.warren.engine.store.StoredSchedule;
 import java.time.Instant;
@@ -36,14 +37,30 @@ final class ScheduleSituations {
         schedules.stream().anyMatch(schedule -> schedule.progress().buffered() > 0)
             ? buffered(ids)
             : Map.of();
+    Map<String, ScheduleRun> backfills = backfills(ids);
     return schedules.stream()
         .map(
             schedule ->
                 new LockedSchedule(
                     schedule,
                     running.contains(schedule.id()),
-                    buffered.getOrDefault(schedule.id(), List.of())))
+                    buffered.getOrDefault(schedule.id(), List.of()),
+                    backfills.get(schedule.id())))
         .toList();
+  }
+
+  private Map<String, ScheduleRun> backfills(Collection<String> ids) {
+    Map<String, ScheduleRun> oldest = new HashMap<>();
+    database
+        .sql(
+            "select r.*, cast(null as varchar) as state from schedule_run r"
+                + " where outcome = 'BUFFERED' and kind = 'BACKFILL' and schedule_id = any(:ids) order by tick desc")
+        .param("ids", SqlValues.texts(ids))
+        .query(
+            row -> {
+              oldest.put(TaskRows.text(row, "schedule_id"), ScheduleRows.run(row, 0).run());
+            });
+    return oldest;
   }
 
   private Map<String, List<Instant>> buffered(Collection<String> ids) {
@@ -51,7 +68,7 @@ final class ScheduleSituations {
     database
         .sql(
             "select schedule_id, tick from schedule_run where schedule_id = any(:ids)"
-                + " and outcome = 'BUFFERED' order by tick")
+                + " and outcome = 'BUFFERED' and kind = 'TICK' order by tick")
         .param("ids", SqlValues.texts(ids))
         .query(
             row -> {

@@ -84,7 +84,8 @@ public record CountedTask(
     if (name == null) {
       return List.of();
     }
-    ObservedTask known = before == null || before.call().task() == null ? null : before;
+    ObservedTask known =
+        before == null || before.call().task() == null || after.follows(before) ? null : before;
     String queue = Objects.requireNonNullElse(after.call().queue(), TaskCounts.OTHER);
     String worker = Objects.requireNonNullElse(after.step().worker(), "");
     List<CountedTask> counted = new ArrayList<>();

@@ -97,7 +97,9 @@ public final class StoreFixture {
             new ClassPathResource("dev/warren/engine/migration/V18__producer_instance.sql"),
             new ClassPathResource("dev/warren/engine/migration/V19__observed_roots.sql"),
             new ClassPathResource("dev/warren/engine/migration/V20__series_sums.sql"),
-            new ClassPathResource("dev/warren/engine/migration/V23__group_age.sql")),
+            new ClassPathResource("dev/warren/engine/migration/V23__group_age.sql"),
+            new ClassPathResource(
+                "dev/warren/engine/migration/V25__backfills_and_message_ids.sql")),
         source);
     return source;
   }

@@ -984,6 +984,34 @@ public abstract class TaskStoreContract {
   }
 
   @Test
+  void aSearchFindsNumbersByTheirValues() {
+    StoredTask task = task();
+    String args = "[19.90,12345678.5,0.0001,1234567890.123456789012,7,\"007\",\"a@example.org\"]";
+    store.add(List.of(new NewRow(task, args, "{}", LEASE_END, true, null)));
+
+    assertThat(
+            List.of(
+                "0:19.90",
+                "0:19.9",
+                "1:12345678.5",
+                "2:0.0001",
+                "2:1e-4",
+                "3:1234567890.123456789012",
+                "4:7.0",
+                "4:>6.5",
+                "4:9..7",
+                "5:007",
+                "6:*@example.org"))
+        .allSatisfy(term -> assertThat(withArgument(term)).containsExactly(task.id()));
+    assertThat(List.of("3:1234567890.123456789013", "4:>7", "4:8..9", "5:7"))
+        .allSatisfy(term -> assertThat(withArgument(term)).isEmpty());
+  }
+
+  private List<UUID> withArgument(String term) {
+    return found(argument(Field.ARGS, false, term.substring(2), term.substring(0, 1)));
+  }
+
+  @Test
   void aSearchForArgumentsKeepsToItsGroup() {
     StoredTask other = add(LEASE_END);
     UUID group = sealedGroup(25);

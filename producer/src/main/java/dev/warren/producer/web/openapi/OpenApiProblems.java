@@ -72,6 +72,7 @@ final class OpenApiProblems {
               Problem.MANAGED_BY_CODE,
               Problem.PRECONDITION_FAILED,
               Problem.STORE_FULL),
+          new Rule("DELETE .*/schedules/.*", Problem.MANAGED_BY_CODE),
           new Rule("POST .*/schedules/.*/reset", Problem.NOT_DECLARED),
           new Rule("POST .*/schedules/.*/backfill", Problem.TOO_MANY_TICKS, Problem.STORE_FULL),
           new Rule(

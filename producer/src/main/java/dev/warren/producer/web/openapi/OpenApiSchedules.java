@@ -16,7 +16,7 @@ import java.util.Set;
 final class OpenApiSchedules {
 
   private static final List<String> NULLABLE =
-      List.of("except", "start", "end", "limit", "pauseAfterFailures");
+      List.of("except", "dialect", "start", "end", "limit", "pauseAfterFailures");
 
   private OpenApiSchedules() {}
 
@@ -39,6 +39,9 @@ final class OpenApiSchedules {
     add(schema, "id", new StringSchema());
     add(schema, "status", OpenApiSchemas.words("ACTIVE", "PAUSED", "DONE"));
     add(schema, "note", nullable(new StringSchema().description("why it is paused")));
+    add(schema, "health", OpenApiSchemas.words("OK", "FAILING", "STALLED"));
+    add(schema, "problem", nullable(new StringSchema().description("why its health is not OK")));
+    add(schema, "warnings", new ArraySchema().items(new StringSchema()));
     add(schema, "nextTick", nullable(timestamp()));
     add(schema, "nextAt", nullable(timestamp().description("nextTick with its jitter")));
     add(schema, "lastTick", nullable(timestamp().description("the latest tick that fired")));
