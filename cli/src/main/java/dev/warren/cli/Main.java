@@ -1,5 +1,6 @@
 package dev.warren.cli;
 
+import dev.warren.cli.command.BulkCommands;
 import dev.warren.cli.command.CompletionCommand;
 import dev.warren.cli.command.DeadLetterCommands;
 import dev.warren.cli.command.DoctorCommand;
@@ -11,19 +12,30 @@ import dev.warren.cli.command.TopCommand;
 import dev.warren.cli.command.WorkerCommands;
 import dev.warren.cli.exit.CliException;
 import dev.warren.cli.exit.ExitCode;
+import dev.warren.cli.input.TypedArguments;
 import dev.warren.cli.output.DurationFormat;
+import dev.warren.cli.output.SafeText;
+import dev.warren.cli.output.StandardOutput;
 import dev.warren.cli.up.CtlCommand;
 import dev.warren.cli.up.KeyCommand;
 import dev.warren.cli.up.PrepareBrokerCommand;
 import dev.warren.cli.up.UpCommand;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.PrintStream;
+import java.io.PrintWriter;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.Locale;
 import java.util.Map;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.HelpCommand;
 import picocli.CommandLine.IVersionProvider;
 import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.TypeConversionException;
 
 /** The entry point of {@code warren}. */
 @Command(
@@ -48,6 +60,7 @@ public final class Main {
     COMMANDS.put("up", UpCommand.class);
     COMMANDS.put("task", TaskCommands.class);
     COMMANDS.put("group", GroupCommands.class);
+    COMMANDS.put("bulk", BulkCommands.class);
     COMMANDS.put("queue", QueueCommands.class);
     COMMANDS.put("worker", WorkerCommands.class);
     COMMANDS.put("schedule", ScheduleCommands.class);
@@ -66,7 +79,27 @@ public final class Main {
 
   /** Runs a command and exits with its exit code. */
   public static void main(String... args) {
-    System.exit(commandLine(args).execute(args));
+    Locale.setDefault(Locale.ROOT);
+    StandardOutput standard = new StandardOutput();
+    System.setOut(new PrintStream(standard, true, StandardCharsets.UTF_8));
+    System.setErr(
+        new PrintStream(new FileOutputStream(FileDescriptor.err), true, StandardCharsets.UTF_8));
+    PrintWriter out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
+    PrintWriter err = new PrintWriter(System.err, true, StandardCharsets.UTF_8);
+    int exitCode;
+    try {
+      String[] words = TypedArguments.of(args);
+      exitCode = commandLine(words).setOut(out).setErr(err).execute(words);
+    } catch (CliException e) {
+      exitCode = report(e, err);
+    }
+    out.flush();
+    String loss = standard.loss();
+    if (loss != null) {
+      err.println("warren: the output is incomplete: " + loss);
+      exitCode = Math.max(exitCode, ExitCode.FAILED);
+    }
+    System.exit(exitCode);
   }
 
   /**
@@ -83,7 +116,8 @@ public final class Main {
     } else {
       COMMANDS.values().forEach(line::addSubcommand);
     }
-    line.registerConverter(Duration.class, DurationFormat::parse);
+    line.registerConverter(Duration.class, Main::duration);
+    line.registerConverter(Charset.class, Main::encoding);
     line.setExpandAtFiles(false); // @ops is an argument of a task, not a file
     line.setCaseInsensitiveEnumValuesAllowed(true);
     line.setUsageHelpAutoWidth(true);
@@ -92,19 +126,39 @@ public final class Main {
     return line;
   }
 
+  private static Duration duration(String text) {
+    try {
+      return DurationFormat.parse(text);
+    } catch (IllegalArgumentException e) {
+      throw new TypeConversionException(e.getMessage());
+    }
+  }
+
+  private static Charset encoding(String name) {
+    try {
+      return Charset.forName(name);
+    } catch (IllegalArgumentException e) {
+      throw new TypeConversionException("'" + name + "' is not an encoding such as windows-1252");
+    }
+  }
+
   private static int usageError(ParameterException e) {
     CommandLine command = e.getCommandLine();
-    command.getErr().println("warren: " + e.getMessage());
+    command.getErr().println("warren: " + SafeText.lines(String.valueOf(e.getMessage())));
     command.getErr().println("Help: " + command.getCommandSpec().qualifiedName() + " --help");
     return ExitCode.USAGE;
   }
 
   private static int failure(Exception e, CommandLine command) throws Exception {
     if (e instanceof CliException expected) {
-      command.getErr().println("warren: " + expected.getMessage());
-      return expected.exitCode();
+      return report(expected, command.getErr());
     }
     throw e;
+  }
+
+  private static int report(CliException failure, PrintWriter err) {
+    err.println("warren: " + SafeText.lines(String.valueOf(failure.getMessage())));
+    return failure.exitCode();
   }
 
   /** Reads the version from the jar. */

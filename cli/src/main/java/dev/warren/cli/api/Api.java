@@ -132,8 +132,9 @@ public final class Api {
     HttpURLConnection connection = (HttpURLConnection) uri.toURL().openConnection();
     connection.setRequestMethod(method);
     connection.setInstanceFollowRedirects(false);
-    connection.setConnectTimeout((int) limit.toMillis());
-    connection.setReadTimeout((int) limit.toMillis());
+    int millis = (int) Math.min(limit.toMillis(), Integer.MAX_VALUE);
+    connection.setConnectTimeout(millis);
+    connection.setReadTimeout(millis);
     headers.forEach(connection::setRequestProperty);
     if (settings.token() != null) {
       connection.setRequestProperty("Authorization", "Bearer " + settings.token());

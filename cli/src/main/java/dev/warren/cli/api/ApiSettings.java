@@ -2,16 +2,21 @@ package dev.warren.cli.api;
 
 import dev.warren.cli.exit.CliException;
 import dev.warren.cli.exit.ExitCode;
+import dev.warren.cli.input.TextInput;
 import java.io.IOException;
 import java.io.Reader;
+import java.io.StringReader;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFilePermission;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,15 +39,28 @@ public record ApiSettings(URI url, @Nullable String token) {
    * @param url the value of {@code --url}, or null
    * @param profile the value of {@code --profile}, or null
    * @param checkout the folder {@code .warren} of the checkout, or null
+   * @param warnings gets a line for each setting that has no effect
    */
   public static ApiSettings find(
       @Nullable String url,
       @Nullable String profile,
       @Nullable Path checkout,
-      Map<String, String> environment) {
+      Map<String, String> environment,
+      Consumer<String> warnings) {
     String name = first(profile, environment.get("WARREN_PROFILE"), "default");
     Properties profiles = profiles(environment);
-    if (profile != null && profiles.getProperty(name + ".url") == null) {
+    List<String> keys =
+        profiles.stringPropertyNames().stream()
+            .filter(key -> key.equals(name + key.replaceFirst(".*[.]", ".")))
+            .toList();
+    for (String key : keys) {
+      if (!key.endsWith(".url") && !key.endsWith(".token-file")) {
+        warnings.accept(
+            "%s has the unknown setting %s; a profile has url and token-file"
+                .formatted(file(environment), key));
+      }
+    }
+    if (keys.isEmpty() && !name.equals("default")) {
       throw usage("there is no profile '" + name + "' in " + file(environment));
     }
     String found =
@@ -54,14 +72,19 @@ public record ApiSettings(URI url, @Nullable String token) {
             DEFAULT_URL);
     // The token of a profile is for the profile's producer only.
     boolean isOfProfile = found.equals(profiles.getProperty(name + ".url", found));
+    if (profile != null && url == null && !isOfProfile) {
+      warnings.accept("WARREN_URL goes before --profile " + name + ": the producer is " + found);
+    }
     String tokenFile = isOfProfile ? profiles.getProperty(name + ".token-file") : null;
     return new ApiSettings(parse(found), token(tokenFile, environment));
   }
 
   private static URI parse(String url) {
     try {
-      URI uri = URI.create(url.replaceFirst("/+$", ""));
+      URI uri = URI.create(url.strip().replaceFirst("/+$", ""));
       if (uri.getHost() != null
+          && uri.getRawQuery() == null
+          && uri.getRawFragment() == null
           && ("http".equals(uri.getScheme()) || "https".equals(uri.getScheme()))) {
         return uri;
       }
@@ -80,13 +103,18 @@ public record ApiSettings(URI url, @Nullable String token) {
     if (tokenFile == null) {
       return null;
     }
-    Path file = file(environment).resolveSibling(tokenFile);
+    String home = first(environment.get("HOME"), System.getProperty("user.home"));
+    Path file =
+        file(environment)
+            .resolveSibling(
+                tokenFile.strip().replaceFirst("^~(?=/)", Matcher.quoteReplacement(home)));
     requirePrivate(file);
-    String line = firstLine(file);
-    if (line == null) {
-      throw usage("cannot read the token in " + file);
-    }
-    return line;
+    return TextInput.ofSettings(file)
+        .lines()
+        .map(String::strip)
+        .filter(line -> !line.isEmpty())
+        .findFirst()
+        .orElseThrow(() -> usage("there is no token in " + file));
   }
 
   private static Properties profiles(Map<String, String> environment) {
@@ -94,7 +122,7 @@ public record ApiSettings(URI url, @Nullable String token) {
     Path file = file(environment);
     if (Files.exists(file)) {
       requirePrivate(file);
-      try (Reader reader = Files.newBufferedReader(file)) {
+      try (Reader reader = new StringReader(TextInput.ofSettings(file))) {
         profiles.load(reader);
       } catch (IOException | IllegalArgumentException e) {
         throw usage("cannot read " + file + ": " + e.getMessage());

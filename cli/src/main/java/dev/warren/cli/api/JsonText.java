@@ -1,9 +1,14 @@
 package dev.warren.cli.api;
 
+import dev.warren.cli.exit.CliException;
+import dev.warren.cli.exit.ExitCode;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -35,6 +40,35 @@ public final class JsonText {
     } catch (JacksonException e) {
       return false;
     }
+  }
+
+  /**
+   * Returns the fields of an object; the values are JSON texts, exactly as they were written.
+   *
+   * @throws CliException if the text is no object, or has a field twice
+   */
+  public static Map<String, String> fields(String text) {
+    Map<String, String> fields = new LinkedHashMap<>();
+    try (JsonParser parser = MAPPER.createParser(text.toCharArray())) {
+      if (parser.nextToken() != JsonToken.START_OBJECT) {
+        throw new CliException(ExitCode.USAGE, "not a JSON object");
+      }
+      for (String name = parser.nextName(); name != null; name = parser.nextName()) {
+        parser.nextToken();
+        int begin = (int) parser.currentTokenLocation().getCharOffset();
+        parser.skipChildren().finishToken();
+        if (fields.put(name, text.substring(begin, (int) parser.currentLocation().getCharOffset()))
+            != null) {
+          throw new CliException(ExitCode.USAGE, "the field '" + name + "' is there twice");
+        }
+      }
+      if (parser.nextToken() != null) {
+        throw new CliException(ExitCode.USAGE, "more than one JSON value");
+      }
+    } catch (JacksonException e) {
+      throw new CliException(ExitCode.USAGE, "not JSON: " + e.getOriginalMessage());
+    }
+    return fields;
   }
 
   /** Returns a text as a JSON string. */

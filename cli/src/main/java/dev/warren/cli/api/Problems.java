@@ -2,7 +2,7 @@ package dev.warren.cli.api;
 
 import dev.warren.cli.exit.CliException;
 import dev.warren.cli.exit.ExitCode;
-import dev.warren.cli.output.Output;
+import dev.warren.cli.output.SafeText;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 
@@ -12,7 +12,7 @@ final class Problems {
   private Problems() {}
 
   static CliException of(int status, String body) {
-    return new CliException(exitCode(status), Output.clean(explanation(status, body)));
+    return new CliException(exitCode(status), SafeText.line(explanation(status, body)));
   }
 
   private static int exitCode(int status) {

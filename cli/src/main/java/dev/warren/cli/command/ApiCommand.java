@@ -6,6 +6,8 @@ import dev.warren.cli.api.ApiSettings;
 import dev.warren.cli.exit.CliException;
 import dev.warren.cli.output.Format;
 import dev.warren.cli.output.Output;
+import dev.warren.cli.output.SafeText;
+import dev.warren.cli.output.StatusLine;
 import dev.warren.cli.output.Terminal;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -67,7 +69,8 @@ abstract class ApiCommand implements Callable<Integer> {
               url,
               profile,
               checkout == null ? null : Path.of(checkout, ".warren"),
-              System.getenv());
+              System.getenv(),
+              this::note);
       api = new Api(settings, timeout, verbose ? spec.commandLine().getErr() : null);
     }
     return api;
@@ -75,13 +78,26 @@ abstract class ApiCommand implements Callable<Integer> {
 
   /** Returns the standard output in the chosen format. */
   final Output output() {
+    return new Output(spec.commandLine().getOut(), format, terminal());
+  }
+
+  /** Returns the terminal of standard output, as wide as tables may be. */
+  final Terminal terminal() {
     Terminal terminal = Terminal.current();
-    return new Output(
-        spec.commandLine().getOut(),
-        format,
-        wide
-            ? new Terminal(terminal.interactive(), Integer.MAX_VALUE, terminal.colours())
-            : terminal);
+    return wide
+        ? new Terminal(terminal.interactive(), Integer.MAX_VALUE, terminal.colours())
+        : terminal;
+  }
+
+  /** Returns a line on standard error that shows how a wait goes. */
+  final StatusLine status() {
+    return new StatusLine(spec.commandLine().getErr(), Terminal.ofErrors());
+  }
+
+  /** Writes the failure of one among several things, and returns its exit code. */
+  final int noteFailure(String what, CliException failure) {
+    note(what + ": " + failure.getMessage());
+    return failure.exitCode();
   }
 
   /**
@@ -94,15 +110,16 @@ abstract class ApiCommand implements Callable<Integer> {
   }
 
   /** Returns the failure of a request that another thread sent. */
-  static RuntimeException causeOf(ExecutionException failure) {
-    return failure.getCause() instanceof CliException refused
-        ? refused
-        : new IllegalStateException(failure.getCause());
+  static CliException refusalOf(ExecutionException failure) {
+    if (failure.getCause() instanceof CliException refused) {
+      return refused;
+    }
+    throw new IllegalStateException(failure.getCause());
   }
 
   /** Writes a line for the user to standard error. */
   final void note(String message) {
-    spec.commandLine().getErr().println("warren: " + message);
+    spec.commandLine().getErr().println("warren: " + SafeText.line(message));
     spec.commandLine().getErr().flush();
   }
 }

@@ -2,6 +2,7 @@ package dev.warren.cli.command;
 
 import dev.warren.cli.exit.CliException;
 import dev.warren.cli.exit.ExitCode;
+import dev.warren.cli.output.Terminal;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -25,14 +26,14 @@ final class Confirmation {
     if (yes) {
       return;
     }
-    if (!Boolean.getBoolean("warren.terminal")) {
+    if (!Terminal.canAsk()) {
       throw new CliException(ExitCode.USAGE, question + " Confirm with --yes");
     }
     command.note(question + " [y/N]");
     try {
       String answer =
           new BufferedReader(new InputStreamReader(System.in, Charset.defaultCharset())).readLine();
-      if (answer == null || !answer.strip().equalsIgnoreCase("y")) {
+      if (answer == null || !answer.strip().matches("(?i)y|yes")) {
         throw new CliException(ExitCode.FAILED, "nothing was changed");
       }
     } catch (IOException e) {

@@ -7,12 +7,16 @@ import dev.warren.cli.monitor.Diagnosis;
 import dev.warren.cli.monitor.Finding;
 import dev.warren.cli.monitor.Finding.Level;
 import dev.warren.cli.monitor.Policies;
-import dev.warren.cli.output.Output;
+import dev.warren.cli.output.Column;
+import dev.warren.cli.output.Format;
+import dev.warren.cli.output.SafeText;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 import picocli.CommandLine.Command;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** {@code warren doctor}: checks producer, queues, workers and schedules. */
 @Command(
@@ -46,7 +50,13 @@ public final class DoctorCommand extends ApiCommand {
     if (management != null && !management.isBlank()) {
       check(findings, () -> Policies.of(BrokerManagement.queues(management, timeout)));
     }
-    findings.forEach(finding -> output().line(Output.clean(finding.toString())));
+    if (output().isChosen(Format.JSON, Format.NDJSON, Format.CSV, Format.ID)) {
+      List<JsonNode> rows =
+          findings.stream().<JsonNode>map(JsonMapper.shared()::valueToTree).toList();
+      output().list(rows, null, Column.of("level", "what", "remedy"), "level");
+    } else {
+      findings.forEach(finding -> output().line(SafeText.line(finding.toString())));
+    }
     boolean isBad = findings.stream().anyMatch(finding -> finding.level() == Level.FAIL);
     return isBad ? ExitCode.FAILED : ExitCode.DONE;
   }

@@ -2,23 +2,27 @@ package dev.warren.cli.command;
 
 import dev.warren.cli.api.Answer;
 import dev.warren.cli.api.Api;
-import dev.warren.cli.api.Body;
+import dev.warren.cli.api.JsonText;
 import dev.warren.cli.exit.CliException;
 import dev.warren.cli.exit.ExitCode;
+import dev.warren.cli.input.TextInput;
 import dev.warren.cli.output.Column;
+import dev.warren.cli.output.Format;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
 
 /** {@code warren group}: calls one task with many items. */
 @Command(
@@ -42,34 +46,49 @@ public final class GroupCommands {
 
   @Command(
       name = "submit",
-      description = "Submits a group from a file.",
+      description = "Submits a group from a file; - is standard input.",
       footer = {
         "",
-        "A file *.json has {\"task\": …, \"items\": […]}. Any other file has one JSON value per line:",
+        "The file has {\"task\": …, \"items\": […]}. Or it has one JSON value per line:",
         "first {\"task\": …}, then the items."
       })
   static final class Submit extends ApiCommand {
     @Parameters(paramLabel = "FILE")
     private Path file;
 
+    @Mixin private EncodingOption encoding;
+
+    @Option(
+        names = "--wait",
+        arity = "0..1",
+        fallbackValue = "1h",
+        paramLabel = "DURATION",
+        description = "Wait until all items are done. Default: 1h")
+    private @Nullable Duration wait;
+
     @Override
     public Integer call() {
-      if (!Files.isReadable(file)) {
-        throw new CliException(ExitCode.USAGE, "cannot read " + file);
+      Answer group;
+      try (TextInput lines = encoding.open(file);
+          GroupFile copy = new GroupFile()) {
+        group = api().submit("groups", copy.fill(lines), Duration.ZERO);
+      } catch (IOException e) {
+        throw new CliException(
+            ExitCode.FAILED,
+            "cannot keep a copy of the group in the temporary folder: " + e.getMessage());
       }
-      String type = file.toString().endsWith(".json") ? "application/json" : "application/x-ndjson";
-      Answer group = api().submit("groups", content(type), Duration.ZERO);
+      if (wait != null) {
+        return await(this, group.json().path("id").asString(), wait);
+      }
       write(group, "id");
       return ExitCode.DONE;
     }
+  }
 
-    private Body content(String type) {
-      try {
-        return Body.file(type, file);
-      } catch (IOException e) {
-        throw new CliException(ExitCode.USAGE, "cannot read " + file + ": " + e.getMessage());
-      }
-    }
+  private static int await(ApiCommand command, String id, Duration limit) {
+    Answer group = new Waiting(command, limit).forGroup(id);
+    command.write(group, "id");
+    return Waiting.exitCode(group.json());
   }
 
   @Command(name = "get", description = "Shows a group.")
@@ -94,13 +113,7 @@ public final class GroupCommands {
 
     @Override
     public Integer call() {
-      Answer group = TaskResult.await(api(), "groups/" + Api.encoded(id), limit.duration);
-      write(group, "id");
-      return switch (group.json().path("state").asString("")) {
-        case "RUNNING" -> ExitCode.TIMED_OUT;
-        case "SUCCEEDED" -> ExitCode.DONE;
-        default -> ExitCode.FAILED;
-      };
+      return await(this, id, limit.duration);
     }
   }
 
@@ -131,6 +144,18 @@ public final class GroupCommands {
 
     @Override
     public Integer call() {
+      if (!output().isChosen(Format.TABLE, Format.CSV, Format.ID)) {
+        return read(output()::json);
+      }
+      List<JsonNode> rows = new ArrayList<>();
+      try {
+        return read(line -> rows.add(JsonText.parse(line)));
+      } finally {
+        output().list(rows, null, Column.of("index", "state", "result", "error.message"), "index");
+      }
+    }
+
+    private int read(Consumer<String> results) {
       String group = "groups/" + Api.encoded(id);
       long next = from;
       try (BufferedReader lines =
@@ -140,7 +165,7 @@ public final class GroupCommands {
                   StandardCharsets.UTF_8))) {
         for (String line = lines.readLine(); line != null; line = lines.readLine()) {
           if (!line.isBlank()) {
-            output().line(line);
+            results.accept(line);
             next++;
           }
           if (output().isClosed()) {

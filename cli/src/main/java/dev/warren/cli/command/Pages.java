@@ -2,11 +2,14 @@ package dev.warren.cli.command;
 
 import dev.warren.cli.api.Answer;
 import dev.warren.cli.api.Api;
+import dev.warren.cli.exit.CliException;
+import dev.warren.cli.exit.ExitCode;
 import dev.warren.cli.output.Column;
 import dev.warren.cli.output.Output;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import tools.jackson.databind.JsonNode;
 
@@ -18,9 +21,8 @@ final class Pages {
   @Option(
       names = {"-n", "--limit"},
       paramLabel = "N",
-      defaultValue = "50",
       description = "The most items to show. Default: 50")
-  private int limit;
+  private @Nullable Integer most;
 
   @Option(names = "--all", description = "Show all items")
   private boolean all;
@@ -33,6 +35,10 @@ final class Pages {
    */
   void write(
       Api api, Output output, String path, List<String> query, String field, List<Column> columns) {
+    if (all && most != null) {
+      throw new CliException(ExitCode.USAGE, "give either --all or --limit");
+    }
+    int limit = most == null ? 50 : most;
     List<JsonNode> rows = new ArrayList<>();
     String cursor = "";
     Answer page;

@@ -6,21 +6,23 @@ import dev.warren.cli.api.Body;
 import dev.warren.cli.api.JsonText;
 import dev.warren.cli.exit.CliException;
 import dev.warren.cli.exit.ExitCode;
+import dev.warren.cli.input.TextInput;
 import dev.warren.cli.output.Column;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /** {@code warren schedule}: runs tasks by the clock. */
 @Command(
@@ -54,6 +56,27 @@ public final class ScheduleCommands {
 
   private static final List<Column> RUNS =
       Column.of("tick", "outcome", "reason", "state", "task", "count", "until");
+
+  /** The fields of a schedule's view that are no part of its definition. */
+  private static final Set<String> STATE =
+      Set.of(
+          "id",
+          "status",
+          "note",
+          "nextTick",
+          "nextAt",
+          "lastTick",
+          "fired",
+          "lastRun",
+          "origin",
+          "differs",
+          "orphaned",
+          "words",
+          "health",
+          "problem",
+          "warnings",
+          "createdAt",
+          "updatedAt");
 
   private ScheduleCommands() {}
 
@@ -94,7 +117,7 @@ public final class ScheduleCommands {
         query.add("q=" + Api.encoded(text));
       }
       if (status != null) {
-        query.add("status=" + Api.encoded(status.toUpperCase()));
+        query.add("status=" + Api.encoded(status.toUpperCase(Locale.ROOT)));
       }
       pages.write(api(), output(), "schedules", query, "schedules", SCHEDULES);
       return ExitCode.DONE;
@@ -115,28 +138,43 @@ public final class ScheduleCommands {
       description = "Creates or replaces a schedule.",
       footer = {
         "",
-        "The file has {\"when\": [{\"cron\": \"0 2 * * *\"}], \"task\": \"report.daily\"}. With - it is the standard input."
+        "The file has {\"when\": [{\"cron\": \"0 2 * * *\"}], \"task\": \"report.daily\"}. With - it is the standard input.",
+        "It may be what schedule get has printed."
       })
   static final class Put extends OfOne {
     @Parameters(index = "1", paramLabel = "FILE")
     private Path file;
 
+    @Mixin private EncodingOption encoding;
+
     @Override
     public Integer call() {
-      Answer schedule = api().send("PUT", path(""), Body.json(content()));
+      String text;
+      try (TextInput input = encoding.open(file)) {
+        text = input.rest();
+      }
+      JsonNode given = JsonText.isJson(text) ? JsonText.parse(text) : MissingNode.getInstance();
+      boolean isView = given.has("createdAt") && given.has("status");
+      Answer schedule = api().send("PUT", path(""), Body.json(isView ? definitionIn(text) : text));
+      String status = schedule.json().path("status").asString("");
+      if (isView && !given.path("status").asString("").equals(status)) {
+        note("the schedule is " + status + ": only pause and resume change its status");
+      }
       schedule.json().path("warnings").forEach(warning -> note(warning.asString()));
       write(schedule, "id");
       return ExitCode.DONE;
     }
 
-    private String content() {
-      try {
-        return file.toString().equals("-")
-            ? new String(System.in.readAllBytes(), StandardCharsets.UTF_8)
-            : Files.readString(file);
-      } catch (IOException e) {
-        throw new CliException(ExitCode.USAGE, "cannot read " + file + ": " + e.getMessage());
+    /** Returns the definition in what {@code schedule get} has printed. */
+    private static String definitionIn(String view) {
+      Map<String, String> fields = JsonText.fields(view);
+      if (fields.containsKey("redacted")) {
+        throw new CliException(
+            ExitCode.USAGE,
+            "the file lacks the task's arguments: get the schedule with a key that has the scope read-args");
       }
+      fields.keySet().removeAll(STATE);
+      return JsonText.object(fields);
     }
   }
 
@@ -190,7 +228,7 @@ public final class ScheduleCommands {
     @Override
     public Integer call() {
       Answer task = api().submit(path("/run"), Body.json("{}"), Duration.ZERO);
-      return wait.finish(this, task, false);
+      return wait.finish(this, task);
     }
   }
 

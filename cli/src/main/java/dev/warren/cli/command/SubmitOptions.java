@@ -3,6 +3,7 @@ package dev.warren.cli.command;
 import dev.warren.cli.api.JsonText;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -53,7 +54,7 @@ final class SubmitOptions {
       names = "--label",
       paramLabel = "NAME=VALUE",
       description = "A label to find the task by. You can repeat this option")
-  private Map<String, String> labels = new LinkedHashMap<>();
+  private List<String> labels = List.of();
 
   /** Adds the fields of the request; the values are JSON texts. */
   void addTo(Map<String, String> request) {
@@ -68,9 +69,7 @@ final class SubmitOptions {
     put(options, "timeLimit", seconds(timeLimit));
     put(options, "priority", priority);
     if (!labels.isEmpty()) {
-      Map<String, String> quoted = new LinkedHashMap<>();
-      labels.forEach((name, value) -> quoted.put(name, JsonText.quoted(value)));
-      options.put("labels", JsonText.object(quoted));
+      options.put("labels", JsonText.object(NamedValues.of("--label", labels, JsonText::quoted)));
     }
     if (!options.isEmpty()) {
       request.put("options", JsonText.object(options));

@@ -8,6 +8,7 @@ import dev.warren.cli.output.Column;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -69,16 +70,38 @@ public final class TaskCommands {
     @Option(names = "--group", paramLabel = "ID", description = "Only the parts of this group")
     private @Nullable String group;
 
+    @Option(
+        names = "--search",
+        paramLabel = "TERMS",
+        description = "As in the console: 'mail error:*Timeout* submitted:<2h'")
+    private @Nullable String search;
+
+    @Option(
+        names = "--source",
+        paramLabel = "SOURCE",
+        description = "rest, observed (tasks of Java and Python programs) or all. Default: rest")
+    private @Nullable String source;
+
+    @Option(names = "--args", description = "Show how the arguments begin")
+    private boolean arguments;
+
     @Mixin private Pages pages;
 
     @Override
     public Integer call() {
       List<String> query = new ArrayList<>();
-      states.forEach(state -> query.add("state=" + Api.encoded(state.toUpperCase())));
+      states.forEach(state -> query.add("state=" + Api.encoded(state.toUpperCase(Locale.ROOT))));
       add(query, "task", task);
       add(query, "queue", queue);
       add(query, "group", group);
-      pages.write(api(), output(), "tasks", query, "tasks", COLUMNS);
+      add(query, "q", search);
+      add(query, "source", source == null ? null : source.toLowerCase(Locale.ROOT));
+      List<Column> columns = new ArrayList<>(COLUMNS);
+      if (arguments) {
+        add(query, "args", "true");
+        columns.addAll(Column.of("argsBrief"));
+      }
+      pages.write(api(), output(), "tasks", query, "tasks", columns);
       return ExitCode.DONE;
     }
 
@@ -142,32 +165,21 @@ public final class TaskCommands {
 
   @Command(name = "cancel", description = "Cancels tasks. A running task is interrupted.")
   static final class Cancel extends ApiCommand {
-    @Parameters(paramLabel = "ID", arity = "1..*")
-    private List<String> ids;
+    @Mixin private TaskIds ids;
 
     @Override
     public Integer call() {
-      for (String id : ids) {
-        Answer task = api().send("POST", "tasks/" + Api.encoded(id) + "/cancel");
-        write(task, "id");
-      }
-      return ExitCode.DONE;
+      return ids.each(this, task -> api().send("POST", task + "/cancel"));
     }
   }
 
   @Command(name = "retry", description = "Runs finished tasks again, as new tasks.")
   static final class Retry extends ApiCommand {
-    @Parameters(paramLabel = "ID", arity = "1..*")
-    private List<String> ids;
+    @Mixin private TaskIds ids;
 
     @Override
     public Integer call() {
-      for (String id : ids) {
-        Answer task =
-            api().submit("tasks/" + Api.encoded(id) + "/retry", Body.json(""), Duration.ZERO);
-        write(task, "id");
-      }
-      return ExitCode.DONE;
+      return ids.each(this, task -> api().submit(task + "/retry", Body.json(""), Duration.ZERO));
     }
   }
 }

@@ -1,24 +1,18 @@
 package dev.warren.cli.command;
 
 import dev.warren.cli.api.Answer;
+import dev.warren.cli.api.Api;
 import dev.warren.cli.api.Body;
 import dev.warren.cli.api.JsonText;
 import dev.warren.cli.exit.CliException;
 import dev.warren.cli.exit.ExitCode;
-import java.io.BufferedReader;
-import java.io.IOException;
-import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
+import dev.warren.cli.input.TextInput;
+import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Queue;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
+import java.util.function.Function;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -36,11 +30,11 @@ import picocli.CommandLine.Parameters;
       "",
       "  warren task submit text.word_count 'the quick brown fox' --wait",
       "  warren task submit math.prime_count 1000 --in 5m --queue reports",
-      "  warren task submit - < tasks.ndjson     (lines such as {\"task\": \"a.name\", \"args\": [1]})"
+      "  warren task submit - < tasks.ndjson     (lines such as {\"task\": \"a.name\", \"args\": [1]})",
+      "",
+      "With -, the options apply to each line, and --wait prints the results in the order of the lines."
     })
 final class TaskSubmit extends ApiCommand {
-
-  private static final int CONCURRENT = 8;
 
   @Parameters(
       index = "0",
@@ -60,15 +54,16 @@ final class TaskSubmit extends ApiCommand {
       names = {"-k", "--kwarg"},
       paramLabel = "NAME=VALUE",
       description = "A keyword argument")
-  private Map<String, String> keywords = new LinkedHashMap<>();
+  private List<String> keywords = List.of();
 
   @Mixin private SubmitOptions options;
 
   @Mixin private WaitOption wait;
+  @Mixin private EncodingOption encoding;
 
   @Option(
       names = "--cancel-on-interrupt",
-      description = "Cancel the task if this command is interrupted while it waits")
+      description = "Cancel what was submitted if this command is interrupted")
   private boolean cancelOnInterrupt;
 
   @Option(
@@ -80,73 +75,39 @@ final class TaskSubmit extends ApiCommand {
 
   @Override
   public Integer call() {
-    if (name.equals("-")) {
-      return submitLines();
-    }
+    boolean readsLines = name.equals("-");
+    refuse(readsLines && !arguments.isEmpty(), "with -, each line has its own args: give no ARG");
+    refuse(!readsLines && encoding.isGiven(), "--encoding is for lines that - reads");
+
     Map<String, String> request = new LinkedHashMap<>();
-    request.put("task", JsonText.quoted(name));
-    request.put("args", JsonText.array(arguments.stream().map(this::value).toList()));
+    if (!readsLines) {
+      request.put("task", JsonText.quoted(name));
+      request.put("args", JsonText.array(arguments.stream().map(this::value).toList()));
+    }
     if (!keywords.isEmpty()) {
-      Map<String, String> values = new LinkedHashMap<>();
-      keywords.forEach((keyword, value) -> values.put(keyword, value(value)));
-      request.put("kwargs", JsonText.object(values));
+      request.put("kwargs", JsonText.object(NamedValues.of("--kwarg", keywords, this::value)));
     }
     options.addTo(request);
-    Answer task = api().submit("tasks", Body.json(JsonText.object(request)), retryFull);
-    return wait.finish(this, task, cancelOnInterrupt);
+    Api api = api();
+    try (InterruptCancellation cancellation = new InterruptCancellation(this, cancelOnInterrupt)) {
+      Function<String, Answer> submit =
+          body -> cancellation.add(api.submit("tasks", Body.json(body), retryFull));
+      if (!readsLines) {
+        return wait.finish(this, submit.apply(JsonText.object(request)));
+      }
+      try (TextInput lines = encoding.open(Path.of("-"))) {
+        return new LineSubmission(this, request, submit).submit(lines, wait.limit);
+      }
+    }
+  }
+
+  private static void refuse(boolean isWrong, String message) {
+    if (isWrong) {
+      throw new CliException(ExitCode.USAGE, message);
+    }
   }
 
   private String value(String text) {
     return strings ? JsonText.quoted(text) : JsonText.valueOf(text);
-  }
-
-  /** Submits one request per line, up to eight at a time, and prints the answers in order. */
-  private int submitLines() {
-    ExecutorService senders = Executors.newFixedThreadPool(CONCURRENT);
-    Queue<Future<Answer>> pending = new ArrayDeque<>();
-    try (BufferedReader lines =
-        new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))) {
-      for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-        if (line.isBlank()) {
-          continue;
-        }
-        String request = line;
-        pending.add(senders.submit(() -> api().submit("tasks", Body.json(request), retryFull)));
-        if (pending.size() == CONCURRENT) {
-          print(pending.remove());
-        }
-      }
-      while (!pending.isEmpty()) {
-        print(pending.remove());
-      }
-      return ExitCode.DONE;
-    } catch (CliException e) {
-      pending.forEach(this::printOrNote); // they were sent as well
-      throw e;
-    } catch (IOException e) {
-      throw new CliException(ExitCode.USAGE, "cannot read standard input: " + e.getMessage());
-    } finally {
-      senders.shutdownNow();
-    }
-  }
-
-  private void printOrNote(Future<Answer> answer) {
-    try {
-      print(answer);
-    } catch (CliException e) {
-      note(String.valueOf(e.getMessage()));
-    }
-  }
-
-  private void print(Future<Answer> answer) {
-    try {
-      Answer task = answer.get();
-      write(task, "id");
-    } catch (ExecutionException e) {
-      throw causeOf(e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new CliException(ExitCode.UNAVAILABLE, "interrupted");
-    }
   }
 }

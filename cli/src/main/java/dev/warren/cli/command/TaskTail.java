@@ -4,6 +4,9 @@ import dev.warren.cli.api.Api;
 import dev.warren.cli.api.JsonText;
 import dev.warren.cli.exit.CliException;
 import dev.warren.cli.exit.ExitCode;
+import dev.warren.cli.output.Format;
+import dev.warren.cli.output.Output;
+import dev.warren.cli.output.SafeText;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -29,6 +32,12 @@ final class TaskTail extends ApiCommand {
 
   @Override
   public Integer call() throws InterruptedException {
+    try (Output.Series views = output().series("id")) {
+      return follow(views);
+    }
+  }
+
+  private int follow(Output.Series views) throws InterruptedException {
     String path = "tasks/" + Api.encoded(id);
     long lastAnswer = System.nanoTime();
     while (true) {
@@ -40,8 +49,8 @@ final class TaskTail extends ApiCommand {
           lastAnswer = System.nanoTime();
           if (line.startsWith(DATA)) {
             JsonNode task = JsonText.parse(line.substring(DATA.length()));
-            show(task);
-            if (TaskResult.isFinal(task)) {
+            show(task, views);
+            if (Waiting.isFinal(task)) {
               return exitCode(task);
             }
           }
@@ -58,14 +67,20 @@ final class TaskTail extends ApiCommand {
 
   private int exitCode(JsonNode task) {
     if (task.path("state").asString().equals("SUCCEEDED")) {
-      output().line("result: " + task.path("result"));
+      if (isForPeople()) {
+        output().json("result: " + task.path("result"));
+      }
       return ExitCode.DONE;
     }
-    note(TaskResult.failure(task));
+    note(TaskResult.failure(api(), task));
     return ExitCode.FAILED;
   }
 
-  private void show(JsonNode task) {
+  private boolean isForPeople() {
+    return !output().isChosen(Format.JSON, Format.NDJSON, Format.CSV, Format.ID);
+  }
+
+  private void show(JsonNode task, Output.Series views) {
     StringBuilder line = new StringBuilder();
     for (String field : SHOWN) {
       JsonNode value = task.path(field);
@@ -76,7 +91,11 @@ final class TaskTail extends ApiCommand {
     }
     if (!line.toString().equals(shown)) {
       shown = line.toString();
-      output().line(shown);
+      if (isForPeople()) {
+        output().line(SafeText.line(shown));
+      } else if (Waiting.isFinal(task) || !output().isChosen(Format.ID)) {
+        views.add(task, task.toString());
+      }
     }
   }
 }

@@ -1,18 +1,21 @@
 package dev.warren.cli.command;
 
 import dev.warren.cli.api.Answer;
-import dev.warren.cli.api.Api;
 import dev.warren.cli.exit.ExitCode;
-import java.time.Duration;
+import dev.warren.cli.output.Output;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletionService;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Parameters;
 
 /** {@code warren task wait}: prints tasks in the order in which they finish. */
 @Command(name = "wait", description = "Waits for tasks, and shows each one when it has finished.")
@@ -20,45 +23,48 @@ final class TaskWait extends ApiCommand {
 
   private static final int CONNECTIONS = 8;
 
-  @Parameters(paramLabel = "ID", arity = "1..*")
-  private List<String> ids;
-
+  @Mixin private TaskIds ids;
   @Mixin private WaitLimit limit;
 
   @Override
   public Integer call() throws InterruptedException {
-    ExecutorService threads = Executors.newFixedThreadPool(Math.min(CONNECTIONS, ids.size()));
+    List<String> all = ids.all();
+    ExecutorService threads = Executors.newFixedThreadPool(CONNECTIONS);
     CompletionService<Answer> finished = new ExecutorCompletionService<>(threads);
-    long deadline = System.nanoTime() + limit.duration.toNanos();
-    Api api = api();
-    try {
-      for (String id : ids) {
-        finished.submit(
-            () ->
-                TaskResult.await(
-                    api,
-                    "tasks/" + Api.encoded(id),
-                    Duration.ofNanos(Math.max(0, deadline - System.nanoTime()))));
+    Map<Future<Answer>, String> pending = new HashMap<>();
+    int exitCode = ExitCode.DONE;
+    Waiting waiting = new Waiting(this, limit.duration);
+    try (Output.Series tasks = output().series("id")) {
+      for (String id : all) {
+        pending.put(
+            finished.submit(
+                () -> all.size() == 1 ? waiting.forTask(id) : waiting.silentlyForTask(id)),
+            id);
       }
-      int exitCode = ExitCode.DONE;
-      for (int i = 0; i < ids.size(); i++) {
-        exitCode = Math.max(exitCode, show(finished.take().get()));
+      while (!pending.isEmpty()) {
+        Future<Answer> next = finished.poll(1, TimeUnit.SECONDS);
+        if (next != null) {
+          waiting.erase();
+          exitCode =
+              Math.max(exitCode, show(Objects.requireNonNull(pending.remove(next)), next, tasks));
+        } else if (all.size() > 1) {
+          waiting.show(all.size() - pending.size(), all.size());
+        }
       }
       return exitCode;
-    } catch (ExecutionException e) {
-      throw causeOf(e);
     } finally {
       threads.shutdownNow();
     }
   }
 
-  private int show(Answer task) {
-    write(task, "id");
-    if (!TaskResult.isFinal(task.json())) {
-      return ExitCode.TIMED_OUT;
+  private int show(String id, Future<Answer> answer, Output.Series tasks)
+      throws InterruptedException {
+    try {
+      Answer task = answer.get();
+      tasks.add(task.json(), task.text());
+      return Waiting.exitCode(task.json());
+    } catch (ExecutionException e) {
+      return noteFailure(id, refusalOf(e));
     }
-    return task.json().path("state").asString().equals("SUCCEEDED")
-        ? ExitCode.DONE
-        : ExitCode.FAILED;
   }
 }

@@ -7,7 +7,9 @@ import dev.warren.cli.monitor.Finding;
 import dev.warren.cli.monitor.Finding.Level;
 import dev.warren.cli.monitor.Keys;
 import dev.warren.cli.output.Column;
+import dev.warren.cli.output.Format;
 import dev.warren.cli.output.Output;
+import dev.warren.cli.output.SafeText;
 import dev.warren.cli.output.Terminal;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -50,6 +52,11 @@ public final class TopCommand extends ApiCommand {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
+    if (output().isChosen(Format.JSON, Format.NDJSON, Format.CSV, Format.ID)) {
+      throw new CliException(
+          ExitCode.USAGE,
+          "top shows only tables; queue list, worker list and task list have all formats");
+    }
     if (!Terminal.current().interactive() || !Keys.areAvailable()) {
       output().line(frame());
       return ExitCode.DONE;
@@ -114,10 +121,9 @@ public final class TopCommand extends ApiCommand {
         .toList();
   }
 
-  private static String table(String title, List<JsonNode> rows, List<Column> columns) {
+  private String table(String title, List<JsonNode> rows, List<Column> columns) {
     StringWriter text = new StringWriter();
-    Terminal terminal = Terminal.current();
-    Output output = new Output(new PrintWriter(text), dev.warren.cli.output.Format.TABLE, terminal);
+    Output output = new Output(new PrintWriter(text), Format.TABLE, terminal());
     output.list(rows, null, columns, "name");
     return title + "\n" + text + "\n";
   }
@@ -126,7 +132,7 @@ public final class TopCommand extends ApiCommand {
     StringBuilder text = new StringBuilder("PROBLEMS\n");
     findings.stream()
         .filter(finding -> finding.level() != Level.OK)
-        .forEach(finding -> text.append(Output.clean(finding.toString())).append('\n'));
+        .forEach(finding -> text.append(SafeText.line(finding.toString())).append('\n'));
     return text.toString();
   }
 }

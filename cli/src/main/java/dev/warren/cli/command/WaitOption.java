@@ -3,6 +3,7 @@ package dev.warren.cli.command;
 import dev.warren.cli.api.Answer;
 import dev.warren.cli.exit.ExitCode;
 import java.time.Duration;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -15,15 +16,14 @@ final class WaitOption {
       fallbackValue = "1m",
       paramLabel = "DURATION",
       description = "Wait for the result and print it. Default: 1m")
-  private @Nullable Duration wait;
+  @Nullable Duration limit;
 
   /** Prints the submitted task or, as the user wishes, its result. Returns the exit code. */
-  int finish(ApiCommand command, Answer task, boolean cancelOnInterrupt) {
-    if (wait == null) {
+  int finish(ApiCommand command, Answer task) {
+    if (limit == null) {
       command.write(task, "id");
       return ExitCode.DONE;
     }
-    return new TaskResult(command, task.json().path("id").asString())
-        .await(wait, cancelOnInterrupt);
+    return new TaskResult(command, List.of(task.json().path("id").asString())).await(limit);
   }
 }

@@ -22,7 +22,15 @@ public record Column(String title, boolean isTime) {
 
   /** The heading in a table for people. */
   String heading() {
-    return title.substring(title.lastIndexOf('.') + 1).toUpperCase(Locale.ROOT);
+    String name =
+        switch (title) {
+          case "slots.all" -> "slots";
+          case "paused.since" -> "pausedSince";
+          case "matches.value" -> "matches";
+          case "argsBrief" -> "arguments";
+          default -> title.substring(title.lastIndexOf('.') + 1).replaceFirst("At$", "");
+        };
+    return name.replaceAll("[A-Z]", " $0").toUpperCase(Locale.ROOT);
   }
 
   /** Returns the value as text: empty if it is absent, JSON if it is no scalar. */

@@ -23,14 +23,18 @@ public final class DurationFormat {
    * @throws IllegalArgumentException if the text is no duration
    */
   public static Duration parse(String text) {
-    Matcher form = FORM.matcher(text);
+    Matcher form = FORM.matcher(text.strip());
     if (!form.matches()) {
       throw new IllegalArgumentException(
           "'" + text + "' is not a duration such as 500ms, 10s, 5m, 2h or 7d");
     }
     String unit = form.group(2) == null ? "s" : form.group(2);
-    return Duration.ofMillis(
-        Long.parseLong(form.group(1)) * Objects.requireNonNull(MILLIS.get(unit)));
+    Duration duration =
+        Duration.ofMillis(Long.parseLong(form.group(1)) * Objects.requireNonNull(MILLIS.get(unit)));
+    if (duration.toDays() > 36_500) { // deadlines are counted in nanoseconds
+      throw new IllegalArgumentException("'" + text + "' is more than a hundred years");
+    }
+    return duration;
   }
 
   /** Writes a duration in its largest unit, such as {@code 5m}. */

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -32,9 +33,9 @@ public final class Output {
   public void object(JsonNode object, String json, String id) {
     switch (orDefault(Format.JSON)) {
       case TABLE -> fields(object);
-      case ID -> out.println(clean(object.path(id).asString()));
+      case ID -> out.println(SafeText.line(object.path(id).asString()));
       case CSV -> csv(List.of(object), Column.of(object.propertyNames().toArray(String[]::new)));
-      case JSON, NDJSON -> out.println(json);
+      case JSON, NDJSON -> out.println(SafeText.json(json));
     }
     out.flush();
   }
@@ -43,12 +44,58 @@ public final class Output {
   public void list(List<JsonNode> rows, @Nullable String json, List<Column> columns, String id) {
     switch (orDefault(Format.NDJSON)) {
       case TABLE -> table(rows, columns);
-      case ID -> rows.forEach(row -> out.println(clean(row.path(id).asString())));
+      case ID -> rows.forEach(row -> out.println(SafeText.line(row.path(id).asString())));
       case CSV -> csv(rows, columns);
-      case JSON -> out.println(json == null ? rows.toString() : json);
-      case NDJSON -> rows.forEach(row -> out.println(row));
+      case JSON -> out.println(SafeText.json(json == null ? rows.toString() : json));
+      case NDJSON -> rows.forEach(row -> out.println(SafeText.json(row.toString())));
     }
     out.flush();
+  }
+
+  /** Writes objects one by one. CSV has one header for all, so it is written at the end. */
+  public final class Series implements AutoCloseable {
+    private final String id;
+    private final List<JsonNode> rows = new ArrayList<>();
+
+    private Series(String id) {
+      this.id = id;
+    }
+
+    /** Writes an object, or keeps it for the end. */
+    public void add(JsonNode object, String json) {
+      if (format == Format.CSV) {
+        rows.add(object);
+      } else {
+        object(object, json, id);
+      }
+    }
+
+    @Override
+    public void close() {
+      if (!rows.isEmpty()) {
+        String[] fields =
+            rows.stream()
+                .flatMap(row -> row.propertyNames().stream())
+                .distinct()
+                .toArray(String[]::new);
+        list(rows, null, Column.of(fields), id);
+      }
+    }
+  }
+
+  /** Begins a series of objects; {@code id} is the field that the format {@code id} shows. */
+  public Series series(String id) {
+    return new Series(id);
+  }
+
+  /** Whether the user has chosen one of these formats. */
+  public boolean isChosen(Format... formats) {
+    return Arrays.asList(formats).contains(format);
+  }
+
+  /** Writes a line of JSON. */
+  public void json(String json) {
+    line(SafeText.json(json));
   }
 
   /** Writes a line as it is. */
@@ -94,19 +141,13 @@ public final class Output {
               .mapToObj(i -> pad(line.get(i), widths[i]))
               .collect(Collectors.joining("  "))
               .stripTrailing();
-      out.println(cut(text));
+      out.println(terminal.cut(text));
     }
   }
 
   private String shown(Column column, JsonNode row) {
-    String text = clean(column.text(row));
+    String text = SafeText.line(column.text(row));
     return column.isTime() && terminal.interactive() ? relative(text) : text;
-  }
-
-  private String cut(String text) {
-    return text.length() <= terminal.width()
-        ? text
-        : text.substring(0, Math.max(0, terminal.width() - 1)) + "…";
   }
 
   private static String relative(String timestamp) {
@@ -124,19 +165,9 @@ public final class Output {
     for (JsonNode row : rows) {
       out.println(
           columns.stream()
-              .map(column -> quoted(column.text(row)))
+              .map(column -> SafeText.cell(column.text(row)))
               .collect(Collectors.joining(",")));
     }
-  }
-
-  private static String quoted(String value) {
-    boolean plain = value.chars().noneMatch(c -> c == ',' || c == '"' || c == '\n' || c == '\r');
-    return plain ? value : '"' + value.replace("\"", "\"\"") + '"';
-  }
-
-  /** Replaces control characters, so that the data of a task cannot steer the terminal. */
-  public static String clean(String text) {
-    return text.replaceAll("\\p{Cntrl}", "?");
   }
 
   private static String pad(String text, int width) {

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -53,7 +54,8 @@ final class Applications {
           "WARREN_QUEUES_TASKS_DEFAULTMAXLENGTH", String.valueOf(options.defaultMaxLength));
     }
     if (options.queueType != null) {
-      environment.put("WARREN_QUEUES_TASKS_TYPE", options.queueType.name().toLowerCase());
+      environment.put(
+          "WARREN_QUEUES_TASKS_TYPE", options.queueType.name().toLowerCase(Locale.ROOT));
     }
     Path root = checkout.root();
     this.producer = ExtractedJar.of(root.resolve(Build.PRODUCER), checkout.file("code/producer"));

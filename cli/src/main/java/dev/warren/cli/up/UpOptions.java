@@ -105,6 +105,11 @@ final class UpOptions {
     if (broker == null || broker.isBlank()) {
       broker = System.getenv("WARREN_BROKER");
     }
+    broker = broker == null || broker.isBlank() ? null : broker.strip();
+    if (broker != null && amqpPort != 0) {
+      throw usage(
+          "--amqp-port is for a broker that up starts, but --broker or WARREN_BROKER names one");
+    }
     String length =
         givenLength == null ? System.getenv("WARREN_QUEUES_TASKS_MAXLENGTH") : givenLength;
     maxLength = length == null || AS_IS.equals(length) ? null : number(length);

@@ -49,7 +49,14 @@ class OutputTest {
 
   @Test
   void controlCharactersOfTasksCannotSteerTheTerminal() {
-    assertThat(Output.clean("a\u001b[2Jb\nc")).isEqualTo("a?[2Jb?c");
+    assertThat(SafeText.line("a\u001b[2Jb\nc")).isEqualTo("a?[2Jb?c");
+  }
+
+  @Test
+  void headingsAreWords() {
+    assertThat(Column.of("maxLength", "submittedAt", "slots.all", "slots.busy", "paused.since"))
+        .map(Column::heading)
+        .containsExactly("MAX LENGTH", "SUBMITTED", "SLOTS", "BUSY", "PAUSED SINCE");
   }
 
   private void write(Format format, Terminal terminal) {

@@ -1,0 +1,173 @@
+package dev.warren.cli.command;
+
+import dev.warren.cli.api.Answer;
+import dev.warren.cli.api.Api;
+import dev.warren.cli.api.Body;
+import dev.warren.cli.api.JsonText;
+import dev.warren.cli.exit.CliException;
+import dev.warren.cli.exit.ExitCode;
+import dev.warren.cli.output.Column;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
+
+/** {@code warren bulk}: cancels, retries or deletes all tasks that match a search. */
+@Command(
+    name = "bulk",
+    description = "Cancels, retries or deletes all tasks that match a search.",
+    mixinStandardHelpOptions = true,
+    subcommands = {
+      BulkCommands.Cancel.class,
+      BulkCommands.Retry.class,
+      BulkCommands.Delete.class,
+      BulkCommands.ListOperations.class,
+      BulkCommands.Get.class,
+      BulkCommands.Wait.class,
+      BulkCommands.Stop.class
+    })
+public final class BulkCommands {
+
+  private static final List<Column> COLUMNS =
+      Column.of("id", "action", "state", "done", "matches.value", "startedAt", "filter");
+
+  private BulkCommands() {}
+
+  /** Counts the matches, asks, and starts the action that the command is named after. */
+  abstract static class Start extends ApiCommand {
+    @Option(
+        names = "--search",
+        paramLabel = "TERMS",
+        description = "As in the console: 'state:failed task:mail.*'")
+    private String search = "";
+
+    @Option(names = "--all", description = "All tasks, in place of a search")
+    private boolean all;
+
+    @Option(names = "--rate", paramLabel = "N", description = "Tasks per second. Default: 100")
+    private @Nullable Integer rate;
+
+    @Option(names = "--dry-run", description = "Only count the tasks, and show some")
+    private boolean dryRun;
+
+    @Option(
+        names = "--wait",
+        arity = "0..1",
+        fallbackValue = "1h",
+        paramLabel = "DURATION",
+        description = "Wait until the operation has ended. Default: 1h")
+    private @Nullable Duration wait;
+
+    @Mixin private Confirmation confirmation;
+
+    @Override
+    public Integer call() {
+      if (all != search.isBlank()) {
+        throw new CliException(ExitCode.USAGE, "give either --search or --all");
+      }
+      if (dryRun && wait != null) {
+        throw new CliException(ExitCode.USAGE, "give either --dry-run or --wait");
+      }
+      Answer trial = send("dryRun", "true");
+      if (dryRun) {
+        write(trial, "token");
+        return ExitCode.DONE;
+      }
+      JsonNode matches = trial.json().path("matches");
+      confirmation.require(
+          this,
+          "%s %s%d tasks?"
+              .formatted(
+                  spec.name(),
+                  matches.path("exact").asBoolean(true) ? "" : "more than ",
+                  matches.path("value").asLong(0)));
+      Answer operation = send("token", trial.json().path("token").toString());
+      if (wait != null) {
+        return await(this, operation.json().path("id").asString(), wait);
+      }
+      write(operation, "id");
+      return ExitCode.DONE;
+    }
+
+    private Answer send(String field, String value) {
+      Map<String, String> request = new LinkedHashMap<>();
+      request.put("action", JsonText.quoted(spec.name()));
+      request.put("filter", JsonText.quoted(search));
+      request.put("all", String.valueOf(all));
+      if (rate != null) {
+        request.put("rate", rate.toString());
+      }
+      request.put(field, value);
+      return api().send("POST", "bulk", Body.json(JsonText.object(request)));
+    }
+  }
+
+  @Command(name = "cancel", description = "Cancels the unfinished tasks that match.")
+  static final class Cancel extends Start {}
+
+  @Command(name = "retry", description = "Runs the finished tasks that match again, as new tasks.")
+  static final class Retry extends Start {}
+
+  @Command(name = "delete", description = "Deletes the finished tasks that match.")
+  static final class Delete extends Start {}
+
+  @Command(name = "list", description = "Lists operations, newest first.")
+  static final class ListOperations extends ApiCommand {
+    @Mixin private Pages pages;
+
+    @Override
+    public Integer call() {
+      pages.write(api(), output(), "bulk", List.of(), "operations", COLUMNS);
+      return ExitCode.DONE;
+    }
+  }
+
+  @Command(name = "get", description = "Shows an operation.")
+  static final class Get extends ApiCommand {
+    @Parameters(paramLabel = "ID")
+    private String id;
+
+    @Override
+    public Integer call() {
+      write(api().get("bulk/" + Api.encoded(id)), "id");
+      return ExitCode.DONE;
+    }
+  }
+
+  @Command(name = "wait", description = "Waits for an operation, and shows it.")
+  static final class Wait extends ApiCommand {
+    @Parameters(paramLabel = "ID")
+    private String id;
+
+    @Mixin private WaitLimit limit;
+
+    @Override
+    public Integer call() {
+      return await(this, id, limit.duration);
+    }
+  }
+
+  @Command(name = "stop", description = "Ends an operation after its current batch.")
+  static final class Stop extends ApiCommand {
+    @Parameters(paramLabel = "ID")
+    private String id;
+
+    @Override
+    public Integer call() {
+      write(api().send("POST", "bulk/" + Api.encoded(id) + "/stop"), "id");
+      return ExitCode.DONE;
+    }
+  }
+
+  private static int await(ApiCommand command, String id, Duration limit) {
+    Answer operation = new Waiting(command, limit).forOperation(id);
+    command.write(operation, "id");
+    return Waiting.exitCode(operation.json());
+  }
+}

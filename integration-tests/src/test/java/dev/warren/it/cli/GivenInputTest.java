@@ -1,0 +1,351 @@
+package dev.warren.it.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.warren.cli.Main;
+import dev.warren.it.kit.AppJar;
+import dev.warren.it.kit.EmbeddedProducer;
+import dev.warren.it.kit.EmbeddedWorker;
+import dev.warren.it.kit.ProducerProcess;
+import dev.warren.it.kit.Rest;
+import dev.warren.it.kit.TestBroker;
+import dev.warren.it.kit.WorkerProcess;
+import java.io.ByteArrayInputStream;
+import java.io.InputStream;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** The command line acts on all that it is given, or says why not. */
+class GivenInputTest {
+
+  private static final String QUEUE = TestBroker.uniqueName("given");
+  private static final String TASK =
+      "{\"task\":\"text.word_count\",\"args\":[\"Müller 10 €\"]}\r\n";
+  private static final String UNKNOWN = "11111111-1111-4111-8111-111111111111";
+
+  private static EmbeddedProducer producer;
+  private static EmbeddedWorker worker;
+  private static Rest rest;
+
+  @TempDir Path folder;
+
+  private record Result(int exitCode, String out, String err) {
+    JsonNode json() {
+      assertThat(exitCode).as(err).isZero();
+      return JsonMapper.shared().readTree(out);
+    }
+
+    String id() {
+      return json().path("id").asString();
+    }
+  }
+
+  @BeforeAll
+  static void start() {
+    String uri = TestBroker.shared().uri();
+    worker = WorkerProcess.on(uri).queue(QUEUE).startEmbedded();
+    producer = ProducerProcess.on(uri).queue(QUEUE).startEmbedded();
+    rest = new Rest(producer.address());
+  }
+
+  @AfterAll
+  static void stop() {
+    producer.close();
+    worker.close();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "UTF-8, false,",
+    "UTF-8, true,",
+    "UTF-16LE, true,",
+    "UTF-16BE, true,",
+    "UTF-16LE, false,",
+    "UTF-16BE, false,",
+    "UTF-32LE, true,",
+    "windows-1252, false, --encoding=windows-1252"
+  })
+  void eachCommandReadsAFileAsWindowsSavesIt(
+      String encoding, boolean hasMark, @Nullable String option) {
+    Function<String, byte[]> saved =
+        text -> ((hasMark ? "\uFEFF" : "") + text).getBytes(Charset.forName(encoding));
+    String more = option == null ? "" : " " + option;
+
+    String task = piped(saved.apply(TASK), "task submit -" + more).id();
+    Result schedule =
+        piped(
+            saved.apply(TASK.replace("{", "{\"when\":[{\"every\":\"300d\"}],\r\n")),
+            "schedule put saved -" + more);
+    Result lines =
+        piped(
+            saved.apply("{\"task\":\"demo.fail\"}\r\n\"Müller 10 €\"\r\n"),
+            "group submit -" + more);
+    Result whole =
+        piped(
+            saved.apply("{\"task\":\"demo.fail\",\r\n\"items\":[\"Müller 10 €\"]}"),
+            "group submit -" + more);
+
+    assertThat(argumentsOf(task)).contains("Müller 10 €");
+    assertThat(schedule.json().at("/args/0").asString()).isEqualTo("Müller 10 €");
+    assertThat(run("group results " + lines.id()).out()).contains("Müller 10 €");
+    assertThat(run("group results " + whole.id() + " -o csv").out())
+        .isEqualTo("index,state,result,error.message\n0,FAILED,,Müller 10 €\n");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"task submit -", "group submit -", "schedule put saved -"})
+  void aCodePageIsNotGuessed(String command) {
+    Result result = piped(("\n" + TASK).getBytes(Charset.forName("windows-1252")), command);
+
+    assertThat(result.exitCode()).isEqualTo(2);
+    assertThat(result.err())
+        .contains("line 2 of standard input is not UTF-8", "--encoding windows-1252");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "--in 1h | /state | SCHEDULED",
+        "--label customer=4711 | /options/labels/customer | 4711",
+        "--max-retries 3 | /options/maxRetries | 3",
+        "--priority 7 | /options/priority | 7"
+      })
+  void anOptionAppliesToEachLine(String option, String field, String value) {
+    String line =
+        "{\"task\":\"text.word_count\",\"args\":[\"a\"],\"options\":{\"labels\":{\"own\":\"x\"}}}\n";
+
+    Result result = piped(line + line, "task submit - " + option);
+
+    assertThat(result.out().lines().map(JsonMapper.shared()::readTree))
+        .hasSize(2)
+        .allSatisfy(
+            task -> {
+              assertThat(task.at(field).asString("")).isEqualTo(value);
+              assertThat(task.at("/options/labels/own").asString()).isEqualTo("x");
+            });
+  }
+
+  @Test
+  void aLineKeepsItsDigitsWhenOptionsAreAdded() {
+    String id =
+        piped(
+                "{\"task\":\"x\",\"args\":[1.50,-0.0],\"kwargs\":{\"a\":12345678901234567890}}",
+                "task submit - --in 1h -k size=5\"")
+            .id();
+
+    assertThat(argumentsOf(id))
+        .contains("[1.50,-0.0]", "\"a\":12345678901234567890", "\"size\":\"5\\\"\"");
+  }
+
+  @Test
+  void theResultsOfLinesComeInOrder() {
+    Result result =
+        piped(TASK + "{\"task\":\"demo.fail\"}\n" + TASK.replace(" €", ""), "task submit - --wait");
+
+    assertThat(result.out().lines()).containsExactly("3", "2");
+    assertThat(result.err()).contains("is FAILED").hasLineCount(1);
+    assertThat(result.exitCode()).isEqualTo(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "task submit - --queue nowhere | line 1: | {\"task\":\"a\"}",
+        "task submit - --priority 1 | options.priority is 2 | {\"task\":\"a\",\"options\":{\"priority\":2}}",
+        "task submit - | is there twice | {\"task\":\"a\",\"task\":\"b\"}",
+        "task submit - 7 | give no ARG | {\"task\":\"a\"}",
+        "task submit a -k n=1 -k n=2 | twice | none",
+        "task submit a --label n=1 --label n=2 | twice | none",
+        "task submit a --in 999999999d | hundred years | none",
+        "task list --all -n 5 | either | none",
+        "top -o json | only tables | none",
+        "schedule put saved - | read-args | {\"status\":\"ACTIVE\",\"createdAt\":\"\",\"redacted\":true}"
+      })
+  void whatCannotTakeEffectIsRefused(String command, String cause, String input) {
+    Result result = piped(input, command);
+
+    assertThat(result.err()).contains(cause);
+    assertThat(result.exitCode()).isEqualTo(2);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"cancel, 5, 1", "retry, 5, 1", "wait --for 0, 4, 2"})
+  void severalIdsGetOneOutcomeEach(String command, int exitCode, int answers) {
+    String finished = run("task submit text.word_count a --wait -o id").out().strip();
+    String waiting = run("task submit text.word_count a --in 1h").id();
+
+    Result result = run("task %s %s %s\r %s -o csv".formatted(command, UNKNOWN, finished, waiting));
+
+    assertThat(result.out()).startsWith("id,").hasLineCount(1 + answers);
+    assertThat(result.err()).contains(UNKNOWN).hasLineCount(3 - answers);
+    assertThat(result.exitCode()).isEqualTo(exitCode);
+  }
+
+  @Test
+  void whatScheduleGetPrintsCanBePut() {
+    piped(
+        "{\"when\":[{\"cron\":\"0 2 1 1 *\"}],\"zone\":\"Asia/Tokyo\",\"task\":\"a\",\"args\":[1.50]}",
+        "schedule put first -");
+
+    Result copy = piped(run("schedule get first").out(), "schedule put second -");
+
+    assertThat(copy.id()).isEqualTo("second");
+    assertThat(copy.out()).contains("0 2 1 1 *", "Asia/Tokyo", "[1.50]");
+  }
+
+  @Test
+  void theFormatAppliesToTailAndDoctor() {
+    String id = run("task submit text.word_count a --wait -o id").out().strip();
+
+    assertThat(run("task tail " + id + " -o json").json().path("result").asInt()).isEqualTo(1);
+    assertThat(run("doctor -o csv").out()).startsWith("level,what,remedy\n");
+  }
+
+  @Test
+  void aSearchListsAndCancelsTasks() {
+    String id = run("task submit searched.for a --in 1h").id();
+    run("task submit other.name a --in 1h");
+
+    assertThat(run("task list --search task:searched.* --source ALL --args -o table").out())
+        .contains("ARGUMENTS", id)
+        .hasLineCount(2);
+    assertThat(run("bulk cancel --search task:searched.*").err())
+        .contains("cancel 1 tasks? Confirm with --yes");
+    Result operation = run("bulk cancel --search task:searched.* --yes --wait");
+
+    assertThat(operation.json().path("done").asInt()).isEqualTo(1);
+    assertThat(run("task get " + id).out()).contains("REVOKED");
+    assertThat(run("bulk list -o id").out()).contains(operation.id());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"-Dfile.encoding=US-ASCII", "-Duser.language=tr"})
+  void nothingDependsOnTheLocale(String locale) throws Exception {
+    Result result =
+        shell(
+            "LC_ALL=C warren task submit demo.fail \"$(printf 'M\\303\\274ller')\" --wait; warren task list --state failed -n 1 -o id",
+            locale);
+
+    assertThat(result.out()).contains(": Müller").hasLineCount(2);
+    assertThat(result.exitCode()).isZero();
+  }
+
+  @Test
+  void anArgumentInACodePageIsRefused() throws Exception {
+    Result result =
+        shell("LC_ALL=C.UTF-8 warren task submit demo.fail \"$(printf 'M\\374ller')\"", "");
+
+    assertThat(result.out()).contains("is not UTF-8");
+    assertThat(result.exitCode()).isEqualTo(2);
+  }
+
+  @Test
+  void aFullDiskIsAFailureAndAReaderThatLeavesIsNone() throws Exception {
+    Result result =
+        shell(
+            "warren queue list >/dev/full; echo full $?; { warren queue list; echo left $? >&2; } | true",
+            "");
+
+    assertThat(result.out())
+        .contains("the output is incomplete", "full 1", "left 0")
+        .hasLineCount(3);
+  }
+
+  @Test
+  void aTerminalShowsWhyATaskWaitsAndHowFarItIs() throws Exception {
+    Result result =
+        shell(
+            """
+        script -qec "$WARREN task submit demo.progress 4 3 --wait; $WARREN queue list" /dev/null
+        script -qec "$WARREN task submit text.word_cuont a --wait 4s" /dev/null
+        echo '{"task":"demo.sleep","chunkSize":1,"items":[0,2]}' >"$FOLDER/group"
+        script -qec "$WARREN group submit $FOLDER/group --wait" /dev/null
+        """,
+            "");
+
+    assertThat(result.out())
+        .containsPattern("task \\S{36}\r\n")
+        .containsPattern("STARTED  \\[#+-+] \\d/4")
+        .contains("MAX LENGTH", "Did you mean text.word_count?")
+        .containsPattern("RUNNING  \\[#+-+] 1/2");
+  }
+
+  private static String argumentsOf(String id) {
+    return rest.get("/api/v1/tasks/" + id + "/arguments").body();
+  }
+
+  private static Result run(String words) {
+    return piped("", words);
+  }
+
+  private static Result piped(String input, String words) {
+    return piped(input.getBytes(StandardCharsets.UTF_8), words);
+  }
+
+  private static Result piped(byte[] input, String words) {
+    StringWriter out = new StringWriter();
+    StringWriter err = new StringWriter();
+    String[] all = (words + " --url=" + producer.address()).split(" ", -1);
+    InputStream standard = System.in;
+    System.setIn(new ByteArrayInputStream(input));
+    try {
+      int exitCode =
+          Main.commandLine(all)
+              .setOut(new PrintWriter(out, true))
+              .setErr(new PrintWriter(err, true))
+              .execute(all);
+      return new Result(exitCode, out.toString(), err.toString());
+    } finally {
+      System.setIn(standard);
+    }
+  }
+
+  /** Runs a script that calls the packaged command line; its errors are part of the output. */
+  private Result shell(String script, String jvmOption) throws Exception {
+    Path output = folder.resolve("output");
+    ProcessBuilder builder =
+        new ProcessBuilder("bash", "-c", "warren() { eval \"$WARREN\" '\"$@\"'; }\n" + script)
+            .redirectErrorStream(true)
+            .redirectOutput(output.toFile());
+    builder
+        .environment()
+        .putAll(
+            Map.of(
+                "WARREN",
+                "'%s/bin/java' -XX:TieredStopAtLevel=1 %s -jar '%s'"
+                    .formatted(System.getProperty("java.home"), jvmOption, AppJar.CLI.file()),
+                "WARREN_URL",
+                producer.address(),
+                "FOLDER",
+                folder.toString(),
+                "TERM",
+                "xterm"));
+    builder.environment().remove("JAVA_TOOL_OPTIONS");
+    Process process = builder.start();
+    try {
+      assertThat(process.waitFor(2, TimeUnit.MINUTES)).as("the script has ended").isTrue();
+      return new Result(process.exitValue(), Files.readString(output), "");
+    } finally {
+      process.destroyForcibly();
+    }
+  }
+}
