@@ -53,6 +53,7 @@
     <module>examples/word-worker</module>
     <module>examples/word-client</module>
     <module>examples/tutorial</module>
+    <module>dist</module>
     <module>integration-tests</module>
     <module>benchmark</module>
   </modules>

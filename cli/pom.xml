@@ -12,7 +12,7 @@
 
   <artifactId>warren-cli</artifactId>
   <name>Warren command line</name>
-  <description>Starts a stack from a checkout, and drives a producer's REST API from a shell.</description>
+  <description>Starts a stack, and drives a producer's REST API from a shell.</description>
 
   <dependencies>
     <dependency>

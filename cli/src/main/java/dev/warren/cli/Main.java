@@ -19,6 +19,7 @@ import dev.warren.cli.output.StandardOutput;
 import dev.warren.cli.up.CtlCommand;
 import dev.warren.cli.up.KeyCommand;
 import dev.warren.cli.up.PrepareBrokerCommand;
+import dev.warren.cli.up.ProducerCommand;
 import dev.warren.cli.up.UpCommand;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -40,13 +41,15 @@ import picocli.CommandLine.TypeConversionException;
 /** The entry point of {@code warren}. */
 @Command(
     name = "warren",
-    description = "Starts Warren from a checkout, and drives a producer from a shell.",
+    description = "Starts Warren, and drives a producer from a shell.",
     mixinStandardHelpOptions = true,
     versionProvider = Main.Version.class,
     synopsisSubcommandLabel = "COMMAND",
     footer = {
       "",
-      "./warren test [--all] [MAVEN ARGUMENT...] builds Warren and runs its main tests, or all.",
+      "In a checkout:",
+      "  ./warren test [--all] [MAVEN ARGUMENT...]  runs the main tests, or all",
+      "  ./warren install [--prefix FOLDER]         installs Warren; default: ~/.local",
       "",
       "Exit codes: 0 done, 1 the task failed, 2 wrong usage, 3 not found, 4 timed out, 5 refused (queue full),",
       "6 not allowed, 7 the producer is unavailable."
@@ -58,6 +61,7 @@ public final class Main {
 
   static {
     COMMANDS.put("up", UpCommand.class);
+    COMMANDS.put("producer", ProducerCommand.class);
     COMMANDS.put("task", TaskCommands.class);
     COMMANDS.put("group", GroupCommands.class);
     COMMANDS.put("bulk", BulkCommands.class);

@@ -2,6 +2,7 @@ package dev.warren.cli.api;
 
 import dev.warren.cli.exit.CliException;
 import dev.warren.cli.exit.ExitCode;
+import dev.warren.cli.installation.Installation;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -192,8 +193,9 @@ public final class Api {
         ExitCode.UNAVAILABLE,
         String.format(
             Locale.ROOT,
-            "no answer from the producer at %s (%s). Start one with ./warren up, or set --url",
+            "no answer from the producer at %s (%s). Start one with %s up, or set --url",
             settings.url(),
-            cause));
+            cause,
+            Installation.command()));
   }
 }

@@ -38,7 +38,7 @@ public record ApiSettings(URI url, @Nullable String token) {
    *
    * @param url the value of {@code --url}, or null
    * @param profile the value of {@code --profile}, or null
-   * @param checkout the folder {@code .warren} of the checkout, or null
+   * @param checkout the folder with the data of the stack, or null
    * @param warnings gets a line for each setting that has no effect
    */
   public static ApiSettings find(

@@ -4,12 +4,12 @@ import dev.warren.cli.api.Answer;
 import dev.warren.cli.api.Api;
 import dev.warren.cli.api.ApiSettings;
 import dev.warren.cli.exit.CliException;
+import dev.warren.cli.installation.Installation;
 import dev.warren.cli.output.Format;
 import dev.warren.cli.output.Output;
 import dev.warren.cli.output.SafeText;
 import dev.warren.cli.output.StatusLine;
 import dev.warren.cli.output.Terminal;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
@@ -37,7 +37,7 @@ abstract class ApiCommand implements Callable<Integer> {
   @Option(
       names = "--url",
       paramLabel = "URL",
-      description = "The producer's address. Default: WARREN_URL, or the stack of this checkout")
+      description = "The producer's address. Default: WARREN_URL, or the stack that up has started")
   private @Nullable String url;
 
   @Option(
@@ -63,12 +63,12 @@ abstract class ApiCommand implements Callable<Integer> {
   /** Returns the producer's API. */
   final Api api() {
     if (api == null) {
-      String checkout = System.getProperty("warren.checkout");
+
       ApiSettings settings =
           ApiSettings.find(
               url,
               profile,
-              checkout == null ? null : Path.of(checkout, ".warren"),
+              Installation.find().map(found -> found.data(System.getenv())).orElse(null),
               System.getenv(),
               this::note);
       api = new Api(settings, timeout, verbose ? spec.commandLine().getErr() : null);

@@ -12,7 +12,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "completion",
     mixinStandardHelpOptions = true,
-    description = "Prints a completion script: source <(./warren completion bash)")
+    description = "Prints a completion script: source <(warren completion bash)")
 public final class CompletionCommand implements Callable<Integer> {
 
   /** The supported shells. */

@@ -1,5 +1,6 @@
 package dev.warren.cli.monitor;
 
+import dev.warren.cli.installation.Installation;
 import dev.warren.cli.monitor.Finding.Level;
 import java.time.Duration;
 import java.time.Instant;
@@ -49,7 +50,7 @@ public final class Diagnosis {
       add(
           Level.WARN,
           "queue %s is paused by %s".formatted(name, paused.path("by").asString("nobody known")),
-          "./warren queue resume " + name);
+          Installation.command() + " queue resume " + name);
     } else if (waiting > 0 && queue.path("consumers").asLong() == 0 && !isRunning) {
       add(
           Level.FAIL,
@@ -70,7 +71,7 @@ public final class Diagnosis {
       add(
           Level.WARN,
           "queue %s has %d dead letters".formatted(name, queue.path("dead").asLong()),
-          "./warren dead-letter list " + name);
+          Installation.command() + " dead-letter list " + name);
     }
     if (findings.size() == before) {
       add(Level.OK, "queue %s: %d tasks wait".formatted(name, waiting), "");
@@ -107,7 +108,10 @@ public final class Diagnosis {
     diagnosis.findings.add(
         0,
         online == 0
-            ? new Finding(Level.FAIL, "no worker reports", "Start one, as with ./warren up")
+            ? new Finding(
+                Level.FAIL,
+                "no worker reports",
+                "Start one, as with " + Installation.command() + " up")
             : new Finding(Level.OK, online + " workers report", ""));
     return diagnosis.findings;
   }
@@ -147,7 +151,7 @@ public final class Diagnosis {
         diagnosis.add(
             Level.WARN,
             "schedule %s is paused%s".formatted(id, note.isEmpty() ? "" : ": " + note),
-            "./warren schedule resume " + id);
+            Installation.command() + " schedule resume " + id);
       } else if (status.equals("ACTIVE")
           && !next.isEmpty()
           && Instant.parse(next).plus(LATE).isBefore(now)) {
@@ -181,7 +185,9 @@ public final class Diagnosis {
             diagnosis.add(
                 Level.FAIL,
                 "tasks %s wait, and no worker knows them".formatted(name),
-                "Correct the name, or start the worker that has it: ./warren task names"));
+                "Correct the name, or start the worker that has it: "
+                    + Installation.command()
+                    + " task names"));
     if (unknown.isEmpty()) {
       diagnosis.add(Level.OK, "workers know all waiting tasks", "");
     }

@@ -29,7 +29,8 @@ final class Applications {
   private final UpOptions options;
   private final Checkout checkout;
   private final Log log;
-  private final Map<String, String> environment = new HashMap<>();
+  private final Map<String, String> environment = new HashMap<>(System.getenv());
+  private final Map<String, ApplicationLog> logs = new HashMap<>();
   private final ExtractedJar producer;
   private final ExtractedJar worker;
   private final Thread archiver = new Thread(this::archive, "archiver");
@@ -46,6 +47,7 @@ final class Applications {
     this.run = checkout.emptyFolder("run");
     this.managementPort = options.managementPort == 0 ? ports.next() : options.managementPort;
     environment.put("SPRING_RABBITMQ_ADDRESSES", broker.uri());
+    environment.remove("WARREN_QUEUES_TASKS_MAXLENGTH"); // --max-length as-is goes before it
     if (options.maxLength != null) { // both sides declare the queue, so both need its settings
       environment.put("WARREN_QUEUES_TASKS_MAXLENGTH", String.valueOf(options.maxLength));
     }
@@ -57,9 +59,9 @@ final class Applications {
       environment.put(
           "WARREN_QUEUES_TASKS_TYPE", options.queueType.name().toLowerCase(Locale.ROOT));
     }
-    Path root = checkout.root();
-    this.producer = ExtractedJar.of(root.resolve(Build.PRODUCER), checkout.file("code/producer"));
-    this.worker = ExtractedJar.of(root.resolve(Build.WORKER), checkout.file("code/worker"));
+
+    this.producer = ExtractedJar.of(checkout.code().producer(), checkout.file("code/producer"));
+    this.worker = ExtractedJar.of(checkout.code().worker(), checkout.file("code/worker"));
   }
 
   /** Begins to make the archives of classes that are missing, so that later starts are faster. */
@@ -109,7 +111,23 @@ final class Applications {
     return refusal;
   }
 
-  Service producer() {
+  /** Shows the last lines of an application that has ended. */
+  void showLastLines(String name) {
+    ApplicationLog its = logs.get(name);
+    if (its != null) {
+      its.showLast();
+    }
+  }
+
+  private ApplicationLog logOf(String name) throws IOException {
+    ApplicationLog its =
+        new ApplicationLog(name, checkout.file("log/" + name + ".log"), log, options.showsLogs);
+    logs.put(name, its);
+    return its;
+  }
+
+  Service producer() throws IOException {
+    ApplicationLog its = logOf("producer");
     List<String> arguments =
         List.of(
             "--server.port=" + options.httpPort,
@@ -118,14 +136,15 @@ final class Applications {
             "--warren.producer.observe=tasks");
     return new Service(
         "producer",
-        () -> start("producer", producer, arguments),
+        () -> start("producer", producer, arguments, its),
         this::producerIsReady,
         "Accepted tasks are in its database. ",
         log);
   }
 
-  Service worker(int number) {
+  Service worker(int number) throws IOException {
     String name = "worker-" + number;
+    ApplicationLog its = logOf(name);
     Path ready = run.resolve(name + ".ready");
     // A task that this worker does not know waits a minute for a worker of the user's that does.
     List<String> arguments =
@@ -138,14 +157,15 @@ final class Applications {
         name,
         () -> {
           ready.toFile().delete();
-          return start(name, worker, arguments);
+          return start(name, worker, arguments, its);
         },
         () -> Files.exists(ready),
         "Its unfinished tasks return to the queue. ",
         log);
   }
 
-  private StackProcess start(String name, ExtractedJar code, List<String> arguments) {
+  private StackProcess start(
+      String name, ExtractedJar code, List<String> arguments, ApplicationLog its) {
     List<String> command = new ArrayList<>(List.of(Machine.java(), "-XX:+ExitOnOutOfMemoryError"));
     command.addAll(code.jvmOptions());
     command.addAll(options.jvmOptions());
@@ -154,19 +174,18 @@ final class Applications {
             "-jar",
             code.jar().toString(),
             "--spring.main.banner-mode=off",
-            "--spring.output.ansi.enabled=" + (log.hasColours() ? "always" : "never")));
+            "--spring.output.ansi.enabled=never"));
     command.addAll(arguments);
-    return StackProcess.start(name, Launch.of(command, environment), line -> output(name, line));
+    return StackProcess.start(
+        name, new Launch(command, environment, false), line -> output(its, line));
   }
 
-  private void output(String name, String line) {
+  private void output(ApplicationLog its, String line) {
     if (line.startsWith(REFUSAL)) {
       refusal = line;
     }
     boolean isExpected = isBrokerStarting && line.contains(UNREACHABLE);
-    if (!isExpected && !QUIET.matcher(line).find()) {
-      log.line(name, line);
-    }
+    its.add(line, isExpected || QUIET.matcher(line).find());
   }
 
   private boolean producerIsReady() {

@@ -47,7 +47,12 @@ final class Brokers {
             "no broker here. %s. Or start Docker, or name a RabbitMQ that runs: --broker amqp://user:password@host:5672"
                 .formatted(Machine.howToInstall("RabbitMQ", "rabbitmq-server", "rabbitmq")));
       }
-      install();
+      Runnable end = log.phase(() -> "installing RabbitMQ");
+      try {
+        install();
+      } finally {
+        end.run();
+      }
       server = PrivateNode.installed();
     }
     return new PrivateNode(server.orElseThrow(), port, checkout, ports, log);
@@ -96,7 +101,8 @@ final class Brokers {
     }
     if (status != 0) {
       throw new CliException(
-          ExitCode.FAILED, String.join(" ", command) + " failed; .warren/apt.log says why");
+          ExitCode.FAILED,
+          String.join(" ", command) + " failed; " + checkout.shown("apt.log") + " says why");
     }
   }
 }

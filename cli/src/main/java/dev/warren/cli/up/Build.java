@@ -2,8 +2,11 @@ package dev.warren.cli.up;
 
 import dev.warren.cli.exit.CliException;
 import dev.warren.cli.exit.ExitCode;
+import dev.warren.cli.installation.Installation;
+import dev.warren.cli.output.StatusLine;
 import java.io.File;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -16,21 +19,28 @@ import java.util.stream.Stream;
 /** Builds the applications with Maven if a source is newer than they are. */
 final class Build {
 
-  static final String PRODUCER = "producer/target/warren-producer-app.jar";
-  static final String WORKER = "examples/demo-worker/target/warren-demo-worker.jar";
-
   /** The command; {@code ./warren} names the wrapper if Maven is not installed. */
   private static final String MAVEN = System.getProperty("warren.maven", "mvn");
 
   private static final List<String> MODULES =
-      List.of("common", "worker", "engine", "producer", "examples/demo-worker");
+      List.of(
+          "common",
+          "worker",
+          "engine",
+          "jdbc",
+          "starters/worker",
+          "producer",
+          "examples/demo-worker");
   private static final Pattern VERSION = Pattern.compile("Apache Maven (\\d+)\\.(\\d+)\\.(\\d+)");
 
-  private final Checkout checkout;
+  private static final Pattern MODULE = Pattern.compile("Building (.+) \\S+ +\\[(\\d+)/(\\d+)]");
+  private static final int SHOWN_ERRORS = 20;
+
+  private final Installation code;
   private final Log log;
 
-  Build(Checkout checkout, Log log) {
-    this.checkout = checkout;
+  Build(Installation code, Log log) {
+    this.code = code;
     this.log = log;
   }
 
@@ -41,17 +51,21 @@ final class Build {
    * @throws CliException if there is no JDK or Maven, or if the build fails
    */
   void ifStale() throws IOException, InterruptedException {
-    Path stamp = checkout.file("built");
+    if (!code.isCheckout()) {
+      return;
+    }
+    Path stamp = code.root().resolve(".warren/built");
     if (haveJars() && Files.exists(stamp) && !hasNewerSource(Files.getLastModifiedTime(stamp))) {
       return;
     }
     requireMaven();
     log.say("building producer and worker with Maven (the first time it fetches what they need)");
     FileTime began = FileTime.fromMillis(System.currentTimeMillis());
+    Path output = code.root().resolve(".warren/log/build.log");
+    Files.createDirectories(output.getParent());
     Process maven =
         new ProcessBuilder(
                 MAVEN,
-                "-q",
                 "-B",
                 "-pl",
                 "producer,examples/demo-worker",
@@ -59,31 +73,65 @@ final class Build {
                 "package",
                 "-DskipTests",
                 "-Dspotless.check.skip=true")
-            .directory(checkout.root().toFile())
+            .directory(code.root().toFile())
             .redirectInput(new File("/dev/null"))
             .redirectErrorStream(true)
-            .redirectOutput(ProcessBuilder.Redirect.INHERIT)
+            .redirectOutput(output.toFile())
             .start();
+    Runnable end = log.phase(() -> progressIn(output));
     try {
       if (maven.waitFor() != 0 || !haveJars()) {
-        throw new CliException(ExitCode.FAILED, "the build failed; the lines above say why");
+        linesOf(output)
+            .filter(line -> !line.startsWith("[INFO]") && !line.startsWith("[WARNING]"))
+            .limit(SHOWN_ERRORS)
+            .forEach(line -> log.line("maven", line));
+        throw new CliException(ExitCode.FAILED, "the build failed; its log is " + output);
       }
     } finally {
+      end.run();
       maven.destroy();
     }
-    checkout.write("built", "");
+    Files.writeString(stamp, "");
+
     Files.setLastModifiedTime(stamp, began);
     log.say("built in %d s", (System.currentTimeMillis() - began.toMillis()) / 1000);
   }
 
+  private static String progressIn(Path output) {
+    List<String> lines = linesOf(output).toList();
+    long fetched = lines.stream().filter(line -> line.startsWith("[INFO] Downloaded from")).count();
+    return lines.stream()
+            .map(MODULE::matcher)
+            .filter(Matcher::find)
+            .reduce((first, second) -> second)
+            .map(
+                module ->
+                    StatusLine.bar(
+                            Long.parseLong(module.group(2)) - 1, Long.parseLong(module.group(3)))
+                        + "  building "
+                        + module.group(1))
+            .orElse("starting Maven")
+        + (fetched == 0 ? "" : ", " + fetched + " files fetched");
+  }
+
+  /** Some builds of Maven write colour codes even in batch mode. */
+  private static Stream<String> linesOf(Path output) {
+    try {
+      return new String(Files.readAllBytes(output), StandardCharsets.UTF_8)
+          .replaceAll("\\e\\[[0-9;]*m", "")
+          .lines();
+    } catch (IOException e) {
+      return Stream.of("cannot read " + output + ": " + e);
+    }
+  }
+
   private boolean haveJars() {
-    return Files.exists(checkout.root().resolve(PRODUCER))
-        && Files.exists(checkout.root().resolve(WORKER));
+    return Files.exists(code.producer()) && Files.exists(code.worker());
   }
 
   /** Folders count as well as files, which shows what was deleted. */
   private boolean hasNewerSource(FileTime stamp) throws IOException {
-    Path root = checkout.root();
+    Path root = code.root();
     if (isNewer(root.resolve("pom.xml"), stamp)) {
       return true;
     }

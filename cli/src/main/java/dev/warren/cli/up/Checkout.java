@@ -2,6 +2,7 @@ package dev.warren.cli.up;
 
 import dev.warren.cli.exit.CliException;
 import dev.warren.cli.exit.ExitCode;
+import dev.warren.cli.installation.Installation;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
@@ -16,58 +17,95 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.util.HexFormat;
+import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A checkout, and its folder {@code .warren}, which holds what a stack keeps: credentials, tasks,
- * logs. Only the owner can read the folder.
+ * An installation, and its folder of data, which holds what a stack keeps: credentials, tasks,
+ * logs. In a checkout that is {@code .warren}. Only the owner can read the folder.
  */
 final class Checkout implements AutoCloseable {
 
-  private final Path root;
+  /** Marks a folder as Warren's, which deletes files in it. */
+  private static final String MARK = "warren-data";
+
+  private final Installation installation;
   private final Path state;
   private @Nullable FileChannel lock;
 
-  private Checkout(Path root) {
-    this.root = root;
-    this.state = root.resolve(".warren");
+  private Checkout(Installation installation, Path state) {
+    this.installation = installation;
+    this.state = state;
   }
 
-  /** Returns the checkout that {@code ./warren} lies in. */
+  /** Returns the installation that this program lies in. */
+  static Installation installation() {
+    return Installation.find()
+        .orElseThrow(
+            () ->
+                new CliException(
+                    ExitCode.USAGE,
+                    "this command needs the producer's jar: start it as bin/warren of the archive, or as ./warren of a checkout"));
+  }
+
+  /** Returns that installation with its data. */
   static Checkout current() {
-    String root = System.getProperty("warren.checkout");
-    if (root == null) {
-      throw new CliException(ExitCode.USAGE, "this command needs a checkout: start it as ./warren");
-    }
-    return at(Path.of(root));
+    return at(installation(), System.getenv());
   }
 
   /** All commands that start processes begin here, and so may count on a POSIX system. */
-  static Checkout at(Path root) {
-    if (!root.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+  static Checkout at(Installation installation, Map<String, String> environment) {
+    if (!installation.root().getFileSystem().supportedFileAttributeViews().contains("posix")) {
       throw new CliException(
           ExitCode.FAILED,
           "this command needs Linux or macOS; on Windows, run it in WSL, or use docker compose up");
     }
-    Checkout checkout = new Checkout(root);
+    Checkout checkout = new Checkout(installation, installation.data(environment));
     try {
       Files.createDirectories(checkout.state);
+      if (!checkout.isInCheckout()) {
+        checkout.mark();
+      }
       Files.setPosixFilePermissions(checkout.state, PosixFilePermissions.fromString("rwx------"));
     } catch (IOException e) {
       throw new CliException(
           ExitCode.FAILED,
-          "cannot write to "
-              + checkout.state
-              + ": use a checkout of your own, such as a fresh clone");
+          "cannot write to %s: set %s to a folder of your own"
+              .formatted(checkout.state, Installation.DATA));
     }
     return checkout;
   }
 
-  Path root() {
-    return root;
+  private void mark() throws IOException {
+    if (Files.exists(file(MARK)) || Files.exists(file("stack-id"))) {
+      return;
+    }
+    try (Stream<Path> content = Files.list(state)) {
+      if (content.anyMatch(entry -> !entry.endsWith("lost+found"))) {
+        throw new CliException(
+            ExitCode.USAGE,
+            "%s holds other files: set %s to a new or empty folder"
+                .formatted(state, Installation.DATA));
+      }
+    }
+    Files.writeString(file(MARK), "");
   }
 
-  /** Returns a file or folder in {@code .warren}. */
+  private boolean isInCheckout() {
+    return state.equals(installation.root().resolve(".warren"));
+  }
+
+  Installation code() {
+    return installation;
+  }
+
+  /** Returns the name of a file among the data, for a message. */
+  String shown(String name) {
+    return isInCheckout() ? ".warren/" + name : file(name).toString();
+  }
+
+  /** Returns a file or folder among the data. */
   Path file(String name) {
     return state.resolve(name);
   }
@@ -84,8 +122,11 @@ final class Checkout implements AutoCloseable {
       channel.close();
       throw new CliException(
           ExitCode.FAILED,
-          "Warren is already up from this checkout (launcher: pid %s). Stop it first, or use another checkout"
-              .formatted(read("launcher.pid", "unknown")));
+          "Warren is already up %s (launcher: pid %s). Stop it first, or set %s to another folder"
+              .formatted(
+                  isInCheckout() ? "from this checkout" : "with the data in " + state,
+                  read("launcher.pid", "unknown"),
+                  Installation.DATA));
     }
     lock = channel;
     write("launcher.pid", String.valueOf(ProcessHandle.current().pid()));
@@ -100,7 +141,7 @@ final class Checkout implements AutoCloseable {
     }
   }
 
-  /** Returns the first line of a file in {@code .warren}, or a default if there is none. */
+  /** Returns the first line of a file among the data, or a default if there is none. */
   String read(String name, String otherwise) {
     try {
       return Files.readString(file(name)).lines().findFirst().orElse(otherwise);
@@ -109,7 +150,7 @@ final class Checkout implements AutoCloseable {
     }
   }
 
-  /** Writes a file in {@code .warren} that only the owner can read. */
+  /** Writes a file among the data that only the owner can read. */
   void write(String name, String text) {
     Path file = file(name);
     try {
@@ -139,7 +180,7 @@ final class Checkout implements AutoCloseable {
     return HexFormat.of().formatHex(bits);
   }
 
-  /** Returns an empty folder in {@code .warren}. */
+  /** Returns an empty folder among the data. */
   Path emptyFolder(String name) throws IOException {
     delete(file(name));
     return Files.createDirectories(file(name));

@@ -2,6 +2,7 @@ package dev.warren.cli.up;
 
 import dev.warren.cli.exit.CliException;
 import dev.warren.cli.exit.ExitCode;
+import dev.warren.cli.installation.Installation;
 import dev.warren.cli.output.Terminal;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -17,7 +18,7 @@ import picocli.CommandLine.Unmatched;
  */
 @Command(
     name = "ctl",
-    description = "Runs rabbitmqctl for the broker of ./warren up: ./warren ctl list_queues")
+    description = "Runs rabbitmqctl for the broker of up: warren ctl list_queues")
 public final class CtlCommand implements Callable<Integer> {
 
   @Spec private CommandSpec spec;
@@ -30,9 +31,9 @@ public final class CtlCommand implements Callable<Integer> {
     Checkout checkout = Checkout.current();
     if (checkout.read(OwnBroker.PORT, "").isEmpty()) {
       throw new CliException(
-          ExitCode.FAILED, "./warren up has started no broker from this checkout yet");
+          ExitCode.FAILED, Installation.command() + " up has started no broker yet");
     }
-    Log log = new Log(System.err, Terminal.current());
+    Log log = new Log(System.err, Terminal.ofErrors());
     List<String> words = spec.commandLine().getParseResult().originalArgs();
     int first = words.indexOf("ctl") + 1;
     return new Brokers(checkout, new Ports(), log)

@@ -1,5 +1,6 @@
 package dev.warren.cli.up;
 
+import dev.warren.cli.installation.Installation;
 import dev.warren.cli.output.Terminal;
 import java.io.IOException;
 import java.util.concurrent.Callable;
@@ -14,10 +15,10 @@ public final class KeyCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    Checkout checkout = Checkout.current();
+    Installation code = Checkout.installation();
     // Standard output gets only the key.
-    new Build(checkout, new Log(System.err, Terminal.current())).ifStale();
-    String producer = checkout.root().resolve(Build.PRODUCER).toString();
+    new Build(code, new Log(System.err, Terminal.ofErrors())).ifStale();
+    String producer = code.producer().toString();
     return new ProcessBuilder(Machine.java(), "-jar", producer, "--new-api-key")
         .inheritIO()
         .start()

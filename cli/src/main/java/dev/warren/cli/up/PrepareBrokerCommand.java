@@ -12,7 +12,7 @@ public final class PrepareBrokerCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    new Brokers(Checkout.current(), new Ports(), new Log(System.err, Terminal.current())).own(0);
+    new Brokers(Checkout.current(), new Ports(), new Log(System.err, Terminal.ofErrors())).own(0);
     return ExitCode.DONE;
   }
 }

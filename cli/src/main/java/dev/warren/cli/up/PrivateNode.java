@@ -68,7 +68,7 @@ final class PrivateNode extends OwnBroker {
     Map<String, String> environment = environment(node, epmdPort);
     environment.put("RABBITMQ_DIST_PORT", String.valueOf(ports.next()));
     environment.put("RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS", ERLANG_ARGUMENTS);
-    log.say("the broker is a private RabbitMQ node; its data is in .warren/broker");
+    log.say("the broker is a private RabbitMQ node; its data is in %s", checkout.shown("broker"));
     return services(environment, epmdPort);
   }
 
@@ -161,7 +161,7 @@ final class PrivateNode extends OwnBroker {
 
   @Override
   public String howToEmpty() {
-    return "rm -r .warren/broker";
+    return "rm -r '" + checkout.shown("broker") + "'";
   }
 
   @Override
@@ -169,7 +169,7 @@ final class PrivateNode extends OwnBroker {
     int epmdPort = Integer.parseInt(checkout.read(EPMD_PORT, "0"));
     Path ctl = server.resolveSibling("rabbitmqctl");
     if (epmdPort == 0 || !Files.isExecutable(ctl)) {
-      throw new CliException(ExitCode.FAILED, "no broker has been started from this checkout");
+      throw new CliException(ExitCode.FAILED, "up has started no broker yet");
     }
     List<String> command = new ArrayList<>(List.of(ctl.toString()));
     command.addAll(arguments);

@@ -26,7 +26,7 @@ final class Service {
   private final String consequence;
   private final Log log;
 
-  private State state = State.WAITING;
+  private volatile State state = State.WAITING; // a phase of the log reads it
   private long since;
   private long waitSeconds = 1;
   private @Nullable StackProcess process;
@@ -95,7 +95,7 @@ final class Service {
       since = nowSeconds;
     } else if (state == State.STARTING && isReady.getAsBoolean()) {
       state = State.READY;
-      log.say("%s is ready (pid %d)", name, current.pid());
+      log.say("%s is ready (pid %d) after %d s", name, current.pid(), nowSeconds - since);
     }
   }
 }

@@ -2,10 +2,14 @@ package dev.warren.cli.up;
 
 import dev.warren.cli.exit.CliException;
 import dev.warren.cli.exit.ExitCode;
+import dev.warren.cli.installation.Installation;
+import dev.warren.cli.output.StatusLine;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** A running stack: broker, producer and workers. They stop in the reverse of this order. */
@@ -22,9 +26,12 @@ final class Stack {
   private final Ports ports = new Ports();
   private final Leftovers leftovers;
 
-  private final List<Service> brokerServices = new ArrayList<>();
-  private final List<Service> workers = new ArrayList<>();
-  private @Nullable Service producer;
+  private final long began = System.nanoTime();
+
+  // The main thread writes these three; a phase of the log reads them.
+  private final List<Service> brokerServices = new CopyOnWriteArrayList<>();
+  private final List<Service> workers = new CopyOnWriteArrayList<>();
+  private volatile @Nullable Service producer;
   private @Nullable StackBroker broker;
   private @Nullable Applications applications;
 
@@ -67,8 +74,22 @@ final class Stack {
             ? new Brokers(checkout, ports, log).own(options.amqpPort)
             : GivenBroker.at(options.broker, log);
     broker = chosen;
-    new Build(checkout, log).ifStale();
-    startServices(chosen);
+    new Build(checkout.code(), log).ifStale();
+    Runnable end = log.phase(this::progress);
+    try {
+      startServices(chosen);
+    } finally {
+      end.run();
+    }
+  }
+
+  private String progress() {
+    String starting =
+        all().stream()
+            .filter(service -> service.state() == Service.State.STARTING)
+            .map(Service::name)
+            .collect(Collectors.joining(", "));
+    return starting.isEmpty() ? "preparing the applications" : "starting " + starting;
   }
 
   /**
@@ -80,9 +101,10 @@ final class Stack {
     List<Service> parts = chosen.prepare();
     Applications started = new Applications(options, chosen, checkout, ports, log);
     applications = started;
-    producer = started.producer();
+    Service api = started.producer();
+    producer = api;
     if (options.workers > 0) {
-      producer.start(seconds());
+      api.start(seconds());
     }
     for (Service service : parts) {
       brokerServices.add(service);
@@ -92,7 +114,7 @@ final class Stack {
     checkout.write("broker.uri", chosen.uri());
     describeQueue();
     if (options.workers == 0) {
-      producer.start(seconds());
+      api.start(seconds());
     }
     for (int i = 1; i <= options.workers; i++) {
       Service worker = started.worker(i);
@@ -100,7 +122,7 @@ final class Stack {
       worker.start(seconds());
     }
     leftovers.note(all());
-    awaitReady(producer, APPLICATION_LIMIT);
+    awaitReady(api, APPLICATION_LIMIT);
     for (Service worker : workers) {
       awaitReady(worker, APPLICATION_LIMIT);
     }
@@ -114,9 +136,10 @@ final class Stack {
           ExitCode.FAILED,
           String.format(
               Locale.ROOT,
-              "port %d is taken by %s. Choose another one: ./warren up %s %d",
+              "port %d is taken by %s. Choose another one: %s up %s %d",
               port,
               Machine.listenerOn(port),
+              Installation.command(),
               option,
               port % 65_535 + 1));
     }
@@ -173,11 +196,12 @@ final class Stack {
   private String reason(String name, String end) {
     String refusal = applications == null ? null : applications.refusal();
     if (refusal == null) {
-      String where =
-          brokerServices.stream().anyMatch(service -> service.name().equals(name))
-              ? "Its log: .warren/log/broker.log"
-              : "Its lines above say why";
-      return "%s ended before it was ready, %s. %s".formatted(name, end, where);
+      boolean isBroker = brokerServices.stream().anyMatch(service -> service.name().equals(name));
+      if (applications != null) {
+        applications.showLastLines(name);
+      }
+      return "%s ended before it was ready, %s. Its log: %s"
+          .formatted(name, end, checkout.shown("log/" + (isBroker ? "broker" : name) + ".log"));
     }
     String howToEmpty = broker == null ? "" : broker.howToEmpty();
     if (!refusal.contains(" exists with ") || howToEmpty.isEmpty()) {
@@ -192,23 +216,25 @@ final class Stack {
   }
 
   private void printNextSteps() {
+    Installation code = checkout.code();
     boolean hasKeys =
         System.getenv().keySet().stream()
             .anyMatch(name -> name.toUpperCase(Locale.ROOT).startsWith("WARREN_PRODUCER_APIKEYS"));
     log.text(
         """
 
-        Warren is up: http://localhost:%1$d
+        Warren is up: http://localhost:%1$d (after %9$s)
         %3$s
-          ./warren task submit text.word_count 'the quick brown fox' --wait
-          ./warren queue list
+          %6$s task submit text.word_count 'the quick brown fox' --wait
+          %6$s queue list
           curl %4$shttp://localhost:%1$d/api/v1/queues/tasks
 
         Console:              http://localhost:%1$d/ui/
         All calls of the API: http://localhost:%1$d/docs
         Health and metrics:   http://127.0.0.1:%2$d/actuator
-        Another worker:       SPRING_RABBITMQ_ADDRESSES=$(cat .warren/broker.uri) java -jar %5$s
-        Clients connect with the URI in .warren/broker.uri, which holds the password.
+        Logs:                 %8$s
+        Another worker:       SPRING_RABBITMQ_ADDRESSES=$(cat %7$s) java -jar %5$s
+        Clients connect with the URI in %7$s, which holds the password.
 
         Ctrl-C stops the stack. A process that is killed is started again, and no task is lost.
         """
@@ -217,7 +243,11 @@ final class Stack {
                 applications == null ? 0 : applications.managementPort(),
                 hasKeys ? "\n  export WARREN_TOKEN=wrn_…      # one of your API keys" : "",
                 hasKeys ? "-H \"Authorization: Bearer $WARREN_TOKEN\" " : "",
-                Build.WORKER));
+                code.isCheckout() ? code.root().relativize(code.worker()) : code.worker(),
+                Installation.command(),
+                checkout.shown("broker.uri"),
+                checkout.shown("log"),
+                StatusLine.since(began)));
   }
 
   private void watch() throws InterruptedException {
@@ -244,11 +274,13 @@ final class Stack {
     if (applications != null) {
       applications.endArchiving();
     }
+    Runnable end = log.phase(() -> "stopping; running tasks may finish. Ctrl-C again kills them");
     stop(workers);
     stop(producer == null ? List.of() : List.of(producer));
     for (int i = brokerServices.size() - 1; i >= 0; i--) {
       stop(List.of(brokerServices.get(i)));
     }
+    end.run();
     if (broker != null) {
       broker.clean();
     }

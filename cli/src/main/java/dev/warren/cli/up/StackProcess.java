@@ -148,6 +148,11 @@ final class StackProcess {
     return !process.isAlive() && process.exitValue() == 0;
   }
 
+  /** Returns the exit status of a process that has ended. */
+  int exitStatus() {
+    return process.exitValue();
+  }
+
   /** Describes how the process ended; null while it is alive. */
   @Nullable String end() {
     if (process.isAlive()) {

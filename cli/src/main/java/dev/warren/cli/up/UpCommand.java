@@ -15,9 +15,10 @@ import picocli.CommandLine.Mixin;
     footer = {
       "",
       "Without --broker, the broker is a private node of an installed rabbitmq-server; else a container; else,",
-      "as root on Debian or Ubuntu, the package rabbitmq-server is installed. Its data stay in .warren/broker.",
+      "as root on Debian or Ubuntu, the package rabbitmq-server is installed.",
       "",
-      "The producer keeps its tasks in .warren/producer, or in the database of SPRING_DATASOURCE_URL,",
+      "Data and logs are in WARREN_DATA_DIR. Default: .warren in a checkout, else ~/.local/share/warren.",
+      "The producer keeps its tasks there, or in the database of SPRING_DATASOURCE_URL,",
       "SPRING_DATASOURCE_USERNAME and SPRING_DATASOURCE_PASSWORD.",
       "",
       "Exit codes: 0 stopped as asked, 1 something failed, 2 wrong usage, 130 or 143 interrupted while starting."

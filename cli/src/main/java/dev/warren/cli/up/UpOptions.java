@@ -83,6 +83,11 @@ final class UpOptions {
               + " runs instead. Default: ${DEFAULT-VALUE}")
   private String jvmOptions = "";
 
+  @Option(
+      names = "--logs",
+      description = "Show all that producer and workers log. Default: only warnings and errors")
+  boolean showsLogs;
+
   /** The bound of the queue; null takes the queue as it is. */
   @Nullable Integer maxLength;
 

@@ -47,8 +47,7 @@ class ApiSettingsTest {
 
     assertThat(url("http://option:3/", variable)).isEqualTo("http://option:3");
     assertThat(url(null, variable)).isEqualTo("http://variable:2");
-    assertThat(url(null, Map.of("HOME", home.toString())))
-        .isEqualTo("http://default:1");
+    assertThat(url(null, Map.of("HOME", home.toString()))).isEqualTo("http://default:1");
   }
 
   @Test

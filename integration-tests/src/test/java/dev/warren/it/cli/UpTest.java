@@ -35,6 +35,8 @@ class UpTest {
       stack.awaitLine("Warren is up");
       assertThat(stack.log())
           .containsSubsequence("producer is starting", "broker is ready", "worker-1 is starting");
+      assertThat(stack.log()).doesNotContain(" INFO ");
+      assertThat(checkout.resolve(".warren/log/worker-1.log")).content().contains(" INFO ");
       TaskApi tasks = new TaskApi(new Rest("http://127.0.0.1:" + port));
       assertThat(result(tasks, "one two")).isEqualTo(2);
 
