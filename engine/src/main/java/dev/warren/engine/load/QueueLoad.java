@@ -52,7 +52,8 @@ public record QueueLoad(
       return backlog;
     }
     double seconds = target.toMillis() / MILLIS;
-    return Math.max(running, (long) Math.ceil(reading.waiting().total() * mean / seconds));
+    long atLeast = Math.max(running, Math.min(1, backlog)); // a mean may be 0
+    return Math.max(atLeast, (long) Math.ceil(reading.waiting().total() * mean / seconds));
   }
 
   /** What is known of a queue. */

@@ -228,7 +228,10 @@ public final class StrictJson {
     if (result.isError()) {
       int line = 1 + (int) decoded.chars().filter(c -> c == '\n').count();
       int column = decoded.length() - decoded.lastIndexOf('\n');
-      throw malformed("not UTF-8", line, column);
+      throw malformed(
+          "name the charset in Content-Type (as in application/json;charset=windows-1252), because this is not UTF-8",
+          line,
+          column);
     }
     return decoded;
   }

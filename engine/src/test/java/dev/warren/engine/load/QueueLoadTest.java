@@ -33,6 +33,7 @@ class QueueLoadTest {
         "0, 0, 0, 0, 1.2, 60, 1000, false, 0, 0",
         "0, 0, 0, 7, 1.2, 60, 1000, false, 7, 7", // what runs keeps its slots
         "1, 0, 0, 0, 0.001, 60, 1000, false, 1, 1", // rounded up
+        "1, 0, 0, 0, 0, 60, 1000, false, 1, 1", // too short to measure
         "10, 0, 0, 3, 30, 60, 1000, false, 13, 5",
         "10, 0, 0, 3, 30, 10, 1000, false, 13, 30",
         "812, 5000, 40, 64, 1.2, 60, 100, false, 5916, 100",

@@ -14,6 +14,10 @@ import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -32,13 +36,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The command line acts on all that it is given, or says why not. */
+/** The command line acts on all that it is given, or says why not. REST reads the same files. */
 class GivenInputTest {
 
   private static final String QUEUE = TestBroker.uniqueName("given");
   private static final String TASK =
       "{\"task\":\"text.word_count\",\"args\":[\"Müller 10 €\"]}\r\n";
   private static final String UNKNOWN = "11111111-1111-4111-8111-111111111111";
+
+  private static final HttpClient HTTP =
+      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
   private static EmbeddedProducer producer;
   private static EmbeddedWorker worker;
@@ -107,6 +114,68 @@ class GivenInputTest {
     assertThat(run("group results " + lines.id()).out()).contains("Müller 10 €");
     assertThat(run("group results " + whole.id() + " -o csv").out())
         .isEqualTo("index,state,result,error.message\n0,FAILED,,Müller 10 €\n");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "UTF-8, true, ''",
+    "UTF-8, true, ;charset=latin1",
+    "UTF-16LE, true, ''",
+    "UTF-16LE, false, ;charset=utf-16",
+    "UTF-16BE, true, ;charset=utf-16",
+    "UTF-32LE, true, ''",
+    "UTF-32BE, true, ''",
+    "windows-1252, false, ;charset=windows-1252"
+  })
+  void restReadsAFileAsWindowsSavesIt(String encoding, boolean hasMark, String parameter)
+      throws Exception {
+    Function<String, byte[]> saved =
+        text -> ((hasMark ? "\uFEFF" : "") + text).getBytes(Charset.forName(encoding));
+
+    String task = sent("POST tasks", "json" + parameter, saved.apply(TASK)).id();
+    Result schedule =
+        sent(
+            "PUT schedules/sent",
+            "json" + parameter,
+            saved.apply(TASK.replace("{", "{\"when\":[{\"every\":\"300d\"}],")));
+    String group =
+        sent(
+                "POST groups",
+                "x-ndjson" + parameter,
+                saved.apply("{\"task\":\"demo.fail\"}\r\n\"Müller 10 €\"\r\n"))
+            .id();
+
+    assertThat(argumentsOf(task)).contains("Müller 10 €");
+    assertThat(schedule.json().at("/args/0").asString()).isEqualTo("Müller 10 €");
+    assertThat(run("group results " + group).out()).contains("Müller 10 €");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "POST tasks, json",
+    "POST tasks, json;charset=us-ascii",
+    "POST groups, json",
+    "PUT schedules/sent, json"
+  })
+  void restGuessesNoCodePage(String call, String type) throws Exception {
+    Result refused = sent(call, type, TASK.getBytes(Charset.forName("windows-1252")));
+
+    assertThat(refused.exitCode()).isEqualTo(400);
+    assertThat(refused.err()).contains("not UTF-8", "charset=windows-1252");
+  }
+
+  /** Sends bytes over REST. The exit code is the status of a refusal. */
+  private static Result sent(String call, String type, byte[] body) throws Exception {
+    String[] words = call.split(" ", -1);
+    HttpResponse<String> answer =
+        HTTP.send(
+            HttpRequest.newBuilder(URI.create(producer.address() + "/api/v1/" + words[1]))
+                .header("Content-Type", "application/" + type)
+                .method(words[0], HttpRequest.BodyPublishers.ofByteArray(body))
+                .build(),
+            HttpResponse.BodyHandlers.ofString());
+    return new Result(
+        answer.statusCode() < 300 ? 0 : answer.statusCode(), answer.body(), answer.body());
   }
 
   @ParameterizedTest

@@ -9,14 +9,11 @@ import dev.warren.engine.request.StrictJson;
 import dev.warren.engine.submit.GroupUpload;
 import dev.warren.engine.submit.NewGroup;
 import dev.warren.engine.submit.TaskReader;
+import dev.warren.producer.web.BodyText;
 import dev.warren.producer.web.Problem;
 import dev.warren.producer.web.ProblemException;
-import java.io.InputStream;
-import java.io.InputStreamReader;
 import java.io.Reader;
 import java.nio.charset.CharacterCodingException;
-import java.nio.charset.CodingErrorAction;
-import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
@@ -89,20 +86,10 @@ public final class GroupReader {
    *     throws
    * @throws ProblemException that names the error, and how many items were read before
    */
-  GroupUpload read(InputStream body, boolean lines, Function<NewGroup, GroupUpload> open) {
+  GroupUpload read(Reader body, boolean lines, Function<NewGroup, GroupUpload> open) {
     try (Reading reading = new Reading(body, open)) {
       return reading.guarded(lines ? reading::lines : reading::object);
     }
-  }
-
-  /** Jackson's own decoder guesses UTF-16 and UTF-32, and accepts overlong forms. */
-  private static Reader strict(InputStream body) {
-    return new InputStreamReader(
-        body,
-        StandardCharsets.UTF_8
-            .newDecoder()
-            .onMalformedInput(CodingErrorAction.REPORT)
-            .onUnmappableCharacter(CodingErrorAction.REPORT));
   }
 
   private NewGroup group(ObjectNode fields, FieldErrors errors) {
@@ -124,8 +111,8 @@ public final class GroupReader {
     private boolean star;
     private @Nullable GroupUpload upload; // null before it is opened, and after it was returned
 
-    Reading(InputStream body, Function<NewGroup, GroupUpload> open) {
-      this.parser = factory.createParser(ObjectReadContext.empty(), strict(body));
+    Reading(Reader body, Function<NewGroup, GroupUpload> open) {
+      this.parser = factory.createParser(ObjectReadContext.empty(), body);
       this.json = StrictJson.over(parser, maxMessageBytes);
       this.open = open;
     }
@@ -267,7 +254,8 @@ public final class GroupReader {
       } catch (JacksonException e) {
         boolean isText = !(e.getCause() instanceof CharacterCodingException);
         throw located(
-            StrictJson.malformed(isText ? "not JSON" : "not UTF-8", StrictJson.location(e)));
+            StrictJson.malformed(
+                isText ? "not JSON" : BodyText.UNDECODABLE, StrictJson.location(e)));
       }
     }
 

@@ -4,6 +4,7 @@ import dev.warren.engine.GroupProperties;
 import dev.warren.engine.store.Idempotency;
 import dev.warren.engine.submit.GroupUpload;
 import dev.warren.engine.submit.Groups;
+import dev.warren.producer.web.BodyText;
 import dev.warren.producer.web.IdempotencyKey;
 import dev.warren.producer.web.Problem;
 import dev.warren.producer.web.ProblemAdvice;
@@ -16,6 +17,7 @@ import io.swagger.v3.oas.annotations.media.Schema;
 import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.charset.Charset;
 import java.security.MessageDigest;
 import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
@@ -69,7 +71,7 @@ final class GroupSubmitController {
   @SubmitsWork
   ResponseEntity<GroupView> submit(HttpServletRequest request) throws IOException {
     IdempotencyKey key = IdempotencyKey.of(request);
-    RequestBody.requirePlain(request);
+    Charset declared = RequestBody.requirePlain(request);
     long maxBytes = properties.maxGroupBytes().toBytes();
     if (request.getContentLengthLong() > maxBytes) {
       throw GroupBody.tooLarge(maxBytes);
@@ -83,17 +85,19 @@ final class GroupSubmitController {
           .closingConnection();
     }
     try {
-      return accepted(request.getContextPath(), take(request, key, maxBytes));
+      return accepted(request.getContextPath(), take(request, declared, key, maxBytes));
     } finally {
       uploads.release();
     }
   }
 
-  private Groups.Taken take(HttpServletRequest request, @Nullable IdempotencyKey key, long maxBytes)
+  private Groups.Taken take(
+      HttpServletRequest request, Charset declared, @Nullable IdempotencyKey key, long maxBytes)
       throws IOException {
     MessageDigest digest = IdempotencyKey.digest(request);
     GroupBody body = new GroupBody(request.getInputStream(), maxBytes, digest, System::nanoTime);
-    try (GroupUpload upload = reader.read(body, isLines(request), groups::open)) {
+    try (GroupUpload upload =
+        reader.read(BodyText.reader(body, declared), isLines(request), groups::open)) {
       Idempotency idempotency = key == null ? null : key.of(digest, NOTHING);
       return upload.seal(idempotency);
     }

@@ -6,10 +6,13 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.SocketTimeoutException;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
 import java.nio.charset.IllegalCharsetNameException;
 import java.nio.charset.StandardCharsets;
 import java.nio.charset.UnsupportedCharsetException;
 import java.time.Duration;
+import java.util.Objects;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.InvalidMediaTypeException;
 import org.springframework.http.MediaType;
@@ -32,15 +35,25 @@ public final class RequestBody {
   }
 
   /**
-   * The whole body.
+   * The whole body, in UTF-8.
    *
    * @param memory grows with the bytes that are read
    * @throws ProblemException if it is too large, late, encoded or incomplete
    */
   public byte[] read(HttpServletRequest request, InflightBytes.Share memory) {
-    requirePlain(request);
+    Charset declared = requirePlain(request);
     try {
-      return bytes(request, memory);
+      byte[] sent = bytes(request, memory);
+      byte[] text = BodyText.utf8(sent, declared);
+      if (text.length > maxBytes) {
+        throw tooLarge();
+      }
+      if (text.length > sent.length) {
+        memory.grow(text.length - sent.length);
+      }
+      return text;
+    } catch (CharacterCodingException e) {
+      throw new ProblemException(Problem.MALFORMED_JSON, BodyText.UNDECODABLE);
     } catch (SocketTimeoutException e) {
       throw late();
     } catch (IOException e) {
@@ -70,8 +83,11 @@ public final class RequestBody {
     return body.toByteArray();
   }
 
-  /** Refuses a body that is compressed, or not in UTF-8. */
-  public static void requirePlain(HttpServletRequest request) {
+  /**
+   * Refuses a body that is compressed, or in an unknown charset. Returns the charset it names, or
+   * UTF-8.
+   */
+  public static Charset requirePlain(HttpServletRequest request) {
     String encoding = request.getHeader(HttpHeaders.CONTENT_ENCODING);
     if (encoding != null && !encoding.equalsIgnoreCase("identity")) {
       throw new ProblemException(
@@ -80,15 +96,14 @@ public final class RequestBody {
     }
     try {
       MediaType type = MediaType.parseMediaType(String.valueOf(request.getContentType()));
-      if (type.getCharset() == null || type.getCharset().equals(StandardCharsets.UTF_8)) {
-        return;
-      }
+      return Objects.requireNonNullElse(type.getCharset(), StandardCharsets.UTF_8);
     } catch (InvalidMediaTypeException
         | IllegalCharsetNameException
         | UnsupportedCharsetException e) {
-      // as any other charset
+      throw new ProblemException(
+          Problem.UNSUPPORTED_MEDIA_TYPE,
+          "Content-Type is invalid, or names an unknown charset; send UTF-8");
     }
-    throw new ProblemException(Problem.UNSUPPORTED_MEDIA_TYPE, "a body must be in UTF-8");
   }
 
   public static ProblemException broken() {

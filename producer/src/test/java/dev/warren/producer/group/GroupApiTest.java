@@ -156,7 +156,7 @@ class GroupApiTest {
         "application/json | {\"task\":\"a\"} | 422 | invalid-task",
         "application/x-ndjson | {\"task\":\"a\",\"kwargs\":{}} | 422 | invalid-task",
         "text/plain | x | 415 | unsupported-media-type",
-        "application/json;charset=latin1 | {} | 415 | unsupported-media-type",
+        "application/json;charset=klingon | {} | 415 | unsupported-media-type",
       })
   void whatIsWrongIsAProblem(String type, String body, int status, String problem)
       throws Exception {

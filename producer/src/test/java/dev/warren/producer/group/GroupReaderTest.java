@@ -16,9 +16,11 @@ import dev.warren.engine.submit.Groups;
 import dev.warren.engine.submit.GroupsFixture;
 import dev.warren.engine.submit.NewGroup;
 import dev.warren.engine.submit.RequestFixture;
+import dev.warren.producer.web.BodyText;
 import dev.warren.producer.web.ProblemException;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
+import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -191,12 +193,6 @@ class GroupReaderTest {
     assertThat(problem(new ByteArrayInputStream(overlong), false))
         .containsEntry("type", "urn:warren:problem:malformed-json")
         .hasEntrySatisfying("detail", detail -> assertThat((String) detail).contains("not UTF-8"));
-    assertThat(
-            problem(
-                new ByteArrayInputStream(
-                    "{\"task\":\"a\",\"items\":[]}".getBytes(StandardCharsets.UTF_16BE)),
-                false))
-        .containsEntry("type", "urn:warren:problem:malformed-json");
   }
 
   @Test
@@ -208,7 +204,7 @@ class GroupReaderTest {
     assertThatThrownBy(
             () ->
                 reader.read(
-                    stream("{\"task\":\"a\",\"chunkSize\":1,\"items\":[" + items + "]}"),
+                    new StringReader("{\"task\":\"a\",\"chunkSize\":1,\"items\":[" + items + "]}"),
                     false,
                     small::open))
         .isInstanceOf(NotAcceptedException.class);
@@ -228,7 +224,7 @@ class GroupReaderTest {
   }
 
   private TaskGroup taken(String body, boolean lines) {
-    try (GroupUpload upload = reader.read(stream(body), lines, this::open)) {
+    try (GroupUpload upload = reader.read(new StringReader(body), lines, this::open)) {
       return upload.seal(null).group();
     }
   }
@@ -244,7 +240,9 @@ class GroupReaderTest {
 
   private Map<String, Object> problem(InputStream body, boolean lines) {
     ProblemException problem =
-        catchThrowableOfType(ProblemException.class, () -> reader.read(body, lines, groups::open));
+        catchThrowableOfType(
+            ProblemException.class,
+            () -> reader.read(BodyText.reader(body, StandardCharsets.UTF_8), lines, groups::open));
     return problem.response().getBody();
   }
 

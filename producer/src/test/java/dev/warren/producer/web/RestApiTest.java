@@ -292,7 +292,7 @@ class RestApiTest {
     "Content-Type, text/plain",
     "Content-Type, application/x-www-form-urlencoded",
     "Content-Type, multipart/form-data; boundary=x",
-    "Content-Type, application/json; charset=utf-16",
+    "Content-Type, application/json; charset=klingon",
     "Content-Type, application/json; charset=@",
     "Content-Type, @",
     "Content-Encoding, gzip",
