@@ -29,6 +29,20 @@ jobs:
           cache: maven
       - run: .ci/lint
 
+  archive:
+    runs-on: ubuntu-latest
+    timeout-minutes: 20
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 17
+          cache: maven
+      - run: sudo apt-get update && sudo apt-get install -y --no-install-recommends rabbitmq-server
+      - run: mvn -B -ntp -pl dist -am package -DskipTests
+      - run: .ci/archive
+
   test:
     runs-on: ubuntu-latest
     timeout-minutes: 90
