@@ -64,6 +64,7 @@ public final class Broker implements AutoCloseable {
   private final QueueFullCheck fullCheck;
   private final BrokerClock clock;
   private final DeclaredQueues queues;
+  private final KnownQueues known;
 
   /**
    * Prepares both connections; {@link #start} opens them.
@@ -87,6 +88,7 @@ public final class Broker implements AutoCloseable {
       Clock machine) {
     ConnectionFactory prepared = ConnectionFactories.prepare(factory);
     this.settings = settings;
+    this.known = new KnownQueues(settings);
     this.connectionProperties = ConnectionProperties.of(factory, addresses);
     this.publishing = new BrokerLink(name + ".publish", prepared, addresses);
     this.consuming = new BrokerLink(name + ".consume", prepared, addresses);
@@ -143,6 +145,11 @@ public final class Broker implements AutoCloseable {
    */
   public QueueSettings settingsInEffect(String queue) {
     return queues.settingsInEffect(queue);
+  }
+
+  /** The task queues of the settings, and those that an engine has learned. */
+  public KnownQueues knownQueues() {
+    return known;
   }
 
   /** Publishes on the publishing connection. */

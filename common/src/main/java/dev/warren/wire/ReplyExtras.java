@@ -7,11 +7,19 @@ import org.jspecify.annotations.Nullable;
 /**
  * The parts of a reply that only some replies have.
  *
- * @param dueAt when the next attempt is due, for RETRY; or null
+ * @param dueAt when the next attempt is due, for RETRY, and for a FAILURE that the store is to
+ *     retry; or null
  * @param log the latest lines that the attempt has logged; empty unless the caller wants them
+ * @param isDecided whether the worker has applied a {@link RetryBudget} to a FAILURE, which is
+ *     final unless it is due again
  */
-public record ReplyExtras(@Nullable Instant dueAt, List<LogLine> log) {
+public record ReplyExtras(@Nullable Instant dueAt, List<LogLine> log, boolean isDecided) {
 
   /** No extras. */
   public static final ReplyExtras NONE = new ReplyExtras(null, List.of());
+
+  /** Creates the extras of a reply that decides nothing. */
+  public ReplyExtras(@Nullable Instant dueAt, List<LogLine> log) {
+    this(dueAt, log, false);
+  }
 }

@@ -37,6 +37,9 @@ final class ReplyFormat {
   /** The latest lines that the attempt has logged, as {@link LogLine}s. */
   static final String LOG = "warren_log";
 
+  /** See {@link ReplyExtras#isDecided}. */
+  private static final String DECIDED = "warren_decided";
+
   /** The Java name of a failure that has another name in Python. */
   private static final String JAVA_TYPE = "warren_type";
 
@@ -77,6 +80,9 @@ final class ReplyFormat {
     json.writeStringProperty("date_done", text(reply.doneAt()));
     if (reply.dueAt() != null) {
       json.writeStringProperty(DUE, text(reply.dueAt()));
+    }
+    if (reply.extras().isDecided()) {
+      json.writeBooleanProperty(DECIDED, true);
     }
     if (!reply.extras().log().isEmpty()) {
       json.writeName(LOG);
@@ -149,7 +155,10 @@ final class ReplyFormat {
             body.path("retries").isInt() ? body.path("retries").asInt() + 1 : 0,
             timestamp(body.path("date_started")),
             timestamp(body.path("date_done")),
-            new ReplyExtras(timestamp(body.path(DUE)), LogLine.list(body.path(LOG)))));
+            new ReplyExtras(
+                timestamp(body.path(DUE)),
+                LogLine.list(body.path(LOG)),
+                body.path(DECIDED).asBoolean(false))));
   }
 
   private static @Nullable TaskStatus status(String name) {
@@ -163,22 +172,25 @@ final class ReplyFormat {
 
   private static TaskError error(JsonNode result, JsonNode traceback) {
     JsonNode message = result.path("exc_message");
+    List<@Nullable Object> arguments = new ArrayList<>();
+    message.forEach(arguments::add);
+    String module = result.path("exc_module").asString("");
+    PythonError python = new PythonError(module, result.path("exc_type").asString(""), arguments);
     if (result.path(JAVA_TYPE).isString()) {
-      List<@Nullable Object> arguments = new ArrayList<>();
-      message.forEach(arguments::add);
       return new TaskError(
           result.path(JAVA_TYPE).asString(),
           result.path("warren_message").asString(""),
           traceback.asString(null),
-          new PythonError(
-              result.path("exc_module").asString(""),
-              result.path("exc_type").asString(""),
-              arguments));
+          python);
     }
-    return new TaskError(
-        result.path("exc_type").asString("Exception"),
-        message.isArray() && message.size() == 1 ? plain(message.get(0)) : plain(message),
-        traceback.asString(null));
+    TaskError error =
+        new TaskError(
+            result.path("exc_type").asString("Exception"),
+            message.isArray() && message.size() == 1 ? plain(message.get(0)) : plain(message),
+            traceback.asString(null));
+    return module.isEmpty() || !message.isArray() || module.equals(sameName(error).module())
+        ? error
+        : new TaskError(error.type(), error.message(), error.trace(), python);
   }
 
   private static String plain(JsonNode node) {

@@ -50,7 +50,7 @@ public record ReplyMessage(
 
   /** Returns this reply without the log. */
   ReplyMessage withoutLog() {
-    ReplyExtras rest = new ReplyExtras(dueAt(), List.of());
+    ReplyExtras rest = new ReplyExtras(dueAt(), List.of(), extras.isDecided());
     return new ReplyMessage(
         taskId, status, result, error, worker, attempt, startedAt, doneAt, rest);
   }

@@ -22,6 +22,12 @@ public enum FailPoint {
   BULK_BEFORE_COMMIT,
   /** A batch of a bulk operation is committed; its new tasks are not published. */
   BULK_COMMITTED,
+  /** Tasks from the intake are written but not committed. */
+  INTAKE_BEFORE_COMMIT,
+  /** Tasks from the intake are committed; nothing is published, answered or acknowledged. */
+  INTAKE_COMMITTED,
+  /** Tasks from the intake are published and answered; their messages are not acknowledged. */
+  INTAKE_ANSWERED,
   /** A request was read; nothing is stored. */
   S1_RECEIVED,
   /** Rows are written but not committed. */

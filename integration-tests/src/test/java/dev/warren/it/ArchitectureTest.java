@@ -32,7 +32,7 @@ class ArchitectureTest {
   private static final String RENEWALS = "dev.warren.worker.consume.DeliveryRenewals";
   private static final String COMMAND_LOG = "dev.warren.worker.control.CommandLog";
   private static final String ACKS = "dev.warren.rabbit.consume.Acknowledgements";
-  private static final String REPLY_INTAKE = "dev.warren.rabbit.reply.ReplyIntake";
+  private static final String BATCH_CONSUMER = "dev.warren.rabbit.reply.BatchConsumer";
   private static final String TASK_EVENTS = "dev.warren.rabbit.TaskEventListener";
   private static final String ITEM_DELIVERY = "dev.warren.queue.ItemDelivery";
   private static final String DEAD_LETTERS = "dev.warren.rabbit.deadletter.DeadLetterScan";
@@ -52,7 +52,7 @@ class ArchitectureTest {
                   .and(DescribedPredicate.not(nestedIn(DELAYED_MESSAGES)))
                   .and(DescribedPredicate.not(nestedIn(STRANDED_DELAYS)))
                   .and(DescribedPredicate.not(nestedIn(ROTATION)))
-                  .and(DescribedPredicate.not(nestedIn(REPLY_INTAKE)))
+                  .and(DescribedPredicate.not(nestedIn(BATCH_CONSUMER)))
                   .and(DescribedPredicate.not(nestedIn(TASK_EVENTS)))
                   .and(DescribedPredicate.not(nestedIn(DEAD_LETTERS)))
                   .and(DescribedPredicate.not(nestedIn(CHORD_REPLIES)))

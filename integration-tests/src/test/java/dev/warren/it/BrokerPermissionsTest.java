@@ -16,6 +16,7 @@ import dev.warren.Chord;
 import dev.warren.Group;
 import dev.warren.ProcessPoolSettings;
 import dev.warren.TaskCall;
+import dev.warren.TaskId;
 import dev.warren.TaskRef;
 import dev.warren.Warren;
 import dev.warren.WarrenSettings;
@@ -245,6 +246,16 @@ class BrokerPermissionsTest {
   }
 
   @Test
+  void aClientStoresTasksAndActsOnThem() throws Exception {
+    try (Warren warren = Warren.connect(users.uri(CLIENT))) {
+      TaskId<Integer> id = warren.stored().enqueue(WORDS.with("one two"));
+
+      assertThat(warren.stored().result(id).get(Deadline.TASK)).isEqualTo(2);
+      assertThat(warren.stored().cancel(id)).isFalse();
+    }
+  }
+
+  @Test
   void aClientsChordIsCalledByAWorkerWhichDeletesItsResults() throws Exception {
     TaskRef<List<List<Integer>>> collect =
         TaskRef.of("celery.accumulate", new TypeReference<>() {});
@@ -402,7 +413,14 @@ class BrokerPermissionsTest {
                 .map(exchange -> publishing(WORKER, exchange)),
 
             // A client has queues of its own, and no hand on those that all share.
-            Stream.of(TASKS, TASKS + ".due", TASKS + ".delay", TASKS + ".dead", RESULTS)
+            Stream.of(
+                    TASKS,
+                    TASKS + ".due",
+                    TASKS + ".delay",
+                    TASKS + ".dead",
+                    RESULTS,
+                    "warren.intake",
+                    "warren.intake.requests")
                 .flatMap(queue -> Stream.concat(taking(CLIENT, queue), owning(CLIENT, queue))),
             Stream.of("amq.topic", "amq.fanout").map(exchange -> publishing(CLIENT, exchange)),
             // Events hold the arguments of all tasks.

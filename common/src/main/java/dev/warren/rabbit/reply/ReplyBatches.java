@@ -8,6 +8,7 @@ import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.connection.BrokerLink;
 import dev.warren.rabbit.connection.ErrorText;
 import dev.warren.rabbit.connection.QueueInspection;
+import dev.warren.rabbit.connection.Topology;
 import dev.warren.wire.ReplyMessage;
 import dev.warren.wire.WireFormat;
 import java.util.List;
@@ -40,7 +41,7 @@ public final class ReplyBatches implements AutoCloseable {
      * Handles replies in the order of their arrival. They are acknowledged when this returns.
      *
      * <p>A batch has at least one reply, and all replies that have arrived since the last call, up
-     * to a limit. The limit is {@value ReplyIntake#MOST} replies or some megabytes. The last
+     * to a limit. The limit is {@value BatchConsumer#MOST} replies or some megabytes. The last
      * message of a batch may exceed it, because its replies stay together.
      *
      * <p>If this throws anything but {@link PostponedException}, no reply is acknowledged, and the
@@ -83,7 +84,7 @@ public final class ReplyBatches implements AutoCloseable {
   private final Handler handler;
   private final AtomicLong dropped = new AtomicLong();
   private final Object handing = new Object();
-  private @Nullable ReplyIntake intake; // guarded by this; null while stopped
+  private @Nullable BatchConsumer<ReplyMessage> intake; // guarded by this; null while stopped
 
   /**
    * Creates a consumer that is not started.
@@ -131,8 +132,14 @@ public final class ReplyBatches implements AutoCloseable {
     if (intake != null) {
       return;
     }
-    ReplyIntake fresh =
-        new ReplyIntake(link, reader, queue, type, isDefaultType, this::handOver, dropped);
+    BatchConsumer<ReplyMessage> fresh =
+        new BatchConsumer<>(
+            link,
+            queue,
+            connection -> Topology.declareSharedReplyQueue(connection, queue, type, isDefaultType),
+            reader::replies,
+            this::handOver,
+            dropped);
     CompletableFuture<Void> opened = fresh.start();
     intake = fresh;
     if (!link.isUp()) {
@@ -155,9 +162,14 @@ public final class ReplyBatches implements AutoCloseable {
   }
 
   /** Calls the handler on one thread at a time, even if an earlier run is still busy. */
-  private void handOver(List<ReplyMessage> replies) {
+  private List<ReplyMessage> handOver(List<ReplyMessage> replies) {
     synchronized (handing) {
-      handler.onReplies(replies);
+      try {
+        handler.onReplies(replies);
+        return List.of();
+      } catch (PostponedException e) {
+        return e.replies();
+      }
     }
   }
 
@@ -166,7 +178,7 @@ public final class ReplyBatches implements AutoCloseable {
    * Replies that are not handled by then stay on the broker.
    */
   public synchronized void stop() {
-    ReplyIntake running = intake;
+    BatchConsumer<ReplyMessage> running = intake;
     intake = null;
     if (running != null) {
       running.stop();
@@ -190,7 +202,7 @@ public final class ReplyBatches implements AutoCloseable {
   public long waiting() {
     int ready =
         QueueInspection.sizeOf(queue, () -> QueueInspection.ready(link.connection(), queue));
-    ReplyIntake running;
+    BatchConsumer<ReplyMessage> running;
     synchronized (this) {
       running = intake;
     }

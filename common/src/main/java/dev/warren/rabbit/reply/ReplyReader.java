@@ -1,7 +1,5 @@
 package dev.warren.rabbit.reply;
 
-import com.rabbitmq.client.AMQP.BasicProperties;
-import dev.warren.rabbit.connection.AmqpMessages;
 import dev.warren.wire.CoalescedReplies;
 import dev.warren.wire.ReplyMessage;
 import dev.warren.wire.TaskError;
@@ -49,25 +47,16 @@ final class ReplyReader {
     return new ReplyMessage(id, TaskStatus.FAILURE, null, error, null, 0, null, null);
   }
 
-  /**
-   * The replies in a message.
-   *
-   * @param unreadable the number of other replies in the message; at least one if the message is no
-   *     reply at all
-   */
-  record Replies(List<ReplyMessage> replies, int unreadable) {}
-
   /** All replies in a message, which may have several. Drops what it cannot read. */
-  Replies replies(BasicProperties properties, byte[] body) {
-    List<WireMessage> messages = messages(properties, body);
+  BatchConsumer.Read<ReplyMessage> replies(WireMessage message) {
+    List<WireMessage> messages = messages(message);
     List<ReplyMessage> replies =
         messages.stream().map(this::replyOrNull).filter(Objects::nonNull).toList();
-    return new Replies(replies, Math.max(1, messages.size()) - replies.size());
+    return new BatchConsumer.Read<>(replies, Math.max(1, messages.size()) - replies.size());
   }
 
-  private static List<WireMessage> messages(BasicProperties properties, byte[] body) {
+  private static List<WireMessage> messages(WireMessage message) {
     try {
-      WireMessage message = AmqpMessages.read(properties, body);
       return CoalescedReplies.is(message) ? CoalescedReplies.read(message) : List.of(message);
     } catch (RuntimeException e) { // no Error: a reply must not be dropped for want of memory
       log.error("Dropped a reply that cannot be read", e);

@@ -39,6 +39,11 @@ public final class TaskCapacity {
     }
   }
 
+  /** How many more tasks there is room for; 0 or less if the store is full. */
+  public long room() {
+    return most - unfinished.get();
+  }
+
   /** Adds tasks to the count; a negative number removes them. */
   public void added(int tasks) {
     unfinished.addAndGet(tasks);

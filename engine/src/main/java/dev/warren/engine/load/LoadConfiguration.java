@@ -31,6 +31,6 @@ class LoadConfiguration {
 
   @Bean(initMethod = "start", destroyMethod = "close")
   LoadMeters loadMeters(Broker broker, MeterRegistry registry, QueueLoads loads, Clock clock) {
-    return new LoadMeters(registry, loads, broker.settings().queues().keySet(), clock);
+    return new LoadMeters(registry, loads, broker.knownQueues().names(), clock);
   }
 }

@@ -2,6 +2,7 @@ package dev.warren.engine.load;
 
 import dev.warren.QueueStatus;
 import dev.warren.engine.store.Backlog;
+import dev.warren.rabbit.KnownQueues;
 import dev.warren.rabbit.connection.Threads;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -10,6 +11,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -17,8 +19,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gauges of the configured queues and of the outbox, read every five seconds. All producers report
- * the same, so queries use the maximum. What is unknown has no value.
+ * Gauges of the known queues and of the outbox, read every five seconds. All producers report the
+ * same, so queries use the maximum. What is unknown has no value.
  */
 final class LoadMeters implements AutoCloseable {
 
@@ -31,13 +33,16 @@ final class LoadMeters implements AutoCloseable {
   private final MeterRegistry registry;
   private final QueueLoads loads;
   private final Clock clock;
+  private final Set<String> queues;
+  private final Set<String> registered = ConcurrentHashMap.newKeySet();
   private final ScheduledExecutorService thread = Threads.scheduler("warren-load-meters");
 
   LoadMeters(MeterRegistry registry, QueueLoads loads, Set<String> queues, Clock clock) {
     this.registry = registry;
     this.loads = loads;
     this.clock = clock;
-    queues.forEach(this::register);
+    this.queues = queues;
+    registerNew();
     Tags tags = Tags.of("component", "producer");
     gauge("warren.outbox.size", "due tasks that are not published", tags, "", this::outboxSize);
     gauge(
@@ -50,7 +55,21 @@ final class LoadMeters implements AutoCloseable {
 
   /** Begins to read. */
   void start() {
-    thread.scheduleWithFixedDelay(loads::refresh, 0, PERIOD_SECONDS, TimeUnit.SECONDS);
+    thread.scheduleWithFixedDelay(
+        () -> {
+          registerNew();
+          loads.refresh();
+        },
+        0,
+        PERIOD_SECONDS,
+        TimeUnit.SECONDS);
+  }
+
+  private void registerNew() {
+    queues.stream()
+        .filter(queue -> registered.size() < 2 * KnownQueues.MOST)
+        .filter(registered::add)
+        .forEach(this::register);
   }
 
   private void register(String queue) {

@@ -145,7 +145,7 @@ public final class QueueLoads implements AutoCloseable {
     queues.refresh();
     stored.refresh();
     celery.refresh(workers.live(), commands);
-    for (String queue : broker.settings().queues().keySet()) {
+    for (String queue : broker.knownQueues().names()) {
       QueueLoad load = latest(queue, Duration.ofMinutes(1), 1);
       if (load != null) {
         Waiting now = load.waiting();
@@ -160,7 +160,7 @@ public final class QueueLoads implements AutoCloseable {
 
   private Map<String, QueueStatus> readQueues() {
     Map<String, QueueStatus> all = new HashMap<>();
-    for (String queue : broker.settings().queues().keySet()) {
+    for (String queue : broker.knownQueues().names()) {
       try {
         all.put(queue, broker.queueStatus(queue));
       } catch (BrokerUnavailableException e) {
@@ -174,7 +174,7 @@ public final class QueueLoads implements AutoCloseable {
 
   private Stored readStored() {
     Map<String, Instant> oldest = new HashMap<>();
-    for (String queue : broker.settings().queues().keySet()) {
+    for (String queue : broker.knownQueues().names()) {
       backlogs.oldestPublished(queue).ifPresent(due -> oldest.put(queue, due));
     }
     return new Stored(backlogs.byQueue(clock.instant()), oldest);

@@ -24,6 +24,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -101,6 +102,25 @@ public final class OutboxRelay implements AutoCloseable {
     loop.start();
   }
 
+  /**
+   * Returns the end of the lease for a new task that its writer passes to {@link #publishNew}; null
+   * if the task has to wait for its turn in the store.
+   */
+  public @Nullable Instant leaseFor(String queue) {
+    boolean isFree =
+        broker.get() == Broker.State.UP
+            && !offers.containsKey(queue)
+            && !paused.get().contains(queue);
+    return isFree ? publisher.leaseEnd() : null;
+  }
+
+  /**
+   * Publishes committed tasks, which saves claiming them. Blocks while too much awaits its confirm.
+   */
+  public void publishNew(List<Claim> claims) throws InterruptedException {
+    publishAll(claims);
+  }
+
   /** Wakes the thread, because a task is due. Never blocks. */
   public void wake() {
     wake.release();
@@ -148,10 +168,14 @@ public final class OutboxRelay implements AutoCloseable {
     for (String queue : slow) {
       if (!full.contains(queue)) {
         int offer = Math.min(BATCH, offers.getOrDefault(queue, BATCH));
-        publishAll(store.claimDueOf(queue, clock.instant(), publisher.leaseEnd(), offer));
+        int found =
+            publishAll(store.claimDueOf(queue, clock.instant(), publisher.leaseEnd(), offer));
+        if (found == 0) { // nothing waits, so new tasks overtake none
+          offers.remove(queue, offer);
+        }
       }
     }
-    return claimed == BATCH;
+    return claimed > 0;
   }
 
   private int publishAll(List<Claim> claims) throws InterruptedException {

@@ -12,9 +12,11 @@ import dev.warren.engine.store.TaskOptions;
 import dev.warren.rabbit.TaskSender;
 import dev.warren.rabbit.connection.Threads;
 import dev.warren.rabbit.publish.PublishOutcome;
+import dev.warren.wire.RetryBudget;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.TraceHeaders;
 import dev.warren.wire.WireFormat;
+import dev.warren.wire.celery.CustomHeaders;
 import dev.warren.wire.codec.WireMessage;
 import java.time.Clock;
 import java.time.Duration;
@@ -155,9 +157,19 @@ public final class TaskPublisher implements AutoCloseable {
     return message.withHeaders(headers);
   }
 
-  /** Asks for the log of the task's attempts, and names its trace. */
+  /** The caller's headers, the trace, the retries, and the request for the log of the attempts. */
   private Map<String, @Nullable Object> headers(StoredTask task) {
     Map<String, @Nullable Object> headers = new LinkedHashMap<>(trace(task));
+    String own = task.options().headers();
+    if (own != null) {
+      wire.mapper()
+          .readTree(own)
+          .forEachEntry((name, value) -> headers.putIfAbsent(name, CustomHeaders.plain(value)));
+    }
+    if (task.options().maxRetries() > 0) {
+      headers.put(
+          RetryBudget.HEADER, new RetryBudget(task.retries(), task.options().maxRetries()).text());
+    }
     headers.put(WireFormat.WANTS_LOG, true);
     return headers;
   }

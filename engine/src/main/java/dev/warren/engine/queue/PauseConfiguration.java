@@ -6,6 +6,7 @@ import dev.warren.control.RemoteControl;
 import dev.warren.engine.pause.PausedQueues;
 import dev.warren.engine.store.StoreUnavailableException;
 import dev.warren.engine.store.jdbc.Pauses;
+import dev.warren.engine.store.jdbc.QueueNames;
 import dev.warren.engine.worker.WorkerRegistry;
 import dev.warren.rabbit.Broker;
 import dev.warren.wire.WireFormat;
@@ -45,5 +46,11 @@ class PauseConfiguration {
       Clock clock) {
     return new QueuePauses(
         store, paused, new PauseLog(broker, wire), workers, commands, control, clock);
+  }
+
+  @Bean(initMethod = "start", destroyMethod = "close")
+  QueueDiscovery queueDiscovery(
+      Broker broker, QueueNames names, WorkerRegistry workers, Clock clock) {
+    return new QueueDiscovery(broker, names, workers, clock);
   }
 }

@@ -204,7 +204,7 @@ public final class ReplyRecorder implements ReplyBatches.Handler {
         reply.attempt(),
         reply.startedAt(),
         reply.doneAt(),
-        new TaskUpdate.Extras(reply.dueAt(), log(reply)));
+        new TaskUpdate.Extras(reply.dueAt(), log(reply), reply.extras().isDecided()));
   }
 
   /**
@@ -238,7 +238,8 @@ public final class ReplyRecorder implements ReplyBatches.Handler {
         : new TaskError(
             String.valueOf(fit(error.type())),
             String.valueOf(fit(error.message())),
-            fit(error.trace()));
+            fit(error.trace()),
+            error.python());
   }
 
   private static @Nullable String fit(@Nullable String text) {

@@ -112,6 +112,11 @@ public abstract class Watch<V> implements SmartLifecycle {
     of(id(value)).forEach(registration -> registration.deliver(value));
   }
 
+  /** Whether at most half of the watchers' places are taken. */
+  public synchronized boolean isHalfFree() {
+    return count < max / 2;
+  }
+
   /** How many watchers are registered. */
   public synchronized int count() {
     return count;

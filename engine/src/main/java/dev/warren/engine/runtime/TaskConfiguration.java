@@ -31,6 +31,7 @@ import dev.warren.engine.submit.FirstPublish;
 import dev.warren.engine.submit.StoredSubmissions;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.BrokerNode;
+import dev.warren.rabbit.KnownQueues;
 import dev.warren.rabbit.TaskSender;
 import dev.warren.rabbit.connection.Threads;
 import dev.warren.rabbit.reply.ReplyBatches;
@@ -55,6 +56,7 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.DependsOn;
 
 /** Assembles the classes that move tasks between the store and the broker. */
 @Configuration(proxyBeanMethods = false)
@@ -64,6 +66,13 @@ class TaskConfiguration {
   private static final int BLOCKING_THREADS = 8;
   private static final int MOST_BLOCKING = 10_000;
   private static final Logger log = LoggerFactory.getLogger(TaskConfiguration.class);
+
+  /** Has the queues of earlier runs before any task or schedule is read. */
+  @Bean
+  @DependsOn("queueDiscovery")
+  KnownQueues knownQueues(Broker broker) {
+    return broker.knownQueues();
+  }
 
   @Bean
   ResultQueue resultQueue(ResultStore store) {
@@ -160,7 +169,8 @@ class TaskConfiguration {
       AsyncSubmissionStore async,
       TaskCounts counts,
       Clock clock) {
-    return new FirstPublish(publisher, marker, async, broker::redeclare, counts, clock);
+    return new FirstPublish(
+        publisher, marker, async, queue -> redeclare(broker, queue), counts, clock);
   }
 
   @Bean(destroyMethod = "close")
@@ -220,7 +230,14 @@ class TaskConfiguration {
       Clock clock) {
     OutboxRelay relay =
         new OutboxRelay(
-            broker::state, paused::names, broker::redeclare, publisher, marker, store, ends, clock);
+            broker::state,
+            paused::names,
+            queue -> redeclare(broker, queue),
+            publisher,
+            marker,
+            store,
+            ends,
+            clock);
     relay.start();
     return relay;
   }
@@ -261,7 +278,7 @@ class TaskConfiguration {
       OutboxRelay relay,
       ControlSender control,
       Clock clock) {
-    Set<String> queues = broker.settings().queues().keySet();
+    Set<String> queues = broker.knownQueues().names();
     return results ->
         new LostTaskDetector(
             broker, wire, new Reconciler(queues, store, relay, results, clock), control);
@@ -279,5 +296,12 @@ class TaskConfiguration {
     boolean isDefault = properties.resultQueueType() == null;
     return new ResultConsumer(
         queue, name -> new ReplyBatches(broker, wire, name, type, isDefault, results), lostTasks);
+  }
+
+  /** A queue that was learned is its workers' to declare. */
+  private static void redeclare(Broker broker, String queue) {
+    if (broker.settings().queues().containsKey(queue)) {
+      broker.redeclare(queue);
+    }
   }
 }

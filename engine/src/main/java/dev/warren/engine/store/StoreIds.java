@@ -46,7 +46,8 @@ public final class StoreIds {
     return isPart(messageId) ? (int) (messageId.getLeastSignificantBits() & GENERATION) : 0;
   }
 
-  private static boolean isPart(UUID id) {
+  /** Whether an id has the form of a part's. */
+  public static boolean isPart(UUID id) {
     return id.version() == 8;
   }
 }

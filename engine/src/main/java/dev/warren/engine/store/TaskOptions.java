@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param timeLimit how long an attempt may run, or null for no limit
  * @param maxRetries how often a failed attempt is followed by another; 0 is never
  * @param labels names and values by which callers find the task; sorted by name
+ * @param headers the caller's headers as a JSON object, or null
  * @param origin why the task exists
  */
 public record TaskOptions(
@@ -27,6 +28,7 @@ public record TaskOptions(
     @Nullable Duration timeLimit,
     int maxRetries,
     SortedMap<String, String> labels,
+    @Nullable String headers,
     TaskOrigin origin) {
 
   /** No options. */
@@ -52,6 +54,7 @@ public record TaskOptions(
         timeLimit,
         maxRetries,
         new TreeMap<>(),
+        null,
         TaskOrigin.CALL);
   }
 
@@ -63,6 +66,6 @@ public record TaskOptions(
   /** Returns these options for a task that exists for another reason. */
   public TaskOptions withOrigin(TaskOrigin other) {
     return new TaskOptions(
-        priority, eta, expires, softTimeLimit, timeLimit, maxRetries, labels, other);
+        priority, eta, expires, softTimeLimit, timeLimit, maxRetries, labels, headers, other);
   }
 }

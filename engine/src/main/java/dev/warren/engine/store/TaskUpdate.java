@@ -38,10 +38,12 @@ public record TaskUpdate(
    * The parts that only some replies have.
    *
    * @param dueAt for a RETRY, when the worker's queue has the task again, or null; no reply arrives
-   *     before
+   *     before. For a FAILURE, when the worker wants the next attempt, by its clock
    * @param log JSON text: the lines that the attempt has logged, or null
+   * @param isDecided whether a FAILURE is final, unless it has {@code dueAt}; else the store
+   *     decides
    */
-  public record Extras(@Nullable Instant dueAt, @Nullable String log) {
-    public static final Extras NONE = new Extras(null, null);
+  public record Extras(@Nullable Instant dueAt, @Nullable String log, boolean isDecided) {
+    public static final Extras NONE = new Extras(null, null, false);
   }
 }

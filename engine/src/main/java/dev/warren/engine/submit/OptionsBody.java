@@ -5,6 +5,7 @@ import dev.warren.engine.request.FieldErrors;
 import dev.warren.engine.store.DatabaseTime;
 import dev.warren.engine.store.TaskOptions;
 import dev.warren.engine.store.TaskOrigin;
+import dev.warren.wire.celery.CustomHeaders;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.media.Schema.AdditionalPropertiesValue;
 import jakarta.validation.constraints.DecimalMin;
@@ -23,6 +24,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** The options in the body of a task, a group or a schedule. */
 @Schema(name = "NewTaskOptions", additionalProperties = AdditionalPropertiesValue.FALSE)
@@ -57,7 +59,14 @@ public record OptionsBody(
         @Nullable Integer maxRetries,
     @ErrorDetail(LABELS_RULE)
         @Schema(description = "names and values to find the task by", maxProperties = MOST_LABELS)
-        @Nullable Map<String, JsonNode> labels) {
+        @Nullable Map<String, JsonNode> labels,
+    @ErrorDetail(HEADERS_RULE)
+        @Schema(description = "headers of the task's message, which the task can read")
+        @Nullable Map<String, JsonNode> headers) {
+
+  private static final int LONGEST_HEADERS = 8192;
+  private static final String HEADERS_RULE =
+      "must be an object of at most " + LONGEST_HEADERS + " characters";
 
   private static final long YEAR = 366 * 86_400; // seconds
   private static final long WEEK = 7 * 86_400;
@@ -83,7 +92,20 @@ public record OptionsBody(
         limit(timeLimit),
         Objects.requireNonNullElse(maxRetries, 0),
         labels == null ? new TreeMap<>() : checked(labels, errors),
+        headers == null || headers.isEmpty() ? null : text(headers, errors),
         TaskOrigin.CALL);
+  }
+
+  private static String text(Map<String, JsonNode> headers, FieldErrors errors) {
+    String text = JsonMapper.shared().writeValueAsString(headers);
+    if (text.length() > LONGEST_HEADERS) {
+      errors.add("/options/headers", HEADERS_RULE);
+    } else if (!headers.keySet().stream().allMatch(CustomHeaders::isFree)) {
+      errors.add(
+          "/options/headers",
+          "must not have a name of Celery's protocol, or one that begins with warren_");
+    }
+    return text;
   }
 
   private Instant start(Instant now, FieldErrors errors) {

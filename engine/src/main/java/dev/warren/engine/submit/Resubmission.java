@@ -38,6 +38,7 @@ public final class Resubmission {
         earlier.timeLimit(),
         earlier.maxRetries(),
         earlier.labels(),
+        earlier.headers(),
         new TaskOrigin(null, null, task.id()));
   }
 }

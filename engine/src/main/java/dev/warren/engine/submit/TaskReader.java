@@ -5,8 +5,10 @@ import dev.warren.engine.request.FieldErrors;
 import dev.warren.engine.request.RefusalException;
 import dev.warren.engine.request.RequestBinder;
 import dev.warren.engine.store.TaskOptions;
+import dev.warren.rabbit.KnownQueues;
 import dev.warren.wire.ChordMessage;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -28,11 +30,14 @@ public final class TaskReader {
   private static final Set<String> CHUNKS = Set.of("celery.map", "celery.starmap");
 
   private final WarrenSettings settings;
+  private final KnownQueues queues;
   private final RequestBinder binder;
   private final Clock clock;
 
-  public TaskReader(WarrenSettings settings, RequestBinder binder, Clock clock) {
+  public TaskReader(
+      WarrenSettings settings, KnownQueues queues, RequestBinder binder, Clock clock) {
     this.settings = settings;
+    this.queues = queues;
     this.binder = binder;
     this.clock = clock;
   }
@@ -56,6 +61,15 @@ public final class TaskReader {
    * @return the task, whose wrong fields are empty
    */
   public NewTask read(JsonNode body, FieldErrors errors) {
+    return read(body, clock.instant(), errors);
+  }
+
+  /**
+   * As {@link #read(JsonNode, FieldErrors)}, for a task that has waited on its way here.
+   *
+   * @param asOf when its times were in order
+   */
+  public NewTask read(JsonNode body, Instant asOf, FieldErrors errors) {
     NewTaskBody call = binder.bind(body, NewTaskBody.class, errors);
     NewTask task =
         new NewTask(
@@ -63,7 +77,7 @@ public final class TaskReader {
             Objects.requireNonNullElse(call.args(), List.of()),
             Objects.requireNonNullElse(call.kwargs(), Map.of()),
             queue(call.queue(), errors),
-            options(call.options(), errors));
+            call.options() == null ? TaskOptions.NONE : call.options().toOptions(asOf, errors));
     requireNoChunkOfChunks(task, errors);
     return task;
   }
@@ -107,16 +121,16 @@ public final class TaskReader {
     return options == null ? TaskOptions.NONE : options.toOptions(clock.instant(), errors);
   }
 
-  /** The queue's name. The error text lists the configured queues, also for a wrong type. */
+  /** The queue's name. The error text lists the known queues, also for a wrong type. */
   public String queue(@Nullable JsonNode queue, FieldErrors errors) {
     if (queue == null) {
       return settings.defaultQueue();
     }
-    if (!queue.isString() || !settings.queues().containsKey(queue.asString())) {
+    if (!queue.isString() || !queues.accepts(queue.asString())) {
       errors.add(
           "/queue",
           "must be one of the queues that this producer knows (warren.queues.<name>.max-length): "
-              + String.join(", ", settings.queues().keySet()));
+              + String.join(", ", queues.names()));
     }
     return queue.asString("");
   }

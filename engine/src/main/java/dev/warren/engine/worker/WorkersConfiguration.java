@@ -5,6 +5,7 @@ import dev.warren.control.RemoteControl;
 import dev.warren.engine.ObserveProperties;
 import dev.warren.engine.ObserveProperties.Observe;
 import dev.warren.rabbit.Broker;
+import dev.warren.rabbit.KnownQueues;
 import dev.warren.rabbit.WorkerEventListener;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.celery.ControlRequest;
@@ -37,7 +38,7 @@ class WorkersConfiguration {
 
   @Bean
   Throughput throughput(Broker broker) {
-    return new Throughput(broker.settings().queues().keySet(), System::nanoTime);
+    return new Throughput(broker.knownQueues().names(), System::nanoTime);
   }
 
   @Bean
@@ -57,7 +58,7 @@ class WorkersConfiguration {
         new WorkerEventListener(
             broker,
             () -> control.send(ControlRequest.toAll("heartbeat", Map.of(), null)),
-            body -> add(registry, wire.mapper(), body, clock));
+            body -> add(registry, broker.knownQueues(), wire.mapper(), body, clock));
     if (properties.observe() != Observe.OFF) {
       listener.start();
     }
@@ -65,10 +66,12 @@ class WorkersConfiguration {
   }
 
   /** Anyone who may publish on the virtual host can send such a message. */
-  private static void add(WorkerRegistry registry, JsonMapper json, byte[] body, Clock clock) {
+  private static void add(
+      WorkerRegistry registry, KnownQueues queues, JsonMapper json, byte[] body, Clock clock) {
     try {
       WorkerEvent event = WorkerEvent.read(json.readTree(body), clock.instant());
       if (event != null) {
+        event.queues().keySet().forEach(queues::learn);
         registry.add(event);
       }
     } catch (JacksonException e) {

@@ -2,6 +2,7 @@ package dev.warren.engine.submit;
 
 import dev.warren.WarrenSettings;
 import dev.warren.engine.request.RequestBinder;
+import dev.warren.rabbit.KnownQueues;
 import jakarta.validation.Validation;
 import java.time.Clock;
 
@@ -14,6 +15,6 @@ public final class RequestFixture {
   private RequestFixture() {}
 
   public static TaskReader tasks(WarrenSettings settings, Clock clock) {
-    return new TaskReader(settings, BINDER, clock);
+    return new TaskReader(settings, new KnownQueues(settings), BINDER, clock);
   }
 }

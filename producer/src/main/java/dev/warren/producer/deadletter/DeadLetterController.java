@@ -110,7 +110,7 @@ public final class DeadLetterController {
       @Nullable String queue, LetterFilter filter, int most, Principal caller) {
     List<FoundLetterView> found = new ArrayList<>();
     List<String> busy = new ArrayList<>();
-    for (String name : broker.settings().queues().keySet()) {
+    for (String name : broker.knownQueues().names()) {
       if (queue == null || queue.equals(name)) {
         try {
           deadLetters

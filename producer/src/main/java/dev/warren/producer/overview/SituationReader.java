@@ -25,7 +25,7 @@ record SituationReader(
     return new Situation(
         clock.instant(),
         broker.state(),
-        broker.settings().queues().keySet().stream().map(this::queue).toList(),
+        broker.knownQueues().names().stream().map(this::queue).toList(),
         knowsWorkers,
         workers.all(),
         loads.outbox(),

@@ -2,6 +2,7 @@ package dev.warren.producer.queue;
 
 import dev.warren.WarrenException.BrokerUnavailableException;
 import dev.warren.WarrenException.ConfigurationException;
+import dev.warren.WarrenException.NoSuchQueueException;
 import dev.warren.engine.pause.PausedQueues;
 import dev.warren.producer.web.Problem;
 import dev.warren.producer.web.ProblemAdvice;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.springframework.http.MediaType;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -60,7 +62,7 @@ public final class QueueController {
   @GetMapping
   @Operation(summary = "List the queues")
   List<QueueView> all() {
-    return ask(() -> broker.settings().queues().keySet().stream().map(this::status).toList());
+    return ask(() -> broker.knownQueues().names().stream().flatMap(this::listed).toList());
   }
 
   @GetMapping("/{name}")
@@ -71,8 +73,22 @@ public final class QueueController {
   }
 
   public static void requireKnown(Broker broker, String name) {
-    if (!broker.settings().queues().containsKey(name)) {
-      throw new ProblemException(Problem.QUEUE_NOT_FOUND, "no queue of this name is configured");
+    if (!broker.knownQueues().accepts(name)) {
+      throw new ProblemException(
+          Problem.QUEUE_NOT_FOUND,
+          "no queue of this name is configured, and no worker has consumed one");
+    }
+  }
+
+  /** A learned queue may have been deleted a moment ago. */
+  private Stream<QueueView> listed(String name) {
+    try {
+      return Stream.of(status(name));
+    } catch (NoSuchQueueException e) {
+      if (broker.settings().queues().containsKey(name)) {
+        throw e;
+      }
+      return Stream.empty();
     }
   }
 

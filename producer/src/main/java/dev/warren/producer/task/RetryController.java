@@ -39,6 +39,7 @@ final class RetryController {
   private final InflightBytes inflight;
   private final RequestBody body;
   private final TaskLookup tasks;
+  private final ObservedLookup observed;
   private final RetryBodyReader reader;
   private final Submissions submissions;
   private final SubmitAnswers answers;
@@ -47,12 +48,14 @@ final class RetryController {
       InflightBytes inflight,
       RequestBody body,
       TaskLookup tasks,
+      ObservedLookup observed,
       RetryBodyReader reader,
       Submissions submissions,
       SubmitAnswers answers) {
     this.inflight = inflight;
     this.body = body;
     this.tasks = tasks;
+    this.observed = observed;
     this.reader = reader;
     this.submissions = submissions;
     this.answers = answers;
@@ -89,7 +92,7 @@ final class RetryController {
   }
 
   private StoredTask finished(UUID id) {
-    StoredTask earlier = tasks.find(id);
+    StoredTask earlier = tasks.known(id).orElseThrow(() -> notStored(observed.find(id)));
     if (earlier.part() != null) {
       throw new ProblemException(
               Problem.PART_OF_GROUP, "a part of a group cannot run again by itself; post its items")
@@ -122,5 +125,12 @@ final class RetryController {
             "the arguments of this task are removed (warren.producer.max-finished-bytes); post it"
                 + " anew")
         .with("id", task);
+  }
+
+  private static ProblemException notStored(StoredTask task) {
+    return new ProblemException(
+            Problem.NOT_STORED,
+            "this task went straight to its queue, so the store does not have its arguments; let its program send it again, or use stored tasks there")
+        .with("id", task.id());
   }
 }

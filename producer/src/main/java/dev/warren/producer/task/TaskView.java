@@ -122,10 +122,13 @@ public record TaskView(
       @Nullable Integer maxRetries,
       @Nullable Map<String, String> labels) {
 
+    private static final OptionsView NONE =
+        new OptionsView(null, null, null, null, null, null, null);
+
+    /** Leaves out the headers, which may be as secret as arguments. */
     static @Nullable OptionsView of(TaskOptions options) {
-      return options.withOrigin(TaskOrigin.CALL).equals(TaskOptions.NONE)
-          ? null
-          : new OptionsView(
+      OptionsView view =
+          new OptionsView(
               options.priority(),
               options.eta(),
               options.expires(),
@@ -133,6 +136,7 @@ public record TaskView(
               seconds(options.timeLimit()),
               options.maxRetries() == 0 ? null : options.maxRetries(),
               options.labels().isEmpty() ? null : options.labels());
+      return view.equals(NONE) ? null : view;
     }
 
     private static @Nullable BigDecimal seconds(@Nullable Duration time) {

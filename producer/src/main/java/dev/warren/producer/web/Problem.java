@@ -36,6 +36,7 @@ public enum Problem {
   NOT_TERMINAL(409, "not-terminal", "The task has not finished"),
   NOT_RUNNING(409, "not-running", "The task does not run"),
   PART_OF_GROUP(409, "part-of-group", "The task is a part of a group"),
+  NOT_STORED(409, "not-stored", "The task was only observed"),
   DEAD_LETTERS_BUSY(409, "dead-letters-busy", "Another call reads the queue's dead letters"),
   QUARANTINE_BUSY(409, "quarantine-busy", "Another call reads the queue's quarantine"),
   COMMAND_REFUSED(409, "command-refused", "The worker refuses the command"),

@@ -45,6 +45,7 @@ class RelatedApiTest {
             null,
             0,
             new TreeMap<>(Map.of("customer", "Ann")),
+            null,
             TaskOrigin.CALL);
     StoredTask first =
         StoredTask.submitted(

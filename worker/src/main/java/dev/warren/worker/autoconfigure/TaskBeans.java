@@ -118,13 +118,14 @@ final class TaskBeans {
   }
 
   private static RetryPolicy retries(Task task) {
-    if (task.maxRetries() == 0) {
-      return RetryPolicy.NONE;
-    }
+
     Duration backoff = duration(task, "backoff", task.backoff());
     Duration maxBackoff = duration(task, "maxBackoff", task.maxBackoff());
-    boolean isFit = task.maxRetries() > 0 && task.jitter() >= 0 && task.jitter() <= 1;
+    boolean isFit = task.maxRetries() >= 0 && task.jitter() >= 0 && task.jitter() <= 1;
     if (!isFit || backoff == null || maxBackoff == null) {
+      if (task.maxRetries() == 0) {
+        return RetryPolicy.NONE;
+      }
       throw new ConfigurationException(
           "@Task(\"%s\"): maxRetries must not be negative, jitter be 0 to 1, and backoff and"
                   .formatted(task.value())

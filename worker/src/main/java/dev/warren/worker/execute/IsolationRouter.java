@@ -86,7 +86,7 @@ public final class IsolationRouter implements TaskExecutor {
     TaskExecutor executor = rules.isolation() == Isolation.PROCESS ? processExecutor() : threads;
     Outcome outcome = executor.run(rules.limiting(task), revoked, reports, stuck);
     return outcome.isTimeLimitExceeded()
-        ? outcome.retried(rules.retries(), new TimeoutException(), task.retries())
+        ? outcome.retried(rules.retries(), new TimeoutException(), task)
         : outcome;
   }
 

@@ -2,7 +2,9 @@ package dev.warren.worker.execute;
 
 import dev.warren.wire.LogLine;
 import dev.warren.wire.PythonError;
+import dev.warren.wire.RetryBudget;
 import dev.warren.wire.TaskError;
+import dev.warren.wire.TaskMessage;
 import dev.warren.wire.celery.Signature;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
@@ -51,17 +53,29 @@ public record Outcome(
    * time limit counts as a {@link TimeoutException}, whatever the task threw.
    *
    * @param thrown the exception that the rules check otherwise
-   * @param retries how often the task was retried already
    */
-  Outcome retried(RetryPolicy rules, Throwable thrown, int retries) {
-    if (kind != Kind.FAILED || !rules.exist()) {
+  Outcome retried(RetryPolicy own, Throwable thrown, TaskMessage task) {
+    RetryBudget budget = kind == Kind.FAILED ? RetryBudget.of(task.headers()) : null;
+    if (kind != Kind.FAILED || (budget == null && !own.exist())) {
       return this;
     }
-    Throwable cause = isTimeLimitExceeded() ? new TimeoutException() : thrown;
-    Duration wait = rules.before(cause, retries);
+    RetryPolicy rules = budget == null ? own : own.atMost(Math.max(own.most(), budget.most()));
+    boolean isNewItem = value instanceof List<?> before && !before.isEmpty();
+    int retries = budget == null ? task.retries() : isNewItem ? 0 : budget.used();
+    Duration wait = rules.before(isTimeLimitExceeded() ? new TimeoutException() : thrown, retries);
     return wait != null
-        ? new Outcome(Kind.RETRY, null, error, wait, log)
-        : retries > 0 ? new Outcome(Kind.GAVE_UP, null, error, null, log) : this;
+        ? new Outcome(Kind.RETRY, value, error, wait, log)
+        : retries > 0 && own.exist() ? new Outcome(Kind.GAVE_UP, null, error, null, log) : this;
+  }
+
+  /**
+   * This failure as one after which the store tries again, if the caller has retries left; else
+   * null.
+   */
+  public @Nullable Outcome retriedByTheStore(TaskMessage task) {
+    Outcome again =
+        withoutOutput().retried(RetryPolicy.NONE, new IllegalStateException("lost"), task);
+    return again.kind == Kind.RETRY ? again : null;
   }
 
   /** What happened. */

@@ -30,10 +30,27 @@ public record RetryPolicy(
   public static final RetryPolicy NONE =
       new RetryPolicy(0, Duration.ZERO, Duration.ZERO, 0, List.of(), List.of());
 
+  /** What a task without rules of its own does with a caller's retries. */
+  private static final RetryPolicy ANY =
+      new RetryPolicy(
+          0,
+          Duration.ofSeconds(1),
+          Duration.ofMinutes(10),
+          0.2,
+          List.of(Throwable.class),
+          List.of());
+
   /** Copies the lists. */
   public RetryPolicy {
     on = List.copyOf(on);
     notOn = List.copyOf(notOn);
+  }
+
+  /** These rules with another number of retries. */
+  RetryPolicy atMost(int retries) {
+    RetryPolicy rules = equals(NONE) ? ANY : this;
+    return new RetryPolicy(
+        retries, rules.backoff, rules.maxBackoff, rules.jitter, rules.on, rules.notOn);
   }
 
   /** Whether there are any retries. */

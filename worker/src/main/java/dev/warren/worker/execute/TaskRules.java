@@ -33,13 +33,13 @@ public record TaskRules(
         isolation == Isolation.DEFAULT ? others.isolation : isolation,
         softTimeLimit == null ? others.softTimeLimit : softTimeLimit,
         timeLimit == null ? others.timeLimit : timeLimit,
-        retries.exist() ? retries : others.retries,
+        retries.equals(RetryPolicy.NONE) ? others.retries : retries,
         quota == null ? others.quota : quota);
   }
 
-  /** These rules for a chunk, which is never retried as a whole. */
+  /** These rules for a chunk, which is never retried as a whole. The store may retry an item. */
   TaskRules withoutRetries() {
-    return new TaskRules(isolation, softTimeLimit, timeLimit, RetryPolicy.NONE, quota);
+    return new TaskRules(isolation, softTimeLimit, timeLimit, retries.atMost(0), quota);
   }
 
   /** These rules with other time limits. */

@@ -119,7 +119,8 @@ public final class ThreadExecutor implements TaskExecutor {
           ? Outcome.failed(new IllegalStateException(ROLLED_BACK), null)
           : Outcome.replaced(e.steps());
     } catch (ChunkFailedException e) {
-      return ended(task, e.failure(), task.wantsPartial() ? e.values() : null, limits, revoked);
+      return ended(task, e.failure(), task.wantsPartial() ? e.values() : null, limits, revoked)
+          .retried(registry.rules(task).retries(), e.failure(), task);
     } catch (Throwable thrown) {
       return failed(task, thrown, limits, revoked);
     } finally {
@@ -135,7 +136,7 @@ public final class ThreadExecutor implements TaskExecutor {
       TaskMessage task, Throwable thrown, TimeLimits limits, BooleanSupplier revoked) {
     try {
       return ended(task, thrown, null, limits, revoked)
-          .retried(registry.rules(task).retries(), thrown, task.retries());
+          .retried(registry.rules(task).retries(), thrown, task);
     } catch (Throwable broken) {
       return Outcome.failed(thrown, null);
     }

@@ -6,7 +6,9 @@ import dev.warren.rabbit.connection.Threads;
 import dev.warren.rabbit.connection.Topology;
 import dev.warren.rabbit.publish.PublishOutcome;
 import dev.warren.rabbit.reply.ChordReplies;
+import dev.warren.wire.ReplyExtras;
 import dev.warren.wire.ReplyMessage;
+import dev.warren.wire.RetryBudget;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.TaskStatus;
@@ -225,6 +227,8 @@ public final class Replies {
 
   private WireMessage message(
       Delivery delivery, TaskMessage task, TaskReport report, @Nullable Instant doneAt) {
+    boolean isDecided =
+        report.status() == TaskStatus.FAILURE && RetryBudget.of(task.headers()) != null;
     ReplyMessage reply =
         new ReplyMessage(
             task.id(),
@@ -235,7 +239,9 @@ public final class Replies {
             task.attempt(),
             report.startedAt(),
             doneAt,
-            report.extras());
+            isDecided
+                ? new ReplyExtras(report.extras().dueAt(), report.extras().log(), true)
+                : report.extras());
     return encode(reply, task.correlationId());
   }
 
@@ -262,7 +268,15 @@ public final class Replies {
     }
     ReplyMessage reply =
         new ReplyMessage(
-            id, report.status(), null, report.error(), worker, 0, null, clock.instant());
+            id,
+            report.status(),
+            null,
+            report.error(),
+            worker,
+            0,
+            null,
+            clock.instant(),
+            new ReplyExtras(null, List.of(), RetryBudget.of(refused.headers()) != null));
     String correlationId = refused.correlationId() == null ? id : refused.correlationId();
     return send(delivery, replyTo, id, encode(reply, correlationId), false);
   }

@@ -129,7 +129,7 @@ public final class Settlement {
   private void lost(Delivery delivery, TaskMessage task, Outcome outcome) {
     int times = delivery.countLost() + 1;
     if (times >= maxLostAttempts) {
-      deadLetters.lost(delivery, task, outcome.lostForGood(times));
+      lostTooOften(delivery, task, outcome.lostForGood(times));
     } else {
       log.warn(
           "task {} {} runs again: {}", task.task(), task.id(), FailureLog.line(outcome.error()));
@@ -202,7 +202,16 @@ public final class Settlement {
 
   /** Ends a task whose worker was lost too often: dead-letters it and replies with a failure. */
   public void workerLost(Delivery delivery, TaskMessage task) {
-    deadLetters.lost(delivery, task, Outcome.workerLost(delivery.countLost()));
+    lostTooOften(delivery, task, Outcome.workerLost(delivery.countLost()));
+  }
+
+  private void lostTooOften(Delivery delivery, TaskMessage task, Outcome outcome) {
+    Outcome again = outcome.retriedByTheStore(task);
+    if (again == null) {
+      deadLetters.lost(delivery, task, outcome);
+    } else {
+      retries.schedule(delivery, task, again, null);
+    }
   }
 
   /** Defers a task whose {@code eta} is in the future: the broker holds it until then. */

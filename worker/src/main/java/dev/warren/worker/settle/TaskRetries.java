@@ -1,5 +1,6 @@
 package dev.warren.worker.settle;
 
+import dev.warren.wire.RetryBudget;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.TaskStatus;
 import dev.warren.wire.TraceHeaders;
@@ -20,7 +21,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Retries a failed task after the back-off that its {@link RetryPolicy} has chosen. The broker
- * holds the task until then. Thread-safe; never blocks.
+ * holds the task until then, or the store if the task has a {@link RetryBudget}. Thread-safe; never
+ * blocks.
  */
 final class TaskRetries {
 
@@ -59,6 +61,19 @@ final class TaskRetries {
     Duration wait = outcome.retryAfter() == null ? Duration.ZERO : outcome.retryAfter();
     Instant eta = clock.instant().plus(wait);
     String error = FailureLog.line(outcome.error());
+    if (RetryBudget.of(task.headers()) != null) {
+      log.info(
+          "task {} {} failed, and the store sends it again at {}: {}",
+          task.task(),
+          task.id(),
+          eta,
+          error);
+      events.ended(delivery.queue(), task, outcome, startedAt);
+      delivery.ackAfter(
+          replies.end(
+              delivery, task, TaskReport.of(TaskStatus.FAILURE, outcome, startedAt).dueAt(eta)));
+      return;
+    }
     Map<String, Object> headers = new LinkedHashMap<>();
     headers.put("retries", task.retries() + 1);
     headers.put("eta", Timestamps.forCelery(eta));

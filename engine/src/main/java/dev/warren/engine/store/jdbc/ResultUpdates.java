@@ -80,30 +80,34 @@ final class ResultUpdates {
   }
 
   private Applied apply(List<TaskUpdate> updates, Instant now, boolean skipsLocked) {
+    return database.write(() -> applyNow(updates, now, skipsLocked));
+  }
+
+  /** Applies updates within a transaction. */
+  Applied applyNow(List<TaskUpdate> updates, Instant now, boolean skipsLocked) {
     List<UUID> ids = updates.stream().map(TaskUpdate::id).toList();
-    return database.write(
-        () -> {
-          Batch batch = new Batch(now, skipsLocked ? reads.lockFree(ids) : reads.lockSoon(ids));
-          Set<UUID> locked = new HashSet<>(skipsLocked ? reads.existing(ids) : List.of());
-          locked.removeAll(batch.tasks.keySet());
-          updates.stream().filter(update -> !locked.contains(update.id())).forEach(batch::take);
-          List<StoredTask> changed = List.copyOf(batch.changed.values());
-          Map<UUID, ErrorFingerprint> failures = failures(changed);
-          database.batch(
-              TaskRows.UPDATE,
-              changed,
-              (to, task) -> bind(to, task, batch.heardAt(task.id()), failures.get(task.id())));
-          database.batch(KEEP_ATTEMPT, batch.ended, ResultUpdates::bind);
-          logs.add(batch.logs);
-          errors.add(failures.values(), now);
-          database.count(batch.counted);
-          FailPoint.S12_BEFORE_COMMIT.hit();
-          return new Applied(
-              changed.stream().map(ResultUpdates::shown).toList(),
-              List.copyOf(batch.late.values()),
-              batch.unknown,
-              locked);
-        });
+    Batch batch = new Batch(now, skipsLocked ? reads.lockFree(ids) : reads.lockSoon(ids));
+    Set<UUID> locked = new HashSet<>(skipsLocked ? reads.existing(ids) : List.of());
+    locked.removeAll(batch.tasks.keySet());
+    updates.stream().filter(update -> !locked.contains(update.id())).forEach(batch::take);
+    List<StoredTask> changed = List.copyOf(batch.changed.values());
+    Map<UUID, ErrorFingerprint> failures = failures(changed);
+    database.batch(
+        TaskRows.UPDATE,
+        changed,
+        (to, task) -> bind(to, task, batch.heardAt(task.id()), failures.get(task.id())));
+    database.batch(KEEP_ATTEMPT, batch.ended, ResultUpdates::bind);
+    logs.add(batch.logs);
+    errors.add(failures.values(), now);
+    Recipients.keepPythonErrors(
+        database, updates.stream().filter(update -> failures.containsKey(update.id())).toList());
+    database.count(batch.counted);
+    FailPoint.S12_BEFORE_COMMIT.hit();
+    return new Applied(
+        changed.stream().map(ResultUpdates::shown).toList(),
+        List.copyOf(batch.late.values()),
+        batch.unknown,
+        locked);
   }
 
   /** The fingerprints of the tasks that have failed for good. */

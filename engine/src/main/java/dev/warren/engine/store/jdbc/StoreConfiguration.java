@@ -112,6 +112,24 @@ class StoreConfiguration {
     return new JdbcScheduleStore(source, counts);
   }
 
+  @Bean
+  @DependsOnDatabaseInitialization
+  IntakeRows intakeRows(DataSource source, TaskCounts counts) {
+    return new IntakeRows(source, counts);
+  }
+
+  @Bean
+  @DependsOnDatabaseInitialization
+  Recipients recipients(DataSource source) {
+    return new Recipients(source);
+  }
+
+  @Bean
+  @DependsOnDatabaseInitialization
+  QueueNames queueNames(DataSource source) {
+    return new QueueNames(source);
+  }
+
   /** The clock that all producers of the database share. */
   @Bean(initMethod = "start", destroyMethod = "close")
   DatabaseClock storeClock(DataSource source) {

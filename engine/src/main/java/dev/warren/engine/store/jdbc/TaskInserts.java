@@ -99,7 +99,7 @@ final class TaskInserts {
    * A task that may still be withdrawn is counted by its publisher, and a part by the release of
    * its group.
    */
-  private void insert(List<NewRow> added) {
+  void insert(List<NewRow> added) {
     database.batch(TaskRows.INSERT, added, TaskRows::bindInsert);
     database.batch(TaskRows.INSERT_CONTENT, added, TaskRows::bindContent);
     insertLabels(added);

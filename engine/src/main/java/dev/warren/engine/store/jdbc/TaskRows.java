@@ -31,7 +31,7 @@ final class TaskRows {
           + " max_retries, attempts, retries, due_at, worker, submitted_at, started_at,"
           + " finished_at, progress_current, progress_total, group_id, first_item, items, done,"
           + " failed, generation, star, cancel_requested, error_type, error_message,"
-          + " labels, trace_parent, schedule_id, scheduled_for, retry_of";
+          + " labels, trace_parent, schedule_id, scheduled_for, retry_of, headers";
 
   /** All columns of a task, which has its arguments in another table. */
   static final String COLUMNS = WITHOUT_TEXTS + ", error_trace, result";
@@ -47,8 +47,8 @@ final class TaskRows {
       insert into task (id, task, queue, state, priority, eta, expires, soft_time_limit_ms,
         time_limit_ms, max_retries, attempts, retries, due_at, submitted_at, group_id, first_item, items, done, failed,
         generation, star, publish_at, accepted, cancel_requested, content_bytes, schedule_id,
-        scheduled_for, trace_parent, labels, retry_of)
-      values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, 0, 0, ?, ?, ?, ?, ?, 0, 0, ?, ?, ?, ?, false, ?, ?, ?, ?, ?, ?)
+        scheduled_for, trace_parent, labels, retry_of, headers)
+      values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, 0, 0, ?, ?, ?, ?, ?, 0, 0, ?, ?, ?, ?, false, ?, ?, ?, ?, ?, ?, ?)
       """;
 
   static final String INSERT_LABEL =
@@ -85,7 +85,10 @@ final class TaskRows {
     ScheduledTick scheduled = origin.scheduled();
     to.text(scheduled == null ? null : scheduled.schedule());
     to.timestamp(scheduled == null ? null : scheduled.tick());
-    to.text(origin.traceParent()).text(labels(options.labels())).id(origin.retryOf());
+    to.text(origin.traceParent())
+        .text(labels(options.labels()))
+        .id(origin.retryOf())
+        .text(options.headers());
   }
 
   static void bindContent(ParameterBinder to, NewRow row) throws SQLException {
@@ -178,6 +181,7 @@ final class TaskRows {
         duration(row, "time_limit_ms"),
         row.getInt("max_retries"),
         labels(row.getString("labels")),
+        row.getString("headers"),
         origin(row));
   }
 

@@ -8,6 +8,7 @@ import dev.warren.engine.store.TaskState;
 import dev.warren.engine.store.TaskUpdate;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.TaskStatus;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.function.DoubleSupplier;
 import java.util.regex.Matcher;
@@ -189,8 +190,11 @@ public final class TaskStateMachine {
     draft.finishedAt = now;
   }
 
-  /** Whether another attempt follows a failure after this many retries. */
+  /** Whether another attempt follows a failure. A worker of Celery leaves that to the store. */
   static boolean isRetried(StoredTask task, TaskUpdate update, int retries) {
+    if (update.extras().isDecided()) {
+      return update.extras().dueAt() != null;
+    }
     TaskError error = update.error();
     return retries < task.options().maxRetries()
         && (error == null || !error.type().equals(TaskError.NOT_REGISTERED));
@@ -200,7 +204,13 @@ public final class TaskStateMachine {
       TaskBuilder draft, TaskUpdate update, int retries, Instant now, DoubleSupplier jitter) {
     draft.state = TaskState.RETRYING;
     draft.retries = retries + 1;
-    draft.dueAt = now.plus(RetryBackoff.before(retries + 1, jitter.getAsDouble()));
+    Instant due = timestamp(update.extras().dueAt());
+    Instant done = timestamp(update.doneAt());
+    draft.dueAt =
+        now.plus(
+            due == null || done == null
+                ? RetryBackoff.before(retries + 1, jitter.getAsDouble())
+                : Duration.between(done, due.isBefore(done) ? done : due));
     draft.error = brief(update.error());
   }
 

@@ -98,8 +98,10 @@ public final class StoreFixture {
             new ClassPathResource("dev/warren/engine/migration/V19__observed_roots.sql"),
             new ClassPathResource("dev/warren/engine/migration/V20__series_sums.sql"),
             new ClassPathResource("dev/warren/engine/migration/V23__group_age.sql"),
+            new ClassPathResource("dev/warren/engine/migration/V25__backfills_and_message_ids.sql"),
+            new ClassPathResource("dev/warren/engine/migration/V26__intake.sql"),
             new ClassPathResource(
-                "dev/warren/engine/migration/V25__backfills_and_message_ids.sql")),
+                "dev/warren/engine/migration-" + vendor(source) + "/V26_1__reply_index.sql")),
         source);
     return source;
   }

@@ -6,15 +6,14 @@ import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.Envelope;
 import com.rabbitmq.client.ShutdownSignalException;
-import dev.warren.QueueType;
+import dev.warren.rabbit.connection.AmqpMessages;
 import dev.warren.rabbit.connection.BackgroundLoop;
 import dev.warren.rabbit.connection.Backoff;
 import dev.warren.rabbit.connection.BrokerLink;
 import dev.warren.rabbit.connection.Channels;
 import dev.warren.rabbit.connection.Threads;
-import dev.warren.rabbit.connection.Topology;
 import dev.warren.rabbit.consume.ConsumerLifecycle;
-import dev.warren.wire.ReplyMessage;
+import dev.warren.wire.codec.WireMessage;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,12 +29,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One run of {@link ReplyBatches}, from start to stop.
+ * Consumes a queue that several processes share, in batches. It is started once. A message has any
+ * number of items, such as replies; the rules call them replies.
  *
  * <ul>
  *   <li>B1: A batch has replies of one channel, in the order of their arrival. One acknowledgement
@@ -47,13 +49,15 @@ import org.slf4j.LoggerFactory;
  *   <li>B4: Messages are read on the thread that receives them, while the handler is busy with
  *       earlier ones.
  * </ul>
+ *
+ * @param <T> the items
  */
-final class ReplyIntake {
+public final class BatchConsumer<T> {
 
   /** The largest number of messages, and about that of replies, in a batch. */
   static final int MOST = 200;
 
-  private static final Logger log = LoggerFactory.getLogger(ReplyIntake.class);
+  private static final Logger log = LoggerFactory.getLogger(BatchConsumer.class);
 
   /** A small heap has room for this many replies, even for the largest. */
   private static final int PREFETCH = 200;
@@ -68,13 +72,13 @@ final class ReplyIntake {
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
 
   private final ConsumerLifecycle lifecycle;
-  private final ReplyReader reader;
   private final String queue;
-  private final QueueType type;
-  private final boolean isDefaultType;
-  private final ReplyBatches.Handler handler;
+  private final Declaration declaration;
+  private final Function<WireMessage, Read<T>> reader;
+  private final UnaryOperator<List<T>> handler;
   private final AtomicLong dropped;
-  private final BlockingQueue<Arrived> arrived = new LinkedBlockingQueue<>();
+
+  private final BlockingQueue<Arrived<T>> arrived = new LinkedBlockingQueue<>();
   private final AtomicInteger unhandled = new AtomicInteger();
   private final BackgroundLoop loop = new BackgroundLoop("warren-replies", this::handleNext);
 
@@ -89,31 +93,45 @@ final class ReplyIntake {
    * @param dropped the number of its other replies
    * @param bytes the message's size; negative when the channel is to be closed
    */
-  private record Arrived(
-      @Nullable Source from, long tag, List<ReplyMessage> replies, int dropped, int bytes) {
+  private record Arrived<T>(
+      BatchConsumer<T>.@Nullable Source from, long tag, List<T> replies, int dropped, int bytes) {
 
     /** A signal without a message. */
-    static Arrived sign(@Nullable Source from, int bytes) {
-      return new Arrived(from, 0, List.of(), 0, bytes);
+    static <T> Arrived<T> sign(BatchConsumer<T>.@Nullable Source from, int bytes) {
+      return new Arrived<>(from, 0, List.of(), 0, bytes);
     }
   }
 
+  /** Declares the queue, on each connection. */
+  public interface Declaration {
+    void declare(Connection connection) throws IOException, TimeoutException;
+  }
+
   /**
-   * @param dropped counts the replies that are acknowledged without a handler
+   * The items of a message.
+   *
+   * @param unreadable the number of its other items
    */
-  ReplyIntake(
+  public record Read<T>(List<T> items, int unreadable) {}
+
+  /**
+   * Creates a consumer that is not started.
+   *
+   * @param reader never throws
+   * @param handler returns the items that it wants again shortly. If it throws, it gets all again
+   * @param dropped counts the items that are acknowledged without a handler
+   */
+  public BatchConsumer(
       BrokerLink link,
-      ReplyReader reader,
       String queue,
-      QueueType type,
-      boolean isDefaultType,
-      ReplyBatches.Handler handler,
+      Declaration declaration,
+      Function<WireMessage, Read<T>> reader,
+      UnaryOperator<List<T>> handler,
       AtomicLong dropped) {
     this.lifecycle = new ConsumerLifecycle(link, queue, this::open);
-    this.reader = reader;
     this.queue = queue;
-    this.type = type;
-    this.isDefaultType = isDefaultType;
+    this.declaration = declaration;
+    this.reader = reader;
     this.handler = handler;
     this.dropped = dropped;
   }
@@ -123,13 +141,13 @@ final class ReplyIntake {
    *
    * @return completes when the queue exists, or exceptionally if it could not be declared
    */
-  CompletableFuture<Void> start() {
+  public CompletableFuture<Void> start() {
     loop.start();
     return lifecycle.start();
   }
 
   /** Stops consuming. The handler may finish its batch within {@link #STOP_TIMEOUT}. */
-  void stop() {
+  public void stop() {
     lifecycle.stop();
     loop.stop();
     arrived.add(Arrived.sign(null, 0));
@@ -150,7 +168,7 @@ final class ReplyIntake {
   // --- on the link's supervisor ------------------------------------------------------------------
 
   Channel open(Connection connection) throws IOException, TimeoutException {
-    Topology.declareSharedReplyQueue(connection, queue, type, isDefaultType);
+    declaration.declare(connection);
     return Channels.open(connection, this::consume);
   }
 
@@ -174,8 +192,8 @@ final class ReplyIntake {
   // --- on the thread -----------------------------------------------------------------------------
 
   private void handleNext() throws InterruptedException, IOException {
-    List<Arrived> batch = nextBatch();
-    Arrived last = batch.get(batch.size() - 1);
+    List<Arrived<T>> batch = nextBatch();
+    Arrived<T> last = batch.get(batch.size() - 1);
     if (last.from() != null && last.bytes() >= 0) {
       handle(last.from(), batch);
     } else if (last.from() != null) {
@@ -184,14 +202,14 @@ final class ReplyIntake {
   }
 
   /** The next messages of one channel; or, alone, a signal. */
-  private List<Arrived> nextBatch() throws InterruptedException {
-    List<Arrived> batch = new ArrayList<>();
-    Arrived next = arrived.take();
+  private List<Arrived<T>> nextBatch() throws InterruptedException {
+    List<Arrived<T>> batch = new ArrayList<>();
+    Arrived<T> next = arrived.take();
     batch.add(next);
     long bytes = next.bytes();
     int replies = next.replies().size();
     while (next.bytes() >= 0 && replies < MOST && batch.size() < MOST && bytes < MOST_BYTES) {
-      Arrived more = arrived.peek(); // only this thread removes
+      Arrived<T> more = arrived.peek(); // only this thread removes
       if (more == null || more.from() != next.from() || more.bytes() < 0) {
         break;
       }
@@ -202,16 +220,17 @@ final class ReplyIntake {
     return batch;
   }
 
-  private void handle(Source source, List<Arrived> batch) throws InterruptedException, IOException {
+  private void handle(Source source, List<Arrived<T>> batch)
+      throws InterruptedException, IOException {
     try {
-      List<ReplyMessage> replies = batch.stream().flatMap(one -> one.replies().stream()).toList();
-      List<ReplyMessage> postponed = new ArrayList<>();
+      List<T> replies = batch.stream().flatMap(one -> one.replies().stream()).toList();
+      List<T> postponed = new ArrayList<>();
       if (source.isOpen() && (replies.isEmpty() || isHandled(source, replies, postponed))) {
         dropped.addAndGet(batch.stream().mapToInt(Arrived::dropped).sum());
         if (postponed.isEmpty() && source.postponed.isEmpty()) {
           source.ack(batch.get(batch.size() - 1).tag(), true);
         } else {
-          for (Arrived one : batch) {
+          for (Arrived<T> one : batch) {
             settle(source, one, one.replies().stream().filter(postponed::contains).toList());
           }
         }
@@ -222,7 +241,7 @@ final class ReplyIntake {
   }
 
   /** Acknowledges one message, or lets the rest of its replies arrive again. */
-  private void settle(Source source, Arrived message, List<ReplyMessage> rest) throws IOException {
+  private void settle(Source source, Arrived<T> message, List<T> rest) throws IOException {
     if (rest.isEmpty()) {
       source.postponed.remove(message.tag());
       source.ack(message.tag(), false);
@@ -230,7 +249,8 @@ final class ReplyIntake {
       source.postponed.add(message.tag());
       unhandled.incrementAndGet();
       CompletableFuture.delayedExecutor(POSTPONED_MILLIS, TimeUnit.MILLISECONDS, Runnable::run)
-          .execute(() -> arrived.add(new Arrived(source, message.tag(), rest, 0, message.bytes())));
+          .execute(
+              () -> arrived.add(new Arrived<>(source, message.tag(), rest, 0, message.bytes())));
     }
   }
 
@@ -240,25 +260,23 @@ final class ReplyIntake {
    * @param postponed receives the replies that the handler wants again later
    * @return false if the channel closed first, or this stops
    */
-  private boolean isHandled(Source source, List<ReplyMessage> replies, List<ReplyMessage> postponed)
+  private boolean isHandled(Source source, List<T> replies, List<T> postponed)
       throws InterruptedException {
     Backoff backoff = new Backoff(FIRST_PAUSE, LONGEST_PAUSE);
     boolean failed = false;
     while (!isStopping() && source.isOpen()) {
       try {
-        handler.onReplies(replies);
+        postponed.addAll(handler.apply(replies));
         if (failed) {
-          log.info("Replies are handled again");
+          log.info("Messages of {} are handled again", queue);
         }
-        return true;
-      } catch (ReplyBatches.PostponedException e) {
-        postponed.addAll(e.replies());
         return true;
       } catch (Throwable e) {
         if (!failed) {
           log.warn(
-              "Failed to handle {} replies; trying again until they are handled",
+              "Failed to handle {} items of {}; trying again until they are handled",
               replies.size(),
+              queue,
               e);
           failed = true;
         }
@@ -309,10 +327,10 @@ final class ReplyIntake {
     public void handleDelivery(
         String consumerTag, Envelope envelope, BasicProperties properties, byte[] body) {
       unhandled.incrementAndGet();
-      ReplyReader.Replies read = reader.replies(properties, body);
+      Read<T> read = reader.apply(AmqpMessages.read(properties, body));
       arrived.add(
-          new Arrived(
-              this, envelope.getDeliveryTag(), read.replies(), read.unreadable(), body.length));
+          new Arrived<>(
+              this, envelope.getDeliveryTag(), read.items(), read.unreadable(), body.length));
     }
 
     /** The queue was deleted. The replies that arrived before are handled first. */

@@ -21,6 +21,7 @@ import dev.warren.QueueType;
 import dev.warren.rabbit.connection.AmqpMessages;
 import dev.warren.rabbit.connection.FakeBroker;
 import dev.warren.rabbit.connection.FakeBroker.FakeChannel;
+import dev.warren.rabbit.connection.Topology;
 import dev.warren.wire.ReplyMessage;
 import dev.warren.wire.TaskStatus;
 import dev.warren.wire.WireFormat;
@@ -35,7 +36,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
-class ReplyIntakeTest {
+class BatchConsumerTest {
 
   private static final long PATIENCE_SECONDS = 20;
   private static final long PATIENCE_MILLIS = PATIENCE_SECONDS * 1_000;
@@ -50,15 +51,7 @@ class ReplyIntakeTest {
   @AutoClose private final FakeBroker broker = new FakeBroker();
 
   @AutoClose("stop")
-  private final ReplyIntake intake =
-      new ReplyIntake(
-          broker.link,
-          new ReplyReader(wire),
-          "replies",
-          QueueType.CLASSIC,
-          false,
-          this::handle,
-          dropped);
+  private final BatchConsumer<ReplyMessage> intake = consumer(this::handle);
 
   private void handle(List<ReplyMessage> replies) {
     handled.add(replies.stream().map(ReplyMessage::taskId).toList());
@@ -85,20 +78,14 @@ class ReplyIntakeTest {
   @Test
   void aBatchIsHandledAgainUntilTheHandlerReturns() throws Exception {
     Semaphore failures = new Semaphore(2);
-    ReplyIntake failing =
-        new ReplyIntake(
-            broker.link,
-            new ReplyReader(wire),
-            "replies",
-            QueueType.CLASSIC,
-            false,
+    BatchConsumer<ReplyMessage> failing =
+        consumer(
             replies -> {
               handled.add(replies.stream().map(ReplyMessage::taskId).toList());
               if (failures.tryAcquire()) {
                 throw new IllegalStateException("the database is away");
               }
-            },
-            dropped);
+            });
     broker.link.start();
     failing.start().get(PATIENCE_SECONDS, TimeUnit.SECONDS);
     FakeChannel channel = broker.consuming();
@@ -191,5 +178,19 @@ class ReplyIntakeTest {
       throw new AssertionError("no replies were handled");
     }
     return batch;
+  }
+
+  private BatchConsumer<ReplyMessage> consumer(ReplyBatches.Handler handler) {
+    return new BatchConsumer<>(
+        broker.link,
+        "replies",
+        connection ->
+            Topology.declareSharedReplyQueue(connection, "replies", QueueType.CLASSIC, false),
+        new ReplyReader(wire)::replies,
+        replies -> {
+          handler.onReplies(replies);
+          return List.of();
+        },
+        dropped);
   }
 }

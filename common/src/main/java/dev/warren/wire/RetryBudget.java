@@ -1,0 +1,35 @@
+package dev.warren.wire;
+
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The retries that the caller of a stored task has asked for. A worker that gets one decides
+ * whether a failure is final, and says so in its reply. The store holds the task until the next
+ * attempt.
+ *
+ * @param used how often the task was retried already
+ * @param most how often it may be, unless the task itself declares more
+ */
+public record RetryBudget(int used, int most) {
+
+  /** The header, with a value such as {@code 1/5}. */
+  public static final String HEADER = "warren_retries";
+
+  private static final Pattern FORM = Pattern.compile("([0-9]{1,9})/([0-9]{1,9})");
+
+  /** Returns the budget in the headers of a task; null if there is none. */
+  public static @Nullable RetryBudget of(Map<String, ? extends @Nullable Object> headers) {
+    Matcher form = headers.get(HEADER) instanceof String text ? FORM.matcher(text) : null;
+    return form != null && form.matches()
+        ? new RetryBudget(Integer.parseInt(form.group(1)), Integer.parseInt(form.group(2)))
+        : null;
+  }
+
+  /** Returns the value of the header. */
+  public String text() {
+    return used + "/" + most;
+  }
+}

@@ -1,0 +1,275 @@
+package dev.warren.engine.intake;
+
+import dev.warren.WarrenException.BrokerUnavailableException;
+import dev.warren.engine.capacity.NotAcceptedException;
+import dev.warren.engine.capacity.TaskCapacity;
+import dev.warren.engine.result.Cancellations;
+import dev.warren.engine.result.TaskWatch;
+import dev.warren.engine.result.Watch;
+import dev.warren.engine.result.WatchListener;
+import dev.warren.engine.store.DatabaseTime;
+import dev.warren.engine.store.Recipient;
+import dev.warren.engine.store.StoreUnavailableException;
+import dev.warren.engine.store.StoredTask;
+import dev.warren.engine.store.SubmissionStore.Content;
+import dev.warren.engine.store.TaskStore;
+import dev.warren.engine.store.jdbc.IntakeRows;
+import dev.warren.engine.submit.Resubmission;
+import dev.warren.rabbit.connection.Deadline;
+import dev.warren.rabbit.connection.IntakeTopology;
+import dev.warren.wire.IntakeFormat;
+import dev.warren.wire.IntakeFormat.Operation;
+import dev.warren.wire.TaskIds;
+import dev.warren.wire.WireFormat;
+import dev.warren.wire.codec.OneLine;
+import dev.warren.wire.codec.WireMessage;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
+import tools.jackson.databind.util.RawValue;
+
+/**
+ * Answers the requests of clients, see {@link IntakeFormat.Operation}. One thread; blocks for the
+ * database.
+ */
+final class ClientRequests {
+
+  private static final String UNAVAILABLE = "Unavailable";
+
+  /** Each may be as large as a message. */
+  private static final int RESULTS_AT_ONCE = 50;
+
+  private static final Logger log = LoggerFactory.getLogger(ClientRequests.class);
+
+  /** A request, and who waits for its answer. */
+  record Request(Recipient from, JsonNode body) {}
+
+  /**
+   * What the requests act on.
+   *
+   * @param hasBacklog whether tasks wait in the intake, so that an unknown id may be one of them
+   */
+  record Parts(
+      TaskStore store,
+      IntakeRows rows,
+      Cancellations cancellations,
+      TaskCapacity capacity,
+      TaskWatch watch,
+      Runnable relay,
+      BooleanSupplier hasBacklog) {}
+
+  private final Parts parts;
+  private final Answers answers;
+  private final WireFormat wire;
+  private final Clock clock;
+
+  ClientRequests(Parts parts, Answers answers, WireFormat wire, Clock clock) {
+    this.parts = parts;
+    this.answers = answers;
+    this.wire = wire;
+    this.clock = clock;
+  }
+
+  /** The request in a message; none if nobody could be answered. */
+  List<Request> read(WireMessage message) {
+    if (message.replyTo() == null || message.correlationId() == null) {
+      return List.of();
+    }
+    JsonNode body = wire.ofAnySize().intake().body(message).value();
+    return List.of(
+        new Request(
+            new Recipient(message.replyTo(), message.correlationId()),
+            body == null ? MissingNode.getInstance() : body));
+  }
+
+  void answer(List<Request> requests) {
+    Deadline wanted = Deadline.in(IntakeTopology.REQUEST_TIMEOUT);
+    for (Request request : requests) {
+      try {
+        if (!wanted.hasPassed()) { // else its caller has been told that it failed
+          answer(request);
+        }
+      } catch (StoreUnavailableException e) {
+        answers.fail(
+            request.from,
+            UNAVAILABLE,
+            "the engine's database does not answer, or refuses; try again later");
+      } catch (BrokerUnavailableException e) {
+        answers.fail(request.from, UNAVAILABLE, "the engine has lost the broker; try again later");
+      } catch (IllegalArgumentException | NotAcceptedException e) {
+        answers.fail(request.from, IntakeFormat.REFUSED, String.valueOf(e.getMessage()));
+      } catch (RuntimeException e) {
+        log.error("Failed to answer a client's request", e);
+        answers.fail(request.from, UNAVAILABLE, "the engine has failed; see its log");
+      }
+    }
+  }
+
+  private void answer(Request request) {
+    Recipient to = request.from;
+    String name = request.body.path("operation").asString("");
+    Operation operation =
+        Arrays.stream(Operation.values())
+            .filter(known -> known.name().equals(name))
+            .findFirst()
+            .orElseThrow(
+                () ->
+                    new IllegalArgumentException(
+                        "this engine does not know the request '%s'; upgrade it"
+                            .formatted(OneLine.of(name))));
+    switch (operation) {
+      case ROOM -> answers.answer(to, Map.of("room", parts.capacity.room()));
+      case WATCH ->
+          watch(to, request.body.path("ids").valueStream().map(ClientRequests::id).toList());
+      case FIND ->
+          answerIfKnown(
+              to, parts.store.find(id(request.body.path("id"))).map(ClientRequests::report));
+      case CANCEL ->
+          answerIfKnown(
+              to,
+              parts
+                  .cancellations
+                  .cancel(id(request.body.path("id")))
+                  .map(
+                      done ->
+                          Map.of("unfinished", done.ended() || !done.task().state().isFinished())));
+      case RETRY ->
+          answerIfKnown(
+              to,
+              parts
+                  .store
+                  .find(id(request.body.path("id")))
+                  .map(task -> retry(task, id(request.body.path("as")))));
+    }
+  }
+
+  private static UUID id(JsonNode text) {
+    UUID id = TaskIds.parse(text.asString(""));
+    if (id == null) {
+      throw new IllegalArgumentException("an id is a UUID");
+    }
+    return id;
+  }
+
+  private void answerIfKnown(Recipient to, Optional<?> value) {
+    if (value.isPresent()) {
+      answers.answer(to, value.get());
+    } else if (parts.hasBacklog.getAsBoolean()) {
+      answers.fail(
+          to,
+          UNAVAILABLE,
+          "the store has no such task yet, but tasks wait in the intake, and it may be among them; try again later");
+    } else {
+      answers.fail(to, IntakeFormat.NO_SUCH_TASK, "");
+    }
+  }
+
+  private Object retry(StoredTask task, UUID as) {
+    if (task.part() != null) {
+      throw new IllegalArgumentException("a part of a group cannot run again by itself");
+    }
+    if (!task.state().isFinished()) {
+      throw new IllegalArgumentException(
+          "only a task that has finished can be run again; it is " + task.state());
+    }
+    Content content =
+        parts
+            .store
+            .content(task.id())
+            .orElseThrow(
+                () ->
+                    new IllegalArgumentException(
+                        "its arguments are removed (warren.producer.max-finished-bytes)"));
+    parts.capacity.require(1);
+    Instant now = DatabaseTime.micros(clock.instant());
+    if (parts
+        .rows
+        .add(
+            List.of(new IntakeRows.Arrival(Resubmission.row(as, task, content, now), null, null)),
+            now)
+        .isEmpty()) {
+      parts.capacity.added(1);
+      parts.relay.run();
+    }
+    return Map.of();
+  }
+
+  /**
+   * Half of the watchers' places stay free for REST. Without a place, the next request finds the
+   * change.
+   */
+  private void watch(Recipient to, List<UUID> ids) {
+    Map<UUID, Watch<StoredTask>.Registration> watching = new HashMap<>();
+    for (UUID id : ids) {
+      if (parts.watch.isHalfFree()) {
+        watching.put(id, parts.watch.register(id, IntakeFormat.WATCH_FOR, listener(to)));
+      }
+    }
+    Set<UUID> unknown = new HashSet<>(ids);
+    for (int from = 0; from < ids.size(); from += RESULTS_AT_ONCE) {
+      for (StoredTask task :
+          parts.store.findAll(ids.subList(from, Math.min(ids.size(), from + RESULTS_AT_ONCE)))) {
+        unknown.remove(task.id());
+        Watch<StoredTask>.Registration registration = watching.get(task.id());
+        if (registration != null) {
+          registration.offer(task);
+        } else if (task.state().isFinished()) {
+          answers.answer(to, report(task));
+        }
+      }
+    }
+    boolean isCertain = unknown.isEmpty() || !parts.hasBacklog.getAsBoolean();
+    answers.answer(to, Map.of("watched", ids, "unknown", isCertain ? unknown : Set.of()));
+  }
+
+  private WatchListener<StoredTask> listener(Recipient to) {
+    return new WatchListener<>() {
+      @Override
+      public void onChange(StoredTask task, boolean isLast) {
+        if (isLast || task.progress() != null) {
+          answers.answer(to, report(task));
+        }
+      }
+
+      @Override
+      public void onEnd() {
+        // The client asks again.
+      }
+    };
+  }
+
+  /** A task, as {@code ReportedStatus} reads it. */
+  private static Map<String, @Nullable Object> report(StoredTask task) {
+    Map<String, @Nullable Object> report = new LinkedHashMap<>();
+    report.put("id", task.id().toString());
+    report.put("task", task.task());
+    report.put("queue", task.queue());
+    report.put("state", task.state().name());
+    report.put("attempts", task.attempts());
+    report.put("labels", task.options().labels());
+    report.put("progress", task.progress());
+    report.put("submittedAt", task.submittedAt().toString());
+    report.put("dueAt", Objects.toString(task.dueAt(), null));
+    report.put("startedAt", Objects.toString(task.startedAt(), null));
+    report.put("finishedAt", Objects.toString(task.finishedAt(), null));
+    report.put("error", task.error());
+    report.put("result", task.result() == null ? null : new RawValue(task.result()));
+    report.values().removeIf(Objects::isNull);
+    return report;
+  }
+}

@@ -1,0 +1,100 @@
+package dev.warren.engine.intake;
+
+import dev.warren.engine.ProducerProperties;
+import dev.warren.engine.capacity.TaskCapacity;
+import dev.warren.engine.outbox.OutboxRelay;
+import dev.warren.engine.result.Cancellations;
+import dev.warren.engine.result.ResultQueue;
+import dev.warren.engine.result.TaskWatch;
+import dev.warren.engine.store.TaskStore;
+import dev.warren.engine.store.jdbc.IntakeRows;
+import dev.warren.engine.store.jdbc.Recipients;
+import dev.warren.engine.submit.TaskReader;
+import dev.warren.rabbit.Broker;
+import dev.warren.rabbit.connection.IntakeTopology;
+import dev.warren.rabbit.reply.IntakeQueues;
+import dev.warren.wire.WireFormat;
+import java.time.Clock;
+import java.util.List;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/** Assembles the door from the broker. */
+@Configuration(proxyBeanMethods = false)
+public class IntakeConfiguration {
+
+  @Bean
+  Answers intakeAnswers(Broker broker, WireFormat wire) {
+    return new Answers(broker, wire);
+  }
+
+  @Bean
+  IntakeWriter intakeWriter(
+      TaskReader reader,
+      Broker broker,
+      WireFormat wire,
+      IntakeRows rows,
+      TaskCapacity capacity,
+      OutboxRelay relay,
+      Answers answers,
+      Clock clock) {
+    return new IntakeWriter(
+        new OfferRules(reader, broker, wire.mapper()), rows, capacity, relay, answers, clock);
+  }
+
+  @Bean
+  ClientRequests.Parts requestParts(
+      Broker broker,
+      TaskStore store,
+      IntakeRows rows,
+      Cancellations cancellations,
+      TaskCapacity capacity,
+      TaskWatch watch,
+      OutboxRelay relay,
+      IntakeWriter writer) {
+    return new ClientRequests.Parts(
+        store,
+        rows,
+        cancellations,
+        capacity,
+        watch,
+        relay::wake,
+        () -> writer.isBehind() || !broker.isEmpty(broker.settings().intake()));
+  }
+
+  @Bean
+  ClientRequests clientRequests(
+      ClientRequests.Parts parts, Answers answers, WireFormat wire, Clock clock) {
+    return new ClientRequests(parts, answers, wire, clock);
+  }
+
+  @Bean(initMethod = "start", destroyMethod = "close")
+  IntakeConsumers intakeConsumers(
+      Broker broker,
+      WireFormat wire,
+      ProducerProperties properties,
+      ResultQueue results,
+      IntakeRows rows,
+      IntakeWriter writer,
+      ClientRequests requests) {
+    String intake = broker.settings().intake();
+    IntakeQueues queues =
+        new IntakeQueues(
+            broker, properties.resultQueueTypeBeside(broker.settings().queues().values()));
+    return new IntakeConsumers(
+        intake,
+        queues,
+        results,
+        rows::isEmpty,
+        store ->
+            List.of(
+                queues.<Offer>consumer(intake, store, new OfferReader(wire)::read, writer::write),
+                queues.<ClientRequests.Request>consumer(
+                    IntakeTopology.requests(intake), store, requests::read, requests::answer)));
+  }
+
+  @Bean(initMethod = "start", destroyMethod = "close")
+  ReplyForwarder replyForwarder(Recipients recipients, Answers answers, Clock clock) {
+    return new ReplyForwarder(recipients, answers, clock);
+  }
+}

@@ -1,0 +1,126 @@
+package dev.warren.engine.intake;
+
+import dev.warren.WarrenException;
+import dev.warren.WarrenException.AccessRefusedException;
+import dev.warren.WarrenException.BrokerUnavailableException;
+import dev.warren.WarrenException.TopologyMismatchException;
+import dev.warren.engine.result.ResultQueue;
+import dev.warren.engine.store.StoreUnavailableException;
+import dev.warren.rabbit.Broker;
+import dev.warren.rabbit.connection.ChannelErrors;
+import dev.warren.rabbit.connection.ErrorText;
+import dev.warren.rabbit.connection.Threads;
+import dev.warren.rabbit.reply.BatchConsumer;
+import dev.warren.rabbit.reply.IntakeQueues;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Consumes the intake and the requests, as soon as the broker, the database and the intake's owner
+ * allow it. Whatever stands in the way, the rest of the engine works. Thread-safe.
+ */
+public final class IntakeConsumers implements AutoCloseable {
+
+  private static final Duration WHILE_AWAY = Duration.ofMillis(500);
+  private static final Duration WHILE_REFUSED = Duration.ofSeconds(30);
+
+  private static final Logger log = LoggerFactory.getLogger(IntakeConsumers.class);
+
+  private final String intake;
+  private final IntakeQueues queues;
+  private final ResultQueue results;
+  private final BooleanSupplier isNewStore;
+  private final Function<String, List<BatchConsumer<?>>> consumers;
+  private final ScheduledExecutorService starter = Threads.scheduler("warren-intake-start");
+  private List<BatchConsumer<?>> running = List.of(); // guarded by this, as are the next two
+  private @Nullable Class<?> refusal;
+  private boolean isClosed;
+
+  /**
+   * @param isNewStore whether the store has no task, so that it may replace one that is gone
+   * @param consumers creates the consumers for the name of a store
+   */
+  IntakeConsumers(
+      String intake,
+      IntakeQueues queues,
+      ResultQueue results,
+      BooleanSupplier isNewStore,
+      Function<String, List<BatchConsumer<?>>> consumers) {
+    this.intake = intake;
+    this.queues = queues;
+    this.results = results;
+    this.isNewStore = isNewStore;
+    this.consumers = consumers;
+  }
+
+  /** Starts consuming, or tries again in the background. */
+  synchronized void start() {
+    if (isClosed) {
+      return;
+    }
+    try {
+      queues.declare(); // without the database too, so that clients can leave their tasks
+      String store = results.name();
+      queues.claim(store, refusal == null && isNewStore.getAsBoolean());
+      running = consumers.apply(store);
+      awaitOpen();
+      if (refusal != null) {
+        log.info("Consuming queue '{}'", intake);
+      }
+      starter.shutdown();
+    } catch (AccessRefusedException e) {
+      refused(
+          e,
+          "the broker's user needs the permissions configure and read for '%s' and the queues that begin with '%s.'"
+              .formatted(intake, intake));
+    } catch (TopologyMismatchException e) {
+      refused(e, String.valueOf(e.getMessage()));
+    } catch (BrokerUnavailableException | StoreUnavailableException e) {
+      log.debug("Failed to consume queue '{}'; trying again", intake, e);
+      Threads.later(starter, WHILE_AWAY.toMillis(), this::start);
+    }
+  }
+
+  /** After any other failure a consumer tries again by itself. */
+  private void awaitOpen() {
+    for (BatchConsumer<?> consumer : running) {
+      try {
+        consumer.start().get(Broker.DECLARE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+      } catch (ExecutionException | TimeoutException e) {
+        if (e.getCause() instanceof Exception cause
+            && (cause instanceof AccessRefusedException || ChannelErrors.isRefused(cause))) {
+          running.forEach(BatchConsumer::stop);
+          throw new AccessRefusedException(ErrorText.of(cause), cause);
+        }
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+      }
+    }
+  }
+
+  private void refused(WarrenException failure, String why) {
+    if (refusal != failure.getClass()) {
+      log.warn("This engine takes no stored tasks from Java or Celery: {}. All else works", why);
+    }
+    refusal = failure.getClass();
+    Threads.later(starter, WHILE_REFUSED.toMillis(), this::start);
+  }
+
+  @Override
+  public void close() {
+    starter.shutdown();
+    synchronized (this) {
+      isClosed = true;
+      running.forEach(BatchConsumer::stop);
+    }
+  }
+}

@@ -1,0 +1,228 @@
+package dev.warren.engine.intake;
+
+import dev.warren.WarrenException.BrokerUnavailableException;
+import dev.warren.engine.FailPoint;
+import dev.warren.engine.capacity.TaskCapacity;
+import dev.warren.engine.outbox.OutboxRelay;
+import dev.warren.engine.store.Claim;
+import dev.warren.engine.store.DatabaseTime;
+import dev.warren.engine.store.NewRow;
+import dev.warren.engine.store.Recipient;
+import dev.warren.engine.store.StoreUnavailableException;
+import dev.warren.engine.store.StoredTask;
+import dev.warren.engine.store.TaskOptions;
+import dev.warren.engine.store.TaskState;
+import dev.warren.engine.store.jdbc.IntakeRows;
+import dev.warren.engine.store.jdbc.IntakeRows.Arrival;
+import dev.warren.rabbit.connection.Deadline;
+import dev.warren.rabbit.connection.OncePerMinute;
+import dev.warren.schedule.Hash;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Stores the calls from the intake, publishes them, and answers. One thread; blocks.
+ *
+ * <ol>
+ *   <li><b>I1</b> A message is answered and acknowledged after the commit of its tasks. If it comes
+ *       again, it changes nothing.
+ *   <li><b>I2</b> While the database is away or full, calls wait on the broker.
+ *   <li><b>I3</b> A call that is refused becomes a failed task, and delays no other.
+ * </ol>
+ */
+final class IntakeWriter {
+
+  private static final int MOST_ROWS = 1000;
+  private static final Duration HELD_AFTER = Duration.ofSeconds(1);
+
+  private static final Logger log = LoggerFactory.getLogger(IntakeWriter.class);
+
+  private final OfferRules rules;
+  private final IntakeRows store;
+  private final TaskCapacity capacity;
+  private final OutboxRelay relay;
+  private final Answers answers;
+  private final Clock clock;
+  private final OncePerMinute logLimit = new OncePerMinute();
+  private volatile @Nullable Deadline heldFrom; // null between batches
+
+  IntakeWriter(
+      OfferRules rules,
+      IntakeRows store,
+      TaskCapacity capacity,
+      OutboxRelay relay,
+      Answers answers,
+      Clock clock) {
+    this.rules = rules;
+    this.store = store;
+    this.capacity = capacity;
+    this.relay = relay;
+    this.answers = answers;
+    this.clock = clock;
+  }
+
+  /** Whether calls have waited here for a while. */
+  boolean isBehind() {
+    Deadline held = heldFrom;
+    return held != null && held.hasPassed();
+  }
+
+  /** Throws if the calls have to come again. */
+  void write(List<Offer> offers) {
+    if (heldFrom == null) {
+      heldFrom = Deadline.in(HELD_AFTER);
+    }
+    capacity.require(1);
+    Map<Offer, String> refused = new IdentityHashMap<>();
+    Set<String> absent = new HashSet<>();
+    Map<UUID, Offer> batch = new LinkedHashMap<>();
+    for (Offer offer : offers) {
+      if (batch.size() == MOST_ROWS || batch.containsKey(offer.id())) {
+        store(batch.values(), absent, refused);
+        batch.clear();
+      }
+      batch.put(offer.id(), offer);
+    }
+    store(batch.values(), absent, refused);
+    answer(offers, refused);
+    FailPoint.INTAKE_ANSWERED.hit();
+    heldFrom = null;
+  }
+
+  private void store(Collection<Offer> offers, Set<String> absent, Map<Offer, String> refused) {
+    Instant now = DatabaseTime.micros(clock.instant());
+    try {
+      commit(
+          offers,
+          offers.stream().map(offer -> leased(rules.judge(offer, now, absent))).toList(),
+          now,
+          refused);
+    } catch (StoreUnavailableException | BrokerUnavailableException e) {
+      throw e;
+    } catch (RuntimeException e) {
+      if (offers.size() > 1) {
+        offers.forEach(offer -> store(List.of(offer), absent, refused));
+        return;
+      }
+      Offer offer = offers.iterator().next();
+      log.error("Failed to store task {}; it is refused", offer.id(), e);
+      Offer anonymous = new Offer(offer.id(), offer.entry(), offer.message(), null, null);
+      commit(
+          offers,
+          List.of(
+              rules.refused(
+                  anonymous, null, "the store cannot hold this call; see the engine's log", now)),
+          now,
+          refused);
+    }
+  }
+
+  /** A task that can go to its queue at once is stored with this engine's lease. */
+  private Arrival leased(Arrival arrival) {
+    NewRow row = arrival.row();
+    Instant lease =
+        arrival.refusal() == null && row.task().state() == TaskState.QUEUED
+            ? relay.leaseFor(row.task().queue())
+            : null;
+    return lease == null
+        ? arrival
+        : new Arrival(
+            new NewRow(row.task(), row.args(), row.kwargs(), lease, true, null),
+            arrival.recipient(),
+            null);
+  }
+
+  private void commit(
+      Collection<Offer> offers, List<Arrival> arrivals, Instant now, Map<Offer, String> refused) {
+    Map<UUID, IntakeRows.Known> known = store.add(arrivals, now);
+    FailPoint.INTAKE_COMMITTED.hit();
+    List<Claim> claims = new ArrayList<>();
+    List<Arrival> others = new ArrayList<>();
+    Iterator<Offer> each = offers.iterator();
+    int added = 0;
+    for (Arrival arrival : arrivals) {
+      Offer offer = each.next();
+      NewRow row = arrival.row();
+      IntakeRows.Known earlier = known.get(arrival.id());
+      if (earlier != null && !rules.isSame(row, earlier)) {
+        String why = "its id, or its idempotency key, is that of another call: " + arrival.id();
+        others.add(underNewId(arrival, why, now));
+        refused.put(offer, why);
+      } else if (earlier == null && arrival.refusal() != null) {
+        refused.put(offer, arrival.refusal());
+      } else if (earlier == null) {
+        added++;
+        if (row.task().state() == TaskState.QUEUED
+            && row.publishAt() != null
+            && row.publishAt().isAfter(now)) {
+          claims.add(new Claim(row.task(), row.args(), row.kwargs(), row.publishAt()));
+        }
+      }
+    }
+    capacity.added(added);
+    publish(claims);
+    if (claims.size() < added) {
+      relay.wake();
+    }
+    if (!others.isEmpty()) {
+      store.add(others, now);
+    }
+  }
+
+  /** The id depends on the call only, so a message that comes again adds no second refusal. */
+  private static Arrival underNewId(Arrival arrival, String why, Instant now) {
+    NewRow row = arrival.row();
+    StoredTask task =
+        StoredTask.submitted(
+            Hash.uuid(arrival.id(), row.task().task() + row.args() + row.kwargs()),
+            row.task().task(),
+            row.task().queue(),
+            TaskOptions.NONE,
+            now,
+            null);
+    return new Arrival(
+        new NewRow(task, row.args(), row.kwargs(), now, true, null), arrival.recipient(), why);
+  }
+
+  private void publish(List<Claim> claims) {
+    try {
+      relay.publishNew(claims);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt(); // the leases end, and a relay takes over
+    }
+  }
+
+  private void answer(List<Offer> offers, Map<Offer, String> refused) {
+    Map<Recipient, Map<String, String>> messages = new LinkedHashMap<>();
+    for (Offer offer : offers) {
+      String why = refused.get(offer);
+      if (why != null && logLimit.tryAcquire("refused")) {
+        log.warn("Refused task {} from the intake; it is stored as failed: {}", offer.id(), why);
+      }
+      if (offer.message() != null) {
+        Map<String, String> refusals =
+            messages.computeIfAbsent(offer.message(), first -> new HashMap<>());
+        if (why != null) {
+          refusals.put(offer.id().toString(), why);
+        }
+      }
+    }
+    messages.forEach(
+        (to, refusals) -> answers.answer(to, Map.of("room", capacity.room(), "refused", refusals)));
+  }
+}

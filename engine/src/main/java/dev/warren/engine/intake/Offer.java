@@ -1,0 +1,22 @@
+package dev.warren.engine.intake;
+
+import dev.warren.engine.store.Recipient;
+import dev.warren.wire.IntakeFormat;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A call from the intake, before the rules for new tasks have seen it.
+ *
+ * @param entry see {@link IntakeFormat}; or whatever came in its place
+ * @param message the client that waits for the answer to the whole message, or null
+ * @param recipient the Celery client that waits for the task's reply, or null
+ * @param fault why the message is no task; null if it may be one
+ */
+@SuppressWarnings("ArrayRecordComponent") // never compared
+record Offer(
+    UUID id,
+    byte[] entry,
+    @Nullable Recipient message,
+    @Nullable Recipient recipient,
+    @Nullable String fault) {}

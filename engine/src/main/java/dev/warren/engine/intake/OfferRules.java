@@ -1,0 +1,192 @@
+package dev.warren.engine.intake;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.warren.WarrenException;
+import dev.warren.engine.request.FieldErrors;
+import dev.warren.engine.request.RefusalException;
+import dev.warren.engine.request.RefusalException.Refusal;
+import dev.warren.engine.request.StrictJson;
+import dev.warren.engine.store.NewRow;
+import dev.warren.engine.store.StoreIds;
+import dev.warren.engine.store.StoredTask;
+import dev.warren.engine.store.SubmissionStore.Content;
+import dev.warren.engine.store.TaskOptions;
+import dev.warren.engine.store.jdbc.IntakeRows;
+import dev.warren.engine.store.jdbc.IntakeRows.Arrival;
+import dev.warren.engine.submit.NewTask;
+import dev.warren.engine.submit.TaskReader;
+import dev.warren.rabbit.Broker;
+import dev.warren.rabbit.KnownQueues;
+import dev.warren.rabbit.connection.QueueCounts;
+import dev.warren.rabbit.connection.QueueState;
+import dev.warren.rabbit.connection.Topology;
+import dev.warren.wire.TraceHeaders;
+import dev.warren.wire.codec.Json;
+import dev.warren.wire.codec.OneLine;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.MissingNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Applies the rules of all doors to the calls from the intake. Thread-safe. */
+final class OfferRules {
+
+  private static final String UNREADABLE = "unreadable";
+  private static final int LONGEST_NAME = 255;
+
+  /** The headers and the frame of a message, beside its arguments. */
+  private static final int AROUND_ARGUMENTS = 128;
+
+  private final TaskReader reader;
+  private final Broker broker;
+  private final JsonMapper json;
+
+  OfferRules(TaskReader reader, Broker broker, JsonMapper json) {
+    this.reader = reader;
+    this.broker = broker;
+    this.json = json;
+  }
+
+  /**
+   * Returns the task of a call, which is due at once or at its eta; or the failed task of a
+   * refusal.
+   *
+   * @param absent the queues that the broker was asked about in vain; receives more
+   * @throws WarrenException.BrokerUnavailableException if the broker cannot be asked about its
+   *     queue
+   */
+  Arrival judge(Offer offer, Instant now, Set<String> absent) {
+    ObjectNode body = null;
+    try {
+      body =
+          StrictJson.read(offer.entry()) instanceof ObjectNode object
+              ? object
+              : json.createObjectNode();
+      if (offer.fault() != null) {
+        return refused(offer, body, offer.fault(), now);
+      }
+      body.remove("id");
+      JsonNode trace = body.remove(TraceHeaders.PARENT);
+      discover(body.path("queue").asString(""), absent);
+      FieldErrors errors = new FieldErrors();
+      NewTask task = reader.read(body, asOf(body, now), errors);
+      errors.raise();
+      Content content =
+          new Content(json.writeValueAsString(task.args()), json.writeValueAsString(task.kwargs()));
+      requireSmall(offer, content);
+      TaskOptions options =
+          task.options().tracedBy(trace == null ? null : TraceHeaders.valid(trace.asString("")));
+      StoredTask stored =
+          StoredTask.submitted(offer.id(), task.task(), task.queue(), options, now, null);
+      return new Arrival(
+          new NewRow(
+              stored,
+              content.args(),
+              content.kwargs(),
+              Objects.requireNonNullElse(stored.dueAt(), now),
+              true,
+              null),
+          offer.recipient(),
+          null);
+    } catch (RefusalException e) {
+      return refused(
+          offer,
+          body,
+          Objects.requireNonNullElse(offer.fault(), String.valueOf(e.getMessage())),
+          now);
+    }
+  }
+
+  /** A worker may have declared a queue a moment ago, or send no events. */
+  private void discover(String queue, Set<String> absent) {
+    KnownQueues known = broker.knownQueues();
+    if (known.accepts(queue) || absent.contains(queue) || !KnownQueues.isLearnable(queue)) {
+      return;
+    }
+    QueueCounts counts = broker.queueState(queue) == QueueState.THERE ? broker.counts(queue) : null;
+    if (counts != null
+        && (counts.consumers() > 0 || broker.queueState(Topology.due(queue)) == QueueState.THERE)) {
+      known.learn(queue);
+    } else {
+      absent.add(queue);
+    }
+  }
+
+  /** A task that has expired on its way was in order when it was sent. It ends as expired. */
+  private static Instant asOf(JsonNode body, Instant now) {
+    JsonNode given = body.path("options").path("expires");
+    if (!given.isString()) {
+      return now;
+    }
+    try {
+      Instant expires = OffsetDateTime.parse(given.asString()).toInstant();
+      return expires.isAfter(now) ? now : expires.minusMillis(1);
+    } catch (DateTimeException e) {
+      return now;
+    }
+  }
+
+  private void requireSmall(Offer offer, Content content) {
+    int most = broker.settings().maxMessageBytes();
+    if (offer.entry().length + AROUND_ARGUMENTS > most
+        && content.args().getBytes(UTF_8).length
+                + content.kwargs().getBytes(UTF_8).length
+                + AROUND_ARGUMENTS
+            > most) {
+      throw new RefusalException(
+          Refusal.PAYLOAD_TOO_LARGE,
+          "the arguments have more bytes than the engine's warren.max-message-bytes allows (%d)"
+              .formatted(most));
+    }
+  }
+
+  /** Returns a failed task that keeps as much of the call as can be read. */
+  Arrival refused(Offer offer, @Nullable JsonNode body, String why, Instant now) {
+    JsonNode call = body == null ? MissingNode.getInstance() : body;
+    boolean isWhole = call.path("args").isArray() && call.path("kwargs").isObject();
+    StoredTask task =
+        StoredTask.submitted(
+            StoreIds.isPart(offer.id()) ? StoreIds.next(now.toEpochMilli()) : offer.id(),
+            name(call.path("task")),
+            name(call.path("queue")),
+            TaskOptions.NONE,
+            now,
+            null);
+    Object args =
+        isWhole
+            ? call.path("args")
+            : List.of(new String(offer.entry(), UTF_8).replace('\0', '\uFFFD'));
+    return new Arrival(
+        new NewRow(
+            task,
+            json.writeValueAsString(args),
+            isWhole ? json.writeValueAsString(call.path("kwargs")) : "{}",
+            now,
+            true,
+            null),
+        offer.recipient(),
+        OneLine.of(why));
+  }
+
+  private static String name(JsonNode given) {
+    String name = given.isString() ? given.asString() : "";
+    return Json.isName(name) && name.length() <= LONGEST_NAME ? name : UNREADABLE;
+  }
+
+  /** Whether a call is the one that the store has under its id, as far as that can be told. */
+  boolean isSame(NewRow row, IntakeRows.Known known) {
+    Content content = known.content();
+    return known.task().equals(row.task().task())
+        && (content == null
+            || (json.readTree(content.args()).equals(json.readTree(row.args()))
+                && json.readTree(content.kwargs()).equals(json.readTree(row.kwargs()))));
+  }
+}

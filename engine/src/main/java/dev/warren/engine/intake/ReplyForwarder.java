@@ -1,0 +1,126 @@
+package dev.warren.engine.intake;
+
+import dev.warren.engine.store.DatabaseTime;
+import dev.warren.engine.store.StoreUnavailableException;
+import dev.warren.engine.store.StoredTask;
+import dev.warren.engine.store.TaskState;
+import dev.warren.engine.store.jdbc.Recipients;
+import dev.warren.rabbit.connection.BackgroundLoop;
+import dev.warren.rabbit.connection.Deadline;
+import dev.warren.rabbit.publish.PublishOutcome;
+import dev.warren.wire.ReplyMessage;
+import dev.warren.wire.TaskError;
+import dev.warren.wire.TaskStatus;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.LockSupport;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tools.jackson.databind.util.RawValue;
+
+/**
+ * Sends the final reply of a stored task to the Celery client that waits for it, at least once. One
+ * thread in each engine.
+ */
+final class ReplyForwarder implements AutoCloseable {
+
+  private static final Duration BUSY_PAUSE = Duration.ofMillis(20);
+  private static final Duration IDLE_PAUSE = Duration.ofMillis(250);
+  private static final Duration BUSY_FOR = Duration.ofSeconds(5);
+  private static final Duration LEASE = Duration.ofSeconds(10);
+  private static final Duration CONFIRM_LIMIT = Duration.ofSeconds(2);
+  private static final int BATCH = 200;
+
+  private static final Logger log = LoggerFactory.getLogger(ReplyForwarder.class);
+
+  private final Recipients store;
+  private final Answers answers;
+  private final Clock clock;
+  private final BackgroundLoop loop = new BackgroundLoop("warren-forward", this::round);
+  private Deadline busy = Deadline.in(Duration.ZERO); // the thread's
+
+  ReplyForwarder(Recipients store, Answers answers, Clock clock) {
+    this.store = store;
+    this.answers = answers;
+    this.clock = clock;
+  }
+
+  void start() {
+    loop.start();
+  }
+
+  private void round() throws InterruptedException {
+    try {
+      Instant now = clock.instant();
+      List<Recipients.Due> due = store.claim(now, DatabaseTime.micros(now.plus(LEASE)), BATCH);
+      if (!due.isEmpty()) {
+        busy = Deadline.in(BUSY_FOR);
+        store.sent(send(due));
+        return;
+      }
+    } catch (StoreUnavailableException e) {
+      log.debug("Database unavailable; replies to Celery's clients wait", e);
+    }
+    LockSupport.parkNanos(this, (busy.hasPassed() ? IDLE_PAUSE : BUSY_PAUSE).toNanos());
+  }
+
+  /**
+   * Returns the tasks whose reply the broker has, or whose client is gone. The others' leases end.
+   */
+  private List<UUID> send(List<Recipients.Due> due) throws InterruptedException {
+    Map<UUID, CompletableFuture<PublishOutcome>> sent = new LinkedHashMap<>();
+    due.forEach(one -> sent.put(one.task().id(), answers.send(one.recipient(), reply(one))));
+    Deadline deadline = Deadline.in(CONFIRM_LIMIT);
+    List<UUID> done = new ArrayList<>();
+    for (Map.Entry<UUID, CompletableFuture<PublishOutcome>> one : sent.entrySet()) {
+      try {
+        PublishOutcome outcome = one.getValue().get(deadline.leftNanos(), TimeUnit.NANOSECONDS);
+        if (outcome == PublishOutcome.ACCEPTED || outcome == PublishOutcome.UNROUTABLE) {
+          done.add(one.getKey());
+        }
+      } catch (ExecutionException | TimeoutException e) {
+        log.debug("Failed to send the reply of task {}; trying again later", one.getKey(), e);
+      }
+    }
+    return done;
+  }
+
+  private static ReplyMessage reply(Recipients.Due due) {
+    StoredTask task = due.task();
+    boolean hasValue = task.state() == TaskState.SUCCEEDED && task.result() != null;
+    TaskError error =
+        Objects.requireNonNullElse(
+            task.error(), new TaskError("ResultLost", "the store has removed the result", null));
+    TaskStatus status =
+        hasValue
+            ? TaskStatus.SUCCESS
+            : task.state() == TaskState.REVOKED || task.state() == TaskState.EXPIRED
+                ? TaskStatus.REVOKED
+                : TaskStatus.FAILURE;
+    return new ReplyMessage(
+        due.recipient().correlationId(),
+        status,
+        hasValue ? new RawValue(task.result()) : null,
+        hasValue ? null : new TaskError(error.type(), error.message(), error.trace(), due.python()),
+        task.worker(),
+        task.attempts(),
+        task.startedAt(),
+        task.finishedAt());
+  }
+
+  @Override
+  public void close() {
+    loop.finish(CONFIRM_LIMIT);
+  }
+}

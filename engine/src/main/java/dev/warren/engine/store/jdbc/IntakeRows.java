@@ -1,0 +1,136 @@
+package dev.warren.engine.store.jdbc;
+
+import dev.warren.engine.FailPoint;
+import dev.warren.engine.store.NewRow;
+import dev.warren.engine.store.Recipient;
+import dev.warren.engine.store.SubmissionStore.Content;
+import dev.warren.engine.store.TaskUpdate;
+import dev.warren.engine.store.series.TaskCounts;
+import dev.warren.wire.IntakeFormat;
+import dev.warren.wire.TaskError;
+import dev.warren.wire.TaskStatus;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.springframework.dao.DuplicateKeyException;
+
+/**
+ * Stores tasks whose ids their callers have chosen. Thread-safe. Each call is one transaction, and
+ * throws {@link dev.warren.engine.store.StoreUnavailableException} if that fails.
+ *
+ * <ol>
+ *   <li><b>I1</b> The first task with an id stays. Only a refused call makes way for another.
+ *   <li><b>I2</b> A refused call is a failed task, with its arguments as far as they can be read.
+ * </ol>
+ */
+public final class IntakeRows {
+
+  private final Database database;
+  private final TaskReads reads;
+  private final TaskInserts inserts;
+  private final ResultUpdates results;
+
+  /**
+   * A task from the intake.
+   *
+   * @param refusal why it must not run, or null
+   */
+  public record Arrival(NewRow row, @Nullable Recipient recipient, @Nullable String refusal) {
+
+    public UUID id() {
+      return row.task().id();
+    }
+  }
+
+  /** A task whose id the store had before, with its arguments unless they are removed. */
+  public record Known(String task, @Nullable Content content) {}
+
+  public IntakeRows(DataSource source, TaskCounts counts) {
+    this.database = new Database(source, counts::add);
+    this.reads = new TaskReads(database);
+    this.inserts = new TaskInserts(database, reads);
+    this.results = new ResultUpdates(database, reads);
+  }
+
+  /**
+   * Adds tasks with different ids.
+   *
+   * @return the tasks that were not added, because their id is in use
+   */
+  public Map<UUID, Known> add(List<Arrival> arrivals, Instant now) {
+    return database.write(
+        () -> {
+          Map<UUID, Known> known = known(arrivals);
+          List<Arrival> added =
+              arrivals.stream().filter(one -> !known.containsKey(one.id())).toList();
+          try {
+            inserts.insert(added.stream().map(Arrival::row).toList());
+          } catch (DuplicateKeyException e) {
+            throw Database.lostRace("another engine has stored one of the tasks meanwhile");
+          }
+          Recipients.add(database, added);
+          List<TaskUpdate> refusals =
+              added.stream()
+                  .filter(one -> one.refusal != null)
+                  .map(one -> refusal(one, now))
+                  .toList();
+          if (!refusals.isEmpty()) {
+            results.applyNow(refusals, now, false);
+          }
+          FailPoint.INTAKE_BEFORE_COMMIT.hit();
+          return known;
+        });
+  }
+
+  private Map<UUID, Known> known(List<Arrival> arrivals) {
+    Map<UUID, Known> known = new HashMap<>();
+    List<UUID> refused = new ArrayList<>();
+    database
+        .sql(
+            "select id, task, error_type, worker, args, kwargs from task left join task_content on task_id = id where id = any(:ids)")
+        .param("ids", SqlValues.ids(arrivals.stream().map(Arrival::id).toList()))
+        .query(
+            row -> {
+              UUID id = TaskRows.uuid(row, "id");
+              String args = row.getString("args");
+              if (IntakeFormat.REFUSED.equals(row.getString("error_type"))
+                  && row.getString("worker") == null) {
+                refused.add(id);
+              } else {
+                known.put(
+                    id,
+                    new Known(
+                        TaskRows.text(row, "task"),
+                        args == null ? null : new Content(args, TaskRows.text(row, "kwargs"))));
+              }
+            });
+    new Retention(database).remove(refused);
+    return known;
+  }
+
+  private static TaskUpdate refusal(Arrival arrival, Instant now) {
+    TaskError why = new TaskError(IntakeFormat.REFUSED, String.valueOf(arrival.refusal), null);
+    return new TaskUpdate(
+        arrival.id(),
+        0,
+        TaskStatus.FAILURE,
+        null,
+        why,
+        null,
+        1,
+        null,
+        now,
+        new TaskUpdate.Extras(null, null, true));
+  }
+
+  /** Whether the store has no task at all. */
+  public boolean isEmpty() {
+    return database.read(
+        () -> database.sql("select id from task limit 1").query(UUID.class).list().isEmpty());
+  }
+}

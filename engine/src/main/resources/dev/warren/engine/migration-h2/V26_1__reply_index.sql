@@ -1,0 +1,1 @@
+create index task_reply_at on task (reply_at);

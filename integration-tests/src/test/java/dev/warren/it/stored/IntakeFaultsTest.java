@@ -1,0 +1,211 @@
+package dev.warren.it.stored;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+import static org.junit.jupiter.api.Assertions.assertTimeout;
+
+import dev.warren.StoredTasks;
+import dev.warren.TaskId;
+import dev.warren.TaskRef;
+import dev.warren.Warren;
+import dev.warren.WarrenException.EngineUnavailableException;
+import dev.warren.WarrenException.OutcomeUnknownException;
+import dev.warren.WarrenException.StoreFullException;
+import dev.warren.WarrenException.TaskRefusedException;
+import dev.warren.WarrenSettings;
+import dev.warren.it.kit.AmqpProxy;
+import dev.warren.it.kit.Ci;
+import dev.warren.it.kit.Deadline;
+import dev.warren.it.kit.EmbeddedProducer;
+import dev.warren.it.kit.EmbeddedWorker;
+import dev.warren.it.kit.PlainAmqp;
+import dev.warren.it.kit.ProducerProcess;
+import dev.warren.it.kit.TestBroker;
+import dev.warren.it.kit.WorkerProcess;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** What {@code enqueue} does when the engine is missing, away, full, or another store's. */
+@Tag(Ci.SECOND_PASS)
+class IntakeFaultsTest {
+
+  private static final TaskRef<Integer> COUNT = TaskRef.of("s.count", Integer.class);
+  private static final WarrenSettings IMPATIENT =
+      WarrenSettings.defaults()
+          .withPublishTimeout(Duration.ofSeconds(2))
+          .withConfirmTimeout(Duration.ofSeconds(1));
+
+  private final TestBroker broker = TestBroker.shared();
+  private final String uri = broker.newVirtualHost();
+  private final String tag = UUID.randomUUID().toString();
+  private final ProducerProcess.Spec engine = ProducerProcess.on(uri).queue("tasks");
+
+  @AutoClose private final Warren warren = Warren.connect(uri);
+  @AutoClose private final PlainAmqp amqp = PlainAmqp.to(uri);
+  @AutoClose private EmbeddedProducer producer;
+  @AutoClose private EmbeddedProducer second;
+  @AutoClose private EmbeddedWorker worker;
+  private final StoredTasks tasks = warren.stored();
+
+  private void startWorker(String queue) {
+    worker = WorkerProcess.on(uri).queue(queue).running(StoredWorker.class).startEmbedded();
+  }
+
+  @Test
+  void whereNoEngineHasEverRunEachCallSaysHowToStartOne() {
+    assertThatThrownBy(() -> tasks.enqueue(COUNT.with(tag)))
+        .isInstanceOf(EngineUnavailableException.class)
+        .hasMessageContaining("start the producer");
+    assertThatThrownBy(() -> tasks.find(TaskId.of(tag)))
+        .isInstanceOf(EngineUnavailableException.class);
+    assertThatThrownBy(() -> tasks.result(TaskId.of(tag)).get(Deadline.TASK))
+        .isInstanceOf(EngineUnavailableException.class);
+  }
+
+  @Test
+  void whileTheEngineIsAwayTasksWaitOnTheBrokerAndItsQueuesAreRemembered() throws Exception {
+    producer = engine.startEmbedded();
+    startWorker("billing");
+    Deadline.await(
+        "the queue is learned",
+        Deadline.TASK,
+        () -> producer.rest().get("/api/v1/queues").body().contains("billing"));
+    worker.stop();
+    producer.stop();
+    amqp.delete("billing"); // so only the store knows it
+
+    // At 2 s each, these would outlast the deadline.
+    List<TaskId<Integer>> ids =
+        assertTimeout(
+            Deadline.TASK,
+            () ->
+                IntStream.range(0, 50)
+                    .mapToObj(i -> tasks.enqueue(COUNT.with(tag + i).onQueue("billing")))
+                    .toList());
+    TaskId<Integer> wrong = tasks.enqueue(COUNT.with(tag).onQueue("nowhere"));
+    assertThatThrownBy(() -> tasks.find(wrong))
+        .isInstanceOf(EngineUnavailableException.class)
+        .hasMessageContaining("no engine answers");
+    producer = engine.startEmbedded();
+
+    assertThatThrownBy(() -> tasks.result(wrong).get(Deadline.TASK))
+        .isInstanceOf(TaskRefusedException.class);
+    assertThat(amqp.exists("billing")).isFalse();
+    startWorker("billing");
+    for (TaskId<Integer> id : ids) {
+      assertThat(tasks.result(id).get(Deadline.TASK)).isEqualTo(1);
+    }
+    assertThatThrownBy(() -> tasks.enqueue(COUNT.with(tag).onQueue("nowhere")))
+        .as("it waits for answers again")
+        .isInstanceOf(TaskRefusedException.class);
+  }
+
+  @Test
+  void aFullStoreRefusesUntilItHasRoom() throws Exception {
+    producer = engine.set("warren.producer.max-tasks", 3).startEmbedded();
+    tasks.enqueue(COUNT.with(tag));
+    tasks.enqueue(COUNT.with(tag));
+    tasks.enqueue(COUNT.with(tag));
+
+    assertThatThrownBy(() -> tasks.enqueue(COUNT.with("refused" + tag)))
+        .isInstanceOf(StoreFullException.class)
+        .hasMessageContaining("max-tasks");
+    try (Warren fresh = Warren.connect(uri)) {
+      assertThatThrownBy(() -> fresh.stored().enqueue(COUNT.with("refused" + tag)))
+          .isInstanceOf(StoreFullException.class);
+    }
+
+    startWorker("tasks");
+    Deadline.awaitAsserted(
+        "there is room",
+        Deadline.TASK,
+        () -> assertThatCode(() -> tasks.enqueue(COUNT.with(tag))).doesNotThrowAnyException());
+    Deadline.await("all have run", Deadline.TASK, () -> StoredWork.runs(tag) == 4);
+    assertThat(StoredWork.runs("refused" + tag)).isZero();
+  }
+
+  @Test
+  void aFullIntakeRefuses() {
+    amqp.declare("warren.intake", Map.of("x-max-length", 1, "x-overflow", "reject-publish"));
+    tasks.enqueue(COUNT.with(tag));
+
+    assertThatThrownBy(() -> tasks.enqueue(COUNT.with(tag)))
+        .isInstanceOf(StoreFullException.class)
+        .hasMessageContaining("warren.intake");
+  }
+
+  @Test
+  void afterALostAnswerOfTheBrokerTheSameIdIsStoredOnce() throws Exception {
+    amqp.declare("warren.intake", Map.of());
+    try (AmqpProxy proxy =
+            new AmqpProxy(broker)
+                .toClient(
+                    AmqpProxy.changing(
+                        frame -> frame.is(AmqpProxy.Method.BASIC_ACK) ? null : frame));
+        Warren deaf = Warren.connect(proxy.before(uri), IMPATIENT)) {
+      OutcomeUnknownException unknown =
+          catchThrowableOfType(
+              OutcomeUnknownException.class, () -> deaf.stored().enqueue(COUNT.with(tag)));
+      producer = engine.startEmbedded();
+      startWorker("tasks");
+
+      TaskId<Integer> id = tasks.enqueue(COUNT.with(tag).withId(unknown.taskId()));
+
+      assertThat(tasks.result(id).get(Deadline.TASK)).isEqualTo(1);
+      assertThat(producer.rest().get("/api/v1/tasks").json().path("tasks")).hasSize(1);
+    }
+  }
+
+  @Test
+  void aSecondStoreLeavesTheIntakeAloneUntilItHasItsOwn() {
+    producer = engine.startEmbedded();
+    ProducerProcess.Spec other = ProducerProcess.on(uri).queue("tasks");
+    second = other.startEmbedded();
+
+    assertThat(second.log()).containsOnlyOnce("belongs to another store");
+    assertThat(amqp.consumers("warren.intake")).isEqualTo(1);
+    second.stop();
+    second = other.set("warren.intake", "warren.intake.other").startEmbedded();
+    try (Warren its =
+        Warren.connect(uri, WarrenSettings.defaults().withIntake("warren.intake.other"))) {
+      TaskId<Integer> id = its.stored().enqueue(COUNT.with(tag));
+      assertThat(second.tasks().get(id.toString()).status()).isEqualTo(200);
+      assertThat(tasks.find(id)).isEmpty();
+    }
+  }
+
+  @Test
+  void aNewStoreTakesOverAnEmptyIntakeThatNobodyConsumes() {
+    engine.startEmbedded().stop();
+    producer = ProducerProcess.on(uri).queue("tasks").startEmbedded();
+
+    assertThat(producer.tasks().get(tasks.enqueue(COUNT.with(tag)).toString()).status())
+        .isEqualTo(200);
+  }
+
+  @Test
+  void anAccountWithoutPermissionOnTheIntakeServesRestAndSaysSoOnce() {
+    String user = TestBroker.uniqueName("old");
+    String others = "^(?!warren\\.intake)";
+    String virtualHost = uri.substring(uri.lastIndexOf('/') + 1);
+    broker.ctl("add_user", user, "secret");
+    broker.ctl("set_permissions", "-p", virtualHost, user, others, others, others);
+    producer =
+        ProducerProcess.on(uri.replaceFirst("//[^@]*@", "//" + user + ":secret@"))
+            .queue("tasks")
+            .startEmbedded();
+    startWorker("tasks");
+
+    assertThat(producer.tasks().run("s.count", tag).path("result").asInt()).isEqualTo(1);
+    assertThat(producer.log())
+        .containsOnlyOnce("needs the permissions configure and read for 'warren.intake'");
+  }
+}

@@ -1,0 +1,382 @@
+package dev.warren.it.stored;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.rabbitmq.client.AMQP.BasicProperties;
+import dev.warren.AsyncResult;
+import dev.warren.Progress;
+import dev.warren.StoredTasks;
+import dev.warren.TaskCall;
+import dev.warren.TaskId;
+import dev.warren.TaskRef;
+import dev.warren.TaskStatus;
+import dev.warren.Warren;
+import dev.warren.WarrenException.EncodingException;
+import dev.warren.WarrenException.NoSuchTaskException;
+import dev.warren.WarrenException.TaskFailedException;
+import dev.warren.WarrenException.TaskRefusedException;
+import dev.warren.WarrenException.TaskRevokedException;
+import dev.warren.it.kit.Celery;
+import dev.warren.it.kit.CeleryWorker;
+import dev.warren.it.kit.Ci;
+import dev.warren.it.kit.CommandLine;
+import dev.warren.it.kit.Deadline;
+import dev.warren.it.kit.EmbeddedProducer;
+import dev.warren.it.kit.EmbeddedWorker;
+import dev.warren.it.kit.PlainAmqp;
+import dev.warren.it.kit.ProducerProcess;
+import dev.warren.it.kit.Rest;
+import dev.warren.it.kit.TaskApi;
+import dev.warren.it.kit.TestBroker;
+import dev.warren.it.kit.WorkerProcess;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
+
+/** A task from Java is the same stored task as one over REST. */
+@Tag(Ci.MAIN_JOB)
+class StoredTasksTest {
+
+  private static final TaskRef<StoredWork.Receipt> CONFIRM =
+      TaskRef.of("s.confirm", StoredWork.Receipt.class);
+  private static final TaskRef<Integer> COUNT = TaskRef.of("s.count", Integer.class);
+  private static final TaskRef<Integer> FAIL = TaskRef.of("s.fail", Integer.class);
+  private static final TaskRef<Object> WAIT = TaskRef.of("s.wait", Object.class);
+
+  private static String uri;
+  @AutoClose private static EmbeddedWorker worker;
+  @AutoClose private static EmbeddedProducer producer;
+  @AutoClose private static Warren warren;
+  @AutoClose private static PlainAmqp amqp;
+  private static StoredTasks tasks;
+
+  private final String tag = UUID.randomUUID().toString();
+
+  @BeforeAll
+  static void start() {
+    uri = TestBroker.shared().newVirtualHost();
+    producer =
+        ProducerProcess.on(uri)
+            .queue("tasks", 20)
+            .set("warren.queues.idle.max-length", 3)
+            .set("warren.producer.observe", "tasks")
+            .startEmbedded();
+    worker =
+        WorkerProcess.on(uri)
+            .queue("tasks", 20)
+            .concurrency(4)
+            .running(StoredWorker.class)
+            .startEmbedded();
+    warren = Warren.connect(uri);
+    amqp = PlainAmqp.to(uri);
+    tasks = warren.stored();
+  }
+
+  @Test
+  void anotherProcessFindsATaskByTheTextOfItsIdAndRestShowsIt() throws Exception {
+    String id =
+        tasks.enqueue(CONFIRM.with(7).label("customer", tag).header("tenant", "acme")).toString();
+
+    try (Warren other = Warren.connect(uri)) {
+      TaskId<StoredWork.Receipt> again = TaskId.of(id, CONFIRM);
+      assertThat(other.stored().find(again)).isPresent();
+      assertThat(other.stored().result(again).get(Deadline.TASK))
+          .isEqualTo(new StoredWork.Receipt(7, "acme"));
+      TaskStatus<StoredWork.Receipt> status = other.stored().find(again).orElseThrow();
+      assertThat(status.state()).isEqualTo(TaskStatus.State.SUCCEEDED);
+      assertThat(status.labels()).containsEntry("customer", tag);
+      assertThat(status.result().order()).isEqualTo(7);
+      assertThat(status.finishedAt()).isAfterOrEqualTo(status.submittedAt());
+    }
+    assertThat(producer.rest().get("/api/v1/tasks?q=label.customer:" + tag).body()).contains(id);
+  }
+
+  @Test
+  void manyMoreTasksThanTheQueueHoldsRunOnceEach() throws Exception {
+    List<TaskId<Integer>> ids =
+        tasks.enqueueAll(IntStream.range(0, 300).mapToObj(i -> COUNT.with(tag + i)).toList());
+
+    List<AsyncResult<Integer>> results = ids.stream().map(tasks::result).toList();
+    for (AsyncResult<Integer> result : results) {
+      assertThat(result.get(Deadline.TASK)).isEqualTo(1);
+    }
+    assertThat(ids).hasSize(300).doesNotHaveDuplicates();
+  }
+
+  @Test
+  void whileItsQueueIsFullATaskWaitsInTheStoreAndRestIsRefused() {
+    List<TaskId<Integer>> ids =
+        tasks.enqueueAll(Collections.nCopies(10, COUNT.with(tag).onQueue("idle")));
+
+    Deadline.await("the queue is at its bound", Deadline.TASK, () -> amqp.count("idle") == 3);
+    assertThat(ids).allMatch(id -> tasks.find(id).orElseThrow().state() == TaskStatus.State.QUEUED);
+    assertThat(
+            producer
+                .rest()
+                .post("/api/v1/tasks", Map.of("task", "s.count", "queue", "idle"))
+                .status())
+        .isEqualTo(429);
+    assertThat(amqp.count("idle")).isEqualTo(3);
+  }
+
+  @Test
+  void aSecondCallWithAKeyIsTheFirstAndOneWithOtherArgumentsIsRefused() throws Exception {
+    TaskId<Integer> first = tasks.enqueue(COUNT.with(tag).idempotencyKey(tag));
+    tasks.result(first).get(Deadline.TASK);
+
+    assertThat(tasks.enqueue(COUNT.with(tag).idempotencyKey(tag))).isEqualTo(first);
+    assertThat(tasks.enqueueAll(Collections.nCopies(3, COUNT.with(tag).withId(first.toString()))))
+        .containsOnly(first);
+    assertThatThrownBy(() -> tasks.enqueue(COUNT.with("other").idempotencyKey(tag)))
+        .isInstanceOf(TaskRefusedException.class)
+        .hasMessageContaining("that of another call");
+    assertThat(tasks.find(first).orElseThrow().result()).isEqualTo(1);
+    assertThat(StoredWork.runs(tag)).isEqualTo(1);
+  }
+
+  static Stream<Arguments> wrongCalls() {
+    TaskCall<Integer> call = COUNT.with("x");
+    return Stream.of(
+        Arguments.of(call.onQueue("nowhere"), "/queue must be one of the queues"),
+        Arguments.of(call.onQueue("warren.intake"), "/queue must be one of the queues"),
+        Arguments.of(call.maxRetries(101), "/options/maxRetries must be an integer from 0 to 100"),
+        Arguments.of(call.label("a b", "c"), "/options/labels must have names"),
+        Arguments.of(
+            call.header("big", "x".repeat(9000)), "/options/headers must be an object of at most"),
+        Arguments.of(call.countdown(Duration.ofDays(400)), "/options/eta must be"),
+        Arguments.of(COUNT.with("\0"), "a NUL character"),
+        Arguments.of(TaskRef.of("no name", Integer.class).with(), "/task must be a name"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("wrongCalls")
+  void aWrongCallIsRefusedAsOverRestAndIsAFailedTaskUntilItIsPutRight(
+      TaskCall<Integer> call, String reason) throws Exception {
+    assertThatThrownBy(() -> tasks.enqueue(call.withId(tag)))
+        .isInstanceOf(TaskRefusedException.class)
+        .hasMessageContaining(reason);
+
+    assertThat(tasks.find(TaskId.of(tag)).orElseThrow().failure())
+        .isInstanceOf(TaskRefusedException.class)
+        .hasMessageContaining(reason);
+    assertThat(amqp.exists("nowhere")).isFalse();
+    assertThat(tasks.result(tasks.enqueue(COUNT.with(tag).withId(tag))).get(Deadline.TASK))
+        .isEqualTo(1);
+  }
+
+  @Test
+  void whatOnlyOneKindOfTaskCanHaveIsRefusedForTheOther() {
+    assertThatThrownBy(() -> warren.pool().applyAsync(COUNT.with(tag).label("a", "b")))
+        .hasMessageContaining("only a stored task");
+    assertThatThrownBy(() -> tasks.enqueue(COUNT.with(tag).onSuccess(runs -> {})))
+        .hasMessageContaining("cannot have callbacks");
+    assertThatThrownBy(() -> tasks.enqueue(COUNT.with("x".repeat(2_000_000))))
+        .isInstanceOf(EncodingException.class);
+  }
+
+  @Test
+  void aDirectTaskGetsItsHeadersAndCannotBeRetriedFromTheConsole() throws Exception {
+    AsyncResult<StoredWork.Receipt> direct =
+        warren.pool().applyAsync(CONFIRM.with(1).header("tenant", "acme"));
+
+    assertThat(direct.get(Deadline.TASK).note()).isEqualTo("acme");
+    Deadline.await(
+        "it is observed", Deadline.TASK, () -> producer.tasks().get(direct.id()).status() == 200);
+    Rest.Answer answer =
+        producer.rest().post("/api/v1/tasks/" + direct.id() + "/retry", "application/json", "");
+    assertThat(answer.status()).isEqualTo(409);
+    assertThat(answer.body()).contains("not-stored", "does not have its arguments");
+  }
+
+  @Test
+  void aTaskThatExpiresOnItsWayEndsAsExpired() {
+    TaskId<Integer> id = tasks.enqueue(COUNT.with(tag).expiresAt(Instant.now().minusSeconds(5)));
+
+    assertThatThrownBy(() -> tasks.result(id).get(Deadline.TASK))
+        .isInstanceOf(TaskRevokedException.class)
+        .hasMessageContaining("expired");
+    assertThat(StoredWork.runs(tag)).isZero();
+  }
+
+  @Test
+  void aCancelledTaskDoesNotRunUntilItIsRetried() throws Exception {
+    TaskId<Integer> id = tasks.enqueue(COUNT.with(tag).countdown(Duration.ofHours(1)));
+    assertThat(tasks.find(id).orElseThrow().dueAt()).isInTheFuture();
+    assertThatThrownBy(() -> tasks.retry(id))
+        .isInstanceOf(TaskRefusedException.class)
+        .hasMessageContaining("SCHEDULED");
+
+    assertThat(tasks.cancel(id)).isTrue();
+
+    assertThat(tasks.cancel(id)).isFalse();
+    assertThatThrownBy(() -> tasks.result(id).get(Deadline.TASK))
+        .isInstanceOf(TaskRevokedException.class);
+    assertThat(tasks.result(tasks.retry(id)).get(Deadline.TASK)).isEqualTo(1);
+  }
+
+  @Test
+  void aHandleShowsProgressAndCancelsItsRunningTask() {
+    TaskId<Object> id = tasks.enqueue(WAIT.with(tag));
+    AsyncResult<Object> handle = tasks.result(id);
+    Deadline.await("it reports", Deadline.TASK, () -> handle.progress().equals(new Progress(1, 2)));
+
+    handle.cancel();
+
+    Deadline.await(
+        "it has ended",
+        Deadline.TASK,
+        () -> tasks.find(id).orElseThrow().state() == TaskStatus.State.REVOKED);
+  }
+
+  @Test
+  void anIdThatNoTaskHasIsNotWaitedForForEver() {
+    TaskId<Object> id = TaskId.of(tag);
+
+    assertThat(tasks.find(id)).isEmpty();
+    assertThatThrownBy(() -> tasks.cancel(id)).isInstanceOf(NoSuchTaskException.class);
+    assertThatThrownBy(() -> tasks.result(id).get(Deadline.TASK))
+        .isInstanceOf(NoSuchTaskException.class);
+  }
+
+  @Test
+  void theCallersRetriesHonourTheDelayThatTheTaskChooses() throws Exception {
+    TaskId<Integer> id =
+        tasks.enqueue(FAIL.with(tag, 8).maxRetries(8)); // the default back-off would take minutes
+
+    assertThat(tasks.result(id).get(Deadline.TASK)).isEqualTo(9);
+    assertThat(producer.tasks().get(id.toString()).json().path("retries").asInt()).isEqualTo(8);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "s.final, 3, 1, 0",
+    "s.selective, 3, 1, 0",
+    "s.fail, 3, 0, 0",
+    "s.twice, 2, 3, 1",
+    "s.twice, 1, 3, 1",
+    "s.twice, 4, 5, 1",
+    "s.twice, 0, 3, 1"
+  })
+  void theLargerBudgetCountsAndFinalIsFinal(String task, int callers, int runs, int deadLetters) {
+    long before = amqp.count("tasks.dead");
+    String id =
+        TaskApi.id(
+            producer
+                .rest()
+                .post(
+                    "/api/v1/tasks",
+                    Map.of(
+                        "task",
+                        task,
+                        "args",
+                        List.of(tag),
+                        "options",
+                        Map.of("maxRetries", callers))));
+
+    JsonNode done = producer.tasks().awaitDone(id, Deadline.TASK);
+
+    assertThat(done.path("state").asString()).isEqualTo("FAILED");
+    assertThat(done.path("attempts").asInt()).isEqualTo(Math.max(1, runs));
+    assertThat(StoredWork.runs(tag)).isEqualTo(runs);
+    assertThat(amqp.count("tasks.dead") - before).isEqualTo(deadLetters);
+  }
+
+  @Test
+  void aFinalFailureOfAnItemOfAGroupIsFinalToo() {
+    Rest.Answer posted =
+        producer
+            .rest()
+            .post(
+                "/api/v1/groups",
+                Map.of(
+                    "task",
+                    "s.final",
+                    "chunkSize",
+                    3,
+                    "options",
+                    Map.of("maxRetries", 3),
+                    "items",
+                    List.of(tag + 1, tag + 2, tag + 3)));
+
+    Deadline.await(
+        "all have failed",
+        Deadline.TASK,
+        () ->
+            producer
+                .rest()
+                .get("/api/v1/groups/" + posted.json().path("id").asString())
+                .json()
+                .path("state")
+                .asString()
+                .equals("FAILED"));
+    assertThat(List.of(1, 2, 3)).allMatch(item -> StoredWork.runs(tag + item) == 1);
+  }
+
+  @Test
+  void aQueueThatOnlyAWorkerKnowsTakesTasksAndShowsWithItsDeadLetters() throws Exception {
+    try (EmbeddedWorker billing =
+        WorkerProcess.on(uri).queue("billing").running(StoredWorker.class).startEmbedded()) {
+      TaskId<Object> id =
+          tasks.enqueue(TaskRef.of("s.twice", Object.class).with(tag).onQueue("billing"));
+
+      assertThatThrownBy(() -> tasks.result(id).get(Deadline.TASK))
+          .isInstanceOf(TaskFailedException.class);
+      Deadline.awaitAsserted(
+          "it is listed",
+          Deadline.TASK,
+          () -> assertThat(producer.rest().get("/api/v1/queues").body()).contains("billing"));
+      assertThat(producer.rest().get("/api/v1/dead-letters").body()).contains(id.toString());
+      assertThat(billing.isAlive()).isTrue();
+    }
+  }
+
+  @Test
+  void aMessageThatIsNoTaskIsKeptAsAFailedOne() {
+    amqp.put(
+        "warren.intake",
+        new BasicProperties.Builder().contentType("text/plain").correlationId(tag).build(),
+        "not a task".getBytes(UTF_8));
+
+    Deadline.await("it is stored", Deadline.TASK, () -> producer.tasks().get(tag).status() == 200);
+    assertThat(producer.tasks().get(tag).body()).contains("FAILED", "content type");
+    assertThat(producer.rest().get("/api/v1/tasks/" + tag + "/arguments").body())
+        .contains("not a task");
+  }
+
+  @Test
+  void aCeleryClientStoresTasksForWorkersOfBothKinds() {
+    try (CeleryWorker python = CeleryWorker.startReady(uri, "python", "tasks", "one@stored", 1)) {
+      String output =
+          CommandLine.output(Celery.python("celery/stored_client.py", uri, tag), Map.of());
+
+      assertThat(output.lines())
+          .as(python.log())
+          .contains(
+              "java 1",
+              "python 3",
+              "error ValueError",
+              "named 2",
+              "retried 3",
+              "unknown /queue must",
+              "chain a stored task cannot");
+      assertThat(producer.rest().get("/api/v1/tasks?q=label.from:" + tag).body())
+          .contains("s.fail");
+    }
+  }
+}
