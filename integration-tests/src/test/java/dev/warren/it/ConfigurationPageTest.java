@@ -201,6 +201,7 @@ class ConfigurationPageTest {
       case "Path" -> "path";
       case "ZoneId" -> "time zone";
       case "Isolation" -> "`thread` or `process`";
+      case "CeleryProperties$Results" -> "`json`, `typed` or `text`";
       case "QueueType" -> "`classic` or `quorum`";
       case "ObserveProperties$Observe" -> "`off`, `workers` or `tasks`";
       default -> "text";

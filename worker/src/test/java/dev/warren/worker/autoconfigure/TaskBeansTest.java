@@ -124,6 +124,17 @@ class TaskBeansTest {
   }
 
   @Test
+  void anObjectWithSeveralNamesOrABrokenLazyNeighbourDoesNotStopTheStart() {
+    try (var context = new AnnotationConfigApplicationContext(Wrapped.class)) {
+      TaskRegistry registry = new TaskRegistry(JSON);
+
+      new TaskBeans(context, registry).register();
+
+      assertThat(run(registry, "jdkProxy", "[1]", "{}")).isEqualTo("SUCCEEDED 3");
+    }
+  }
+
+  @Test
   void theApplicationsOwnCallsStayAsynchronous() {
     try (var context = application(false)) {
       new TaskBeans(context, new TaskRegistry(JSON)).register();
@@ -246,6 +257,24 @@ class TaskBeansTest {
     @Lazy
     Runnable unrelated() {
       return () -> {};
+    }
+  }
+
+  static class Wrapped {
+    @Bean
+    Pricing wrapper(FixedPricing target) {
+      return (Pricing) new ProxyFactory(target).getProxy();
+    }
+
+    @Bean
+    FixedPricing target() {
+      return new FixedPricing();
+    }
+
+    @Bean
+    @Lazy
+    Hidden broken() {
+      throw new IllegalStateException("only in production");
     }
   }
 
