@@ -1,19 +1,24 @@
 package dev.warren.worker.autoconfigure;
 
+import dev.warren.rabbit.connection.OncePerMinute;
 import dev.warren.worker.PoolInitializer;
 import dev.warren.worker.Schedule;
 import dev.warren.worker.Task;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.Collection;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.scope.ScopedProxyUtils;
+import org.springframework.beans.BeansException;
 import org.springframework.beans.factory.FactoryBean;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.annotation.AnnotatedBeanDefinition;
@@ -30,6 +35,8 @@ import org.springframework.util.ClassUtils;
  * only its declared type, which may be an interface, until it is {@link #reveal revealed}.
  */
 final class BeanClasses {
+  private static final Logger log = LoggerFactory.getLogger(BeanClasses.class);
+  private static final OncePerMinute FAILURES = new OncePerMinute();
   private static final String REVEALED = BeanClasses.class.getName();
   private static final String SPRING = "org.springframework.";
   private static final List<String> ANNOTATIONS =
@@ -44,12 +51,60 @@ final class BeanClasses {
             : (ConfigurableListableBeanFactory) beans;
   }
 
-  /** All beans, also those without a definition. A scoped bean is listed once, as its proxy. */
+  /**
+   * All beans, also those without a definition. A scoped bean is listed once, as its proxy. An
+   * object that several beans lead to is listed once, by the shortest way.
+   */
   Set<String> names() {
     Set<String> names = new LinkedHashSet<>(List.of(beans.getBeanDefinitionNames()));
     names.addAll(List.of(beans.getSingletonNames()));
     names.removeIf(ScopedProxyUtils::isScopedTarget);
+    IdentityHashMap<Object, Way> shortest = new IdentityHashMap<>();
+    for (String name : List.copyOf(names)) {
+      Object bean = instance(name);
+      int proxies = 0;
+      for (Object target;
+          bean != null && (target = AopProxyUtils.getSingletonTarget(bean)) != null;
+          proxies++) {
+        bean = target;
+      }
+      Way other = bean == null ? null : shortest.get(bean);
+      if (other != null && other.proxies <= proxies) {
+        names.remove(name);
+      } else if (bean != null) {
+        shortest.put(bean, new Way(name, proxies));
+        if (other != null) {
+          names.remove(other.name);
+        }
+      }
+    }
     return names;
+  }
+
+  private record Way(String name, int proxies) {}
+
+  /** The bean if it exists, or if its factory does; else null. */
+  private @Nullable Object instance(String name) {
+    Object bean = beans.containsSingleton(name) ? beans.getSingleton(name) : null;
+    if (bean instanceof FactoryBean<?> factory) {
+      return factory.isSingleton() && mayMakeTasks(factory) ? create(name) : null;
+    }
+    return bean;
+  }
+
+  /** The application may never use such a bean, so its failure does not stop the start. */
+  private @Nullable Object create(String name) {
+    try {
+      return beans.getBean(name);
+    } catch (BeansException e) {
+      if (FAILURES.tryAcquire(name)) {
+        log.warn(
+            "Failed to create bean '{}'; if it has tasks, they are left out: {}",
+            name,
+            e.getMessage());
+      }
+      return null;
+    }
   }
 
   /** The class of a bean, as far as it is known; null if not at all. */
@@ -62,10 +117,7 @@ final class BeanClasses {
         && beans.getBeanDefinition(name).getAttribute(REVEALED) instanceof Class<?> revealed) {
       return revealed;
     }
-    Object bean = beans.containsSingleton(name) ? beans.getSingleton(name) : null;
-    if (bean instanceof FactoryBean<?> factory) {
-      bean = factory.isSingleton() && mayMakeTasks(factory) ? beans.getBean(name) : null;
-    }
+    Object bean = instance(name);
     Class<?> type =
         bean == null ? beans.getType(name, false) : AopProxyUtils.ultimateTargetClass(bean);
     return type == null ? null : ClassUtils.getUserClass(type);
@@ -88,8 +140,9 @@ final class BeanClasses {
   /** Creates beans, so that their classes are known. Skips names that this process lacks. */
   void reveal(Collection<String> names) {
     for (String name : names) {
-      if (beans.containsBeanDefinition(name)) {
-        Class<?> type = AopProxyUtils.ultimateTargetClass(beans.getBean(name));
+      Object bean = beans.containsBeanDefinition(name) ? create(name) : null;
+      if (bean != null) {
+        Class<?> type = AopProxyUtils.ultimateTargetClass(bean);
         beans.getBeanDefinition(name).setAttribute(REVEALED, ClassUtils.getUserClass(type));
       }
     }
