@@ -14,6 +14,8 @@ import java.util.stream.Stream;
 public final class CronWarnings {
   private static final int SHOWN = 4;
   private static final int YEARS = 8;
+  private static final List<CronUnit> STEPPED =
+      List.of(CronUnit.SECOND, CronUnit.MINUTE, CronUnit.HOUR, CronUnit.DAY, CronUnit.MONTH);
   private static final Pattern STEP = Pattern.compile("(?:\\*|0?)/([0-9]{1,9})");
   private static final Pattern RARE_DAY = Pattern.compile("(29|30|31)W?|L-(28|29|30)W?");
   private static final DateTimeFormatter DATE =
@@ -29,8 +31,8 @@ public final class CronWarnings {
   public static List<String> of(CronFields cron, LocalDate today) {
     List<String> warnings = new ArrayList<>(ofDialect(cron, today));
     List<String> fields = cron.fields();
-    for (int i = 0; i < 5; i++) {
-      unevenStep(CronUnit.values()[i], fields.get(i), cron.dialect(), warnings);
+    for (int i = 0; i < STEPPED.size(); i++) {
+      unevenStep(STEPPED.get(i), fields.get(i), cron.dialect(), warnings);
     }
     if (fields.get(0).equals("*") && isNarrow(fields.get(1))) {
       warnings.add("runs every second of its minutes; for one run, begin it with 0");

@@ -16,6 +16,7 @@ import dev.warren.worker.execute.ThreadExecutor;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -226,6 +227,7 @@ class TaskBeansTest {
     Hidden lazy() {
       return new Hidden() {
         @Task("lazy")
+        @SuppressWarnings({"UnusedMethod", "EffectivelyPrivate"}) // the worker calls it
         public int run() {
           return 1;
         }
@@ -310,7 +312,7 @@ class TaskBeansTest {
   }
 
   static class Mailer {
-    private final String field = String.valueOf(new StringBuilder("set"));
+    private final String field = "SET".toLowerCase(Locale.ROOT); // no constant
 
     @Task("async")
     @Async
@@ -421,6 +423,7 @@ class TaskBeansTest {
 
   static class Plain {
     @Task("hiddenFuture")
+    @SuppressWarnings("FutureReturnValueIgnored") // the mistake under test
     public Object future() {
       return new CompletableFuture<String>();
     }
