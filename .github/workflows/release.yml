@@ -33,10 +33,12 @@ jobs:
           sudo apt-get update && sudo apt-get install -y --no-install-recommends rabbitmq-server
           mvn -B -ntp -pl dist -am package -DskipTests
           .ci/archive
+      - name: Pack the Helm chart
+        run: helm package deploy/helm --destination dist/target
       - uses: actions/upload-artifact@v4
         with:
           name: archive
-          path: dist/target/warren-*.tar.gz
+          path: dist/target/warren-*gz
           if-no-files-found: error
       - name: Sign and publish
         run: mvn -B -ntp -Prelease deploy -DskipTests

@@ -28,6 +28,7 @@ jobs:
           java-version: 17
           cache: maven
       - run: .ci/lint
+      - run: .ci/chart
 
   archive:
     runs-on: ubuntu-latest

@@ -88,6 +88,9 @@ final class LineSubmission {
       pending.forEach(sent -> settle(sent, accepted));
       senders.shutdownNow();
     }
+    if (isAllRead && lines.number() == 0) {
+      command.note("standard input is empty: no task was submitted");
+    }
     if (!isAllRead) {
       command.note("no line after line " + lines.number() + " was submitted");
     }
@@ -121,7 +124,7 @@ final class LineSubmission {
   }
 
   private static boolean isSame(JsonNode one, JsonNode other) {
-    return one.isNumber() && other.isNumber()
+    return (one.isNumber() && other.isNumber())
         ? one.decimalValue().compareTo(other.decimalValue()) == 0
         : one.equals(other);
   }

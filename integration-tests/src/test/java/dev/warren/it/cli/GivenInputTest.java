@@ -29,6 +29,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -225,6 +227,11 @@ class GivenInputTest {
   }
 
   @Test
+  void anEmptyInputIsNamed() {
+    assertThat(piped("", "task submit -").err()).contains("no task was submitted");
+  }
+
+  @Test
   void theResultsOfLinesComeInOrder() {
     Result result =
         piped(TASK + "{\"task\":\"demo.fail\"}\n" + TASK.replace(" €", ""), "task submit - --wait");
@@ -308,6 +315,7 @@ class GivenInputTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"-Dfile.encoding=US-ASCII", "-Duser.language=tr"})
+  @EnabledOnOs(OS.LINUX)
   void nothingDependsOnTheLocale(String locale) throws Exception {
     Result result =
         shell(
@@ -319,6 +327,7 @@ class GivenInputTest {
   }
 
   @Test
+  @EnabledOnOs(OS.LINUX)
   void anArgumentInACodePageIsRefused() throws Exception {
     Result result =
         shell("LC_ALL=C.UTF-8 warren task submit demo.fail \"$(printf 'M\\374ller')\"", "");
@@ -328,6 +337,7 @@ class GivenInputTest {
   }
 
   @Test
+  @EnabledOnOs(OS.LINUX)
   void aFullDiskIsAFailureAndAReaderThatLeavesIsNone() throws Exception {
     Result result =
         shell(
@@ -340,6 +350,7 @@ class GivenInputTest {
   }
 
   @Test
+  @EnabledOnOs(OS.LINUX)
   void aTerminalShowsWhyATaskWaitsAndHowFarItIs() throws Exception {
     Result result =
         shell(

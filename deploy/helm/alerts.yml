@@ -1,0 +1,1 @@
+../prometheus/warren.rules.yml

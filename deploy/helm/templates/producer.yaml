@@ -1,0 +1,38 @@
+{{- $part := dict "root" . "part" "producer" "values" .Values.producer "replicas" .Values.producer.replicas -}}
+
+{{- $queues := keys .Values.queues -}}
+{{- $callers := .Values.networkPolicy.callers -}}
+{{- range include "warren.pools" . | fromJson -}}
+{{- $queues = append $queues .queue -}}
+{{- if .autoscaling.enabled -}}
+{{- $keda := dict "matchLabels" (dict "kubernetes.io/metadata.name" $.Values.keda.namespace) -}}
+{{- $callers = append $callers (dict "namespaceSelector" $keda) | uniq -}}
+{{- end -}}
+{{- end -}}
+
+{{- $settings := include "warren.settings" (dict "root" . "queues" $queues) | fromJson -}}
+{{- $_ := set $settings "spring.datasource.url" .Values.database.url -}}
+{{- $_ = merge $settings (dict "server.address" "0.0.0.0" "server.port" 8080 "management.server.address" "0.0.0.0" "management.server.port" 8081) -}}
+{{- range $name, $key := .Values.apiKeys -}}
+{{- $_ = set $settings (printf "warren.producer.api-keys[%s].hash" $name) $key.hash -}}
+{{- $_ = set $settings (printf "warren.producer.api-keys[%s].scopes" $name) (join "," $key.scopes) -}}
+{{- end -}}
+
+{{- $_ = set $part "settings" $settings -}}
+{{- $_ = set $part "accounts" (dict "SPRING_RABBITMQ" .Values.broker.producerSecret "SPRING_DATASOURCE" .Values.database.secret) -}}
+{{- $_ = set $part "ports" (dict "http" 8080 "management" 8081) -}}
+{{- $_ = merge $part (dict "live" "/actuator/health/liveness" "ready" "/actuator/health/readiness" "grace" 60) -}}
+{{- /* The service forgets the pod before it refuses requests. */ -}}
+{{- $_ = set $part "lifecycle" (dict "preStop" (dict "sleep" (dict "seconds" 5))) -}}
+{{- /* A rule without callers would admit everybody. */ -}}
+{{- $_ = set $part "ingress" (ternary list (list (dict "ports" (list (dict "port" "http")) "from" $callers)) (empty $callers)) }}
+apiVersion: v1
+kind: Service
+metadata:
+  {{- include "warren.metadata" $part | nindent 2 }}
+spec:
+  selector:
+    {{- include "warren.selector" $part | nindent 4 }}
+  ports:
+    - { name: http, port: 8080, targetPort: http }
+{{- include "warren.part" $part }}
