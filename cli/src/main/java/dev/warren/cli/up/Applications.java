@@ -29,7 +29,7 @@ final class Applications {
   private final UpOptions options;
   private final Checkout checkout;
   private final Log log;
-  private final Map<String, String> environment = new HashMap<>(System.getenv());
+  private final Map<String, String> environment = inheritedEnvironment();
   private final Map<String, ApplicationLog> logs = new HashMap<>();
   private final ExtractedJar producer;
   private final ExtractedJar worker;
@@ -62,6 +62,19 @@ final class Applications {
 
     this.producer = ExtractedJar.of(checkout.code().producer(), checkout.file("code/producer"));
     this.worker = ExtractedJar.of(checkout.code().worker(), checkout.file("code/worker"));
+  }
+
+  /**
+   * Returns this process's variables without the command line's own, which an application would
+   * call unknown.
+   */
+  static Map<String, String> inheritedEnvironment() {
+    Map<String, String> variables = new HashMap<>(System.getenv());
+    variables
+        .keySet()
+        .removeIf(
+            name -> name.matches("WARREN_(BROKER|BROKER_MANAGEMENT|URL|TOKEN|PROFILE|DATA_DIR)"));
+    return variables;
   }
 
   /** Begins to make the archives of classes that are missing, so that later starts are faster. */

@@ -7,7 +7,6 @@ import dev.warren.cli.output.Terminal;
 import dev.warren.cli.up.StackProcess.Launch;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -121,9 +120,9 @@ public final class ProducerCommand implements Callable<Integer> {
 
   /** Options become variables, because other users can read a command line. */
   private Map<String, String> environment() {
-    Map<String, String> variables = new HashMap<>(System.getenv());
+    Map<String, String> variables = Applications.inheritedEnvironment();
     String uri =
-        Stream.of(broker, variables.get("WARREN_BROKER"), variables.get(BROKER))
+        Stream.of(broker, System.getenv("WARREN_BROKER"), variables.get(BROKER))
             .filter(given -> given != null && !given.isBlank())
             .findFirst()
             .orElseThrow(
