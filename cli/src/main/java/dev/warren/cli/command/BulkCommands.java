@@ -166,8 +166,8 @@ public final class BulkCommands {
   }
 
   private static int await(ApiCommand command, String id, Duration limit) {
-    Answer operation = new Waiting(command, limit).forOperation(id);
+    Answer operation = new Awaiter(command, limit).forOperation(id);
     command.write(operation, "id");
-    return Waiting.exitCode(operation.json());
+    return Awaiter.exitCode(operation.json());
   }
 }

@@ -86,9 +86,9 @@ public final class GroupCommands {
   }
 
   private static int await(ApiCommand command, String id, Duration limit) {
-    Answer group = new Waiting(command, limit).forGroup(id);
+    Answer group = new Awaiter(command, limit).forGroup(id);
     command.write(group, "id");
-    return Waiting.exitCode(group.json());
+    return Awaiter.exitCode(group.json());
   }
 
   @Command(name = "get", description = "Shows a group.")

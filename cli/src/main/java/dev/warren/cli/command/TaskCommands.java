@@ -165,7 +165,7 @@ public final class TaskCommands {
 
   @Command(name = "cancel", description = "Cancels tasks. A running task is interrupted.")
   static final class Cancel extends ApiCommand {
-    @Mixin private TaskIds ids;
+    @Mixin private GivenIds ids;
 
     @Override
     public Integer call() {
@@ -175,7 +175,7 @@ public final class TaskCommands {
 
   @Command(name = "retry", description = "Runs finished tasks again, as new tasks.")
   static final class Retry extends ApiCommand {
-    @Mixin private TaskIds ids;
+    @Mixin private GivenIds ids;
 
     @Override
     public Integer call() {

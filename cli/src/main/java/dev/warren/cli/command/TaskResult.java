@@ -27,11 +27,11 @@ final class TaskResult {
   int await(Duration limit) {
     Output output = command.output();
     int exitCode = ExitCode.DONE;
-    Waiting waiting = new Waiting(command, limit);
+    Awaiter awaiter = new Awaiter(command, limit);
     try (Output.Series tasks = output.series("id")) {
       for (String id : ids) {
-        Answer task = waiting.forTask(id);
-        int outcome = Waiting.exitCode(task.json());
+        Answer task = awaiter.forTask(id);
+        int outcome = Awaiter.exitCode(task.json());
         exitCode = Math.max(exitCode, outcome);
         if (outcome != ExitCode.DONE) {
           command.note(failure(command.api(), task.json()));
@@ -50,7 +50,7 @@ final class TaskResult {
   static String failure(Api api, JsonNode task) {
     String state =
         "task %s is %s".formatted(task.path("id").asString(), task.path("state").asString(""));
-    if (!Waiting.isFinal(task)) {
+    if (!Awaiter.isFinal(task)) {
       return state + "; it continues" + TaskProgress.explanation(api, task);
     }
     JsonNode error = task.path("error");

@@ -50,7 +50,7 @@ final class TaskTail extends ApiCommand {
           if (line.startsWith(DATA)) {
             JsonNode task = JsonText.parse(line.substring(DATA.length()));
             show(task, views);
-            if (Waiting.isFinal(task)) {
+            if (Awaiter.isFinal(task)) {
               return exitCode(task);
             }
           }
@@ -93,7 +93,7 @@ final class TaskTail extends ApiCommand {
       shown = line.toString();
       if (isForPeople()) {
         output().line(SafeText.line(shown));
-      } else if (Waiting.isFinal(task) || !output().isChosen(Format.ID)) {
+      } else if (Awaiter.isFinal(task) || !output().isChosen(Format.ID)) {
         views.add(task, task.toString());
       }
     }

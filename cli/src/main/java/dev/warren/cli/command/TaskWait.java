@@ -23,7 +23,7 @@ final class TaskWait extends ApiCommand {
 
   private static final int CONNECTIONS = 8;
 
-  @Mixin private TaskIds ids;
+  @Mixin private GivenIds ids;
   @Mixin private WaitLimit limit;
 
   @Override
@@ -33,22 +33,22 @@ final class TaskWait extends ApiCommand {
     CompletionService<Answer> finished = new ExecutorCompletionService<>(threads);
     Map<Future<Answer>, String> pending = new HashMap<>();
     int exitCode = ExitCode.DONE;
-    Waiting waiting = new Waiting(this, limit.duration);
+    Awaiter awaiter = new Awaiter(this, limit.duration);
     try (Output.Series tasks = output().series("id")) {
       for (String id : all) {
         pending.put(
             finished.submit(
-                () -> all.size() == 1 ? waiting.forTask(id) : waiting.silentlyForTask(id)),
+                () -> all.size() == 1 ? awaiter.forTask(id) : awaiter.silentlyForTask(id)),
             id);
       }
       while (!pending.isEmpty()) {
         Future<Answer> next = finished.poll(1, TimeUnit.SECONDS);
         if (next != null) {
-          waiting.erase();
+          awaiter.erase();
           exitCode =
               Math.max(exitCode, show(Objects.requireNonNull(pending.remove(next)), next, tasks));
         } else if (all.size() > 1) {
-          waiting.show(all.size() - pending.size(), all.size());
+          awaiter.show(all.size() - pending.size(), all.size());
         }
       }
       return exitCode;
@@ -62,7 +62,7 @@ final class TaskWait extends ApiCommand {
     try {
       Answer task = answer.get();
       tasks.add(task.json(), task.text());
-      return Waiting.exitCode(task.json());
+      return Awaiter.exitCode(task.json());
     } catch (ExecutionException e) {
       return noteFailure(id, refusalOf(e));
     }

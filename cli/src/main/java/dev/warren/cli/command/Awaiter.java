@@ -12,7 +12,7 @@ import java.util.function.Function;
 import tools.jackson.databind.JsonNode;
 
 /** Waits for a task, a group or a bulk operation. A terminal shows how it goes. Not thread-safe. */
-final class Waiting {
+final class Awaiter {
 
   /** The longest wait of one request; the producer's own limit is a minute by default. */
   private static final Duration ONE_WAIT = Duration.ofSeconds(20);
@@ -27,7 +27,7 @@ final class Waiting {
   private final long deadline;
 
   /** Begins the time limit, which is for all waits together. */
-  Waiting(ApiCommand command, Duration limit) {
+  Awaiter(ApiCommand command, Duration limit) {
     this.api = command.api();
     this.status = command.status();
     this.deadline = began + limit.toNanos();

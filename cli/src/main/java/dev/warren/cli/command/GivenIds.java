@@ -10,7 +10,7 @@ import java.util.function.Function;
 import picocli.CommandLine.Parameters;
 
 /** The ids that a command is given. Each gets its own outcome. */
-final class TaskIds {
+final class GivenIds {
 
   @Parameters(paramLabel = "ID", arity = "1..*")
   private List<String> ids;
