@@ -8,6 +8,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.time.zone.ZoneRulesProvider;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -17,11 +18,14 @@ import org.slf4j.LoggerFactory;
  */
 public final class TimeZoneData {
 
-  /**
-   * The version of this JVM's data, such as 2026a, and of the rules for ticks. Raise the latter if
-   * a stored schedule gets other ticks.
-   */
-  static final String VERSION = ZoneRulesProvider.getVersions("Europe/London").lastKey() + ".1";
+  /** The version of this JVM's data, such as 2026a. */
+  private static final String ZONES = ZoneRulesProvider.getVersions("Europe/London").lastKey();
+
+  /** With the version of the rules for ticks. Raise it if a stored schedule gets other ticks. */
+  static final String VERSION = ZONES + ".1";
+
+  /** The forms of cron whose ticks depend on the version of the rules. */
+  private static final Pattern RULED = Pattern.compile("[0-9]W|TZ=");
 
   private static final int AT_ONCE = 500;
   private static final Logger log = LoggerFactory.getLogger(TimeZoneData.class);
@@ -53,13 +57,16 @@ public final class TimeZoneData {
     Definition definition = schedule.definition();
     Instant nextTick = schedule.progress().nextTick();
     boolean isAhead = nextTick != null && nextTick.isAfter(now); // others are due, and stay
+    boolean mayDiffer =
+        !definition.timeZoneData().equals(ZONES)
+            || RULED.matcher(Schedules.json(definition.json()).path("when").toString()).find();
     return ScheduleChange.to(
         new StoredSchedule(
             schedule.id(),
             new Definition(definition.task(), definition.json(), VERSION),
             schedule.status(),
             schedule.note(),
-            isAhead
+            isAhead && mayDiffer
                 ? StoredSchedules.after(now, reader.stored(schedule), schedule.progress())
                 : schedule.progress(),
             schedule.declaration(),

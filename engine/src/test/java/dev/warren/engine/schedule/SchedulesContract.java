@@ -335,16 +335,19 @@ public abstract class SchedulesContract {
     assertThat(one.outcomes("hourly")).isEqualTo("FIRED, " + expected);
   }
 
-  @Test
-  void newerTimeZoneDataCorrectTheNextTick() {
-    one.put("nightly", "{'when':[{'cron':'0 2 * * *'}],'zone':'Europe/Berlin','task':'t'}");
+  @ParameterizedTest
+  @CsvSource({"0 2 * * *, true", "0 2 30W * *, false", "TZ=Asia/Tokyo 0 2 * * *, false"})
+  void newerTimeZoneDataOrRulesCorrectTheNextTick(String cron, boolean hasOldZones) {
+    one.put(
+        "nightly", "{'when':[{'cron':'%s'}],'zone':'Europe/Berlin','task':'t'}".formatted(cron));
+    String version = hasOldZones ? "2000a" : TimeZoneData.VERSION.replace(".1", "");
     StoredSchedule right = one.schedules.find("nightly");
     Progress progress = right.progress();
     Instant wrong = progress.activeSince().plus(HOUR);
     StoredSchedule outdated =
         new StoredSchedule(
             right.id(),
-            new Definition("t", right.definition().json(), "2000a"),
+            new Definition("t", right.definition().json(), version),
             right.status(),
             null,
             new Progress(wrong, wrong, null, 0, 0, progress.activeSince(), null),
