@@ -26,8 +26,26 @@ function figures(value) {
   return value;
 }
 
+/** Inside an application, that application signs users in, and may want its CSRF token with each change. */
+export const host = { isEmbedded: false, csrf: {} };
+
+function learnOfHost(answer) {
+  if (!answer.headers.has("Warren-Embedded")) return;
+  const [name, token] = answer.headers.get("Warren-Csrf")?.split(" ") ?? [];
+  Object.assign(host, { isEmbedded: true, csrf: name ? { [name]: token } : {} });
+}
+
+/** An application that is set up for single-page clients takes only the token of its cookie. */
+function switchToCookieToken() {
+  const [name] = Object.keys(host.csrf);
+  const token = /(?:^|; )XSRF-TOKEN=([^;]+)/.exec(document.cookie)?.[1];
+  if (!name || !token || host.csrf[name] === token) return false;
+  host.csrf = { [name]: token };
+  return true;
+}
+
 async function call(method, path, { body, headers = {}, signal } = {}) {
-  const all = { Accept: "application/json", ...headers };
+  const all = { Accept: "application/json", ...(method === "GET" ? {} : host.csrf), ...headers };
   if (body !== undefined) all["Content-Type"] = "application/json";
   let answer;
   try {
@@ -42,6 +60,8 @@ async function call(method, path, { body, headers = {}, signal } = {}) {
     if (e.name === "AbortError") throw e;
     throw new Problem(0, { title: "The producer cannot be reached" });
   }
+  learnOfHost(answer);
+  if (answer.status === 403 && method !== "GET" && switchToCookieToken()) return call(method, path, { body, headers, signal });
   const text = await answer.text();
   let json = null;
   try {

@@ -1,6 +1,6 @@
 // The frame of the console: routes, refresh, sign-in. Each page is a module with load() and view().
 import { html, nothing, render } from "./lib/lit-html.js";
-import { Problem, get, optional, post, remove } from "./api.js";
+import { Problem, get, host, optional, post, remove } from "./api.js";
 import { attempt, isOpen, say } from "./parts/dialogs.js";
 import { help, listen } from "./parts/keys.js";
 import { LOOPBACK, empty, settings } from "./parts/format.js";
@@ -52,7 +52,7 @@ page.refresh = () => page.module && load(visit); // the page of another visit ma
 /** Whether the caller has all these scopes, and the producer accepts such changes. */
 page.may = (...scopes) =>
   !page.me || scopes.every((scope) => page.me.scopes.includes(scope) && !(page.me.features?.readOnly && CHANGING.includes(scope)));
-page.isSignedIn = () => Boolean(page.me) && page.me.caller !== LOOPBACK;
+page.isSignedIn = () => Boolean(page.me) && page.me.caller !== LOOPBACK && !host.isEmbedded;
 /** Whether the page may change by itself now. */
 page.isLive = () => settings.every > 0 && !isPaused && !document.hidden && !isOpen();
 /** The fragment with other parameters; empty ones are left out. */
@@ -151,7 +151,7 @@ const signInForm = () => html`<main tabindex="-1">
 
 function content() {
   const { fault, data, module } = page;
-  if (fault?.status === 401) return signInForm();
+  if (fault?.status === 401 && !host.isEmbedded) return signInForm();
   if (!data && fault?.status in REFUSALS) {
     return html`<main tabindex="-1"><section class="card" role="alert">${empty(REFUSALS[fault.status], fault.message)}</section></main>`;
   }
@@ -182,7 +182,7 @@ function draw() {
           ${isPaused ? html`<button @click=${togglePause}>Refresh is paused</button>` : nothing}
           ${!page.me || page.me.scopes.includes("admin") ? html`<a href="#/audit">Audit</a>` : nothing}
           <a href="#/settings">Settings</a>
-          <a href="../docs">REST API</a>
+          ${host.isEmbedded ? nothing : html`<a href="../docs">REST API</a>`}
           <button class="link" @click=${help}>Shortcuts</button>
           ${page.me?.features?.readOnly ? html`<span class="muted">Read-only</span>` : nothing}
           ${page.isSignedIn() ? html`<button @click=${signOut}>Sign out</button>` : nothing}

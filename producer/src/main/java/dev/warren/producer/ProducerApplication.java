@@ -1,11 +1,13 @@
 package dev.warren.producer;
 
+import dev.warren.engine.Standalone;
 import dev.warren.producer.security.NewApiKeyCommand;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.boot.security.autoconfigure.UserDetailsServiceAutoConfiguration;
 
 /** Starts the producer. */
+@Standalone
 @SpringBootApplication(
     proxyBeanMethods = false,
     scanBasePackages = {"dev.warren.engine", "dev.warren.producer"},

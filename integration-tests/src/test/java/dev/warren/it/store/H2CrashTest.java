@@ -54,7 +54,7 @@ class H2CrashTest {
     Properties shipped = new Properties();
     try (InputStream file =
         Files.newInputStream(
-            ProjectFiles.module("producer/src/main/resources/application.properties"))) {
+            ProjectFiles.module("producer/src/main/resources/warren-producer.properties"))) {
       shipped.load(file);
     }
     String url = shipped.getProperty("spring.datasource.url");

@@ -14,6 +14,7 @@ import dev.warren.producer.audit.Audited;
 import dev.warren.producer.bulk.BulkRequest.BulkBody;
 import dev.warren.producer.security.Scope;
 import dev.warren.producer.task.TaskView;
+import dev.warren.producer.web.BasePath;
 import dev.warren.producer.web.Cursor;
 import dev.warren.producer.web.ObjectBody;
 import dev.warren.producer.web.Parameters;
@@ -182,7 +183,7 @@ public final class BulkController {
   private static ResponseEntity<BulkView> accepted(
       HttpServletRequest request, BulkOperation operation) {
     return ResponseEntity.accepted()
-        .location(URI.create(request.getContextPath() + PATH + "/" + operation.id()))
+        .location(URI.create(BasePath.of(request) + PATH + "/" + operation.id()))
         .body(BulkView.of(operation));
   }
 

@@ -12,6 +12,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.core.io.Resource;
+import org.springframework.core.io.support.PropertiesLoaderUtils;
 import org.springframework.http.CacheControl;
 import org.springframework.http.HttpHeaders;
 import org.springframework.util.DigestUtils;
@@ -20,7 +21,6 @@ import org.springframework.web.servlet.HandlerInterceptor;
 import org.springframework.web.servlet.HandlerMapping;
 import org.springframework.web.servlet.handler.SimpleUrlHandlerMapping;
 import org.springframework.web.servlet.resource.ResourceHttpRequestHandler;
-import org.webjars.WebJarVersionLocator;
 
 /**
  * Serves the files of the console. They are public, as this source is; the data need a key. A
@@ -49,7 +49,7 @@ class ConsoleConfiguration implements HandlerInterceptor {
         };
     HttpRequestHandler page =
         (request, response) ->
-            request.getRequestDispatcher("/ui/index.html").forward(request, response);
+            request.getRequestDispatcher("index.html").forward(request, response);
     SimpleUrlHandlerMapping mapping = new SimpleUrlHandlerMapping();
     // The library has a wildcard, so that its handler gets only the name of the file.
     mapping.setUrlMap(
@@ -70,8 +70,20 @@ class ConsoleConfiguration implements HandlerInterceptor {
 
   @Bean
   ResourceHttpRequestHandler consoleLibrary() {
-    String version = new WebJarVersionLocator().version(LIBRARY);
+    String version = libraryVersion();
     return files("META-INF/resources/webjars/%s/%s/".formatted(LIBRARY, version));
+  }
+
+  /** A locator of web jars on the class path would change the URLs of an application. */
+  private static String libraryVersion() {
+    try {
+      String build = "META-INF/maven/org.webjars.npm/%s/pom.properties".formatted(LIBRARY);
+      return String.valueOf(
+          PropertiesLoaderUtils.loadProperties(new ClassPathResource(build))
+              .getProperty("version"));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   private static ResourceHttpRequestHandler files(String folder) {

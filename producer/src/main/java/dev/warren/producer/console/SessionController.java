@@ -1,5 +1,6 @@
 package dev.warren.producer.console;
 
+import dev.warren.engine.Standalone;
 import dev.warren.engine.request.FieldErrors;
 import dev.warren.producer.security.RefusedException;
 import dev.warren.producer.security.SessionFilter;
@@ -39,6 +40,7 @@ import org.springframework.web.util.WebUtils;
  * Signs browsers in and out. The cookie is out of reach for scripts, and no other site can use it.
  * Blocks for the database.
  */
+@Standalone
 @RestController
 @RequestMapping(path = "/api/v1/session", produces = MediaType.APPLICATION_JSON_VALUE)
 public final class SessionController {

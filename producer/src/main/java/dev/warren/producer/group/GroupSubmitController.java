@@ -4,6 +4,7 @@ import dev.warren.engine.GroupProperties;
 import dev.warren.engine.store.Idempotency;
 import dev.warren.engine.submit.GroupUpload;
 import dev.warren.engine.submit.Groups;
+import dev.warren.producer.web.BasePath;
 import dev.warren.producer.web.BodyText;
 import dev.warren.producer.web.IdempotencyKey;
 import dev.warren.producer.web.Problem;
@@ -85,7 +86,7 @@ final class GroupSubmitController {
           .closingConnection();
     }
     try {
-      return accepted(request.getContextPath(), take(request, declared, key, maxBytes));
+      return accepted(BasePath.of(request), take(request, declared, key, maxBytes));
     } finally {
       uploads.release();
     }

@@ -22,7 +22,9 @@ final class TracingImportFilter implements AutoConfigurationImportFilter, Enviro
 
   @Override
   public void setEnvironment(Environment environment) {
-    isEnabled = environment.getProperty("management.opentelemetry.enabled", Boolean.class, false);
+    isEnabled =
+        !ProducerDefaults.areIn(environment)
+            || environment.getProperty("management.opentelemetry.enabled", Boolean.class, false);
   }
 
   @Override

@@ -17,6 +17,7 @@ import dev.warren.engine.store.StoredSchedule.Status;
 import dev.warren.producer.audit.AuditNote;
 import dev.warren.producer.audit.Audited;
 import dev.warren.producer.security.Scope;
+import dev.warren.producer.web.BasePath;
 import dev.warren.producer.web.Cursor;
 import dev.warren.producer.web.InflightBytes;
 import dev.warren.producer.web.ObjectBody;
@@ -241,7 +242,7 @@ public final class ScheduleController {
     ResponseEntity.BodyBuilder answer =
         ResponseEntity.status(status).header(HttpHeaders.ETAG, EntityTag.of(schedule));
     if (status == HttpStatus.CREATED) {
-      answer.location(URI.create(request.getContextPath() + PATH + "/" + schedule.id()));
+      answer.location(URI.create(BasePath.of(request) + PATH + "/" + schedule.id()));
     }
     return answer.body(views(List.of(schedule), request.getUserPrincipal()).get(0));
   }

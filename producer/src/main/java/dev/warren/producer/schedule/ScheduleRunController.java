@@ -13,6 +13,7 @@ import dev.warren.engine.submit.Submitted;
 import dev.warren.producer.audit.AuditNote;
 import dev.warren.producer.audit.Audited;
 import dev.warren.producer.task.TaskView;
+import dev.warren.producer.web.BasePath;
 import dev.warren.producer.web.Cursor;
 import dev.warren.producer.web.IdempotencyKey;
 import dev.warren.producer.web.ObjectBody;
@@ -121,8 +122,7 @@ public final class ScheduleRunController {
     AuditNote.add(request, "task " + submitted.task().id());
     ResponseEntity.BodyBuilder answer =
         ResponseEntity.accepted()
-            .location(
-                URI.create(request.getContextPath() + "/api/v1/tasks/" + submitted.task().id()));
+            .location(URI.create(BasePath.of(request) + "/api/v1/tasks/" + submitted.task().id()));
     if (submitted.repeated()) {
       answer.header(IdempotencyKey.REPLAYED, "true");
     }

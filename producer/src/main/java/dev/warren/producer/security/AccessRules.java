@@ -2,7 +2,9 @@ package dev.warren.producer.security;
 
 import jakarta.servlet.DispatcherType;
 import jakarta.servlet.http.HttpServletRequest;
+import java.security.Principal;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpMethod;
@@ -20,6 +22,7 @@ import org.springframework.web.util.pattern.PathPatternParser;
 public final class AccessRules {
 
   static final String API = "/api/v1";
+  static final String ME = API + "/me";
 
   /** Where browsers sign in and out. A session that has ended may be closed, too. */
   private static final String SESSION = API + "/session";
@@ -98,6 +101,18 @@ public final class AccessRules {
         ServletRequestPathUtils.parse(request).pathWithinApplication().value());
   }
 
+  /** The first scope that a caller lacks for a request; empty if the caller may send it. */
+  static Optional<Scope> lacking(HttpServletRequest request, Principal caller) {
+    HttpMethod method = HttpMethod.valueOf(request.getMethod());
+    String path = ServletRequestPathUtils.parse(request).pathWithinApplication().value();
+    return RULES.stream()
+        .filter(rule -> !path.equals(ME) && rule.fits(method, path))
+        .findFirst()
+        .filter(
+            rule -> !rule.isAnyEnough || rule.scopes.stream().noneMatch(s -> s.isGrantedTo(caller)))
+        .flatMap(rule -> rule.scopes.stream().filter(s -> !s.isGrantedTo(caller)).findFirst());
+  }
+
   static void apply(
       AuthorizeHttpRequestsConfigurer<HttpSecurity>.AuthorizationManagerRequestMatcherRegistry
           requests) {
@@ -106,7 +121,7 @@ public final class AccessRules {
     requests.requestMatchers(HttpMethod.GET, PUBLIC).permitAll();
     requests.requestMatchers(HttpMethod.POST, SESSION).permitAll();
     requests.requestMatchers(HttpMethod.DELETE, SESSION).permitAll();
-    requests.requestMatchers(API + "/me").authenticated();
+    requests.requestMatchers(ME).authenticated();
     for (Rule rule : RULES) {
       var matching = requests.requestMatchers(rule.method, rule.pattern);
       String[] needed = rule.scopes.stream().map(Scope::authority).toArray(String[]::new);

@@ -5,10 +5,8 @@ import jakarta.servlet.Filter;
 import java.net.InetAddress;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.springframework.boot.cloud.CloudPlatform;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
-import org.springframework.boot.web.server.autoconfigure.ServerProperties.ForwardHeadersStrategy;
 import org.springframework.core.env.Environment;
 import org.springframework.security.config.annotation.web.builders.HttpSecurity;
 import org.springframework.security.oauth2.jwt.JwtDecoder;
@@ -26,7 +24,7 @@ public final class AuthenticationMode {
 
   private static final String AUDIENCES = "spring.security.oauth2.resourceserver.jwt.audiences";
 
-  private static final String FORWARDED = "server.forward-headers-strategy";
+  private static final String FORWARDED = LoopbackFilter.FORWARD_STRATEGY;
 
   private final ApiKeys keys;
   private final @Nullable JwtDecoder tokens;
@@ -61,7 +59,7 @@ public final class AuthenticationMode {
               + " set server.address=127.0.0.1",
           null);
     }
-    if (keys.isEmpty() && tokens == null && isForwarded(environment)) {
+    if (keys.isEmpty() && tokens == null && LoopbackFilter.isForwarded(environment)) {
       throw new ConfigurationException( // A3
           "a proxy passes requests on (%s), so that their callers may be anywhere,"
                   .formatted(FORWARDED)
@@ -71,19 +69,6 @@ public final class AuthenticationMode {
           null);
     }
     return new AuthenticationMode(keys, tokens);
-  }
-
-  /**
-   * Whether Spring Boot handles forwarded headers, which {@link LoopbackFilter} then does not see.
-   */
-  private static boolean isForwarded(Environment environment) {
-    CloudPlatform platform = CloudPlatform.getActive(environment);
-    ForwardHeadersStrategy otherwise =
-        platform != null && platform.isUsingForwardHeaders()
-            ? ForwardHeadersStrategy.NATIVE
-            : ForwardHeadersStrategy.NONE;
-    return Binder.get(environment).bind(FORWARDED, ForwardHeadersStrategy.class).orElse(otherwise)
-        != ForwardHeadersStrategy.NONE;
   }
 
   private static boolean hasAudience(Environment environment) {

@@ -13,6 +13,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.springframework.boot.cloud.CloudPlatform;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.web.server.autoconfigure.ServerProperties.ForwardHeadersStrategy;
+import org.springframework.core.env.Environment;
 import org.springframework.http.HttpHeaders;
 import org.springframework.security.web.access.AccessDeniedHandler;
 import org.springframework.web.filter.OncePerRequestFilter;
@@ -36,6 +40,8 @@ final class LoopbackFilter extends OncePerRequestFilter {
   private static final List<String> FORWARDED =
       List.of("X-Forwarded-For", "Forwarded", "X-Forwarded-Host", "X-Real-IP", "Via");
 
+  static final String FORWARD_STRATEGY = "server.forward-headers-strategy";
+
   private static final String SITE = "Sec-Fetch-Site";
   private static final Set<String> OWN_SITE = Set.of("same-origin", "none");
 
@@ -53,7 +59,7 @@ final class LoopbackFilter extends OncePerRequestFilter {
       chain.doFilter(request, response);
       return;
     }
-    String fault = fault(request);
+    String fault = fault(request, "without API keys this producer", "warren.producer.api-keys");
     if (fault != null) {
       refusal.handle(request, response, RefusedException.forGood(fault));
       return;
@@ -62,19 +68,38 @@ final class LoopbackFilter extends OncePerRequestFilter {
     chain.doFilter(request, response);
   }
 
-  private static @Nullable String fault(HttpServletRequest request) {
+  /** Whether Spring Boot handles forwarded headers, which this filter then does not see. */
+  static boolean isForwarded(Environment environment) {
+    CloudPlatform platform = CloudPlatform.getActive(environment);
+    ForwardHeadersStrategy otherwise =
+        platform != null && platform.isUsingForwardHeaders()
+            ? ForwardHeadersStrategy.NATIVE
+            : ForwardHeadersStrategy.NONE;
+    return Binder.get(environment)
+            .bind(FORWARD_STRATEGY, ForwardHeadersStrategy.class)
+            .orElse(otherwise)
+        != ForwardHeadersStrategy.NONE;
+  }
+
+  /**
+   * Why a request that reaches a loopback address may be a stranger's; null if it is not.
+   *
+   * @param subject begins the reason
+   * @param remedy what to configure instead
+   */
+  static @Nullable String fault(HttpServletRequest request, String subject, String remedy) {
     for (String forwarded : FORWARDED) {
       if (request.getHeader(forwarded) != null) {
-        return "without API keys this producer answers no request that a proxy passes on (header "
-            + forwarded
-            + "): it may come from anywhere; configure warren.producer.api-keys";
+        return "%s answers no request that a proxy passes on (header %s): it may come from anywhere; configure %s"
+            .formatted(subject, forwarded, remedy);
       }
     }
     String host = request.getHeader(HttpHeaders.HOST);
     if (host != null && !THIS_MACHINE.matcher(host).matches()) {
-      return "without API keys this producer answers only to localhost, 127.0.0.1 and [::1] in the"
-          + " header Host; to call it by another name, configure warren.producer.api-keys";
+      return "%s answers only to localhost, 127.0.0.1 and [::1] in the header Host; to call it by another name, configure %s"
+          .formatted(subject, remedy);
     }
+
     // A link on another site may open a page here. The other site cannot read the answer.
     boolean isLink =
         request.getMethod().equals("GET")
@@ -84,14 +109,13 @@ final class LoopbackFilter extends OncePerRequestFilter {
     String origin = request.getHeader(HttpHeaders.ORIGIN);
     if ((site != null && !OWN_SITE.contains(site))
         || (origin != null && !origin.equalsIgnoreCase(request.getScheme() + "://" + host))) {
-      return "without API keys this producer answers no web page of another origin; configure"
-          + " warren.producer.api-keys";
+      return subject + " answers no web page of another origin; configure " + remedy;
     }
     return null;
   }
 
   /** Parses an address of the container, which is never a name. */
-  private static boolean isLoopback(String address) {
+  static boolean isLoopback(String address) {
     try {
       return InetAddress.getByName(address).isLoopbackAddress();
     } catch (UnknownHostException e) {

@@ -1,5 +1,6 @@
 package dev.warren.producer.security;
 
+import dev.warren.engine.Standalone;
 import dev.warren.engine.store.SessionStore;
 import java.time.Clock;
 import org.springframework.beans.factory.ObjectProvider;
@@ -27,6 +28,7 @@ import org.springframework.security.web.header.writers.StaticHeadersWriter;
 import org.springframework.security.web.servletapi.SecurityContextHolderAwareRequestFilter;
 
 /** The security filters before the controllers. */
+@Standalone
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(SecuritySettings.class)
 class SecurityConfiguration {

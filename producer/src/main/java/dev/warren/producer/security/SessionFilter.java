@@ -81,7 +81,7 @@ public final class SessionFilter extends OncePerRequestFilter {
   }
 
   /** The origin of this producer's pages, as a browser writes it. */
-  private static String origin(HttpServletRequest request) {
+  static String origin(HttpServletRequest request) {
     int usual = request.getScheme().equals("https") ? 443 : 80;
     return "%s://%s%s"
         .formatted(

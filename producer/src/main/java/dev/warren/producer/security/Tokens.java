@@ -1,5 +1,6 @@
 package dev.warren.producer.security;
 
+import dev.warren.engine.Standalone;
 import java.time.Duration;
 import java.util.regex.Pattern;
 import org.springframework.boot.security.oauth2.server.resource.autoconfigure.JwkSetUriJwtDecoderBuilderCustomizer;
@@ -29,6 +30,7 @@ import org.springframework.web.client.RestTemplate;
  * spring.security.oauth2.resourceserver.jwt.*}. Scopes are the values of {@code scope} or {@code
  * scp}.
  */
+@Standalone
 @Configuration(proxyBeanMethods = false)
 class Tokens {
 

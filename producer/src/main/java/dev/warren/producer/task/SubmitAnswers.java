@@ -6,6 +6,7 @@ import dev.warren.engine.store.StoreUnavailableException;
 import dev.warren.engine.store.StoredTask;
 import dev.warren.engine.submit.Submissions;
 import dev.warren.engine.submit.Submitted;
+import dev.warren.producer.web.BasePath;
 import dev.warren.producer.web.DeferredAnswers;
 import dev.warren.producer.web.IdempotencyKey;
 import dev.warren.producer.web.ProblemAdvice;
@@ -63,7 +64,7 @@ final class SubmitAnswers {
       CompletableFuture<Submitted> submitted,
       Duration wait,
       Runnable whenOver) {
-    String tasks = request.getContextPath() + TaskController.PATH;
+    String tasks = BasePath.of(request) + TaskController.PATH;
     Submitted prompt = awaitBriefly(queue, submitted);
     if (prompt != null) {
       return unwrap(answer(prompt, wait, tasks), response);

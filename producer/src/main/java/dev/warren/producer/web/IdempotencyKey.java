@@ -65,7 +65,7 @@ public record IdempotencyKey(String key) {
   /** A digest of method and path, to which the caller adds the body. */
   public static MessageDigest digest(HttpServletRequest request) {
     MessageDigest digest = sha256();
-    String path = request.getRequestURI().substring(request.getContextPath().length());
+    String path = request.getRequestURI().substring(BasePath.of(request).length());
     String line = request.getMethod() + " " + path + "\n"; // without the prefix of a proxy
     digest.update(line.getBytes(StandardCharsets.UTF_8));
     return digest;

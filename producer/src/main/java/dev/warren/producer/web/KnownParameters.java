@@ -9,7 +9,6 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import org.apache.tomcat.util.http.InvalidParameterException;
-import org.springdoc.core.annotations.ParameterObject;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.format.FormatterRegistry;
 import org.springframework.web.bind.annotation.RequestParam;
@@ -20,8 +19,8 @@ import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
 /**
  * Refuses what Spring would ignore or tolerate in a query: parameters that the operation does not
- * declare with {@link RequestParam} or in a {@link ParameterObject} record, repeated ones, and
- * numbers in other forms than plain digits.
+ * declare with {@link RequestParam} or in a record, repeated ones, and numbers in other forms than
+ * plain digits.
  */
 @Configuration(proxyBeanMethods = false)
 class KnownParameters implements WebMvcConfigurer, HandlerInterceptor {
@@ -60,7 +59,7 @@ class KnownParameters implements WebMvcConfigurer, HandlerInterceptor {
     for (Parameter parameter : method.getMethod().getParameters()) {
       if (parameter.isAnnotationPresent(RequestParam.class)) {
         declared.put(parameter.getName(), parameter.getType());
-      } else if (parameter.isAnnotationPresent(ParameterObject.class)) {
+      } else if (parameter.getType().isRecord()) {
         Arrays.stream(parameter.getType().getRecordComponents())
             .forEach(component -> declared.put(component.getName(), component.getType()));
       }

@@ -8,6 +8,7 @@ import org.apache.catalina.connector.Response;
 import org.apache.catalina.valves.ValveBase;
 import org.springframework.boot.actuate.autoconfigure.web.server.ConditionalOnManagementPort;
 import org.springframework.boot.actuate.autoconfigure.web.server.ManagementPortType;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.tomcat.servlet.TomcatServletWebServerFactory;
 import org.springframework.boot.web.server.WebServerFactoryCustomizer;
 import org.springframework.context.annotation.Bean;
@@ -18,6 +19,7 @@ import org.springframework.core.annotation.Order;
  * this class through {@code META-INF/spring}. It is no {@code @Configuration}, because the
  * application's context would find it as well.
  */
+@ConditionalOnBean(type = "dev.warren.producer.ProducerApplication")
 @ConditionalOnManagementPort(ManagementPortType.DIFFERENT)
 class ManagementProblems {
 

@@ -1,5 +1,6 @@
 package dev.warren.producer.web;
 
+import dev.warren.engine.Standalone;
 import io.swagger.v3.oas.annotations.Hidden;
 import jakarta.servlet.RequestDispatcher;
 import jakarta.servlet.http.HttpServletRequest;
@@ -14,6 +15,7 @@ import org.springframework.web.bind.annotation.RestController;
  * Answers errors outside of the controllers, such as those in filters. It replaces Spring Boot's
  * controller, whose body is no problem document.
  */
+@Standalone
 @RestController
 @Hidden
 public final class ProblemErrorController implements ErrorController {

@@ -1,5 +1,6 @@
 package dev.warren.producer.web;
 
+import dev.warren.engine.Standalone;
 import jakarta.servlet.ServletException;
 import java.io.IOException;
 import org.apache.catalina.connector.Request;
@@ -14,6 +15,7 @@ import org.springframework.http.HttpHeaders;
 import org.springframework.stereotype.Component;
 
 /** Sets what Spring Boot has no property for. */
+@Standalone
 @Component
 final class TomcatCustomizer implements WebServerFactoryCustomizer<TomcatServletWebServerFactory> {
 

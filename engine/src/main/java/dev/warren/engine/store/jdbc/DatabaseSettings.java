@@ -114,7 +114,7 @@ final class DatabaseSettings {
     }
   }
 
-  private static String withNeeded(String url) {
+  static String withNeeded(String url) {
     StringBuilder all = new StringBuilder(url);
     for (String setting : H2_SETTINGS) {
       String name = setting.substring(0, setting.indexOf('=') + 1);

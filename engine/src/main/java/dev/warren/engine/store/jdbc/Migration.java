@@ -20,14 +20,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
-import org.springframework.boot.flyway.autoconfigure.FlywayMigrationStrategy;
-import org.springframework.boot.jdbc.DatabaseDriver;
 
 /**
  * Migrates the tables to this version. If the database is unavailable, the producer starts without
  * being ready, and retries. Wrong settings stop the start.
  */
-final class Migration implements FlywayMigrationStrategy, DisposableBean {
+final class Migration implements DisposableBean {
 
   private static final Logger log = LoggerFactory.getLogger(Migration.class);
 
@@ -41,15 +39,25 @@ final class Migration implements FlywayMigrationStrategy, DisposableBean {
   private static final String STARTING_OR_STOPPING = "57P";
   private static final String NOT_AUTHORIZED = "28";
 
+  private static final String NOT_PERMITTED = "42501";
   private static final String NO_SUCH_DATABASE = "3D000";
 
   private final String url;
+  private final String settings;
   private final CountDownLatch closed = new CountDownLatch(1);
 
   /**
    * @param url the URL of the database, for messages
    */
   Migration(String url) {
+    this(url, "spring.datasource");
+  }
+
+  /**
+   * @param settings the prefix of the settings that name the database, for messages
+   */
+  Migration(String url, String settings) {
+    this.settings = settings;
     this.url = url.replaceFirst("[?].*", "");
   }
 
@@ -63,11 +71,10 @@ final class Migration implements FlywayMigrationStrategy, DisposableBean {
   }
 
   private String vendor() {
-    return DatabaseDriver.fromJdbcUrl(url).getId();
+    return url.startsWith("jdbc:h2:") ? "h2" : "postgresql";
   }
 
-  @Override
-  public void migrate(Flyway flyway) {
+  void migrate(Flyway flyway) {
     long begin = System.nanoTime();
     SQLException cause = tryOnce(flyway);
     while (cause instanceof SQLTransientConnectionException
@@ -112,14 +119,23 @@ final class Migration implements FlywayMigrationStrategy, DisposableBean {
       if (cause.getErrorCode() == H2_IN_USE) {
         throw wrongSetting(
             "Another process has the file open. Only one producer at a time can use an H2 file:"
-                + " stop the other one, or set warren.producer.data to another folder, or"
-                + " spring.datasource.url to a PostgreSQL database, which several can share.");
+                + " stop the other one, or set "
+                + (settings.startsWith("spring.")
+                    ? "warren.producer.data to another folder, or "
+                    : "")
+                + settings
+                + ".url to a PostgreSQL database, which several can share.");
       }
       if (state.startsWith(NOT_AUTHORIZED)) {
         throw wrongSetting(
-            "The database refuses the user (%s). Check spring.datasource.username and"
-                    .formatted(cause.getMessage())
-                + " spring.datasource.password.");
+            "The database refuses the user (%s). Check %s.username and %s.password."
+                .formatted(cause.getMessage(), settings, settings));
+      }
+      if (state.equals(NOT_PERMITTED)) {
+        throw wrongSetting(
+            ("The user may not create the store's schema or tables (%s). Create the schema with"
+                    + " this user as its owner, or set %s.username to another user.")
+                .formatted(cause.getMessage(), settings));
       }
       if (state.equals(NO_SUCH_DATABASE)) {
         throw wrongSetting(
@@ -172,7 +188,7 @@ final class Migration implements FlywayMigrationStrategy, DisposableBean {
   }
 
   private InvalidConfigurationPropertyValueException wrongSetting(String why) {
-    return new InvalidConfigurationPropertyValueException("spring.datasource.url", url, why);
+    return new InvalidConfigurationPropertyValueException(settings + ".url", url, why);
   }
 
   /** The innermost cause; the outer ones only say that there was no connection. */

@@ -8,16 +8,13 @@ import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.Objects;
 import javax.sql.DataSource;
-import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
-import org.springframework.beans.factory.config.BeanPostProcessor;
-import org.springframework.boot.flyway.autoconfigure.FlywayConfigurationCustomizer;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.core.env.Environment;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** Creates the store with Spring Boot's data source ({@code spring.datasource.*}). */
+/** Creates the store on the pool of {@link ProducerDatabase} or {@link OwnDatabase}. */
 @Configuration(proxyBeanMethods = false)
 class StoreConfiguration {
 
@@ -143,23 +140,6 @@ class StoreConfiguration {
     return Objects.requireNonNull(now, "a database knows the time").toInstant();
   }
 
-  @Bean
-  Migration storeMigration(HikariDataSource source) {
-    return new Migration(String.valueOf(source.getJdbcUrl()));
-  }
-
-  @Bean
-  FlywayConfigurationCustomizer storeMigrationSettings(
-      Migration migration, HikariDataSource source) {
-    return flyway -> {
-      migration.configure(flyway);
-      DataSource patient = DatabaseSettings.withoutTimeout(source);
-      if (patient != null) {
-        flyway.dataSource(patient);
-      }
-    };
-  }
-
   @Bean(initMethod = "start", destroyMethod = "close")
   @DependsOnDatabaseInitialization
   StoreHealth storeHealthIndicator(HikariDataSource source) {
@@ -168,29 +148,8 @@ class StoreConfiguration {
 
   @Bean(initMethod = "start", destroyMethod = "close")
   @DependsOnDatabaseInitialization
+  @ConditionalOnClass(name = "org.h2.Driver")
   H2Compaction storeCompaction(HikariDataSource source) {
     return new H2Compaction(source);
-  }
-
-  /** Runs before the pool is created. */
-  @Bean
-  static BeanFactoryPostProcessor storeKindCheck(Environment environment) {
-    return beans ->
-        DatabaseSettings.requireSupported(
-            environment.getProperty("spring.datasource.url", "jdbc:h2:"));
-  }
-
-  /** Runs before the pool opens its first connection. */
-  @Bean
-  static BeanPostProcessor storeDataSourceSettings() {
-    return new BeanPostProcessor() {
-      @Override
-      public Object postProcessBeforeInitialization(Object bean, String name) {
-        if (bean instanceof HikariDataSource pool) {
-          DatabaseSettings.apply(pool);
-        }
-        return bean;
-      }
-    };
   }
 }

@@ -48,12 +48,13 @@ class StoreConfigurationTest {
 
   private final ApplicationContextRunner context =
       new ApplicationContextRunner()
-          .withPropertyValues("spring.config.location=file:../producer/src/main/resources/")
+          .withPropertyValues(
+              "spring.config.location=file:../producer/src/main/resources/warren-producer.properties")
           .withInitializer(new ConfigDataApplicationContextInitializer())
           .withConfiguration(
               AutoConfigurations.of(
                   DataSourceAutoConfiguration.class, FlywayAutoConfiguration.class))
-          .withUserConfiguration(StoreConfiguration.class);
+          .withUserConfiguration(StoreConfiguration.class, ProducerDatabase.class);
 
   @Test
   void tasksOutliveTheProcess() {

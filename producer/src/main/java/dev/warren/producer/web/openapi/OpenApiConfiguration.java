@@ -1,6 +1,7 @@
 package dev.warren.producer.web.openapi;
 
 import dev.warren.WarrenSettings;
+import dev.warren.engine.Standalone;
 import dev.warren.producer.security.SessionFilter;
 import io.swagger.v3.core.converter.ModelConverter;
 import io.swagger.v3.core.util.Json31;
@@ -26,6 +27,7 @@ import tools.jackson.databind.JsonNode;
  * annotations. {@link OpenApiOperations} adds names and scopes, {@link OpenApiProblems} the
  * problems, and {@link OpenApiSchemas} the schemas that annotations cannot express.
  */
+@Standalone
 @Configuration(proxyBeanMethods = false)
 class OpenApiConfiguration {
 

@@ -1,0 +1,115 @@
+package dev.warren.engine.embed;
+
+import dev.warren.WarrenSettings;
+import dev.warren.engine.store.jdbc.OwnDatabase;
+import dev.warren.engine.store.jdbc.StoreHealth;
+import dev.warren.rabbit.Broker;
+import dev.warren.telemetry.WarrenTelemetry;
+import dev.warren.wire.WireFormat;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import javax.sql.DataSource;
+import org.hibernate.validator.messageinterpolation.ParameterMessageInterpolator;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.health.contributor.Health;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.validation.beanvalidation.LocalValidatorFactoryBean;
+
+/**
+ * The engine inside an application, in a {@link PrivateContext}. It shares the application's
+ * connections to the broker, its format and its meters. It starts before the application's worker
+ * and web server, and stops after them.
+ */
+public final class EmbeddedEngine implements SmartLifecycle {
+  /** The phase in which the engine starts and stops. */
+  public static final int PHASE = -1000;
+
+  private record Running(OwnDatabase database, GenericApplicationContext context) {}
+
+  private final ApplicationContext application;
+  private final EngineSettings settings;
+  private volatile @Nullable Running running; // written by the thread that starts or stops
+
+  EmbeddedEngine(ApplicationContext application, EngineSettings settings) {
+    this.application = application;
+    this.settings = settings;
+  }
+
+  @Override
+  public void start() {
+    OwnDatabase database =
+        OwnDatabase.open(
+            EngineAddress.pool(settings, application.getBeanProvider(DataSource.class)),
+            settings.schema());
+    try {
+      GenericApplicationContext context = new GenericApplicationContext();
+      PrivateContext.scan(context, application, "dev.warren.engine");
+      share(context.getBeanFactory());
+      context.getBeanFactory().registerSingleton("storePool", database.pool());
+      context.registerBean("validator", LocalValidatorFactoryBean.class, EmbeddedEngine::validator);
+      context.refresh();
+      running = new Running(database, context);
+    } catch (RuntimeException | Error e) {
+      database.close();
+      throw e;
+    }
+  }
+
+  private void share(ConfigurableListableBeanFactory beans) {
+    beans.registerSingleton("broker", application.getBean(Broker.class));
+    beans.registerSingleton("wire", application.getBean(WireFormat.class));
+    beans.registerSingleton("warrenSettings", application.getBean(WarrenSettings.class));
+    beans.registerSingleton(
+        "meters",
+        application.getBeanProvider(MeterRegistry.class).getIfUnique(SimpleMeterRegistry::new));
+    application
+        .getBeanProvider(WarrenTelemetry.class)
+        .ifUnique(telemetry -> beans.registerSingleton("telemetry", telemetry));
+  }
+
+  private static LocalValidatorFactoryBean validator() {
+    LocalValidatorFactoryBean validator = new LocalValidatorFactoryBean();
+    validator.setMessageInterpolator(new ParameterMessageInterpolator());
+    validator.setConfigurationInitializer(configuration -> configuration.ignoreXmlConfiguration());
+    return validator;
+  }
+
+  /** The beans of the engine, while it runs. */
+  public ApplicationContext context() {
+    Running now = running;
+    if (now == null) {
+      throw new IllegalStateException("the engine does not run");
+    }
+    return now.context();
+  }
+
+  Health health() {
+    Running now = running;
+    return now == null
+        ? Health.outOfService().build()
+        : now.context().getBean(StoreHealth.class).health();
+  }
+
+  @Override
+  public void stop() {
+    Running was = running;
+    running = null;
+    if (was != null) {
+      was.context().close();
+      was.database().close();
+    }
+  }
+
+  @Override
+  public boolean isRunning() {
+    return running != null;
+  }
+
+  @Override
+  public int getPhase() {
+    return PHASE;
+  }
+}

@@ -1,0 +1,32 @@
+package dev.warren.engine.embed;
+
+import dev.warren.autoconfigure.WarrenAutoConfiguration;
+import dev.warren.rabbit.Broker;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.health.contributor.HealthIndicator;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Bean;
+
+/**
+ * Runs an engine inside an application, but not in the child processes of its worker. The engine's
+ * starter names this class; the producer does not use it.
+ */
+@AutoConfiguration(after = WarrenAutoConfiguration.class)
+@ConditionalOnBooleanProperty(name = "warren.engine.enabled", matchIfMissing = true)
+@ConditionalOnProperty(name = "warren.worker.role", havingValue = "worker", matchIfMissing = true)
+@EnableConfigurationProperties(EngineSettings.class)
+public class WarrenEngineAutoConfiguration {
+  /** Depends on the broker, so that a start that fails stops the engine first. */
+  @Bean(destroyMethod = "stop")
+  EmbeddedEngine warrenEngine(ApplicationContext context, EngineSettings settings, Broker broker) {
+    return new EmbeddedEngine(context, settings);
+  }
+
+  @Bean
+  HealthIndicator warrenEngineHealthIndicator(EmbeddedEngine engine) {
+    return engine::health;
+  }
+}

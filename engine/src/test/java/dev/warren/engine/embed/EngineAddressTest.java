@@ -1,0 +1,85 @@
+package dev.warren.engine.embed;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.zaxxer.hikari.HikariDataSource;
+import java.util.List;
+import java.util.Map;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.support.StaticListableBeanFactory;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+
+/** No pool here is started, so nothing connects. */
+class EngineAddressTest {
+  private static final String SHOP = "jdbc:postgresql://127.0.0.1/shop";
+  private static final EngineSettings DEFAULTS = new EngineSettings(null, null, null, null);
+
+  @Test
+  void theEngineTakesAddressAndUserOfTheApplicationIntoAPoolOfItsOwn() {
+    HikariDataSource application = application(SHOP, "shop");
+    application.setMaximumPoolSize(3);
+
+    HikariDataSource pool = pool(DEFAULTS, application);
+
+    assertThat(List.of(pool.getJdbcUrl(), pool.getUsername(), pool.getPassword()))
+        .containsExactly(SHOP, "shop", "secret");
+    assertThat(List.of(pool.getMaximumPoolSize(), application.getMaximumPoolSize()))
+        .containsExactly(10, 3);
+  }
+
+  @Test
+  void besideAnH2ItHasASecondOne() {
+    assertThat(pool(DEFAULTS, application("jdbc:h2:./data/shop;MODE=MySQL", "sa")).getJdbcUrl())
+        .startsWith("jdbc:h2:file:./data/shop-warren;")
+        .doesNotContain("MySQL");
+    assertThat(pool(DEFAULTS, new DriverManagerDataSource("jdbc:h2:mem:shop")).getJdbcUrl())
+        .startsWith("jdbc:h2:mem:shop-warren;");
+  }
+
+  @Test
+  void aSchemaThatWouldBecomeTheApplicationsStopsTheStart() {
+    for (DataSource application :
+        List.of(application(SHOP, "warren"), application(SHOP + "?currentSchema=warren", "shop"))) {
+      assertThatThrownBy(() -> pool(DEFAULTS, application))
+          .hasMessageContaining("warren.engine.schema");
+    }
+    assertThat(
+            pool(new EngineSettings(null, "tasks", null, null), application(SHOP, "warren"))
+                .getJdbcUrl())
+        .isEqualTo(SHOP);
+  }
+
+  @Test
+  void anApplicationOnMysqlNamesAnotherDatabaseWhichNeverGetsItsPassword() {
+    HikariDataSource application =
+        application("jdbc:mysql://127.0.0.1/shop?password=secret", "shop");
+    assertThatThrownBy(() -> pool(DEFAULTS, application))
+        .hasMessageContainingAll("jdbc:mysql", "warren.engine.datasource.url")
+        .hasMessageNotContaining("secret");
+
+    HikariDataSource pool =
+        pool(
+            new EngineSettings(null, null, null, new EngineSettings.Address(SHOP, null, null)),
+            application);
+
+    assertThat(pool.getJdbcUrl()).isEqualTo(SHOP);
+    assertThat(pool.getPassword()).isNull();
+  }
+
+  private static HikariDataSource application(String url, String user) {
+    HikariDataSource pool = new HikariDataSource();
+    pool.setJdbcUrl(url);
+    pool.setUsername(user);
+    pool.setPassword("secret");
+    return pool;
+  }
+
+  private static HikariDataSource pool(EngineSettings settings, DataSource application) {
+    return EngineAddress.pool(
+        settings,
+        new StaticListableBeanFactory(Map.of("source", application))
+            .getBeanProvider(DataSource.class));
+  }
+}

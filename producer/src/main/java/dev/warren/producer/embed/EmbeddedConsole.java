@@ -1,0 +1,155 @@
+package dev.warren.producer.embed;
+
+import dev.warren.engine.embed.EmbeddedEngine;
+import dev.warren.engine.embed.PrivateContext;
+import dev.warren.engine.result.Watch;
+import dev.warren.producer.security.ApplicationAccess;
+import dev.warren.producer.security.SecuritySettings;
+import jakarta.servlet.GenericServlet;
+import jakarta.servlet.Servlet;
+import jakarta.servlet.ServletConfig;
+import jakarta.servlet.ServletException;
+import jakarta.servlet.ServletRequest;
+import jakarta.servlet.ServletResponse;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.http.HttpHeaders;
+import org.springframework.security.web.access.AccessDeniedHandler;
+import org.springframework.web.context.WebApplicationContext;
+import org.springframework.web.context.support.GenericWebApplicationContext;
+import org.springframework.web.servlet.DispatcherServlet;
+
+/**
+ * The REST API and the console inside an application. They have a {@link PrivateContext} and a
+ * servlet of their own, and so their own controllers, JSON settings and error answers.
+ */
+final class EmbeddedConsole implements SmartLifecycle {
+  private static final String SECURITY = "springSecurityFilterChain";
+  private static final Logger log = LoggerFactory.getLogger(EmbeddedConsole.class);
+
+  private record Running(
+      GenericWebApplicationContext context, ApplicationAccess access, DispatcherServlet servlet) {}
+
+  private final WebApplicationContext application;
+
+  private final EmbeddedConsoleSettings settings;
+  private volatile @Nullable Running running; // written by the thread that starts or stops
+
+  EmbeddedConsole(WebApplicationContext application, EmbeddedConsoleSettings settings) {
+    this.application = application;
+
+    this.settings = settings;
+  }
+
+  @Override
+  public void start() {
+    GenericWebApplicationContext context = new GenericWebApplicationContext();
+    context.setParent(engine());
+    context.setServletContext(application.getServletContext());
+    PrivateContext.scan(context, application, "dev.warren.producer");
+    context.registerBean(ConsoleMvc.class);
+    context.refresh();
+    try {
+      DispatcherServlet servlet = new DispatcherServlet(context);
+      servlet.setPublishContext(false);
+      servlet.setPublishEvents(false);
+      running = new Running(context, access(context), servlet);
+    } catch (RuntimeException e) {
+      context.close();
+      throw e;
+    }
+  }
+
+  /** Not injected: the web server asks for the servlet before other beans should be created. */
+  private ApplicationContext engine() {
+    return application.getBean(EmbeddedEngine.class).context();
+  }
+
+  private ApplicationAccess access(WebApplicationContext context) {
+    SecuritySettings security = context.getBean(SecuritySettings.class);
+    boolean isSecured = application.containsBean(SECURITY);
+    if (!security.apiKeys().isEmpty()) {
+      log.warn("warren.producer.api-keys has no effect here: the application identifies callers");
+    }
+    log.info(
+        "The console is at {}/, for {}",
+        settings.path(),
+        isSecured ? "users with a role of warren.console.roles" : "callers on this machine");
+    return new ApplicationAccess(
+        settings.roles(),
+        isSecured,
+        application.getEnvironment(),
+        security,
+        context.getBean(AccessDeniedHandler.class));
+  }
+
+  /** Answers the requests that wait, so that the web server's shutdown need not wait for them. */
+  void endWaits() {
+    if (running != null) {
+      engine().getBeansOfType(Watch.class).values().forEach(watch -> watch.stop());
+    }
+  }
+
+  /** The servlet for the base path. The server creates it before the console starts. */
+  Servlet servlet() {
+    return new Entrance();
+  }
+
+  private final class Entrance extends GenericServlet {
+    private static final long serialVersionUID = 1L;
+
+    @Override
+    public void service(ServletRequest asked, ServletResponse answer)
+        throws ServletException, IOException {
+      HttpServletRequest request = (HttpServletRequest) asked;
+      HttpServletResponse response = (HttpServletResponse) answer;
+      Running now = running;
+      if (now == null) {
+        response.sendError(HttpServletResponse.SC_SERVICE_UNAVAILABLE);
+        return;
+      }
+      if (request.getPathInfo() == null) { // the console's relative links need the slash
+        response.sendRedirect(request.getContextPath() + settings.path() + "/");
+        return;
+      }
+      response.setHeader("X-Content-Type-Options", "nosniff");
+      response.setHeader("Referrer-Policy", "no-referrer");
+      response.setHeader(HttpHeaders.CACHE_CONTROL, "no-store");
+      now.access()
+          .admit(request, response, initialized(now.servlet(), getServletConfig())::service);
+    }
+  }
+
+  private synchronized Servlet initialized(Servlet servlet, ServletConfig config)
+      throws ServletException {
+    if (servlet.getServletConfig() == null) {
+      servlet.init(config);
+    }
+    return servlet;
+  }
+
+  @Override
+  public void stop() {
+    Running was = running;
+    running = null;
+    if (was != null) {
+      was.context().close();
+    }
+  }
+
+  @Override
+  public boolean isRunning() {
+    return running != null;
+  }
+
+  @Override
+  public int getPhase() {
+    return EmbeddedEngine.PHASE + 1;
+  }
+}

@@ -1,0 +1,52 @@
+package dev.warren.producer.embed;
+
+import dev.warren.engine.embed.EmbeddedEngine;
+import dev.warren.engine.embed.WarrenEngineAutoConfiguration;
+import jakarta.servlet.Servlet;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.web.servlet.ServletRegistrationBean;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.event.ContextClosedEvent;
+import org.springframework.web.context.WebApplicationContext;
+
+/**
+ * Serves the REST API and the console below a path of an application that runs the engine. The
+ * console's starter names this class; the producer does not use it.
+ */
+@AutoConfiguration(after = WarrenEngineAutoConfiguration.class)
+@ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
+@ConditionalOnClass(name = "org.springframework.web.servlet.DispatcherServlet")
+@ConditionalOnBean(EmbeddedEngine.class)
+@ConditionalOnBooleanProperty(name = "warren.console.enabled", matchIfMissing = true)
+@EnableConfigurationProperties(EmbeddedConsoleSettings.class)
+public class WarrenConsoleAutoConfiguration {
+  @Bean(destroyMethod = "stop")
+  EmbeddedConsole warrenConsole(WebApplicationContext context, EmbeddedConsoleSettings settings) {
+    return new EmbeddedConsole(context, settings);
+  }
+
+  @Bean
+  ServletRegistrationBean<Servlet> warrenConsoleServlet(
+      EmbeddedConsole console, EmbeddedConsoleSettings settings) {
+    ServletRegistrationBean<Servlet> registration =
+        new ServletRegistrationBean<>(console.servlet(), settings.path() + "/*");
+    registration.setName("warrenConsole");
+    return registration;
+  }
+
+  @Bean
+  ApplicationListener<ContextClosedEvent> warrenConsoleShutdown(
+      WebApplicationContext context, EmbeddedConsole console) {
+    return event -> {
+      if (context.equals(event.getApplicationContext())) {
+        console.endWaits();
+      }
+    };
+  }
+}

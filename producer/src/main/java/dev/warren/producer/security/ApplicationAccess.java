@@ -1,0 +1,209 @@
+package dev.warren.producer.security;
+
+import dev.warren.WarrenException.ConfigurationException;
+import jakarta.servlet.DispatcherType;
+import jakarta.servlet.FilterChain;
+import jakarta.servlet.ServletException;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletRequestWrapper;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+import java.security.Principal;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.env.Environment;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.HttpMethod;
+import org.springframework.security.access.AccessDeniedException;
+import org.springframework.security.authentication.AnonymousAuthenticationToken;
+import org.springframework.security.authorization.AuthorityAuthorizationDecision;
+import org.springframework.security.authorization.AuthorizationDeniedException;
+import org.springframework.security.core.Authentication;
+import org.springframework.security.core.authority.AuthorityUtils;
+import org.springframework.security.core.context.SecurityContext;
+import org.springframework.security.core.context.SecurityContextHolder;
+import org.springframework.security.web.access.AccessDeniedHandler;
+import org.springframework.security.web.csrf.CsrfToken;
+import org.springframework.web.filter.CompositeFilter;
+import org.springframework.web.filter.OncePerRequestFilter;
+
+/**
+ * Decides who may use a console inside an application. It runs behind the application's own
+ * filters, and adds none to them. With Spring Security, the roles of the application's user give
+ * the scopes. Without it, only this machine gets in. Thread-safe.
+ */
+public final class ApplicationAccess {
+  private static final String CALLER = ApplicationAccess.class.getName();
+  private static final String UNSECURED = "without Spring Security in the application, Warren";
+  private static final String REMEDY = "Spring Security and warren.console.roles";
+
+  private final Map<String, List<String>> scopesByAuthority = new HashMap<>();
+  private final boolean isSecured;
+  private final boolean isForwarded;
+  private final AccessDeniedHandler refusal;
+  private final CompositeFilter limits = new CompositeFilter();
+
+  /**
+   * @param roles the names of scopes by role or authority; empty for the default roles
+   * @param isSecured whether the application has Spring Security's filters
+   * @throws ConfigurationException if a scope is unknown
+   */
+  public ApplicationAccess(
+      Map<String, List<String>> roles,
+      boolean isSecured,
+      Environment environment,
+      SecuritySettings settings,
+      AccessDeniedHandler refusal) {
+    this.isSecured = isSecured;
+    this.isForwarded = LoopbackFilter.isForwarded(environment);
+    this.refusal = refusal;
+    (roles.isEmpty()
+            ? Map.of("WARREN_ADMIN", Scope.names(), "WARREN_VIEWER", List.of("read"))
+            : roles)
+        .forEach(this::grant);
+    List<OncePerRequestFilter> filters = new ArrayList<>();
+    if (settings.rateLimit() > 0) {
+      filters.add(new RateLimitFilter(settings.rateLimit(), refusal));
+    }
+    if (settings.readOnly()) {
+      filters.add(new ReadOnlyFilter(refusal));
+    }
+    limits.setFilters(filters);
+  }
+
+  private void grant(String role, List<String> scopes) {
+    if (!Scope.names().containsAll(scopes)) {
+      throw new ConfigurationException(
+          "warren.console.roles.%s has %s, but the scopes are %s"
+              .formatted(role, scopes, Scope.names()),
+          null);
+    }
+    for (String authority : List.of(role, "ROLE_" + role)) {
+      scopesByAuthority.computeIfAbsent(authority, none -> new ArrayList<>()).addAll(scopes);
+    }
+  }
+
+  /**
+   * Passes a request on as that of a caller with scopes, or refuses it.
+   *
+   * @throws AccessDeniedException for a stranger, so that the application begins its login
+   */
+  public void admit(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
+      throws ServletException, IOException {
+    if (request.getDispatcherType() != DispatcherType.REQUEST
+        && request.getAttribute(CALLER) instanceof Caller admitted) {
+      as(admitted, request, response, chain);
+      return;
+    }
+    Caller caller;
+    try {
+      caller = isSecured ? user(request) : thisMachine(request);
+    } catch (RefusedException e) {
+      refusal.handle(request, response, e);
+      return;
+    }
+    Optional<Scope> lacking = AccessRules.lacking(request, caller);
+    if (lacking.isPresent()) {
+      var decision =
+          new AuthorityAuthorizationDecision(
+              false, AuthorityUtils.createAuthorityList(lacking.get().authority()));
+      refusal.handle(request, response, new AuthorizationDeniedException("no scope", decision));
+      return;
+    }
+    describe(request, response);
+    request.setAttribute(CALLER, caller);
+    as(caller, request, response, (asked, answer) -> limits.doFilter(asked, answer, chain));
+  }
+
+  private Caller thisMachine(HttpServletRequest request) {
+    if (isForwarded) {
+      throw RefusedException.forGood(
+          "%s cannot tell where a request comes from, because %s lets a proxy say so; configure %s"
+              .formatted(UNSECURED, LoopbackFilter.FORWARD_STRATEGY, REMEDY));
+    }
+    String fault =
+        LoopbackFilter.isLoopback(request.getRemoteAddr())
+            ? LoopbackFilter.fault(request, UNSECURED, REMEDY)
+            : UNSECURED + " answers only this machine; configure " + REMEDY;
+    if (fault != null) {
+      throw RefusedException.forGood(fault);
+    }
+    return Caller.loopback();
+  }
+
+  private Caller user(HttpServletRequest request) {
+    Authentication user = SecurityContextHolder.getContext().getAuthentication();
+    if (user == null) {
+      throw RefusedException.forGood(
+          "the application's Spring Security has identified nobody; let one of its filter chains"
+              + " cover warren.console.path");
+    }
+    List<String> scopes =
+        user.getAuthorities().stream()
+            .flatMap(
+                role -> scopesByAuthority.getOrDefault(role.getAuthority(), List.of()).stream())
+            .toList();
+    if (scopes.isEmpty()) {
+      throw user instanceof AnonymousAuthenticationToken
+          ? new AccessDeniedException("Warren needs a user who has signed in")
+          : RefusedException.forGood(
+              "this user has none of the roles in warren.console.roles, which are WARREN_ADMIN and"
+                  + " WARREN_VIEWER by default");
+    }
+    if (!AccessRules.isReading(HttpMethod.valueOf(request.getMethod())) && isForeign(request)) {
+      throw RefusedException.forGood("only the application's own pages may make changes here");
+    }
+    return new Caller(user.getName(), Scope.authorities(scopes));
+  }
+
+  /** A browser sends its cookies for any page, and the application may have no CSRF protection. */
+  private static boolean isForeign(HttpServletRequest request) {
+    String site = request.getHeader("Sec-Fetch-Site"); // browsers omit it on plain HTTP
+    if (site != null) {
+      return !Set.of("same-origin", "none").contains(site);
+    }
+    String origin = request.getHeader(HttpHeaders.ORIGIN);
+    return origin != null
+        && !origin
+            .replaceFirst("^https?://", "")
+            .equalsIgnoreCase(request.getHeader(HttpHeaders.HOST))
+        && !origin.equalsIgnoreCase(SessionFilter.origin(request));
+  }
+
+  /** Tells the console's page that the application signs users in, and what its changes need. */
+  private static void describe(HttpServletRequest request, HttpServletResponse response) {
+    if (request.getRequestURI().endsWith(AccessRules.ME)) {
+      response.setHeader("Warren-Embedded", "true");
+      if (request.getAttribute(CsrfToken.class.getName()) instanceof CsrfToken token) {
+        response.setHeader("Warren-Csrf", token.getHeaderName() + " " + token.getToken());
+      }
+    }
+  }
+
+  /** The application's own context stays as it is, for its filters and later dispatches. */
+  private static void as(
+      Caller caller, HttpServletRequest request, HttpServletResponse response, FilterChain chain)
+      throws ServletException, IOException {
+    SecurityContext applications = SecurityContextHolder.getContext();
+    SecurityContext own = SecurityContextHolder.createEmptyContext();
+    own.setAuthentication(caller);
+    SecurityContextHolder.setContext(own);
+    try {
+      chain.doFilter(
+          new HttpServletRequestWrapper(request) {
+            @Override
+            public @Nullable Principal getUserPrincipal() {
+              return caller;
+            }
+          },
+          response);
+    } finally {
+      SecurityContextHolder.setContext(applications);
+    }
+  }
+}

@@ -1,0 +1,143 @@
+package dev.warren.producer.security;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.springframework.mock.env.MockEnvironment;
+import org.springframework.mock.web.MockHttpServletRequest;
+import org.springframework.mock.web.MockHttpServletResponse;
+import org.springframework.security.access.AccessDeniedException;
+import org.springframework.security.authentication.AnonymousAuthenticationToken;
+import org.springframework.security.authentication.TestingAuthenticationToken;
+import org.springframework.security.core.Authentication;
+import org.springframework.security.core.authority.AuthorityUtils;
+import org.springframework.security.core.context.SecurityContextHolder;
+
+class ApplicationAccessTest {
+  private static final String ADMITTED = "admitted as ";
+
+  private final MockEnvironment environment = new MockEnvironment();
+  private Map<String, List<String>> roles = Map.of();
+  private boolean isReadOnly;
+
+  @AfterEach
+  void signOut() {
+    SecurityContextHolder.clearContext();
+  }
+
+  @Test
+  void withoutSecurityOnlyThisMachineGetsIn() throws Exception {
+    MockHttpServletRequest far = request("GET", "/api/v1/tasks");
+    far.setRemoteAddr("192.0.2.7");
+
+    assertThat(decide(false, request("POST", "/api/v1/queues/a/pause")))
+        .isEqualTo(ADMITTED + "loopback");
+    assertThat(decide(false, far)).contains("only this machine");
+    assertThat(decide(false, request("GET", "/ui/", "X-Forwarded-For", "192.0.2.7")))
+        .contains("proxy");
+    assertThat(decide(false, request("GET", "/ui/", "Host", "shop.example")))
+        .contains("header Host");
+    assertThat(decide(false, request("POST", "/api/v1/tasks", "Origin", "http://other.example")))
+        .contains("another origin");
+  }
+
+  @Test
+  void withoutSecurityNobodyGetsInIfAProxyMaySayWhereARequestComesFrom() throws Exception {
+    environment.setProperty("server.forward-headers-strategy", "framework");
+
+    assertThat(decide(false, request("GET", "/api/v1/tasks"))).contains("forward-headers-strategy");
+  }
+
+  @Test
+  void theRolesOfAUserGiveTheScopes() throws Exception {
+    Authentication viewer = signIn("ROLE_WARREN_VIEWER");
+    assertThat(decide(true, request("GET", "/api/v1/tasks"))).isEqualTo(ADMITTED + "ann");
+    assertThat(SecurityContextHolder.getContext().getAuthentication()).isSameAs(viewer);
+    assertThat(decide(true, request("POST", "/api/v1/tasks"))).isEqualTo("no scope");
+    assertThat(decide(true, request("GET", "/api/v1/tasks/7/arguments"))).isEqualTo("no scope");
+
+    signIn("ROLE_WARREN_ADMIN");
+    assertThat(decide(true, request("POST", "/api/v1/workers/a/commands"))).startsWith(ADMITTED);
+
+    roles = Map.of("SUPPORT", List.of("operate"));
+    assertThat(decide(true, request("GET", "/ui/"))).contains("none of the roles");
+    signIn("ROLE_SUPPORT");
+    assertThat(decide(true, request("GET", "/api/v1/dead-letters/a"))).startsWith(ADMITTED);
+    assertThat(decide(true, request("PUT", "/api/v1/schedules/a"))).isEqualTo("no scope");
+  }
+
+  @Test
+  void withSecurityThisMachineHasNoRightsOfItsOwn() throws Exception {
+    assertThat(decide(true, request("GET", "/ui/"))).contains("filter chains");
+
+    SecurityContextHolder.getContext()
+        .setAuthentication(
+            new AnonymousAuthenticationToken(
+                "key", "nobody", AuthorityUtils.createAuthorityList("ROLE_ANONYMOUS")));
+    assertThatThrownBy(() -> decide(true, request("GET", "/ui/")))
+        .isInstanceOf(AccessDeniedException.class);
+  }
+
+  @Test
+  void aPageOfAnotherSiteChangesNothingInTheNameOfAUser() throws Exception {
+    signIn("ROLE_WARREN_ADMIN");
+
+    assertThat(decide(true, request("POST", "/api/v1/tasks", "Sec-Fetch-Site", "cross-site")))
+        .contains("own pages");
+    assertThat(decide(true, request("POST", "/api/v1/tasks", "Origin", "http://other.example")))
+        .contains("own pages");
+    assertThat(decide(true, request("POST", "/api/v1/tasks", "Origin", "http://localhost")))
+        .startsWith(ADMITTED);
+  }
+
+  @Test
+  void aReadOnlyConsoleRefusesChanges() throws Exception {
+    isReadOnly = true;
+
+    assertThat(decide(false, request("POST", "/api/v1/queues/a/pause"))).contains("read-only");
+  }
+
+  @Test
+  void anUnknownScopeStopsTheStart() {
+    roles = Map.of("SUPPORT", List.of("write"));
+
+    assertThatThrownBy(() -> decide(true, request("GET", "/ui/")))
+        .hasMessageContainingAll("warren.console.roles.SUPPORT", "read-args");
+  }
+
+  private static Authentication signIn(String role) {
+    Authentication user = new TestingAuthenticationToken("ann", "", role);
+    SecurityContextHolder.getContext().setAuthentication(user);
+    return user;
+  }
+
+  private static MockHttpServletRequest request(String method, String path, String... header) {
+    MockHttpServletRequest request = new MockHttpServletRequest(method, path);
+    if (header.length > 0) {
+      request.addHeader(header[0], header[1]);
+    }
+    return request;
+  }
+
+  /** The name of the admitted caller, or the reason for the refusal. */
+  private String decide(boolean isSecured, MockHttpServletRequest request) throws Exception {
+    StringBuilder decision = new StringBuilder();
+    new ApplicationAccess(
+            roles,
+            isSecured,
+            environment,
+            new SecuritySettings(null, null, isReadOnly),
+            (refused, response, reason) -> decision.append(reason.getMessage()))
+        .admit(
+            request,
+            new MockHttpServletResponse(),
+            (admitted, response) ->
+                decision.append(
+                    ADMITTED + SecurityContextHolder.getContext().getAuthentication().getName()));
+    return decision.toString();
+  }
+}
