@@ -44,16 +44,21 @@
     <module>bom</module>
     <module>common</module>
     <module>worker</module>
+    <module>jdbc</module>
     <module>starters/client</module>
     <module>starters/worker</module>
+    <module>starters/jdbc</module>
     <module>engine</module>
     <module>producer</module>
+    <module>starters/engine</module>
+    <module>starters/console</module>
     <module>cli</module>
     <module>examples/demo-worker</module>
     <module>examples/word-worker</module>
     <module>examples/word-client</module>
     <module>examples/tutorial</module>
     <module>dist</module>
+    <module>examples/shop</module>
     <module>integration-tests</module>
     <module>benchmark</module>
   </modules>
@@ -96,6 +101,26 @@
       <dependency>
         <groupId>dev.warren</groupId>
         <artifactId>warren-client-spring-boot-starter</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.warren</groupId>
+        <artifactId>warren-jdbc</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.warren</groupId>
+        <artifactId>warren-jdbc-spring-boot-starter</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.warren</groupId>
+        <artifactId>warren-engine-spring-boot-starter</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.warren</groupId>
+        <artifactId>warren-console-spring-boot-starter</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -24,6 +24,26 @@
       </dependency>
       <dependency>
         <groupId>dev.warren</groupId>
+        <artifactId>warren-jdbc</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.warren</groupId>
+        <artifactId>warren-jdbc-spring-boot-starter</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.warren</groupId>
+        <artifactId>warren-engine-spring-boot-starter</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.warren</groupId>
+        <artifactId>warren-console-spring-boot-starter</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.warren</groupId>
         <artifactId>warren-worker-spring-boot-starter</artifactId>
         <version>${project.version}</version>
       </dependency>

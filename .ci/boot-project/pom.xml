@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- Three applications as a user writes them. .ci/boot-versions copies them, and fills in the versions. -->
+<!-- Four applications as a user writes them. .ci/boot-versions copies them, and fills in the versions. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
   <parent>
@@ -16,6 +16,7 @@
     <module>client</module>
     <module>worker</module>
     <module>monitored</module>
+    <module>embedded</module>
   </modules>
   <build>
     <finalName>app</finalName>

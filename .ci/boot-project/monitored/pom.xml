@@ -33,5 +33,18 @@
       <groupId>org.springframework.boot</groupId>
       <artifactId>TRACING_MODULE</artifactId>
     </dependency>
+    <dependency>
+      <groupId>dev.warren</groupId>
+      <artifactId>warren-jdbc-spring-boot-starter</artifactId>
+      <version>WARREN_VERSION</version>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-starter-jdbc</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.h2database</groupId>
+      <artifactId>h2</artifactId>
+    </dependency>
   </dependencies>
 </project>

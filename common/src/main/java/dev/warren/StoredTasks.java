@@ -1,5 +1,6 @@
 package dev.warren;
 
+import java.sql.Connection;
 import java.util.List;
 import java.util.Optional;
 
@@ -12,6 +13,10 @@ import java.util.Optional;
  * TaskId<Receipt> id = tasks.enqueue(CONFIRM.with(7).label("customer", "7"));
  * Receipt receipt = tasks.result(id).get(Duration.ofSeconds(10));
  * }</pre>
+ *
+ * <p>In a Spring application, {@code enqueue} inside a transaction writes to an outbox in the
+ * application's database, so that the task runs only if the transaction commits. Without an outbox,
+ * and in a read-only transaction, it throws {@link IllegalStateException}.
  *
  * <p>All calls reach the engine through the broker. Those that need its answer throw {@link
  * WarrenException.EngineUnavailableException} if there is none within 5 s.
@@ -73,4 +78,39 @@ public interface StoredTasks {
    * @throws WarrenException.TaskRefusedException if it has not finished, or its arguments are gone
    */
   <R> TaskId<R> retry(TaskId<R> id);
+
+  /**
+   * Returns these tasks with an {@code enqueue} that ignores the caller's Spring transaction. The
+   * task may begin before the commit, and also runs after a rollback.
+   */
+  default StoredTasks atOnce() {
+    return this;
+  }
+
+  /**
+   * Returns these tasks with an {@code enqueue} that keeps the task in memory until the caller's
+   * Spring transaction has committed. This needs no outbox. But the task is lost if this process
+   * dies just then, or if the broker does not take it, which is logged as an error. Outside a
+   * transaction, the task is stored at once.
+   *
+   * @throws UnsupportedOperationException outside a Spring application
+   */
+  default StoredTasks afterCommit() {
+    throw new UnsupportedOperationException(
+        "afterCommit() needs the StoredTasks of a Spring application; without Spring, use"
+            + " dev.warren.jdbc.Outbox");
+  }
+
+  /**
+   * Returns these tasks with an {@code enqueue} that writes to the outbox on a connection of plain
+   * JDBC. The task runs if the caller commits that connection. Not thread-safe.
+   *
+   * @throws IllegalStateException if there is no outbox. Spring applications get one with
+   *     warren-jdbc-spring-boot-starter, and others from {@code dev.warren.jdbc.Outbox}
+   */
+  default StoredTasks on(Connection connection) {
+    throw new IllegalStateException(
+        "on(connection) needs an outbox: add dev.warren:warren-jdbc-spring-boot-starter, or without"
+            + " Spring use dev.warren.jdbc.Outbox of dev.warren:warren-jdbc");
+  }
 }

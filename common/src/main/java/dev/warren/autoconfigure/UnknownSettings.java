@@ -33,7 +33,12 @@ class UnknownSettings implements SmartInitializingSingleton {
 
   /** The parts of Warren that may run in another process that shares this configuration. */
   private static final Set<ConfigurationPropertyName> PARTS =
-      Set.of(ROOT.append("producer"), ROOT.append("worker"));
+      Set.of(
+          ROOT.append("producer"),
+          ROOT.append("worker"),
+          ROOT.append("jdbc"),
+          ROOT.append("engine"),
+          ROOT.append("console"));
 
   /**
    * Names that never count as unknown: settings that are read individually, settings for tests, and

@@ -1,5 +1,6 @@
 package dev.warren.autoconfigure;
 
+import dev.warren.StoredTasks;
 import dev.warren.Warren;
 import dev.warren.WarrenException;
 import dev.warren.WarrenException.AccessRefusedException;
@@ -26,8 +27,9 @@ import org.springframework.core.env.Environment;
 import tools.jackson.databind.JacksonModule;
 
 /**
- * Provides the beans {@link Warren} and {@link WorkerPool} to a Spring application, with the
- * connection from {@code spring.rabbitmq.*} and the settings from {@code warren.*}.
+ * Provides the beans {@link Warren}, {@link WorkerPool} and {@link StoredTasks} to a Spring
+ * application, with the connection from {@code spring.rabbitmq.*} and the settings from {@code
+ * warren.*}.
  *
  * <p>Warren copies the addresses, credentials and TLS settings of Spring AMQP's connection factory,
  * but opens its own two connections. The application starts even if the broker is unavailable. The
@@ -73,8 +75,24 @@ public class WarrenAutoConfiguration {
   @Bean
   @Lazy
   @ConditionalOnMissingBean
-  Warren warren(Broker broker, WireFormat wire, ObjectProvider<WarrenTelemetry> telemetry) {
-    return RabbitWarren.on(broker, wire, telemetry.getIfAvailable(() -> WarrenTelemetry.NONE));
+  Warren warren(
+      Broker broker,
+      WireFormat wire,
+      ObjectProvider<WarrenTelemetry> telemetry,
+      ListableBeanFactory beans) {
+    return RabbitWarren.on(
+        broker,
+        wire,
+        telemetry.getIfAvailable(() -> WarrenTelemetry.NONE),
+        stored -> new TransactionalTasks(stored, beans));
+  }
+
+  @Bean(destroyMethod = "")
+  @Lazy
+  @ConditionalOnMissingBean
+  @ConditionalOnSingleCandidate(Warren.class)
+  StoredTasks warrenStoredTasks(Warren warren) {
+    return warren.stored();
   }
 
   /** The pool of the default queue. It ends with {@link Warren}. */

@@ -42,6 +42,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -73,12 +74,17 @@ public final class RabbitWarren implements Warren, ClientContext {
   private final WarrenTelemetry telemetry;
   private final OwnedPools owned;
   private final RabbitStoredTasks stored;
+  private final StoredTasks storedForCallers;
   private volatile @Nullable ReplyListener replies; // set once, under this lock
   private @Nullable LostTaskDetector lostTasks; // guarded by this
   private volatile boolean closed;
 
   private RabbitWarren(
-      Broker broker, WireFormat wire, WarrenTelemetry telemetry, boolean ownsBroker) {
+      Broker broker,
+      WireFormat wire,
+      WarrenTelemetry telemetry,
+      boolean ownsBroker,
+      UnaryOperator<StoredTasks> around) {
     this.broker = broker;
     this.telemetry = telemetry.on(() -> BrokerNode.address(broker));
     this.owned = new OwnedPools(broker, timer);
@@ -90,6 +96,7 @@ public final class RabbitWarren implements Warren, ClientContext {
     this.queues = new ItemQueues(broker, wire, this::requireOpen);
     this.feeders = new InputFeeders(broker.settings().publishTimeout(), this.telemetry);
     this.stored = new RabbitStoredTasks(this);
+    this.storedForCallers = around.apply(stored);
   }
 
   /** Connects to a URI; see {@link Warren#connect(String, WarrenSettings, WarrenTelemetry)}. */
@@ -105,12 +112,21 @@ public final class RabbitWarren implements Warren, ClientContext {
       throw failure;
     }
     WireFormat wire = new WireFormat(settings.maxMessageBytes());
-    return new RabbitWarren(broker, wire, telemetry, true);
+    return new RabbitWarren(broker, wire, telemetry, true, UnaryOperator.identity());
   }
 
   /** Returns a Warren on a broker connection that the caller opens and closes. */
   public static Warren on(Broker broker, WireFormat wire, WarrenTelemetry telemetry) {
-    return new RabbitWarren(broker, wire, telemetry, false);
+    return on(broker, wire, telemetry, UnaryOperator.identity());
+  }
+
+  /** As above, with stored tasks that know the transactions of a framework. */
+  public static Warren on(
+      Broker broker,
+      WireFormat wire,
+      WarrenTelemetry telemetry,
+      UnaryOperator<StoredTasks> around) {
+    return new RabbitWarren(broker, wire, telemetry, false, around);
   }
 
   @Override
@@ -134,7 +150,7 @@ public final class RabbitWarren implements Warren, ClientContext {
 
   @Override
   public StoredTasks stored() {
-    return stored;
+    return storedForCallers;
   }
 
   /** Declares the queue of a pool, and returns whether it is replicated. */

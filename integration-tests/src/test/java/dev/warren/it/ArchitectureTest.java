@@ -203,7 +203,10 @@ class ArchitectureTest {
           .that(
               DescribedPredicate.not(
                   resideInAnyPackage(
-                      "dev.warren.engine..", "dev.warren.producer..", "dev.warren.worker..")))
+                      "dev.warren.engine..",
+                      "dev.warren.jdbc",
+                      "dev.warren.producer..",
+                      "dev.warren.worker..")))
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage(

@@ -89,7 +89,7 @@ class CodeSizeTest {
 
   private Path[] sources() throws IOException {
     try (Stream<Path> all =
-        Stream.of("common", "worker", "engine", "producer", "cli")
+        Stream.of("common", "worker", "jdbc", "engine", "producer", "cli")
             .map(module -> ProjectFiles.module(module + "/src/main/java"))
             .flatMap(CodeSizeTest::walk)) {
       return all.filter(file -> file.toString().endsWith(".java")).toArray(Path[]::new);

@@ -6,8 +6,11 @@ import dev.warren.WarrenSettings;
 import dev.warren.engine.GroupProperties;
 import dev.warren.engine.ObserveProperties;
 import dev.warren.engine.ProducerProperties;
+import dev.warren.engine.embed.EngineSettings;
 import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.ProjectFiles;
+import dev.warren.jdbc.JdbcSettings;
+import dev.warren.producer.embed.EmbeddedConsoleSettings;
 import dev.warren.producer.security.SecuritySettings;
 import dev.warren.worker.WorkerProperties;
 import java.io.IOException;
@@ -76,7 +79,10 @@ class ConfigurationPageTest {
         ProducerProperties.class,
         GroupProperties.class,
         ObserveProperties.class,
-        SecuritySettings.class);
+        SecuritySettings.class),
+    JDBC("The outbox and once", "warren.jdbc", "", JdbcSettings.class),
+    ENGINE("An engine inside an application", "warren.engine", "", EngineSettings.class),
+    CONSOLE("A console inside an application", "warren.console", "", EmbeddedConsoleSettings.class);
 
     private final String title;
     private final String prefix;
@@ -161,11 +167,13 @@ class ConfigurationPageTest {
   }
 
   private static List<Property> properties(Module module) throws IOException {
-    List<Property> all = properties(module.name().toLowerCase(Locale.ROOT));
-    if (module == Module.PRODUCER) {
-      all.addAll(properties("engine"));
-      all.sort(Comparator.comparing(Property::name));
+    if (List.of(Module.COMMON, Module.WORKER, Module.JDBC).contains(module)) {
+      return properties(module.name().toLowerCase(Locale.ROOT));
     }
+    List<Property> all = properties("producer");
+    all.addAll(properties("engine"));
+    all.removeIf(property -> !property.name.startsWith(module.prefix));
+    all.sort(Comparator.comparing(Property::name));
     return all;
   }
 

@@ -12,6 +12,7 @@ import org.slf4j.MDC;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /** A web application with Actuator and traces, which is a worker and has a pool of processes. */
 @SpringBootApplication
@@ -31,11 +32,19 @@ public class Monitored {
     return MDC.get("traceId") != null;
   }
 
+  @Task(value = "outside.once", once = true)
+  public boolean once() {
+    return TransactionSynchronizationManager.isActualTransactionActive();
+  }
+
   public static void main(String[] args) throws Exception {
     try (ConfigurableApplicationContext context = SpringApplication.run(Monitored.class, args)) {
       Warren warren = context.getBean(Warren.class);
       System.out.println(
           "traced: " + warren.pool().apply(TaskRef.of("outside.traced", Boolean.class)));
+      System.out.println(
+          "once in a transaction: "
+              + warren.pool().apply(TaskRef.of("outside.once", Boolean.class)));
       String port = context.getEnvironment().getRequiredProperty("local.server.port");
       for (String path :
           new String[] {"health/warren", "health/warrenSlots", "health/worker", "metrics"}) {

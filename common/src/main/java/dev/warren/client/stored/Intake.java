@@ -20,7 +20,7 @@ public interface Intake {
 
   /** Returns the intake behind the stored tasks of a {@link dev.warren.Warren}. */
   static Intake of(StoredTasks tasks) {
-    if (tasks instanceof Intake intake) {
+    if (tasks.atOnce() instanceof Intake intake) {
       return intake;
     }
     throw new IllegalArgumentException(

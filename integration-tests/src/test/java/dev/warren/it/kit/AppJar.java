@@ -13,6 +13,8 @@ public enum AppJar {
   CLI("cli/target/warren-cli.jar"),
   /** The worker application of a user. */
   EXAMPLE_WORKER("examples/word-worker/target/warren-example-word-worker.jar"),
+  /** An application that is worker, engine and console. */
+  EXAMPLE_SHOP("examples/shop/target/warren-example-shop.jar"),
   /** Python's tutorial on Warren. */
   EXAMPLE_TUTORIAL("examples/tutorial/target/warren-example-tutorial.jar");
 

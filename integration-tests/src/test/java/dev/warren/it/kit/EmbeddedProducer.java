@@ -11,6 +11,7 @@ public final class EmbeddedProducer extends EmbeddedApp implements TestProducer 
   private static final Map<String, String> DEFAULTS =
       Map.of(
           "warren.worker.enabled", "false",
+          "warren.jdbc.enabled", "false",
           "server.shutdown", "immediate",
           "management.metrics.use-global-registry", "false");
 

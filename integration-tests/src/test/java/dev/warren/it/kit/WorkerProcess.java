@@ -1,11 +1,13 @@
 package dev.warren.it.kit;
 
+import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
 /** A worker service. */
 public final class WorkerProcess extends AppProcess {
@@ -56,6 +58,10 @@ public final class WorkerProcess extends AppProcess {
         "org.springframework.boot.micrometer.metrics.autoconfigure.MetricsAutoConfiguration,"
             + "org.springframework.boot.micrometer.metrics.autoconfigure.CompositeMeterRegistryAutoConfiguration";
 
+    private static final Pattern JDBC_LIBRARIES =
+        Pattern.compile(
+            "(spring-jdbc|spring-boot-(jdbc|sql|transaction|persistence)|HikariCP|postgresql)-\\d.*");
+
     private String name = "worker-" + COUNT.incrementAndGet();
     private String tasks = "dev.warren.demo";
     private Supplier<List<String>> program = () -> AppProcess.jar(AppJar.WORKER);
@@ -97,6 +103,28 @@ public final class WorkerProcess extends AppProcess {
       this.program = () -> AppProcess.main(application);
       this.tasks = application.getPackageName();
       return this;
+    }
+
+    /**
+     * As {@link #running(Class)}, with warren-jdbc and a PostgreSQL in which it makes its tables.
+     */
+    public Spec runningOnPostgres(Class<?> application, String url) {
+      running(application);
+      this.program =
+          () -> {
+            List<String> words = AppProcess.main(application, JDBC_LIBRARIES);
+            int classPath = words.indexOf("-cp") + 1;
+            words.set(
+                classPath,
+                words.get(classPath)
+                    + File.pathSeparator
+                    + ProjectFiles.module("jdbc/target/classes"));
+            return words;
+          };
+      return set("spring.datasource.url", url)
+          .set("spring.datasource.username", TestPostgres.USER)
+          .set("spring.datasource.password", TestPostgres.PASSWORD)
+          .set("warren.jdbc.create-tables", true);
     }
 
     /** As {@link #running(Class)}, with the libraries that trace, and an address for the spans. */

@@ -24,7 +24,7 @@ class ReleasedNamesTest {
   @Test
   void everyReleasedSettingIsStillRead() throws IOException, ClassNotFoundException {
     List<String> settings = new ArrayList<>();
-    for (String module : List.of("common", "worker", "engine", "producer")) {
+    for (String module : List.of("common", "worker", "jdbc", "engine", "producer")) {
       Path metadata =
           ProjectFiles.module(
               module + "/target/classes/META-INF/spring-configuration-metadata.json");

@@ -1,0 +1,19 @@
+package com.example.shop;
+
+import jakarta.persistence.Entity;
+import jakarta.persistence.GeneratedValue;
+import jakarta.persistence.GenerationType;
+import jakarta.persistence.Id;
+
+@Entity
+class Purchase {
+  @Id
+  @GeneratedValue(strategy = GenerationType.IDENTITY)
+  Long id;
+
+  String item;
+  int quantity;
+
+  /** The id of the task that writes the invoice. */
+  String billing;
+}

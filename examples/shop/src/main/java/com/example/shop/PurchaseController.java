@@ -1,0 +1,63 @@
+package com.example.shop;
+
+import com.example.shop.Billing.Receipt;
+import dev.warren.StoredTasks;
+import dev.warren.TaskId;
+import jakarta.persistence.EntityManager;
+import java.time.Duration;
+import java.util.concurrent.TimeoutException;
+import org.springframework.http.HttpStatus;
+import org.springframework.transaction.annotation.Transactional;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RestController;
+import org.springframework.web.server.ResponseStatusException;
+
+@RestController
+class PurchaseController {
+  private static final int IN_STOCK = 100;
+
+  record Wish(String item, int quantity) {}
+
+  record Placed(long purchase) {}
+
+  private final EntityManager database;
+  private final StoredTasks tasks;
+
+  PurchaseController(EntityManager database, StoredTasks tasks) {
+    this.database = database;
+    this.tasks = tasks;
+  }
+
+  /** The purchase and its task commit together, or neither does. */
+  @PostMapping("/purchases")
+  @Transactional
+  Placed place(@RequestBody Wish wish) {
+    if (wish.item() == null || wish.item().length() > 100 || wish.quantity() < 1) {
+      throw new ResponseStatusException(HttpStatus.BAD_REQUEST, "name an item and a quantity");
+    }
+    Purchase purchase = new Purchase();
+    purchase.item = wish.item();
+    purchase.quantity = wish.quantity();
+    database.persist(purchase);
+    TaskId<Receipt> billing =
+        tasks.enqueue(Billing.BILL.with(purchase.id).label("item", wish.item()));
+    purchase.billing = billing.toString();
+    if (wish.quantity() > IN_STOCK) {
+      throw new ResponseStatusException(HttpStatus.CONFLICT, "out of stock");
+    }
+    return new Placed(purchase.id);
+  }
+
+  /** Any instance can answer, also after a restart. */
+  @GetMapping("/purchases/{id}/receipt")
+  Receipt receipt(@PathVariable long id) throws InterruptedException, TimeoutException {
+    Purchase purchase = database.find(Purchase.class, id);
+    if (purchase == null) {
+      throw new ResponseStatusException(HttpStatus.NOT_FOUND);
+    }
+    return tasks.result(TaskId.of(purchase.billing, Billing.BILL)).get(Duration.ofSeconds(30));
+  }
+}

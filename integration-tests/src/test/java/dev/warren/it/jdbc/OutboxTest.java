@@ -1,0 +1,603 @@
+package dev.warren.it.jdbc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.zaxxer.hikari.HikariDataSource;
+import dev.warren.StoredTasks;
+import dev.warren.TaskCall;
+import dev.warren.TaskId;
+import dev.warren.TaskStatus;
+import dev.warren.Warren;
+import dev.warren.WarrenException;
+import dev.warren.WarrenException.ConfigurationException;
+import dev.warren.client.stored.Intake;
+import dev.warren.it.kit.AmqpProxy;
+import dev.warren.it.kit.Ci;
+import dev.warren.it.kit.ClientProcess;
+import dev.warren.it.kit.Deadline;
+import dev.warren.it.kit.TestBroker;
+import dev.warren.it.kit.TestPostgres;
+import dev.warren.it.kit.WorkerProcess;
+import dev.warren.jdbc.JdbcSettings;
+import dev.warren.jdbc.Outbox;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
+import java.sql.Savepoint;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
+import liquibase.integration.spring.SpringLiquibase;
+import org.flywaydb.core.Flyway;
+import org.jooq.DSLContext;
+import org.jooq.SQLDialect;
+import org.jooq.impl.DSL;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.springframework.beans.factory.support.RootBeanDefinition;
+import org.springframework.core.io.DefaultResourceLoader;
+import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.ReactiveTransactionManager;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.transaction.support.TransactionTemplate;
+import tools.jackson.databind.JsonNode;
+
+/** Tasks commit with the application's transaction. */
+@Timeout(900)
+class OutboxTest {
+  @AutoClose private static LedgerSite site;
+
+  private final long entry = LedgerContext.newEntry();
+  private final List<TaskId<String>> undone = new ArrayList<>();
+
+  @BeforeAll
+  static void startEngine() {
+    site = new LedgerSite();
+    site.engine();
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aTaskRunsIfItsTransactionWithJpaCommitsAndNotAfterARollback(UserDatabase database)
+      throws Exception {
+    LedgerContext app = site.on(database);
+    app.ledger()
+        .script(entry, () -> assertThat(app.count("booking where entry = " + entry)).isOne());
+
+    TaskId<String> id =
+        app.transaction()
+            .execute(
+                open -> {
+                  app.persist(entry);
+                  return app.note(entry);
+                });
+    assertThatThrownBy(
+            () ->
+                app.transaction()
+                    .executeWithoutResult(
+                        open -> {
+                          undone.add(app.note(-entry));
+                          app.persist(entry); // fails at the commit
+                        }))
+        .isInstanceOf(DataAccessException.class);
+
+    app.result(id);
+    app.assertNoSuchTasks(undone);
+    assertThat(app.effects(entry)).isOne();
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void savepointsAndInnerTransactionsDecideForTheirOwnTasks(UserDatabase database)
+      throws Exception {
+    try (LedgerContext app = site.own(database.newPool()).withTables().start()) {
+      List<TaskId<String>> kept = new ArrayList<>();
+      DSLContext jooq =
+          DSL.using(new TransactionAwareDataSourceProxy(app.pool), SQLDialect.DEFAULT);
+      app.transaction()
+          .executeWithoutResult(
+              open -> {
+                kept.add(app.note(entry));
+                app.transaction(TransactionDefinition.PROPAGATION_NESTED)
+                    .executeWithoutResult(
+                        nested -> {
+                          undone.add(app.note(entry));
+                          undone.add(app.tasks().afterCommit().enqueue(Ledger.NOTE.with(entry)));
+                          nested.setRollbackOnly();
+                        });
+                jooq.connection( // a savepoint of which Spring knows nothing
+                    connection -> {
+                      Savepoint savepoint = connection.setSavepoint();
+                      undone.add(app.note(entry));
+                      connection.rollback(savepoint);
+                    });
+                jooq.insertInto(DSL.table("booking")).values(entry).execute();
+              });
+      app.transaction()
+          .executeWithoutResult(
+              open -> {
+                undone.add(app.note(entry));
+                kept.add(
+                    app.transaction(TransactionDefinition.PROPAGATION_REQUIRES_NEW)
+                        .execute(inner -> app.note(entry)));
+                open.setRollbackOnly();
+              });
+
+      for (TaskId<String> id : kept) {
+        app.result(id);
+      }
+      app.assertNoSuchTasks(undone);
+      assertThat(app.effects(entry)).isEqualTo(2);
+      assertThat(app.count("booking")).isOne();
+    }
+  }
+
+  @Test
+  void aCommitThatPostgresTurnsIntoARollbackLeavesNoTask() throws Exception {
+    try (LedgerContext app = site.own(UserDatabase.POSTGRESQL.newPool()).withTables().start()) {
+      app.transaction()
+          .executeWithoutResult(
+              open -> {
+                undone.add(app.note(entry));
+                assertThatThrownBy(() -> app.count("nothing"))
+                    .isInstanceOf(DataAccessException.class);
+              });
+
+      app.assertNoSuchTasks(undone);
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void anOpenTransactionOfPlainJdbcHoldsNobodyUpAndItsTaskFollowsLaterOnes(UserDatabase database)
+      throws Exception {
+    LedgerContext app = site.on(database);
+    try (Connection slow = app.pool.getConnection()) {
+      slow.setAutoCommit(false);
+      StoredTasks tasks = app.tasks().on(slow);
+      undone.add(tasks.enqueue(Ledger.NOTE.with(entry)));
+      slow.rollback();
+      TaskId<String> early = tasks.enqueue(Ledger.NOTE.with(entry));
+
+      assertThatThrownBy(() -> tasks.result(early)).hasMessageContaining("after the commit");
+      app.assertNoSuchTasks(List.of(early));
+      slow.commit();
+
+      Deadline.await("a sweep finds the task", Deadline.TASK, () -> app.effects(entry) == 1);
+    }
+    app.assertNoSuchTasks(undone);
+  }
+
+  @Test
+  void anApplicationWithoutSpringHasAnOutbox() throws Exception {
+    LedgerContext worker = site.on(UserDatabase.H2);
+    String queue = worker.beans.getEnvironment().getRequiredProperty("warren.default-queue");
+    try (HikariDataSource pool = UserDatabase.H2.newPool();
+        Warren warren = Warren.connect(site.uri);
+        Outbox outbox = Outbox.start(warren.stored(), pool);
+        Connection connection = pool.getConnection();
+        Connection other = worker.pool.getConnection()) {
+      connection.setAutoCommit(false);
+      TaskId<String> id = outbox.on(connection).enqueue(Ledger.NOTE.with(entry).onQueue(queue));
+      connection.commit();
+
+      outbox.on(connection).result(id).get(Deadline.TASK);
+      assertThat(worker.effects(entry)).isOne();
+      assertThatThrownBy(() -> outbox.on(other).enqueue(Ledger.NOTE.with(entry)))
+          .hasMessageContaining("but tasks are sent from the outbox in");
+    }
+  }
+
+  @Test
+  void anotherInstanceDeliversWhatAKilledOneHadCommitted() throws Exception {
+    HikariDataSource pool = UserDatabase.POSTGRESQL.newPool();
+    String queue = site.newQueue();
+    try (LedgerContext other = new LedgerContext(pool, site.uri, queue)) {
+      other.jdbc().execute(LedgerApplication.TABLES);
+      try (WorkerProcess killed =
+          WorkerProcess.on(site.uri)
+              .runningOnPostgres(LedgerApplication.class, pool.getJdbcUrl())
+              .queue(queue)
+              .set("warren.jdbc.take-over-after", "1s")
+              .set("ledger.transactions", 1)
+              .set("ledger.halt", "after-commit:1")
+              .start()) {
+        assertThat(killed.awaitExit(Deadline.APP_START)).isEqualTo(137);
+      }
+      assertThat(other.count("warren_outbox")).isOne();
+      String id = other.jdbc().queryForObject("select task from purchase", String.class);
+
+      other.start();
+
+      Deadline.await("both tasks have run", Deadline.TASK, () -> other.count("effect") == 2);
+      other.result(TaskId.of(id, Ledger.TRANSFER));
+      assertThat(
+              site.engine()
+                  .rest()
+                  .get("/api/v1/tasks?queue=" + queue)
+                  .json()
+                  .findValuesAsString("task"))
+          .containsExactlyInAnyOrder("ledger.transfer", "ledger.book");
+    }
+  }
+
+  /** {@code -Dwarren.outbox.away-seconds=600} keeps the broker away for ten minutes. */
+  @Test
+  void transactionsCommitWhileTheBrokerIsAwayAndTheirTasksRunAfterwards() throws Exception {
+    try (AmqpProxy proxy = new AmqpProxy(TestBroker.shared());
+        LedgerContext app =
+            new LedgerContext(
+                    UserDatabase.POSTGRESQL.newPool(), proxy.before(site.uri), site.newQueue())
+                .set("warren.jdbc.take-over-after", "2s")
+                .set("warren.publish-timeout", "1s")
+                .withTables()
+                .start()) {
+      app.result(app.commitNote(-entry));
+      proxy.toBroker(
+          (frame, onward) -> {
+            throw new IOException("away");
+          });
+
+      TaskId<String> waiting =
+          app.transaction()
+              .execute(open -> app.tasks().enqueue(Ledger.BOOK.with(entry).label("shop", "7")));
+      int transactions = 20 * Integer.getInteger("warren.outbox.away-seconds", 2);
+      for (int i = 1; i < transactions; i++) {
+        app.transaction().execute(open -> app.tasks().enqueue(Ledger.BOOK.with(entry)));
+        Thread.sleep(50);
+      }
+      assertThat(app.count("warren_outbox")).isGreaterThanOrEqualTo(transactions);
+      TaskStatus<String> status = app.tasks().find(waiting).orElseThrow();
+      assertThat(List.of(status.state(), status.task(), status.labels()))
+          .containsExactly(TaskStatus.State.QUEUED, "ledger.book", Map.of("shop", "7"));
+      proxy.toBroker(AmqpProxy.UNCHANGED);
+
+      app.awaitEmptyOutbox();
+      Deadline.await(
+          "all have run",
+          Deadline.HEALED.multipliedBy(2),
+          () -> app.effects(entry) == transactions);
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aPublishThatHangsHoldsNoLockAndAnotherInstanceTakesOver(UserDatabase database)
+      throws Exception {
+    LedgerContext other = site.on(database);
+    String queue = other.beans.getEnvironment().getRequiredProperty("warren.default-queue");
+    CountDownLatch hangs = new CountDownLatch(1);
+    StoredTasks hanging =
+        new StandInIntake(
+            other.tasks(),
+            sent -> {
+              hangs.countDown();
+              return new CompletableFuture<>();
+            });
+    try (HikariDataSource pool = database.newPool();
+        Outbox stuck =
+            Outbox.start(
+                hanging,
+                pool,
+                JdbcSettings.defaults()
+                    .withCreateTables(true)
+                    .withTakeOverAfter(Duration.ofSeconds(1)));
+        Connection connection = pool.getConnection()) {
+      stuck.on(connection).enqueue(Ledger.NOTE.with(entry).onQueue(queue));
+      assertThat(hangs.await(1, TimeUnit.MINUTES)).isTrue();
+      new JdbcTemplate(pool).queryForList("select nonce from warren_outbox for update nowait");
+
+      Outbox healthy = Outbox.start(other.tasks(), pool);
+      try (healthy) {
+        Deadline.await("the task has run", Deadline.TASK, () -> other.effects(entry) == 1);
+      }
+    }
+  }
+
+  @Test
+  void withTwoDataSourcesTheRowGoesWithTheTransactionOfTheChosenOne() throws Exception {
+    HikariDataSource chosen = UserDatabase.H2.newPool();
+    chosen.setAutoCommit(false);
+    try (chosen;
+        LedgerContext app = site.own(UserDatabase.H2.newPool()).withTables()) {
+      DataSourceTransactionManager manager = new DataSourceTransactionManager(chosen);
+      app.beans.registerBean("second", DataSource.class, () -> chosen);
+      app.beans.registerBean("secondManager", PlatformTransactionManager.class, () -> manager);
+      app.set("warren.jdbc.data-source", "second").start();
+
+      assertThatThrownBy(
+              () ->
+                  app.transaction()
+                      .execute(
+                          open -> {
+                            new JdbcTemplate(chosen).execute("select 1"); // binds a connection
+                            return app.note(entry);
+                          }))
+          .hasMessageContaining("warren.jdbc.data-source");
+      TaskId<String> id =
+          app.transaction()
+              .execute(
+                  first -> {
+                    first.setRollbackOnly();
+                    return new TransactionTemplate(manager).execute(second -> app.note(entry));
+                  });
+
+      app.result(id);
+      assertThat(app.effects(entry)).isOne();
+      assertThat(app.count("information_schema.tables where table_name like 'WARREN%'")).isZero();
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void manySerializableTransactionsCommitAndLeaveNoConnectionBorrowed(UserDatabase database)
+      throws Exception {
+    HikariDataSource pool = database.newPool();
+    pool.setTransactionIsolation("TRANSACTION_SERIALIZABLE");
+    pool.setAutoCommit(false);
+    pool.setMaximumPoolSize(4);
+    int transactions = Ci.count(200, 10_000);
+    Set<UUID> sent = ConcurrentHashMap.newKeySet();
+    ExecutorService callers = Executors.newFixedThreadPool(4);
+    try (LedgerContext app = site.own(pool).withTables().start()) {
+      Callable<TaskId<String>> caller =
+          () -> app.transaction().execute(open -> app.tasks().enqueue(Ledger.BOOK.with(entry)));
+      for (Future<TaskId<String>> id :
+          callers.invokeAll(Stream.generate(() -> caller).limit(transactions).toList())) {
+        sent.add(id.get().uuid());
+      }
+
+      assertThat(sent).hasSize(transactions);
+      Deadline.await(
+          "all have run",
+          Duration.ofMinutes(10),
+          () -> app.ledger().runs(entry) >= transactions && app.effects(entry) == transactions);
+      app.awaitEmptyOutbox();
+      Deadline.await(
+          "no connection is borrowed",
+          Deadline.TASK,
+          () -> pool.getHikariPoolMXBean().getActiveConnections() == 0);
+    } finally {
+      callers.shutdownNow();
+    }
+  }
+
+  @Test
+  void aBacklogThatIsLargerThanTheHeapDrains() {
+    int rows = Ci.count(15_000, 1_000_000);
+    try (ClientProcess drain =
+        ClientProcess.start(
+            BacklogProgram.class, TestPostgres.shared().newDatabase(), String.valueOf(rows))) {
+      assertThat(drain.awaitExit(Duration.ofMinutes(14))).isZero();
+      assertThat(drain.lines("sent")).containsExactly(String.valueOf(rows));
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void oneIdTwiceInATransactionViolatesNoConstraintAndRunsOnce(UserDatabase database)
+      throws Exception {
+    LedgerContext app = site.on(database);
+    TaskCall<String> call = Ledger.NOTE.with(entry).idempotencyKey("order " + entry);
+
+    List<TaskId<String>> ids =
+        app.transaction()
+            .execute(open -> List.of(app.tasks().enqueue(call), app.tasks().enqueue(call)));
+
+    app.result(ids.get(0));
+    app.awaitEmptyOutbox();
+    assertThat(ids.get(1)).isEqualTo(ids.get(0));
+    assertThat(app.effects(entry)).isOne();
+  }
+
+  @Test
+  void anInsertThatFailsIsNotRepeatedAndTellsTheCaller() throws Exception {
+    try (LedgerContext app = site.own(UserDatabase.POSTGRESQL.newPool()).withTables().start()) {
+      app.jdbc().execute("create sequence tries");
+      app.jdbc().execute("alter table warren_outbox add check (nextval('tries') < 0)");
+
+      assertThatThrownBy(() -> app.commitNote(entry))
+          .isInstanceOf(WarrenException.class)
+          .hasMessageContainingAll("warren_outbox", "check constraint");
+      assertThat(app.jdbc().queryForObject("select last_value from tries", Long.class)).isOne();
+    }
+  }
+
+  @Test
+  void aRowHoldsNoNameOfAClass() {
+    record Address(String street) {}
+    LedgerContext app = site.on(UserDatabase.H2);
+    app.transaction()
+        .executeWithoutResult(
+            open -> {
+              app.tasks().enqueue(Ledger.NOTE.with(new Address("High Street")));
+              byte[] row =
+                  app.jdbc()
+                      .queryForObject(
+                          "select message from warren_outbox order by due_at desc limit 1",
+                          byte[].class);
+              assertThat(new String(row, StandardCharsets.UTF_8))
+                  .contains("High Street")
+                  .doesNotContain("Address", "java.", "dev.warren");
+              open.setRollbackOnly();
+            });
+  }
+
+  @Test
+  void aRowThatTheEngineRefusesBlocksNoOtherAndIsAFailedTask() throws Exception {
+    LedgerContext app = site.on(UserDatabase.H2);
+
+    List<TaskId<String>> ids =
+        app.transaction()
+            .execute(
+                open ->
+                    app.tasks()
+                        .enqueueAll(
+                            List.of(
+                                Ledger.NOTE.with(entry).onQueue("nobody"),
+                                Ledger.NOTE.with(entry))));
+
+    app.result(ids.get(1));
+    app.awaitEmptyOutbox();
+    JsonNode refused = site.engine().tasks().awaitDone(ids.get(0).toString(), Deadline.TASK);
+    assertThat(refused.path("state").asString()).isEqualTo("FAILED");
+    assertThat(refused.path("error").toString()).contains("queue");
+  }
+
+  @Test
+  void aTaskThatIsStillInTheOutboxCanBeCancelled() throws Exception {
+    LedgerContext app = site.on(UserDatabase.H2);
+    Intake.Entry left =
+        Intake.of(app.tasks()).write(Ledger.NOTE.with(entry).countdown(Duration.ofHours(1)));
+    app.jdbc()
+        .update(
+            "insert into warren_outbox values (?, 1, ?, ?)",
+            left.id().toString(),
+            Long.MAX_VALUE,
+            left.bytes());
+    TaskId<String> id = TaskId.of(left.id().toString(), Ledger.NOTE);
+    assertThat(app.tasks().find(id).orElseThrow().state()).isEqualTo(TaskStatus.State.SCHEDULED);
+
+    assertThat(app.tasks().cancel(id)).isTrue();
+
+    assertThat(app.tasks().find(id).orElseThrow().state()).isEqualTo(TaskStatus.State.REVOKED);
+    app.jdbc().update("delete from warren_outbox where task_id = ?", id.toString());
+  }
+
+  @Test
+  void aTaskOfACallbackAfterTheCommitIsNotLost() throws Exception {
+    HikariDataSource pool = UserDatabase.H2.newPool();
+    pool.setAutoCommit(false);
+    try (LedgerContext app = site.own(pool).withTables().start()) {
+      List<TaskId<String>> late = new ArrayList<>();
+      app.transaction()
+          .executeWithoutResult(
+              open ->
+                  TransactionSynchronizationManager.registerSynchronization(
+                      new TransactionSynchronization() {
+                        @Override
+                        public void afterCommit() {
+                          late.add(app.note(entry));
+                        }
+
+                        @Override
+                        public void afterCompletion(int status) {
+                          late.add(app.note(entry));
+                        }
+                      }));
+
+      assertThat(List.of(app.result(late.get(0)), app.result(late.get(1)))).doesNotContainNull();
+    }
+  }
+
+  @Test
+  void whatCannotWorkInATransactionThrowsAtOnce() {
+    LedgerContext app = site.on(UserDatabase.H2);
+    TransactionTemplate reading = app.transaction();
+    reading.setReadOnly(true);
+
+    assertThatThrownBy(() -> reading.execute(open -> app.note(entry)))
+        .hasMessageContaining("read-only");
+    assertThatThrownBy(() -> app.transaction().execute(open -> app.tasks().result(app.note(entry))))
+        .hasMessageContaining("after the commit");
+  }
+
+  @Test
+  void anApplicationWithReactiveTransactionsMustChoose() throws Exception {
+    try (LedgerContext app = site.own(UserDatabase.H2.newPool()).withTables()) {
+      // After the start, so that nobody creates the bean: these tests have no Reactor.
+      app.start()
+          .beans
+          .registerBeanDefinition(
+              "reactive", new RootBeanDefinition(ReactiveTransactionManager.class));
+
+      assertThatThrownBy(() -> app.note(entry)).hasMessageContainingAll("reactive", "atOnce()");
+      app.result(app.tasks().atOnce().enqueue(Ledger.NOTE.with(entry)));
+    }
+  }
+
+  @Test
+  void withoutAnOutboxATransactionNamesTheDependencyOrTheCallerChooses() throws Exception {
+    LedgerContext worker = site.on(UserDatabase.H2);
+    String queue = worker.beans.getEnvironment().getRequiredProperty("warren.default-queue");
+    try (LedgerContext app = new LedgerContext(UserDatabase.H2.newPool(), site.uri, queue)) {
+      app.set("warren.jdbc.enabled", false).set("warren.worker.enabled", false).start();
+      StoredTasks tasks = app.beans.getBean(Warren.class).stored();
+      TaskCall<String> call = Ledger.NOTE.with(entry);
+
+      assertThatThrownBy(() -> app.transaction().execute(open -> tasks.enqueue(call)))
+          .hasMessageContainingAll("warren-jdbc-spring-boot-starter", "atOnce()", "afterCommit()");
+      TaskId<String> atOnce =
+          app.transaction()
+              .execute(
+                  open -> {
+                    open.setRollbackOnly();
+                    undone.add(tasks.afterCommit().enqueue(call));
+                    return tasks.atOnce().enqueue(call);
+                  });
+      TaskId<String> afterCommit =
+          app.transaction()
+              .execute(
+                  open -> {
+                    TaskId<String> id = tasks.afterCommit().enqueue(call);
+                    assertThat(tasks.find(id)).isEmpty();
+                    return id;
+                  });
+
+      app.result(atOnce);
+      app.result(afterCommit);
+      worker.assertNoSuchTasks(undone);
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void missingTablesStopTheStartUntilFlywayOrLiquibaseHasMadeThem(UserDatabase database)
+      throws Exception {
+    StoredTasks tasks = site.on(UserDatabase.H2).tasks();
+    JdbcSettings settings = JdbcSettings.defaults().withCreateTables(false);
+    String folder = "db/warren/" + database.vendor();
+    try (HikariDataSource first = database.newPool();
+        HikariDataSource second = database.newPool()) {
+      assertThatThrownBy(() -> Outbox.start(tasks, first, settings))
+          .isInstanceOf(ConfigurationException.class)
+          .hasMessageContainingAll(folder, "warren.jdbc.create-tables");
+
+      Flyway.configure().dataSource(first).locations(folder).load().migrate();
+      SpringLiquibase liquibase = new SpringLiquibase();
+      liquibase.setDataSource(second);
+      liquibase.setAnalyticsEnabled(false);
+      liquibase.setResourceLoader(new DefaultResourceLoader());
+      liquibase.setChangeLog(
+          "classpath:%s/R__warren_tables_%s.sql".formatted(folder, database.vendor()));
+      liquibase.afterPropertiesSet();
+
+      Outbox.start(tasks, first, settings).close();
+      Outbox.start(tasks, second, settings).close();
+    }
+  }
+}

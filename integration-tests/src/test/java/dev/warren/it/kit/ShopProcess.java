@@ -1,0 +1,65 @@
+package dev.warren.it.kit;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The example shop, with those of its libraries that a test chooses. */
+public final class ShopProcess extends AppProcess {
+  private final Rest rest;
+
+  private ShopProcess(List<String> program, Map<String, String> settings) {
+    super("shop", program, settings);
+    this.rest = new Rest("http://127.0.0.1:" + settings.get("server.port"));
+  }
+
+  /**
+   * Starts it on a free port, and does not wait.
+   *
+   * @param folder takes its libraries
+   * @param leftOut matches the names of the libraries that it lacks
+   */
+  public static ShopProcess start(Path folder, Pattern leftOut, Map<String, String> settings)
+      throws IOException {
+    try (FileSystem jar = FileSystems.newFileSystem(AppJar.EXAMPLE_SHOP.file());
+        Stream<Path> libraries = Files.list(jar.getPath("BOOT-INF/lib"))) {
+      for (Path library : libraries.toList()) {
+        String name = library.getFileName().toString();
+        if (!leftOut.matcher(name).matches()) {
+          Files.copy(library, Files.createDirectories(folder).resolve(name));
+        }
+      }
+    }
+    Map<String, String> all = new HashMap<>(settings);
+    all.put("server.port", String.valueOf(FreePort.next()));
+    String classPath =
+        ProjectFiles.module("examples/shop/target/classes")
+            + File.pathSeparator
+            + folder.resolve("*");
+    return new ShopProcess(List.of("-cp", classPath, "com.example.shop.ShopApplication"), all);
+  }
+
+  /** Waits until it has started. */
+  public void awaitReady() {
+    Deadline.await(
+        "the shop has started",
+        Deadline.APP_START,
+        () -> {
+          mustBeAlive();
+          return log().contains("Started ShopApplication");
+        });
+  }
+
+  /** Its port. */
+  public Rest rest() {
+    return rest;
+  }
+}

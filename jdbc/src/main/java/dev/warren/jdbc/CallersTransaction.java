@@ -1,0 +1,32 @@
+package dev.warren.jdbc;
+
+import dev.warren.jdbc.OutboxRows.Key;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+
+/** Where a caller's rows go: Spring's transaction of the thread, or a connection of plain JDBC. */
+interface CallersTransaction {
+  /**
+   * Runs inserts in the transaction, once, and lets the sender know of their rows.
+   *
+   * @throws IllegalStateException if the transaction cannot take them
+   */
+  void write(Inserts inserts) throws SQLException;
+
+  /** The rows of a task, as the caller sees them. */
+  List<Key> rows(UUID task) throws SQLException;
+
+  /** Whether the caller may have written a row of this task, and not committed it. */
+  boolean mayHold(UUID task) throws SQLException;
+
+  /** The inserts of one call. */
+  @FunctionalInterface
+  interface Inserts {
+    /**
+     * @param dueIn when sweeps begin to take the rows
+     */
+    SqlWork<List<Key>> dueIn(Duration dueIn);
+  }
+}

@@ -1,0 +1,94 @@
+package dev.warren.jdbc;
+
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.Optional;
+
+/** The statements on {@code warren_once}. */
+final class OnceMarkers {
+  /** The most markers that {@link #deleteExpired} deletes. */
+  static final int BATCH = 500;
+
+  /** A driver's wait for a lock ignores interrupts, so it ends after this time. */
+  private static final int WAIT_SECONDS = 5;
+
+  private static final String OF_KEY = " where task_id = ? and task_name = ? and item = ?";
+
+  record Marker(String id, String name, int item) {}
+
+  private OnceMarkers() {}
+
+  /** Waits while another transaction has inserted the same marker, and fails if that commits. */
+  static void insert(Connection connection, Marker marker, long expiresAt) throws SQLException {
+    // H2 limits its waits itself, and would keep a timeout for all statements of the connection.
+    boolean isH2 = connection.getMetaData().getDatabaseProductName().equals("H2");
+    try (PreparedStatement insert =
+        connection.prepareStatement(
+            "insert into warren_once (task_id, task_name, item, expires_at) values (?, ?, ?, ?)")) {
+      if (!isH2) {
+        insert.setQueryTimeout(WAIT_SECONDS);
+      }
+      bind(insert, 1, marker);
+      insert.setLong(4, expiresAt);
+      insert.executeUpdate();
+    }
+  }
+
+  /** Returns false if the marker is gone, because the database has rolled the transaction back. */
+  static boolean complete(Connection connection, Marker marker, byte[] result, long expiresAt)
+      throws SQLException {
+    try (PreparedStatement update =
+        connection.prepareStatement(
+            "update warren_once set result = ?, expires_at = ?" + OF_KEY + " and result is null")) {
+      update.setBytes(1, result);
+      update.setLong(2, expiresAt);
+      bind(update, 3, marker);
+      return update.executeUpdate() == 1;
+    }
+  }
+
+  /** The stored result, without bytes if the marker has none; empty if there is no marker. */
+  static Optional<byte[]> result(Connection connection, Marker marker) throws SQLException {
+    try (PreparedStatement select =
+        connection.prepareStatement("select result from warren_once" + OF_KEY)) {
+      bind(select, 1, marker);
+      try (ResultSet row = select.executeQuery()) {
+        if (!row.next()) {
+          return Optional.empty();
+        }
+        byte[] result = row.getBytes(1);
+        return Optional.of(result == null ? new byte[0] : result);
+      }
+    }
+  }
+
+  /** Deletes some markers that have expired, and returns their number. */
+  static int deleteExpired(Connection connection, long now) throws SQLException {
+    try (PreparedStatement select =
+            connection.prepareStatement(
+                "select task_id, task_name, item from warren_once where expires_at < ?"
+                    + " order by expires_at limit "
+                    + BATCH
+                    + " for update skip locked");
+        PreparedStatement delete =
+            connection.prepareStatement("delete from warren_once" + OF_KEY)) {
+      select.setLong(1, now);
+      try (ResultSet row = select.executeQuery()) {
+        while (row.next()) {
+          bind(delete, 1, new Marker(row.getString(1), row.getString(2), row.getInt(3)));
+          delete.addBatch();
+        }
+      }
+      return delete.executeBatch().length;
+    }
+  }
+
+  private static void bind(PreparedStatement statement, int first, Marker marker)
+      throws SQLException {
+    statement.setString(first, marker.id());
+    statement.setString(first + 1, marker.name());
+    statement.setInt(first + 2, marker.item());
+  }
+}

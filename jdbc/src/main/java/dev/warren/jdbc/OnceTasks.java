@@ -1,0 +1,91 @@
+package dev.warren.jdbc;
+
+import dev.warren.WarrenException.ConfigurationException;
+import dev.warren.jdbc.OnceMarkers.Marker;
+import dev.warren.rabbit.connection.ErrorText;
+import dev.warren.rabbit.connection.Threads;
+import dev.warren.worker.execute.OnceTransactions;
+import java.lang.reflect.Method;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.annotation.AnnotationTransactionAttributeSource;
+import org.springframework.transaction.interceptor.TransactionAttribute;
+import org.springframework.transaction.support.DefaultTransactionDefinition;
+
+/** Gives tasks with {@code once} their transactions, and deletes markers that have expired. */
+final class OnceTasks implements OnceTransactions, AutoCloseable {
+  private static final Duration LONGEST_PAUSE = Duration.ofMinutes(1);
+  private static final Set<Integer> JOINING =
+      Set.of(
+          TransactionDefinition.PROPAGATION_REQUIRED,
+          TransactionDefinition.PROPAGATION_MANDATORY,
+          TransactionDefinition.PROPAGATION_SUPPORTS,
+          TransactionDefinition.PROPAGATION_NESTED);
+  private static final Logger log = LoggerFactory.getLogger(OnceTasks.class);
+
+  private final SpringTransactions transactions;
+  private final Duration retention;
+  private final ScheduledExecutorService timer = Threads.scheduler("warren-once-expiry");
+  private final AtomicBoolean isExpiring = new AtomicBoolean();
+
+  OnceTasks(SpringTransactions transactions, Duration retention) {
+    this.transactions = transactions;
+    this.retention = retention;
+  }
+
+  /** Takes isolation, timeout and manager from the method's {@code @Transactional}, if any. */
+  @Override
+  public OfTask of(String name, Class<?> type, Method method) {
+    TransactionAttribute declared =
+        new AnnotationTransactionAttributeSource().getTransactionAttribute(method, type);
+    DefaultTransactionDefinition definition = new DefaultTransactionDefinition();
+    definition.setName(name);
+    if (declared != null) {
+      if (declared.isReadOnly() || !JOINING.contains(declared.getPropagationBehavior())) {
+        throw new ConfigurationException(
+            ("@Task(\"%s\", once = true) runs in the transaction that stores its result, but its"
+                    + " @Transactional is read-only or leaves that transaction; use the defaults")
+                .formatted(name),
+            null);
+      }
+      definition.setIsolationLevel(declared.getIsolationLevel());
+      definition.setTimeout(declared.getTimeout());
+    }
+    PlatformTransactionManager manager =
+        transactions.managerFor(name, declared == null ? null : declared.getQualifier());
+    if (isExpiring.compareAndSet(false, true)) {
+      long pause = Math.min(retention.toMillis(), LONGEST_PAUSE.toMillis());
+      var unused = timer.scheduleWithFixedDelay(this::expire, pause, pause, TimeUnit.MILLISECONDS);
+    }
+    return (id, item, body) ->
+        new OnceRun(transactions, manager, definition, new Marker(id, name, item), retention)
+            .run(body);
+  }
+
+  private void expire() {
+    try {
+      int deleted = OnceMarkers.BATCH;
+      while (deleted == OnceMarkers.BATCH && !timer.isShutdown()) {
+        deleted =
+            SqlWork.apart(
+                transactions.source(),
+                connection -> OnceMarkers.deleteExpired(connection, System.currentTimeMillis()));
+      }
+    } catch (SQLException e) {
+      log.warn("Failed to delete old rows of warren_once ({}); trying later", ErrorText.of(e));
+    }
+  }
+
+  @Override
+  public void close() {
+    Threads.finish(timer, Duration.ofSeconds(2));
+  }
+}

@@ -1,0 +1,83 @@
+package dev.warren.jdbc;
+
+import dev.warren.StoredTasks;
+import dev.warren.WarrenException;
+import dev.warren.client.stored.Intake;
+import java.sql.Connection;
+import java.sql.SQLException;
+import javax.sql.DataSource;
+
+/**
+ * Lets tasks commit with the transactions of plain JDBC. A task is a row of {@code warren_outbox}
+ * until the engine has it. A thread sends these rows, also those that other instances have left. A
+ * Spring application needs no instance of this class: its {@link StoredTasks} use one. Thread-safe.
+ *
+ * <pre>{@code
+ * Outbox outbox = Outbox.start(warren.stored(), dataSource);
+ * ...
+ * TaskId<Receipt> id = outbox.on(connection).enqueue(CONFIRM.with(order));
+ * connection.commit();
+ * }</pre>
+ */
+public final class Outbox implements AutoCloseable {
+  private final StoredTasks direct;
+  private final DataSource source;
+  private final OutboxSender sender;
+  private volatile String catalog = ""; // written by the first callers, all with the same
+
+  private Outbox(StoredTasks direct, DataSource source, JdbcSettings settings) {
+    this.direct = direct;
+    this.source = source;
+    this.sender = new OutboxSender(source, Intake.of(direct)::send, settings.takeOverAfter());
+  }
+
+  /** As below, with the default settings. */
+  public static Outbox start(StoredTasks tasks, DataSource source) {
+    return start(tasks, source, JdbcSettings.defaults());
+  }
+
+  /**
+   * Checks or creates the tables, and begins to send. Blocks for the database.
+   *
+   * @param source a pool of connections to the database that has the outbox
+   * @throws WarrenException.ConfigurationException if the tables are missing, or the database is
+   *     not PostgreSQL, MySQL, MariaDB or H2
+   */
+  public static Outbox start(StoredTasks tasks, DataSource source, JdbcSettings settings) {
+    Outbox outbox = new Outbox(tasks.atOnce(), source, settings);
+    outbox.catalog = JdbcTables.prepare(source, settings.createTables());
+    outbox.sender.start();
+    return outbox;
+  }
+
+  /** See {@link StoredTasks#on}. The connection must be to the database of this outbox. */
+  public StoredTasks on(Connection connection) {
+    return new OutboxTasks(this, new PlainTransaction(connection, this));
+  }
+
+  StoredTasks direct() {
+    return direct;
+  }
+
+  DataSource source() {
+    return source;
+  }
+
+  OutboxSender sender() {
+    return sender;
+  }
+
+  /** The name of the database. */
+  String catalog() throws SQLException {
+    if (catalog.isEmpty()) { // it was unavailable at the start
+      catalog = SqlWork.apart(source, connection -> String.valueOf(connection.getCatalog()));
+    }
+    return catalog;
+  }
+
+  /** Stops sending, within 4 s. Rows that remain wait for another instance, or the next start. */
+  @Override
+  public void close() {
+    sender.close();
+  }
+}

@@ -1,0 +1,147 @@
+package dev.warren.jdbc;
+
+import dev.warren.client.stored.Intake;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.ThreadLocalRandom;
+
+/**
+ * The statements on {@code warren_outbox}. Each change names one row by its key: for a list of keys
+ * MySQL may scan the table, and then waits for rows of open transactions.
+ */
+final class OutboxRows {
+  /**
+   * A row.
+   *
+   * @param nonce tells rows of one task apart, so that an insert never violates a constraint
+   * @param size the bytes of its message
+   */
+  record Key(UUID task, long nonce, int size) {}
+
+  private OutboxRows() {}
+
+  static List<Key> insert(Connection connection, List<Intake.Entry> entries, long dueAt)
+      throws SQLException {
+    List<Key> keys = new ArrayList<>(entries.size());
+    try (PreparedStatement insert =
+        connection.prepareStatement(
+            "insert into warren_outbox (task_id, nonce, due_at, message) values (?, ?, ?, ?)")) {
+      for (Intake.Entry entry : entries) {
+        Key key = new Key(entry.id(), ThreadLocalRandom.current().nextLong(), entry.bytes().length);
+        keys.add(key);
+        bind(insert, 1, key);
+        insert.setLong(3, dueAt);
+        insert.setBytes(4, entry.bytes());
+        insert.addBatch();
+      }
+      insert.executeBatch();
+    }
+    return keys;
+  }
+
+  /** The rows of a task. */
+  static List<Key> of(Connection connection, UUID task) throws SQLException {
+    try (PreparedStatement select =
+        connection.prepareStatement(
+            "select task_id, nonce, octet_length(message) from warren_outbox where task_id = ?")) {
+      select.setString(1, task.toString());
+      return keys(select, Long.MAX_VALUE);
+    }
+  }
+
+  /** The messages of those rows that exist, in the order of the keys. */
+  static Map<Key, byte[]> read(Connection connection, List<Key> keys) throws SQLException {
+    Map<Key, byte[]> found = new LinkedHashMap<>();
+    if (keys.isEmpty()) {
+      return found;
+    }
+    String places = String.join(", ", Collections.nCopies(keys.size(), "?"));
+    try (PreparedStatement select =
+        connection.prepareStatement(
+            "select task_id, nonce, message from warren_outbox where task_id in ("
+                + places
+                + ")")) {
+      for (int i = 0; i < keys.size(); i++) {
+        select.setString(i + 1, keys.get(i).task().toString());
+      }
+      try (ResultSet row = select.executeQuery()) {
+        while (row.next()) {
+          byte[] message = row.getBytes(3);
+          found.put(
+              new Key(UUID.fromString(row.getString(1)), row.getLong(2), message.length), message);
+        }
+      }
+    }
+    Map<Key, byte[]> ordered = new LinkedHashMap<>();
+    keys.stream().filter(found::containsKey).forEach(key -> ordered.put(key, found.get(key)));
+    return ordered;
+  }
+
+  /**
+   * Takes rows that are due and not locked, and hides them from other instances until a time.
+   *
+   * @param mostBytes the last row may exceed it
+   */
+  static List<Key> claim(Connection connection, long dueBy, long until, int most, long mostBytes)
+      throws SQLException {
+    List<Key> keys;
+    try (PreparedStatement select =
+        connection.prepareStatement(
+            "select task_id, nonce, octet_length(message) from warren_outbox where due_at <= ?"
+                + " order by due_at limit "
+                + most
+                + " for update skip locked")) {
+      select.setLong(1, dueBy);
+      keys = keys(select, mostBytes);
+    }
+    if (keys.isEmpty()) {
+      return keys;
+    }
+    try (PreparedStatement update =
+        connection.prepareStatement(
+            "update warren_outbox set due_at = ? where task_id = ? and nonce = ?")) {
+      for (Key key : keys) {
+        update.setLong(1, until);
+        bind(update, 2, key);
+        update.addBatch();
+      }
+      update.executeBatch();
+    }
+    return keys;
+  }
+
+  static int[] delete(Connection connection, Collection<Key> keys) throws SQLException {
+    try (PreparedStatement delete =
+        connection.prepareStatement("delete from warren_outbox where task_id = ? and nonce = ?")) {
+      for (Key key : keys) {
+        bind(delete, 1, key);
+        delete.addBatch();
+      }
+      return delete.executeBatch();
+    }
+  }
+
+  private static List<Key> keys(PreparedStatement select, long mostBytes) throws SQLException {
+    List<Key> keys = new ArrayList<>();
+    try (ResultSet row = select.executeQuery()) {
+      for (long bytes = 0; bytes < mostBytes && row.next(); bytes += row.getInt(3)) {
+        keys.add(new Key(UUID.fromString(row.getString(1)), row.getLong(2), row.getInt(3)));
+      }
+    }
+    return keys;
+  }
+
+  private static void bind(PreparedStatement statement, int first, Key key) throws SQLException {
+    statement.setString(first, key.task().toString());
+    statement.setLong(first + 1, key.nonce());
+  }
+}

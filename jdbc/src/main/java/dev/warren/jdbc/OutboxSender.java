@@ -1,0 +1,266 @@
+package dev.warren.jdbc;
+
+import dev.warren.client.stored.Intake;
+import dev.warren.jdbc.OutboxRows.Key;
+import dev.warren.rabbit.connection.Deadline;
+import dev.warren.rabbit.connection.ErrorText;
+import dev.warren.rabbit.connection.OncePerMinute;
+import dev.warren.rabbit.connection.Threads;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Takes rows from the outbox to the intake, on one thread.
+ *
+ * <ol>
+ *   <li>It sends only what it has read as committed. What callers announce is a hint: a rollback to
+ *       a savepoint may have removed the row, and a sweep finds what nobody announces.
+ *   <li>It deletes a row only after the intake has confirmed it. Sending a row twice is harmless.
+ *   <li>It holds no connection and no lock while a row is under way. A sweep keeps no cursor.
+ *   <li>Hints, rows and bytes under way are bounded, whatever the backlog is.
+ *   <li>While its own sends fail or hang, it leaves due rows to other instances first.
+ * </ol>
+ */
+final class OutboxSender implements AutoCloseable {
+  private static final int BATCH = 250;
+  private static final int MOST_ROWS = 2_000;
+  private static final long MOST_BYTES = 4 << 20;
+  private static final int MOST_HINTS = 50_000;
+  private static final Duration SWEEPS = Duration.ofSeconds(1);
+  private static final Duration EAGER_SWEEPS = Duration.ofMillis(20);
+  private static final Duration DELETES = Duration.ofMillis(100);
+  private static final Duration HEAD_START = SWEEPS.multipliedBy(2);
+  private static final Duration LAST_SENDS = Duration.ofSeconds(3);
+  private static final Logger log = LoggerFactory.getLogger(OutboxSender.class);
+
+  private record Answer(Key row, @Nullable Throwable failure) {}
+
+  private final DataSource source;
+  private final Function<Intake.Entry, CompletableFuture<Void>> intake;
+  private final Duration lease;
+  private final Thread thread = Threads.named("warren-outbox-sender").newThread(this::run);
+  private final OncePerMinute warnings = new OncePerMinute();
+  private final BlockingQueue<Key> hints = new LinkedBlockingQueue<>(MOST_HINTS);
+  private final Queue<Answer> answers = new ConcurrentLinkedQueue<>();
+  private volatile Deadline eager = Deadline.in(Duration.ZERO); // written by callers
+  private volatile Deadline end = Deadline.NEVER; // written by close
+
+  // Only the thread uses these.
+  private final Map<Key, Deadline> underWay = new LinkedHashMap<>();
+
+  /** Sorted, so that two instances which delete the same rows cannot deadlock. */
+  private final Set<Key> confirmed =
+      new TreeSet<>(Comparator.comparing(Key::task).thenComparingLong(Key::nonce));
+
+  private long bytesUnderWay;
+  private boolean isFailing;
+  private boolean hasBacklog;
+  private Deadline nextSweep = Deadline.in(Duration.ZERO);
+  private Deadline nextDelete = Deadline.in(Duration.ZERO);
+
+  /**
+   * @param lease how long other instances leave a row alone that this one sends
+   */
+  OutboxSender(
+      DataSource source, Function<Intake.Entry, CompletableFuture<Void>> intake, Duration lease) {
+    this.source = source;
+    this.intake = intake;
+    this.lease = lease;
+  }
+
+  void start() {
+    thread.start();
+  }
+
+  /** Sends rows whose transaction has just committed. Never blocks. */
+  void announce(List<Key> rows) {
+    for (Key row : rows) {
+      if (!hints.offer(row)) {
+        break; // a sweep finds the others
+      }
+    }
+    LockSupport.unpark(thread);
+  }
+
+  /** Sweeps often for a moment, because a commit is near that nobody will announce. */
+  void expectRows() {
+    boolean wasIdle = eager.hasPassed();
+    eager = Deadline.in(SWEEPS);
+    if (wasIdle) {
+      LockSupport.unpark(thread);
+    }
+  }
+
+  private void run() {
+    while (!end.hasPassed()) {
+      try {
+        boolean hasMore = step();
+        if (isClosing() && hints.isEmpty() && underWay.isEmpty() && confirmed.isEmpty()) {
+          return;
+        }
+        if (!hasMore) {
+          LockSupport.parkNanos(pause().toNanos());
+        }
+      } catch (Throwable e) {
+        warn("Failed to read or change the outbox ({}); trying again", e);
+        Deadline pause = Deadline.in(SWEEPS);
+        while (!pause.hasPassed() && !end.hasPassed()) {
+          LockSupport.parkNanos(pause.leftNanos());
+        }
+      }
+    }
+  }
+
+  private boolean isClosing() {
+    return end.leftNanos() != Long.MAX_VALUE;
+  }
+
+  private Duration pause() {
+    if (!eager.hasPassed()) {
+      return EAGER_SWEEPS;
+    }
+    return confirmed.isEmpty() && underWay.isEmpty() ? nextSweep.left() : DELETES;
+  }
+
+  /** Returns whether there is more to do at once. */
+  private boolean step() throws SQLException {
+    takeAnswers();
+    if (confirmed.size() >= BATCH || (!confirmed.isEmpty() && nextDelete.hasPassed())) {
+      SqlWork.apart(source, connection -> OutboxRows.delete(connection, confirmed));
+      confirmed.clear();
+      nextDelete = Deadline.in(DELETES);
+    }
+    if (hasRoom() && !hints.isEmpty()) {
+      List<Key> rows = takeHints();
+      send(SqlWork.apart(source, connection -> OutboxRows.read(connection, rows)));
+    }
+    if (hasRoom() && isSweepDue()) {
+      sweep();
+    }
+    return hasRoom() && (!hints.isEmpty() || isSweepDue());
+  }
+
+  private boolean hasRoom() {
+    return underWay.size() + BATCH <= MOST_ROWS && bytesUnderWay < MOST_BYTES;
+  }
+
+  private boolean isSweepDue() {
+    Duration since = SWEEPS.minus(nextSweep.left());
+    boolean isEager = !eager.hasPassed() && since.compareTo(EAGER_SWEEPS) >= 0;
+    return !isClosing() && (nextSweep.hasPassed() || ((hasBacklog || isEager) && !isStuck()));
+  }
+
+  private boolean isStuck() {
+    return isFailing
+        || (!underWay.isEmpty()
+            && underWay.values().iterator().next().left().compareTo(lease.dividedBy(2)) < 0);
+  }
+
+  private List<Key> takeHints() {
+    List<Key> rows = new ArrayList<>();
+    long bytes = bytesUnderWay;
+    Key row;
+    while (rows.size() < BATCH && bytes < MOST_BYTES && (row = hints.poll()) != null) {
+      rows.add(row);
+      bytes += row.size();
+    }
+    return rows;
+  }
+
+  private void sweep() throws SQLException {
+    long now = System.currentTimeMillis();
+    long dueBy = isStuck() ? now - HEAD_START.toMillis() : now;
+    long room = MOST_BYTES - bytesUnderWay;
+    nextSweep = Deadline.in(SWEEPS);
+    Map<Key, byte[]> rows =
+        SqlWork.apart(
+            source,
+            connection ->
+                OutboxRows.read(
+                    connection,
+                    OutboxRows.claim(connection, dueBy, now + lease.toMillis(), BATCH, room)));
+    send(rows);
+    hasBacklog = rows.size() == BATCH || bytesUnderWay >= MOST_BYTES;
+  }
+
+  private void send(Map<Key, byte[]> rows) {
+    rows.forEach(
+        (row, message) -> {
+          if (!confirmed.contains(row) && underWay.putIfAbsent(row, Deadline.in(lease)) == null) {
+            bytesUnderWay += row.size();
+            var unused =
+                CompletableFuture.completedFuture(new Intake.Entry(row.task(), message))
+                    .thenCompose(intake)
+                    .whenComplete(
+                        (nothing, failure) -> {
+                          answers.add(new Answer(row, failure));
+                          LockSupport.unpark(thread);
+                        });
+          }
+        });
+  }
+
+  private void takeAnswers() {
+    for (Answer answer = answers.poll(); answer != null; answer = answers.poll()) {
+      if (underWay.remove(answer.row()) != null) {
+        bytesUnderWay -= answer.row().size();
+      }
+      Throwable failure = answer.failure();
+      isFailing = failure != null;
+      if (failure == null) {
+        confirmed.add(answer.row());
+      } else {
+        warn("Failed to send tasks from the outbox ({}); they stay there, and go later", failure);
+      }
+    }
+    Iterator<Map.Entry<Key, Deadline>> oldest = underWay.entrySet().iterator();
+    while (oldest.hasNext()) {
+      Map.Entry<Key, Deadline> row = oldest.next();
+      if (!row.getValue().hasPassed()) {
+        break;
+      }
+      bytesUnderWay -= row.getKey().size();
+      oldest.remove();
+      isFailing = true;
+      if (warnings.tryAcquire("silence")) {
+        log.warn("Tasks from the outbox are not confirmed after {}; they stay there", lease);
+      }
+    }
+  }
+
+  private void warn(String line, Throwable failure) {
+    if (warnings.tryAcquire(line)) {
+      log.warn(line, ErrorText.of(failure));
+      log.debug("because of", failure);
+    }
+  }
+
+  /** Sends what is announced, for 3 s at most. Other rows wait for another instance or start. */
+  @Override
+  public void close() {
+    if (!isClosing()) {
+      end = Deadline.in(LAST_SENDS);
+    }
+    LockSupport.unpark(thread);
+    Threads.join(thread, LAST_SENDS.plus(SWEEPS));
+  }
+}

@@ -1,0 +1,185 @@
+package dev.warren.jdbc;
+
+import dev.warren.AsyncResult;
+import dev.warren.StoredTasks;
+import dev.warren.TaskCall;
+import dev.warren.TaskId;
+import dev.warren.TaskStatus;
+import dev.warren.WarrenException;
+import dev.warren.WarrenException.BrokerUnavailableException;
+import dev.warren.WarrenException.EngineUnavailableException;
+import dev.warren.client.stored.ForwardingTasks;
+import dev.warren.client.stored.Intake;
+import dev.warren.client.stored.ReportedStatus;
+import dev.warren.jdbc.OutboxRows.Key;
+import dev.warren.rabbit.connection.ErrorText;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletionException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Stored tasks that enqueue into the outbox, and know the tasks that still wait there. */
+final class OutboxTasks extends ForwardingTasks {
+  private static final Logger log = LoggerFactory.getLogger(OutboxTasks.class);
+
+  private final Outbox outbox;
+  private final CallersTransaction transaction;
+
+  OutboxTasks(Outbox outbox, CallersTransaction transaction) {
+    this.outbox = outbox;
+    this.transaction = transaction;
+  }
+
+  @Override
+  protected StoredTasks others() {
+    return outbox.direct();
+  }
+
+  @Override
+  public StoredTasks on(Connection connection) {
+    return outbox.on(connection);
+  }
+
+  /** Checks all calls first, so that a wrong one leaves no row of the others. */
+  @Override
+  public <R> List<TaskId<R>> enqueueAll(Iterable<? extends TaskCall<R>> calls) {
+    Intake intake = Intake.of(others());
+    List<Intake.Entry> entries = new ArrayList<>();
+    List<TaskId<R>> ids = new ArrayList<>();
+    for (TaskCall<R> call : calls) {
+      Intake.Entry entry = intake.write(call);
+      entries.add(entry);
+      ids.add(TaskId.of(entry.id().toString(), call.task()));
+    }
+    try {
+      transaction.write(
+          dueIn ->
+              connection ->
+                  OutboxRows.insert(
+                      connection, entries, System.currentTimeMillis() + dueIn.toMillis()));
+    } catch (SQLException e) {
+      throw new WarrenException(
+          "the task cannot be written to warren_outbox: %s; roll the transaction back"
+              .formatted(ErrorText.of(e)),
+          e);
+    }
+    return ids;
+  }
+
+  /** Reads the outbox first: a task leaves it only after the engine or the broker has the task. */
+  @Override
+  public <R> Optional<TaskStatus<R>> find(TaskId<R> id) {
+    Optional<TaskStatus<R>> waiting =
+        message(id)
+            .map(message -> new ReportedStatus<>(id, status(id, message), JsonMapper.shared()));
+    try {
+      return super.find(id).or(() -> waiting);
+    } catch (EngineUnavailableException | BrokerUnavailableException e) {
+      if (waiting.isEmpty()) {
+        throw e;
+      }
+      log.debug("No engine answers; task {} is in the outbox", id, e);
+      return waiting;
+    }
+  }
+
+  private static JsonNode status(TaskId<?> id, byte[] message) {
+    JsonNode call = JsonMapper.shared().readTree(message);
+    ObjectNode status = JsonMapper.shared().createObjectNode();
+    String eta = call.at("/options/eta").asString(null);
+    boolean isLater = eta != null && Instant.parse(eta).isAfter(Instant.now());
+    status.put("state", (isLater ? TaskStatus.State.SCHEDULED : TaskStatus.State.QUEUED).name());
+    status.put("dueAt", isLater ? eta : null);
+    status.put("task", call.path("task").asString(""));
+    status.put("queue", call.path("queue").asString(""));
+    status.put("submittedAt", enqueuedAt(id.uuid()).toString());
+    if (call.at("/options/labels").isObject()) {
+      status.set("labels", call.at("/options/labels"));
+    }
+    return status;
+  }
+
+  /** An id that Warren has chosen begins with its time. With any other, the store will set one. */
+  private static Instant enqueuedAt(UUID id) {
+    return id.version() == 7
+        ? Instant.ofEpochMilli(id.getMostSignificantBits() >>> 16)
+        : Instant.now();
+  }
+
+  @Override
+  public <R> AsyncResult<R> result(TaskId<R> id) {
+    outbox.sender().announce(committedRows(id));
+    return super.result(id);
+  }
+
+  @Override
+  public boolean cancel(TaskId<?> id) {
+    deliver(id);
+    return super.cancel(id);
+  }
+
+  @Override
+  public <R> TaskId<R> retry(TaskId<R> id) {
+    deliver(id);
+    return super.retry(id);
+  }
+
+  /** Blocks until the intake has a task that is still in the outbox. */
+  private void deliver(TaskId<?> id) {
+    Optional<byte[]> message = read(committedRows(id));
+    try {
+      message.ifPresent(
+          bytes -> Intake.of(others()).send(new Intake.Entry(id.uuid(), bytes)).join());
+    } catch (CompletionException e) {
+      throw e.getCause() instanceof WarrenException cause ? cause : e;
+    }
+  }
+
+  private List<Key> committedRows(TaskId<?> id) {
+    try {
+      List<Key> rows = transaction.rows(id.uuid());
+      // An old snapshot also shows a row that others no longer see, but the engine has that task.
+      if (!rows.isEmpty() && transaction.mayHold(id.uuid()) && others().find(id).isEmpty()) {
+        throw uncommitted(id);
+      }
+      return rows;
+    } catch (SQLException e) {
+      throw unreadable(e);
+    }
+  }
+
+  private Optional<byte[]> message(TaskId<?> id) {
+    try {
+      return read(transaction.rows(id.uuid()));
+    } catch (SQLException e) {
+      throw unreadable(e);
+    }
+  }
+
+  /** Only what is committed. */
+  private Optional<byte[]> read(List<Key> rows) {
+    try {
+      return rows.isEmpty()
+          ? Optional.empty()
+          : SqlWork.apart(outbox.source(), connection -> OutboxRows.read(connection, rows))
+              .values()
+              .stream()
+              .findFirst();
+    } catch (SQLException e) {
+      throw unreadable(e);
+    }
+  }
+
+  private static WarrenException unreadable(SQLException e) {
+    return new WarrenException("warren_outbox cannot be read: " + ErrorText.of(e), e);
+  }
+}

@@ -1,0 +1,37 @@
+package dev.warren.jdbc;
+
+import dev.warren.jdbc.OutboxRows.Key;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+
+/** The transaction of a connection. Nobody tells of its commit, so its rows are due at once. */
+record PlainTransaction(Connection connection, Outbox outbox) implements CallersTransaction {
+  @Override
+  public void write(Inserts inserts) throws SQLException {
+    if (connection.isReadOnly()) {
+      throw new IllegalStateException(
+          "enqueue writes to the outbox, but this connection is read-only");
+    }
+    if (!outbox.catalog().equals(String.valueOf(connection.getCatalog()))) {
+      throw new IllegalStateException(
+          "this connection is to database '%s', but tasks are sent from the outbox in '%s'"
+              .formatted(connection.getCatalog(), outbox.catalog()));
+    }
+    inserts.dueIn(Duration.ZERO).run(connection);
+    outbox.sender().expectRows();
+  }
+
+  @Override
+  public List<Key> rows(UUID task) throws SQLException {
+    return OutboxRows.of(connection, task);
+  }
+
+  @Override
+  public boolean mayHold(UUID task) throws SQLException {
+    return !connection.getAutoCommit()
+        && SqlWork.apart(outbox.source(), other -> OutboxRows.of(other, task)).isEmpty();
+  }
+}

@@ -1,0 +1,90 @@
+package dev.warren.jdbc;
+
+import dev.warren.jdbc.OutboxRows.Key;
+import dev.warren.rabbit.connection.ErrorText;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+/** Spring's transaction of the calling thread. Thread-safe. */
+record ThreadTransaction(SpringTransactions transactions, OutboxSender sender, Duration lease)
+    implements CallersTransaction {
+  private static final Logger log = LoggerFactory.getLogger(ThreadTransaction.class);
+
+  @Override
+  public void write(Inserts inserts) throws SQLException {
+    if (!transactions.isActive()) {
+      throw new IllegalStateException(
+          "this transaction is not one of the data source that has the outbox; choose the data"
+              + " source with warren.jdbc.data-source, or use atOnce() or afterCommit()");
+    }
+    TransactionSynchronizationManager.registerSynchronization(
+        new Written(transactions.use(inserts.dueIn(lease))));
+  }
+
+  @Override
+  public List<Key> rows(UUID task) throws SQLException {
+    SqlWork<List<Key>> select = connection -> OutboxRows.of(connection, task);
+    return transactions.isActive() // a second connection could wait for the callers of all others
+        ? transactions.use(select)
+        : SqlWork.apart(transactions.source(), select);
+  }
+
+  /** The bean in front of the outbox refuses such calls itself. */
+  @Override
+  public boolean mayHold(UUID task) {
+    return false;
+  }
+
+  private final class Written implements TransactionSynchronization {
+    private final List<Key> rows;
+    private boolean isCommitted;
+
+    Written(List<Key> rows) {
+      this.rows = rows;
+    }
+
+    @Override
+    public void afterCommit() {
+      isCommitted = true;
+      sender.announce(rows);
+    }
+
+    /** Before the application's callbacks: an exception of one skips those that follow. */
+    @Override
+    public int getOrder() {
+      return HIGHEST_PRECEDENCE;
+    }
+
+    @Override
+    public void afterCompletion(int status) {
+      if (status == STATUS_COMMITTED && !isCommitted) {
+        commitLate();
+        sender.announce(rows);
+      }
+    }
+
+    /** The rows were written in a callback after the commit, so no other commit follows them. */
+    private void commitLate() {
+      try {
+        transactions.use(
+            connection -> {
+              if (!connection.getAutoCommit()) {
+                connection.commit();
+              }
+              return rows;
+            });
+      } catch (SQLException e) {
+        log.error(
+            "Tasks {} may be lost: they were enqueued after their transaction's commit, and {}",
+            rows.stream().map(Key::task).toList(),
+            ErrorText.of(e));
+      }
+    }
+  }
+}

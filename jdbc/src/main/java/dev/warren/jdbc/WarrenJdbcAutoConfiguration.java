@@ -1,0 +1,64 @@
+package dev.warren.jdbc;
+
+import dev.warren.StoredTasks;
+import dev.warren.Warren;
+import dev.warren.autoconfigure.TransactionOutbox;
+import dev.warren.autoconfigure.WarrenAutoConfiguration;
+import java.util.Map;
+import javax.sql.DataSource;
+import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.DependsOn;
+import org.springframework.context.annotation.Lazy;
+
+/** Gives an application with a data source the outbox, and tasks with {@code once}. */
+@AutoConfiguration(
+    after = WarrenAutoConfiguration.class,
+    afterName = {
+      "org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration",
+      "org.springframework.boot.autoconfigure.jdbc.DataSourceAutoConfiguration"
+    })
+@ConditionalOnClass(name = "org.springframework.jdbc.datasource.DataSourceUtils")
+@ConditionalOnBean({DataSource.class, Warren.class})
+@ConditionalOnBooleanProperty(name = "warren.jdbc.enabled", matchIfMissing = true)
+@EnableConfigurationProperties(JdbcSettings.class)
+public class WarrenJdbcAutoConfiguration {
+  @Bean
+  SpringTransactions warrenTransactions(
+      ListableBeanFactory beans, JdbcSettings settings, Map<String, DataSource> sources) {
+    return new SpringTransactions(beans, sources, settings.dataSource());
+  }
+
+  /** Never lazy: it sends what an earlier process has left. */
+  @Bean
+  @Lazy(false)
+  @DependsOnDatabaseInitialization
+  Outbox warrenOutbox(Warren warren, SpringTransactions transactions, JdbcSettings settings) {
+    return Outbox.start(warren.stored(), transactions.source(), settings);
+  }
+
+  @Bean
+  TransactionOutbox warrenTransactionOutbox(
+      Outbox outbox, SpringTransactions transactions, JdbcSettings settings) {
+    StoredTasks tasks =
+        new OutboxTasks(
+            outbox, new ThreadTransaction(transactions, outbox.sender(), settings.takeOverAfter()));
+    return () -> tasks;
+  }
+
+  /** Without an annotation that a scan of packages would find, because it needs the beans above. */
+  @ConditionalOnClass(name = "dev.warren.worker.execute.OnceTransactions")
+  static class InAWorker {
+    @Bean
+    @DependsOn("warrenOutbox") // for the tables
+    OnceTasks warrenOnceTasks(SpringTransactions transactions, JdbcSettings settings) {
+      return new OnceTasks(transactions, settings.onceRetention());
+    }
+  }
+}

@@ -1,0 +1,34 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+
+  <parent>
+    <groupId>dev.warren</groupId>
+    <artifactId>warren-parent</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+
+  <artifactId>warren-jdbc-spring-boot-starter</artifactId>
+  <name>Warren JDBC starter</name>
+  <description>Lets a Spring Boot application enqueue tasks in its transactions, and run tasks with once.</description>
+
+  <properties>
+    <module.name>dev.warren.starter.jdbc</module.name>
+    <mdep.analyze.skip>true</mdep.analyze.skip><!-- a starter has no code -->
+  </properties>
+
+  <!-- The application has its own starter for JDBC, JPA or jOOQ, in its own version. -->
+  <dependencies>
+    <dependency>
+      <groupId>dev.warren</groupId>
+      <artifactId>warren-client-spring-boot-starter</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.warren</groupId>
+      <artifactId>warren-jdbc</artifactId>
+    </dependency>
+  </dependencies>
+</project>
