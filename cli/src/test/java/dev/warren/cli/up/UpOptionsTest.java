@@ -23,12 +23,13 @@ class UpOptionsTest {
     "--max-length=many, --max-length must be a number of tasks",
     "--queue-type=stream, --queue-type",
     "--brocker=x, --brocker",
+    "--broker=127.0.0.1:1 --amqp-port=5, --amqp-port is for a broker that up starts",
   })
   void aWrongOptionIsNamed(String option, String message) {
     StringWriter errors = new StringWriter();
     CommandLine line = Main.commandLine().setErr(new PrintWriter(errors, true));
 
-    int exitCode = line.execute("up", option);
+    int exitCode = line.execute(("up " + option).split(" ", -1));
 
     assertThat(exitCode).isEqualTo(2);
     assertThat(errors.toString()).contains(message);
