@@ -1,6 +1,6 @@
 package dev.warren.jdbc;
 
-import dev.warren.jdbc.OutboxRows.Key;
+import dev.warren.jdbc.OutboxRows.RowKey;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
@@ -16,7 +16,7 @@ interface CallersTransaction {
   void write(Inserts inserts) throws SQLException;
 
   /** The rows of a task, as the caller sees them. */
-  List<Key> rows(UUID task) throws SQLException;
+  List<RowKey> rows(UUID task) throws SQLException;
 
   /** Whether the caller may have written a row of this task, and not committed it. */
   boolean mayHold(UUID task) throws SQLException;
@@ -24,9 +24,7 @@ interface CallersTransaction {
   /** The inserts of one call. */
   @FunctionalInterface
   interface Inserts {
-    /**
-     * @param dueIn when sweeps begin to take the rows
-     */
-    SqlWork<List<Key>> dueIn(Duration dueIn);
+    /** The inserts, for rows that sweeps begin to take after this time. */
+    SqlWork<List<RowKey>> dueIn(Duration dueIn);
   }
 }

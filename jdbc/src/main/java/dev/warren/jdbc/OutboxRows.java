@@ -25,18 +25,19 @@ final class OutboxRows {
    * @param nonce tells rows of one task apart, so that an insert never violates a constraint
    * @param size the bytes of its message
    */
-  record Key(UUID task, long nonce, int size) {}
+  record RowKey(UUID task, long nonce, int size) {}
 
   private OutboxRows() {}
 
-  static List<Key> insert(Connection connection, List<Intake.Entry> entries, long dueAt)
+  static List<RowKey> insert(Connection connection, List<Intake.Entry> entries, long dueAt)
       throws SQLException {
-    List<Key> keys = new ArrayList<>(entries.size());
+    List<RowKey> keys = new ArrayList<>(entries.size());
     try (PreparedStatement insert =
         connection.prepareStatement(
             "insert into warren_outbox (task_id, nonce, due_at, message) values (?, ?, ?, ?)")) {
       for (Intake.Entry entry : entries) {
-        Key key = new Key(entry.id(), ThreadLocalRandom.current().nextLong(), entry.bytes().length);
+        RowKey key =
+            new RowKey(entry.id(), ThreadLocalRandom.current().nextLong(), entry.bytes().length);
         keys.add(key);
         bind(insert, 1, key);
         insert.setLong(3, dueAt);
@@ -49,7 +50,7 @@ final class OutboxRows {
   }
 
   /** The rows of a task. */
-  static List<Key> of(Connection connection, UUID task) throws SQLException {
+  static List<RowKey> of(Connection connection, UUID task) throws SQLException {
     try (PreparedStatement select =
         connection.prepareStatement(
             "select task_id, nonce, octet_length(message) from warren_outbox where task_id = ?")) {
@@ -59,8 +60,8 @@ final class OutboxRows {
   }
 
   /** The messages of those rows that exist, in the order of the keys. */
-  static Map<Key, byte[]> read(Connection connection, List<Key> keys) throws SQLException {
-    Map<Key, byte[]> found = new LinkedHashMap<>();
+  static Map<RowKey, byte[]> read(Connection connection, List<RowKey> keys) throws SQLException {
+    Map<RowKey, byte[]> found = new LinkedHashMap<>();
     if (keys.isEmpty()) {
       return found;
     }
@@ -77,11 +78,12 @@ final class OutboxRows {
         while (row.next()) {
           byte[] message = row.getBytes(3);
           found.put(
-              new Key(UUID.fromString(row.getString(1)), row.getLong(2), message.length), message);
+              new RowKey(UUID.fromString(row.getString(1)), row.getLong(2), message.length),
+              message);
         }
       }
     }
-    Map<Key, byte[]> ordered = new LinkedHashMap<>();
+    Map<RowKey, byte[]> ordered = new LinkedHashMap<>();
     keys.stream().filter(found::containsKey).forEach(key -> ordered.put(key, found.get(key)));
     return ordered;
   }
@@ -91,9 +93,9 @@ final class OutboxRows {
    *
    * @param mostBytes the last row may exceed it
    */
-  static List<Key> claim(Connection connection, long dueBy, long until, int most, long mostBytes)
+  static List<RowKey> claim(Connection connection, long dueBy, long until, int most, long mostBytes)
       throws SQLException {
-    List<Key> keys;
+    List<RowKey> keys;
     try (PreparedStatement select =
         connection.prepareStatement(
             "select task_id, nonce, octet_length(message) from warren_outbox where due_at <= ?"
@@ -109,7 +111,7 @@ final class OutboxRows {
     try (PreparedStatement update =
         connection.prepareStatement(
             "update warren_outbox set due_at = ? where task_id = ? and nonce = ?")) {
-      for (Key key : keys) {
+      for (RowKey key : keys) {
         update.setLong(1, until);
         bind(update, 2, key);
         update.addBatch();
@@ -119,10 +121,10 @@ final class OutboxRows {
     return keys;
   }
 
-  static int[] delete(Connection connection, Collection<Key> keys) throws SQLException {
+  static int[] delete(Connection connection, Collection<RowKey> keys) throws SQLException {
     try (PreparedStatement delete =
         connection.prepareStatement("delete from warren_outbox where task_id = ? and nonce = ?")) {
-      for (Key key : keys) {
+      for (RowKey key : keys) {
         bind(delete, 1, key);
         delete.addBatch();
       }
@@ -130,17 +132,17 @@ final class OutboxRows {
     }
   }
 
-  private static List<Key> keys(PreparedStatement select, long mostBytes) throws SQLException {
-    List<Key> keys = new ArrayList<>();
+  private static List<RowKey> keys(PreparedStatement select, long mostBytes) throws SQLException {
+    List<RowKey> keys = new ArrayList<>();
     try (ResultSet row = select.executeQuery()) {
       for (long bytes = 0; bytes < mostBytes && row.next(); bytes += row.getInt(3)) {
-        keys.add(new Key(UUID.fromString(row.getString(1)), row.getLong(2), row.getInt(3)));
+        keys.add(new RowKey(UUID.fromString(row.getString(1)), row.getLong(2), row.getInt(3)));
       }
     }
     return keys;
   }
 
-  private static void bind(PreparedStatement statement, int first, Key key) throws SQLException {
+  private static void bind(PreparedStatement statement, int first, RowKey key) throws SQLException {
     statement.setString(first, key.task().toString());
     statement.setLong(first + 1, key.nonce());
   }

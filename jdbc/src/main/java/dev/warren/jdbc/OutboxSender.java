@@ -1,7 +1,7 @@
 package dev.warren.jdbc;
 
 import dev.warren.client.stored.Intake;
-import dev.warren.jdbc.OutboxRows.Key;
+import dev.warren.jdbc.OutboxRows.RowKey;
 import dev.warren.rabbit.connection.Deadline;
 import dev.warren.rabbit.connection.ErrorText;
 import dev.warren.rabbit.connection.OncePerMinute;
@@ -52,24 +52,24 @@ final class OutboxSender implements AutoCloseable {
   private static final Duration LAST_SENDS = Duration.ofSeconds(3);
   private static final Logger log = LoggerFactory.getLogger(OutboxSender.class);
 
-  private record Answer(Key row, @Nullable Throwable failure) {}
+  private record Answer(RowKey row, @Nullable Throwable failure) {}
 
   private final DataSource source;
   private final Function<Intake.Entry, CompletableFuture<Void>> intake;
   private final Duration lease;
   private final Thread thread = Threads.named("warren-outbox-sender").newThread(this::run);
   private final OncePerMinute warnings = new OncePerMinute();
-  private final BlockingQueue<Key> hints = new LinkedBlockingQueue<>(MOST_HINTS);
+  private final BlockingQueue<RowKey> hints = new LinkedBlockingQueue<>(MOST_HINTS);
   private final Queue<Answer> answers = new ConcurrentLinkedQueue<>();
   private volatile Deadline eager = Deadline.in(Duration.ZERO); // written by callers
   private volatile Deadline end = Deadline.NEVER; // written by close
 
   // Only the thread uses these.
-  private final Map<Key, Deadline> underWay = new LinkedHashMap<>();
+  private final Map<RowKey, Deadline> underWay = new LinkedHashMap<>();
 
   /** Sorted, so that two instances which delete the same rows cannot deadlock. */
-  private final Set<Key> confirmed =
-      new TreeSet<>(Comparator.comparing(Key::task).thenComparingLong(Key::nonce));
+  private final Set<RowKey> confirmed =
+      new TreeSet<>(Comparator.comparing(RowKey::task).thenComparingLong(RowKey::nonce));
 
   private long bytesUnderWay;
   private boolean isFailing;
@@ -92,8 +92,8 @@ final class OutboxSender implements AutoCloseable {
   }
 
   /** Sends rows whose transaction has just committed. Never blocks. */
-  void announce(List<Key> rows) {
-    for (Key row : rows) {
+  void announce(List<RowKey> rows) {
+    for (RowKey row : rows) {
       if (!hints.offer(row)) {
         break; // a sweep finds the others
       }
@@ -150,7 +150,7 @@ final class OutboxSender implements AutoCloseable {
       nextDelete = Deadline.in(DELETES);
     }
     if (hasRoom() && !hints.isEmpty()) {
-      List<Key> rows = takeHints();
+      List<RowKey> rows = takeHints();
       send(SqlWork.apart(source, connection -> OutboxRows.read(connection, rows)));
     }
     if (hasRoom() && isSweepDue()) {
@@ -175,10 +175,10 @@ final class OutboxSender implements AutoCloseable {
             && underWay.values().iterator().next().left().compareTo(lease.dividedBy(2)) < 0);
   }
 
-  private List<Key> takeHints() {
-    List<Key> rows = new ArrayList<>();
+  private List<RowKey> takeHints() {
+    List<RowKey> rows = new ArrayList<>();
     long bytes = bytesUnderWay;
-    Key row;
+    RowKey row;
     while (rows.size() < BATCH && bytes < MOST_BYTES && (row = hints.poll()) != null) {
       rows.add(row);
       bytes += row.size();
@@ -191,7 +191,7 @@ final class OutboxSender implements AutoCloseable {
     long dueBy = isStuck() ? now - HEAD_START.toMillis() : now;
     long room = MOST_BYTES - bytesUnderWay;
     nextSweep = Deadline.in(SWEEPS);
-    Map<Key, byte[]> rows =
+    Map<RowKey, byte[]> rows =
         SqlWork.apart(
             source,
             connection ->
@@ -202,7 +202,7 @@ final class OutboxSender implements AutoCloseable {
     hasBacklog = rows.size() == BATCH || bytesUnderWay >= MOST_BYTES;
   }
 
-  private void send(Map<Key, byte[]> rows) {
+  private void send(Map<RowKey, byte[]> rows) {
     rows.forEach(
         (row, message) -> {
           if (!confirmed.contains(row) && underWay.putIfAbsent(row, Deadline.in(lease)) == null) {
@@ -232,9 +232,9 @@ final class OutboxSender implements AutoCloseable {
         warn("Failed to send tasks from the outbox ({}); they stay there, and go later", failure);
       }
     }
-    Iterator<Map.Entry<Key, Deadline>> oldest = underWay.entrySet().iterator();
+    Iterator<Map.Entry<RowKey, Deadline>> oldest = underWay.entrySet().iterator();
     while (oldest.hasNext()) {
-      Map.Entry<Key, Deadline> row = oldest.next();
+      Map.Entry<RowKey, Deadline> row = oldest.next();
       if (!row.getValue().hasPassed()) {
         break;
       }

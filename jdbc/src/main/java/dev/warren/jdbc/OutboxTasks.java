@@ -11,7 +11,7 @@ import dev.warren.WarrenException.EngineUnavailableException;
 import dev.warren.client.stored.ForwardingTasks;
 import dev.warren.client.stored.Intake;
 import dev.warren.client.stored.ReportedStatus;
-import dev.warren.jdbc.OutboxRows.Key;
+import dev.warren.jdbc.OutboxRows.RowKey;
 import dev.warren.rabbit.connection.ErrorText;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -144,9 +144,9 @@ final class OutboxTasks extends ForwardingTasks {
     }
   }
 
-  private List<Key> committedRows(TaskId<?> id) {
+  private List<RowKey> committedRows(TaskId<?> id) {
     try {
-      List<Key> rows = transaction.rows(id.uuid());
+      List<RowKey> rows = transaction.rows(id.uuid());
       // An old snapshot also shows a row that others no longer see, but the engine has that task.
       if (!rows.isEmpty() && transaction.mayHold(id.uuid()) && others().find(id).isEmpty()) {
         throw uncommitted(id);
@@ -166,7 +166,7 @@ final class OutboxTasks extends ForwardingTasks {
   }
 
   /** Only what is committed. */
-  private Optional<byte[]> read(List<Key> rows) {
+  private Optional<byte[]> read(List<RowKey> rows) {
     try {
       return rows.isEmpty()
           ? Optional.empty()

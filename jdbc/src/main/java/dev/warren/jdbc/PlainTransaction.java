@@ -1,6 +1,6 @@
 package dev.warren.jdbc;
 
-import dev.warren.jdbc.OutboxRows.Key;
+import dev.warren.jdbc.OutboxRows.RowKey;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -25,7 +25,7 @@ record PlainTransaction(Connection connection, Outbox outbox) implements Callers
   }
 
   @Override
-  public List<Key> rows(UUID task) throws SQLException {
+  public List<RowKey> rows(UUID task) throws SQLException {
     return OutboxRows.of(connection, task);
   }
 

@@ -1,6 +1,6 @@
 package dev.warren.jdbc;
 
-import dev.warren.jdbc.OutboxRows.Key;
+import dev.warren.jdbc.OutboxRows.RowKey;
 import dev.warren.rabbit.connection.ErrorText;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -28,8 +28,8 @@ record ThreadTransaction(SpringTransactions transactions, OutboxSender sender, D
   }
 
   @Override
-  public List<Key> rows(UUID task) throws SQLException {
-    SqlWork<List<Key>> select = connection -> OutboxRows.of(connection, task);
+  public List<RowKey> rows(UUID task) throws SQLException {
+    SqlWork<List<RowKey>> select = connection -> OutboxRows.of(connection, task);
     return transactions.isActive() // a second connection could wait for the callers of all others
         ? transactions.use(select)
         : SqlWork.apart(transactions.source(), select);
@@ -42,10 +42,10 @@ record ThreadTransaction(SpringTransactions transactions, OutboxSender sender, D
   }
 
   private final class Written implements TransactionSynchronization {
-    private final List<Key> rows;
+    private final List<RowKey> rows;
     private boolean isCommitted;
 
-    Written(List<Key> rows) {
+    Written(List<RowKey> rows) {
       this.rows = rows;
     }
 
@@ -82,7 +82,7 @@ record ThreadTransaction(SpringTransactions transactions, OutboxSender sender, D
       } catch (SQLException e) {
         log.error(
             "Tasks {} may be lost: they were enqueued after their transaction's commit, and {}",
-            rows.stream().map(Key::task).toList(),
+            rows.stream().map(RowKey::task).toList(),
             ErrorText.of(e));
       }
     }

@@ -11,14 +11,15 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
- * Fills an outbox with rows of 20 KB, lets it drain into an intake that confirms after 20 ms, and
- * prints how many rows were sent. Even 15,000 of them do not fit the heap of a test's process.
+ * Fills an outbox with 300 MB, which is more than the heap of a test's process. Lets it drain into
+ * an intake that confirms after 20 ms, and prints how many rows were sent.
  */
 public final class BacklogProgram {
   private BacklogProgram() {}
 
   /** Takes the URL of a PostgreSQL database, and the number of rows. */
   public static void main(String[] args) throws Exception {
+    int rows = Integer.parseInt(args[1]);
     AtomicLong sent = new AtomicLong();
     StoredTasks intake =
         new StandInIntake(
@@ -38,9 +39,10 @@ public final class BacklogProgram {
                   .withTakeOverAfter(Duration.ofHours(1)));
       try (outbox) {
         jdbc.update(
-            "insert into warren_outbox select gen_random_uuid(), n, n, repeat('x', 20000)::bytea"
+            "insert into warren_outbox select gen_random_uuid(), n, n, repeat('x', ?)::bytea"
                 + " from generate_series(1, ?) n",
-            Integer.parseInt(args[1]));
+            300_000_000 / rows,
+            rows);
         while (jdbc.queryForObject("select exists (select from warren_outbox)", Boolean.class)) {
           Thread.sleep(250);
         }

@@ -72,6 +72,7 @@ class OutboxCampaignTest {
     long attempts = attempts();
     jdbc.execute("select setval('attempt', " + END + ")");
 
+    assertThat(survivor.isAlive()).isTrue();
     check();
     System.out.printf(
         "[campaign] %d rounds, %d transactions, %d committed, %d effects%n",

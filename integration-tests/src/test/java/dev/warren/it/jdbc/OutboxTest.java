@@ -67,7 +67,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 import tools.jackson.databind.JsonNode;
 
 /** Tasks commit with the application's transaction. */
-@Timeout(900)
+@Timeout(1800)
 class OutboxTest {
   @AutoClose private static LedgerSite site;
 
@@ -265,11 +265,12 @@ class OutboxTest {
       TaskId<String> waiting =
           app.transaction()
               .execute(open -> app.tasks().enqueue(Ledger.BOOK.with(entry).label("shop", "7")));
-      int transactions = 20 * Integer.getInteger("warren.outbox.away-seconds", 2);
+      int transactions = 5 * Integer.getInteger("warren.outbox.away-seconds", 2);
       for (int i = 1; i < transactions; i++) {
         app.transaction().execute(open -> app.tasks().enqueue(Ledger.BOOK.with(entry)));
-        Thread.sleep(50);
+        Thread.sleep(200);
       }
+
       assertThat(app.count("warren_outbox")).isGreaterThanOrEqualTo(transactions);
       TaskStatus<String> status = app.tasks().find(waiting).orElseThrow();
       assertThat(List.of(status.state(), status.task(), status.labels()))

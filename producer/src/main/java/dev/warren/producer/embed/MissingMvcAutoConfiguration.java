@@ -1,0 +1,23 @@
+package dev.warren.producer.embed;
+
+import dev.warren.WarrenException.ConfigurationException;
+import dev.warren.engine.embed.EmbeddedEngine;
+import dev.warren.engine.embed.WarrenEngineAutoConfiguration;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingClass;
+
+/** Stops an application that has the console's starter, but could never serve the console. */
+@AutoConfiguration(after = WarrenEngineAutoConfiguration.class)
+@ConditionalOnMissingClass("org.springframework.web.servlet.DispatcherServlet")
+@ConditionalOnBean(EmbeddedEngine.class)
+@ConditionalOnBooleanProperty(name = "warren.console.enabled", matchIfMissing = true)
+public class MissingMvcAutoConfiguration {
+  MissingMvcAutoConfiguration() {
+    throw new ConfigurationException(
+        "the console needs Spring MVC: add spring-boot-starter-webmvc, or use"
+            + " warren-engine-spring-boot-starter and a separate producer for the console",
+        null);
+  }
+}
