@@ -54,6 +54,14 @@ public final class Chain<R> {
     return with(next, false);
   }
 
+  /**
+   * Like {@link #then(TaskCall)}, for a call that the compiler checks: {@code then(MAILS, (mails,
+   * receipt) -> mails.send(receipt, "en"))}.
+   */
+  public <T, S> Chain<S> then(Calls<T> api, Calls.After<T, R, S> next) {
+    return then(api.after(last.task().resultType(), next));
+  }
+
   private <S> Chain<S> with(TaskCall<S> next, boolean takesResult) {
     List<Link> more = new ArrayList<>(links);
     more.add(new Link(next, takesResult));

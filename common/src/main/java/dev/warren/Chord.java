@@ -1,6 +1,8 @@
 package dev.warren;
 
 import java.time.Duration;
+import java.util.List;
+import tools.jackson.databind.type.TypeFactory;
 
 /**
  * A group of tasks and a callback task. The callback runs once, and receives the list of all
@@ -40,6 +42,15 @@ public final class Chord<R> {
   /** Returns a chord whose tasks may take one day. */
   public static <R> Chord<R> of(Group<?> group, TaskCall<R> callback) {
     return new Chord<>(group, callback, Duration.ofDays(1));
+  }
+
+  /**
+   * Like {@link #of(Group, TaskCall)}, for a callback that the compiler checks: {@code
+   * Chord.of(pages, BOOKS, (books, counts) -> books.sum(counts))}.
+   */
+  public static <T, P, R> Chord<R> of(
+      Group<P> group, Calls<T> api, Calls.After<T, List<P>, R> callback) {
+    return of(group, api.after(TypeFactory.unknownType(), callback));
   }
 
   /**

@@ -2,6 +2,7 @@ package dev.warren;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -10,6 +11,7 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,8 +21,9 @@ import org.jspecify.annotations.Nullable;
  * pool.applyAsync(WORD_COUNT.with(text).kwarg("language", "en").onSuccess(total::addAndGet));
  * }</pre>
  *
- * Immutable: every method returns another call. This class implements {@link Callable} only so that
- * {@link WorkerPool#asExecutorService()} accepts it.
+ * An immutable value: every method returns another call, and calls with equal tasks, arguments and
+ * options are equal. This class implements {@link Callable} only so that {@link
+ * WorkerPool#asExecutorService()} accepts it.
  *
  * @param <R> the result's type
  */
@@ -52,6 +55,22 @@ public final class TaskCall<R> implements Callable<R> {
     private @Nullable String idempotencyKey;
     private Map<String, String> headers = Map.of();
     private Map<String, Object> stored = Map.of();
+    private @Nullable TaskCall<?> afterFailure;
+
+    private List<@Nullable Object> values() {
+      return Arrays.asList(
+          eta,
+          expires,
+          softTimeLimit,
+          timeLimit,
+          priority,
+          queue,
+          id,
+          idempotencyKey,
+          headers,
+          stored,
+          afterFailure);
+    }
 
     private Options copy() {
       Options copy = new Options();
@@ -65,6 +84,7 @@ public final class TaskCall<R> implements Callable<R> {
       copy.idempotencyKey = idempotencyKey;
       copy.headers = headers;
       copy.stored = stored;
+      copy.afterFailure = afterFailure;
       return copy;
     }
   }
@@ -263,6 +283,31 @@ public final class TaskCall<R> implements Callable<R> {
     return new TaskCall<>(task, args, kwargs, options, callbacks.orFailure(callback));
   }
 
+  /**
+   * Returns this call with a task that runs if this one fails for good, even if this process or a
+   * worker is lost by then. It gets the id of the failed task as {@code TaskContext.parentId()}. It
+   * is stored if this task is, and does not follow a cancellation.
+   *
+   * @throws IllegalArgumentException if it has callbacks, an id, an earliest start, an expiry or a
+   *     follow-up of its own
+   */
+  public TaskCall<R> onFailure(TaskCall<?> followUp) {
+    Options its = followUp.options;
+    if (!followUp.callbacks.isEmpty()
+        || Stream.of(its.id, its.idempotencyKey, its.eta, its.expires, its.afterFailure)
+            .anyMatch(Objects::nonNull)) {
+      throw new IllegalArgumentException(
+          "the follow-up %s cannot have callbacks, an id, an earliest start, an expiry or a follow-up"
+              .formatted(followUp.task));
+    }
+    return with(others -> others.afterFailure = followUp);
+  }
+
+  /** Returns the call that follows a final failure, or null. */
+  public @Nullable TaskCall<?> followUp() {
+    return options.afterFailure;
+  }
+
   /** Returns the task to run. */
   public TaskRef<R> task() {
     return task;
@@ -342,6 +387,21 @@ public final class TaskCall<R> implements Callable<R> {
   public R call() {
     throw new UnsupportedOperationException(
         task + " runs on a worker; submit this call to a WorkerPool or its asExecutorService()");
+  }
+
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof TaskCall<?> call
+        && task.equals(call.task)
+        && Arrays.deepEquals(args.toArray(), call.args.toArray())
+        && kwargs.equals(call.kwargs)
+        && options.values().equals(call.options.values())
+        && callbacks.equals(call.callbacks);
+  }
+
+  @Override
+  public int hashCode() {
+    return Objects.hash(task, Arrays.deepHashCode(args.toArray()), kwargs);
   }
 
   @Override

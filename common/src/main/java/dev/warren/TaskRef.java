@@ -16,7 +16,7 @@ import tools.jackson.databind.type.TypeFactory;
  * static final TaskRef<Integer> WORD_COUNT = TaskRef.of("text.word_count", Integer.class);
  * }</pre>
  *
- * Immutable.
+ * An immutable value: two with the same name and type are equal.
  *
  * @param <R> the result's type; Jackson binds the reply's JSON to it
  */
@@ -52,6 +52,10 @@ public final class TaskRef<R> {
     return new TaskRef<>(name, TypeFactory.createDefaultInstance().constructType(resultType));
   }
 
+  static <R> TaskRef<R> of(String name, JavaType resultType) {
+    return new TaskRef<>(name, resultType);
+  }
+
   /**
    * Returns a call of this task with positional arguments. Add options to the call, or submit it.
    */
@@ -67,6 +71,18 @@ public final class TaskRef<R> {
   /** Returns the result's type. */
   public JavaType resultType() {
     return resultType;
+  }
+
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof TaskRef<?> task
+        && name.equals(task.name)
+        && resultType.equals(task.resultType);
+  }
+
+  @Override
+  public int hashCode() {
+    return name.hashCode();
   }
 
   @Override

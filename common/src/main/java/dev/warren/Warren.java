@@ -64,6 +64,11 @@ public interface Warren extends AutoCloseable {
    */
   WorkerPool pool(String queue);
 
+  /** Adds an interceptor for all later calls, behind those that were added before. Returns this. */
+  default Warren intercept(CallInterceptor interceptor) {
+    throw new UnsupportedOperationException(getClass().getName() + " has no interceptors");
+  }
+
   /** Returns the tasks that an engine stores. Never blocks, and needs no running engine. */
   default StoredTasks stored() {
     throw new UnsupportedOperationException(getClass().getName() + " has no stored tasks");

@@ -120,6 +120,14 @@ public interface WorkerPool {
     return applyAsync(chord).get();
   }
 
+  /**
+   * Returns an implementation of an interface with {@link TaskApi}. Each method runs its task on
+   * this pool, and blocks and throws as {@link #apply(TaskCall)} does.
+   */
+  default <T> T stub(Class<T> api) {
+    return Calls.of(api).stub(this);
+  }
+
   // --- one task for many items -------------------------------------------------------------------
 
   /**

@@ -1,5 +1,7 @@
 package dev.warren.autoconfigure;
 
+import dev.warren.CallInterceptor;
+import dev.warren.ContextCarrier;
 import dev.warren.StoredTasks;
 import dev.warren.Warren;
 import dev.warren.WarrenException;
@@ -10,6 +12,7 @@ import dev.warren.client.RabbitWarren;
 import dev.warren.rabbit.Broker;
 import dev.warren.telemetry.WarrenTelemetry;
 import dev.warren.wire.WireFormat;
+import org.jspecify.annotations.Nullable;
 import org.springframework.amqp.rabbit.connection.CachingConnectionFactory;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
@@ -23,6 +26,8 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Fallback;
 import org.springframework.context.annotation.Lazy;
+import org.springframework.core.Ordered;
+import org.springframework.core.annotation.Order;
 import org.springframework.core.env.Environment;
 import tools.jackson.databind.JacksonModule;
 
@@ -37,7 +42,7 @@ import tools.jackson.databind.JacksonModule;
  */
 @AutoConfiguration
 @ConditionalOnClass(CachingConnectionFactory.class)
-@EnableConfigurationProperties(WarrenSettings.class)
+@EnableConfigurationProperties({WarrenSettings.class, ContextSettings.class})
 public class WarrenAutoConfiguration {
 
   @Bean
@@ -79,12 +84,16 @@ public class WarrenAutoConfiguration {
       Broker broker,
       WireFormat wire,
       ObjectProvider<WarrenTelemetry> telemetry,
-      ListableBeanFactory beans) {
-    return RabbitWarren.on(
-        broker,
-        wire,
-        telemetry.getIfAvailable(() -> WarrenTelemetry.NONE),
-        stored -> new TransactionalTasks(stored, beans));
+      ListableBeanFactory beans,
+      ObjectProvider<CallInterceptor> interceptors) {
+    Warren warren =
+        RabbitWarren.on(
+            broker,
+            wire,
+            telemetry.getIfAvailable(() -> WarrenTelemetry.NONE),
+            stored -> new TransactionalTasks(stored, beans));
+    interceptors.orderedStream().forEach(warren::intercept);
+    return warren;
   }
 
   @Bean(destroyMethod = "")
@@ -93,6 +102,15 @@ public class WarrenAutoConfiguration {
   @ConditionalOnSingleCandidate(Warren.class)
   StoredTasks warrenStoredTasks(Warren warren) {
     return warren.stored();
+  }
+
+  /** No bean if nothing travels, so that calls and tasks pass no interceptor. */
+  @Bean
+  @Order(Ordered.HIGHEST_PRECEDENCE)
+  @Nullable ContextCarrier warrenContext(ContextSettings settings) {
+    return settings.equals(new ContextSettings(null, null, null))
+        ? null
+        : new BuiltInContext(settings);
   }
 
   /** The pool of the default queue. It ends with {@link Warren}. */

@@ -3,6 +3,7 @@ package dev.warren.client;
 import com.rabbitmq.client.Address;
 import com.rabbitmq.client.ConnectionFactory;
 import dev.warren.BoundedQueue;
+import dev.warren.CallInterceptor;
 import dev.warren.JoinableQueue;
 import dev.warren.ProcessPoolSettings;
 import dev.warren.QueueSettings;
@@ -22,6 +23,7 @@ import dev.warren.client.stored.RabbitStoredTasks;
 import dev.warren.client.submit.Acceptances;
 import dev.warren.client.submit.ClientContext;
 import dev.warren.client.submit.InputFeeders;
+import dev.warren.client.submit.Interceptors;
 import dev.warren.control.ControlSender;
 import dev.warren.control.LostTaskDetector;
 import dev.warren.process.ProcessOrders;
@@ -73,6 +75,7 @@ public final class RabbitWarren implements Warren, ClientContext {
 
   private final WarrenTelemetry telemetry;
   private final OwnedPools owned;
+  private final Interceptors interceptors = new Interceptors();
   private final RabbitStoredTasks stored;
   private final StoredTasks storedForCallers;
   private volatile @Nullable ReplyListener replies; // set once, under this lock
@@ -146,6 +149,17 @@ public final class RabbitWarren implements Warren, ClientContext {
     }
     listener.awaitOpen();
     return new RabbitWorkerPool(this, queue, listener::queue);
+  }
+
+  @Override
+  public Warren intercept(CallInterceptor interceptor) {
+    interceptors.add(interceptor);
+    return this;
+  }
+
+  @Override
+  public Interceptors interceptors() {
+    return interceptors;
   }
 
   @Override

@@ -86,7 +86,8 @@ final class RabbitWorkerPool extends BlockingCalls {
   // --- one task ----------------------------------------------------------------------------------
 
   @Override
-  public <R> AsyncResult<R> applyAsync(TaskCall<R> call) {
+  public <R> AsyncResult<R> applyAsync(TaskCall<R> given) {
+    TaskCall<R> call = warren.interceptors().apply(given);
     TaskMessage task = Messages.of(TaskIds.next(), call);
     PendingResult<R> handle = tasks.handle(task, call.task().resultType(), call.callbacks());
     tasks.begin(handle); // from here on, a failure must end the handle instead of being thrown
@@ -168,17 +169,23 @@ final class RabbitWorkerPool extends BlockingCalls {
 
   @Override
   public <R> AsyncResult<R> applyAsync(Chain<R> chain) {
-    return new ChainSender(tasks).start(chain);
+    return new ChainSender(tasks).start(warren.interceptors().apply(chain));
   }
 
   @Override
   public <R> AsyncResult<List<@Nullable R>> applyAsync(Group<R> group) {
-    return maps.start(new GroupSender<>(tasks), group.calls(), () -> 1, Callbacks.none());
+    return maps.start(
+        new GroupSender<>(tasks),
+        warren.interceptors().apply(group).calls(),
+        () -> 1,
+        Callbacks.none());
   }
 
   @Override
   public <R> AsyncResult<R> applyAsync(Chord<R> chord) {
-    return new ChordSender<>(tasks, new ChordQueues(warren, queue), chord).start();
+    return new ChordSender<>(
+            tasks, new ChordQueues(warren, queue), warren.interceptors().apply(chord))
+        .start();
   }
 
   // --- streams -----------------------------------------------------------------------------------

@@ -82,8 +82,35 @@ public final class IntakeFormat {
    * @throws WarrenException.EncodingException if an argument is not JSON, or the entry too large
    */
   public byte[] entry(UUID id, TaskMessage task, String queue, Map<String, ?> more) {
+    Map<String, @Nullable Object> members = new LinkedHashMap<>();
+    members.put("id", id.toString());
+    String trace = TraceHeaders.valid(task.headers().get(TraceHeaders.PARENT));
+    if (trace != null) {
+      members.put(TraceHeaders.PARENT, trace);
+    }
+    members.putAll(call(task, queue, more));
+    byte[] entry =
+        json.write(
+            "the arguments of task " + task.task(),
+            out -> {
+              out.writeStartObject(); // in this order, whatever the application's modules do to
+              // maps
+              members.forEach(out::writePOJOProperty);
+              out.writeEndObject();
+            });
+
+    for (int i = 0; i < entry.length; i++) {
+      if (entry[i] == '\n') { // between the tokens of a raw value
+        entry[i] = ' ';
+      }
+    }
+    return entry;
+  }
+
+  /** Returns a call as the REST API takes it. */
+  public Map<String, Object> call(TaskMessage task, String queue, Map<String, ?> more) {
     Map<String, @Nullable Object> headers = new LinkedHashMap<>(task.headers());
-    String trace = TraceHeaders.valid(headers.remove(TraceHeaders.PARENT));
+    headers.remove(TraceHeaders.PARENT);
     Map<String, @Nullable Object> options = new LinkedHashMap<>();
     options.put("eta", Objects.toString(task.eta(), null));
     options.put("expires", Objects.toString(task.expires(), null));
@@ -93,34 +120,15 @@ public final class IntakeFormat {
     options.put("headers", headers.isEmpty() ? null : headers);
     options.values().removeIf(Objects::isNull);
     options.putAll(more);
-    byte[] entry =
-        json.write(
-            "the arguments of task " + task.task(),
-            out -> {
-              out.writeStartObject();
-              out.writeStringProperty("id", id.toString());
-              if (trace != null) {
-                out.writeStringProperty(TraceHeaders.PARENT, trace);
-              }
-              out.writeStringProperty("task", task.task());
-              out.writeStringProperty("queue", queue);
-              out.writeArrayPropertyStart("args");
-              task.args().forEach(out::writePOJO);
-              out.writeEndArray();
-              out.writeObjectPropertyStart("kwargs");
-              task.kwargs().forEach(out::writePOJOProperty);
-              out.writeEndObject();
-              if (!options.isEmpty()) {
-                out.writePOJOProperty("options", options);
-              }
-              out.writeEndObject();
-            });
-    for (int i = 0; i < entry.length; i++) {
-      if (entry[i] == '\n') { // between the tokens of a raw value
-        entry[i] = ' ';
-      }
+    Map<String, Object> call = new LinkedHashMap<>();
+    call.put("task", task.task());
+    call.put("queue", queue);
+    call.put("args", task.args());
+    call.put("kwargs", task.kwargs());
+    if (!options.isEmpty()) {
+      call.put("options", options);
     }
-    return entry;
+    return call;
   }
 
   private static @Nullable BigDecimal seconds(@Nullable Duration time) {

@@ -422,7 +422,11 @@ class WireFormatTest {
                     + "\"exc_message\":[\"bad\",42],\"exc_module\":\"builtins\"},"
                     + "\"traceback\":\"Traceback…\",\"children\":[]}"));
 
-    assertThat(read.error()).isEqualTo(new TaskError("ValueError", "[\"bad\",42]", "Traceback…"));
+    assertThat(read.error())
+        .usingRecursiveComparison()
+        .ignoringFields("python")
+        .isEqualTo(new TaskError("ValueError", "[\"bad\",42]", "Traceback…"));
+    assertThat(read.error().python().module()).isEqualTo("builtins");
     assertThat(read.attempt()).isZero();
   }
 

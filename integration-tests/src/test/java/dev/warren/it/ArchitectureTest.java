@@ -71,6 +71,7 @@ class ArchitectureTest {
               "dev.warren.autoconfigure",
               "dev.warren.worker.consume",
               "dev.warren.worker.control",
+              "dev.warren.worker.plain",
               "dev.warren.worker.settle")
           .should()
           .dependOnClassesThat()

@@ -34,10 +34,10 @@ import java.lang.annotation.Target;
 public @interface Task {
 
   /**
-   * The name by which callers know the task, unique in a worker; by convention {@code
-   * group.action}.
+   * The name under which callers run the task. A method of an interface with {@link
+   * dev.warren.TaskApi} has its name from there, and needs this annotation only for its rules.
    */
-  String value();
+  String value() default "";
 
   /** Where the task runs. */
   Isolation isolation() default Isolation.DEFAULT;

@@ -4,6 +4,7 @@ import dev.warren.Chain;
 import dev.warren.Group;
 import dev.warren.TaskCall;
 import dev.warren.wire.WireFormat;
+import dev.warren.worker.current.CurrentTask;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -24,6 +25,20 @@ import org.jspecify.annotations.Nullable;
  * progress reports have no effect.
  */
 public interface TaskContext {
+
+  /**
+   * Returns the context of the task that runs on this thread. A method of a shared interface has no
+   * parameter for it.
+   *
+   * @throws IllegalStateException if no task runs on this thread
+   */
+  static TaskContext current() {
+    if (CurrentTask.get() instanceof TaskContext context) {
+      return context;
+    }
+    throw new IllegalStateException(
+        "no task runs on this thread; pass the context to threads that a task starts");
+  }
 
   /**
    * The task's id, which is the same in every attempt. A task can use it to detect an earlier

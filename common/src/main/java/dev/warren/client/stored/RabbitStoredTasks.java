@@ -10,19 +10,13 @@ import dev.warren.WarrenException.NoSuchTaskException;
 import dev.warren.WarrenException.OutcomeUnknownException;
 import dev.warren.WarrenException.TaskRefusedException;
 import dev.warren.client.submit.ClientContext;
-import dev.warren.client.submit.Messages;
-import dev.warren.schedule.Hash;
-import dev.warren.wire.IntakeFormat;
 import dev.warren.wire.IntakeFormat.Operation;
 import dev.warren.wire.TaskIds;
-import dev.warren.wire.TaskMessage;
-import dev.warren.wire.TraceHeaders;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -33,14 +27,11 @@ import tools.jackson.databind.JsonNode;
 /** The implementation of {@link StoredTasks} on a broker. Thread-safe. */
 public final class RabbitStoredTasks implements StoredTasks, Intake, AutoCloseable {
 
-  /** The namespace of the ids that idempotency keys give. Stored tasks depend on it. */
-  private static final UUID KEYS = UUID.fromString("8a7d3c52-0f1e-4b6a-9d44-5e2c71b0a9f3");
-
   /** How many tasks of one {@link #enqueueAll} are on their way at most. */
   private static final int WINDOW = 2000;
 
   private final ClientContext warren;
-  private final IntakeFormat format;
+  private final EntryWriter entries;
   private final EngineLine line;
   private final IntakeSender sender;
   private final AwaitedResults results;
@@ -48,7 +39,7 @@ public final class RabbitStoredTasks implements StoredTasks, Intake, AutoCloseab
   /** Touches the broker only when it is first used. */
   public RabbitStoredTasks(ClientContext warren) {
     this.warren = warren;
-    this.format = warren.wire().intake();
+    this.entries = new EntryWriter(warren.wire(), warren.broker().settings().defaultQueue());
     this.line = new EngineLine(warren);
     this.sender = new IntakeSender(line, warren.broker().settings());
     this.results = new AwaitedResults(warren, line);
@@ -56,29 +47,7 @@ public final class RabbitStoredTasks implements StoredTasks, Intake, AutoCloseab
 
   @Override
   public Entry write(TaskCall<?> call) {
-    if (!call.callbacks().isEmpty()) {
-      throw new IllegalArgumentException(
-          "a stored task outlives this process, so the call of %s cannot have callbacks; use result(id)"
-              .formatted(call.task()));
-    }
-    UUID id = id(call);
-    Map<String, @Nullable Object> headers = Messages.headers(call);
-    headers.putIfAbsent(TraceHeaders.PARENT, warren.telemetry().traceParent());
-    TaskMessage task =
-        Messages.timed(
-                TaskMessage.of(id.toString(), call.task().name(), call.args(), call.kwargs()), call)
-            .withHeaders(headers);
-    String queue =
-        Objects.requireNonNullElse(call.queue(), warren.broker().settings().defaultQueue());
-    return new Entry(id, format.entry(id, task, queue, call.storedOptions()));
-  }
-
-  private static UUID id(TaskCall<?> call) {
-    if (call.idempotencyKey() != null) {
-      return Hash.uuid(KEYS, call.task().name() + "\n" + call.idempotencyKey());
-    }
-    return Objects.requireNonNullElseGet(
-        call.id(), () -> TaskIds.at(System.currentTimeMillis(), 7));
+    return entries.write(warren.interceptors().apply(call), warren.telemetry().traceParent());
   }
 
   @Override

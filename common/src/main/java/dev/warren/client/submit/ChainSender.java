@@ -82,7 +82,8 @@ public final class ChainSender {
       rest.add(Messages.following(ids.get(i), link, queue(link), tasks.replyQueue()));
     }
     Collections.reverse(rest);
-    return Messages.of(ids.get(0), links.get(0).call()).in(Canvas.chain(rest));
+    TaskMessage first = Messages.of(ids.get(0), links.get(0).call());
+    return first.in(Canvas.chain(rest).withErrbacks(first.canvas().errbacks()));
   }
 
   private void connect(List<Chain.Link> links) {

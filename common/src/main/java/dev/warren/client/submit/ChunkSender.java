@@ -10,6 +10,7 @@ import dev.warren.wire.TaskIds;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.codec.WireMessage;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JavaType;
 
@@ -25,6 +26,7 @@ public final class ChunkSender<R> implements ItemSender<R> {
   private final boolean star;
   private final boolean partial;
   private final JavaType listType;
+  private final Map<String, @Nullable Object> headers;
 
   /**
    * @param star whether each item is a call's list of arguments instead of its only argument
@@ -35,6 +37,7 @@ public final class ChunkSender<R> implements ItemSender<R> {
     this.task = task;
     this.star = star;
     this.partial = partial;
+    this.headers = tasks.interceptors().headers(task);
     this.listType =
         tasks.mapper().getTypeFactory().constructCollectionType(List.class, task.resultType());
   }
@@ -70,7 +73,8 @@ public final class ChunkSender<R> implements ItemSender<R> {
   }
 
   private TaskMessage message(List<? extends @Nullable Object> items) {
-    TaskMessage chunk = ChunkMessage.of(TaskIds.next(), task.name(), items, star);
+    TaskMessage chunk =
+        ChunkMessage.of(TaskIds.next(), task.name(), items, star).withHeaders(headers);
     return partial && items.size() > 1 ? chunk.wantingPartial() : chunk;
   }
 

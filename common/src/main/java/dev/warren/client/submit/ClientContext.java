@@ -24,6 +24,8 @@ public interface ClientContext {
 
   Revoker revoker();
 
+  Interceptors interceptors();
+
   Acceptances acceptances();
 
   InputFeeders feeders();

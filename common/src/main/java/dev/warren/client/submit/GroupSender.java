@@ -36,7 +36,8 @@ public final class GroupSender<R> implements ItemSender<R> {
   private void send(TaskCall<R> call, Sink<R> sink) throws InterruptedException {
     tasks.requireSending();
     Canvas place = new Canvas(null, null, group, sent++, List.of(), List.of(), List.of());
-    TaskMessage message = Messages.of(TaskIds.next(), call).in(place);
+    TaskMessage alone = Messages.of(TaskIds.next(), call);
+    TaskMessage message = alone.in(place.withErrbacks(alone.canvas().errbacks()));
     PendingResult<R> handle = tasks.handle(message, call.task().resultType(), call.callbacks());
     handle.silentUntil(call.eta());
     Chunk<R> chunk = Chunk.ofOne(List.of(call), handle);

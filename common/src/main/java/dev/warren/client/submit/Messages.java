@@ -8,6 +8,7 @@ import dev.warren.wire.celery.Signature;
 import dev.warren.wire.codec.Timestamps;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +27,16 @@ public final class Messages {
   /** Returns a message with the options of a call. */
   static TaskMessage withOptions(TaskMessage message, TaskCall<?> call) {
     requireDirect(call);
-    return timed(call.headers().isEmpty() ? message : message.withHeaders(headers(call)), call);
+    TaskMessage task =
+        timed(call.headers().isEmpty() ? message : message.withHeaders(headers(call)), call);
+    return call.followUp() == null ? task : task.in(task.canvas().withErrbacks(errbacks(call)));
+  }
+
+  private static List<Signature> errbacks(TaskCall<?> call) {
+    TaskCall<?> followUp = call.followUp();
+    return followUp == null
+        ? List.of()
+        : List.of(following(null, new Chain.Link(followUp, false), followUp.queue(), null));
   }
 
   /** Returns a message with the times, the limits and the priority of a call. */
@@ -60,6 +70,7 @@ public final class Messages {
     put(options, "soft_time_limit", seconds(call.softTimeLimit()));
     put(options, "time_limit", seconds(call.timeLimit()));
     put(options, "priority", call.priority());
+    put(options, "link_error", call.followUp() == null ? null : errbacks(call));
     return new Signature(
         call.task().name(), call.args(), call.kwargs(), options, null, !link.takesResult());
   }

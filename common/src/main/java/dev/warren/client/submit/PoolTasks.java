@@ -151,6 +151,10 @@ public final class PoolTasks {
     }
   }
 
+  Interceptors interceptors() {
+    return warren.interceptors();
+  }
+
   JsonMapper mapper() {
     return warren.wire().mapper();
   }

@@ -3,6 +3,7 @@ package dev.warren.rabbit.deadletter;
 import com.rabbitmq.client.AMQP.BasicProperties;
 import com.rabbitmq.client.GetResponse;
 import dev.warren.rabbit.connection.AmqpMessages;
+import dev.warren.wire.RetryBudget;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.codec.WireMessage;
 import java.io.IOException;
@@ -121,6 +122,7 @@ final class DeadLetterMessages {
         || header.equals("expires")
         || header.equals(WireFormat.UNKNOWN_SINCE) // else it would be dead-lettered again
         || header.equals(WireFormat.LOST_ATTEMPTS) // the same
+        || header.equals(RetryBudget.HEADER) // the store has finished with the task
         || header.equals("was-message-id")
         || header.equals("x-death")
         || header.equals("was-x-death")

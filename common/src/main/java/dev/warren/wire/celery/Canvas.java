@@ -48,6 +48,11 @@ public record Canvas(
     return new Canvas(null, null, null, null, List.of(), List.of(), chain);
   }
 
+  /** Returns this canvas with other errbacks. */
+  public Canvas withErrbacks(List<Signature> others) {
+    return new Canvas(rootId, parentId, group, groupIndex, callbacks, others, chain, chord);
+  }
+
   /** Returns the task's place without its followers. */
   public Canvas withoutFollowers() {
     return new Canvas(rootId, parentId, group, groupIndex, List.of(), List.of(), List.of());

@@ -4,6 +4,7 @@ import dev.warren.engine.FailPoint;
 import dev.warren.engine.store.Claim;
 import dev.warren.engine.store.Claim.Lease;
 import dev.warren.engine.store.DatabaseTime;
+import dev.warren.engine.store.FollowUp;
 import dev.warren.engine.store.OutboxStore;
 import dev.warren.engine.store.ScheduledTick;
 import dev.warren.engine.store.StoreUnavailableException;
@@ -16,6 +17,7 @@ import dev.warren.wire.RetryBudget;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.TraceHeaders;
 import dev.warren.wire.WireFormat;
+import dev.warren.wire.celery.Canvas;
 import dev.warren.wire.celery.CustomHeaders;
 import dev.warren.wire.codec.WireMessage;
 import java.time.Clock;
@@ -126,10 +128,14 @@ public final class TaskPublisher implements AutoCloseable {
     TaskMessage message =
         task.part() == null ? plain(claim) : PartMessage.of(claim, task.part(), wire.mapper());
     TaskOptions options = task.options();
+    Map<String, @Nullable Object> headers = headers(task);
+    if (headers.remove(FollowUp.PARENT) instanceof String failed) {
+      message = message.in(new Canvas(failed, failed, null, null, List.of(), List.of(), List.of()));
+    }
     WireMessage written =
         wire.writeTask(
             message
-                .withHeaders(headers(task))
+                .withHeaders(headers)
                 .replyingTo(replyQueue.get())
                 .expiringAt(byTheBroker(options.expires()))
                 .withPriority(options.priority())

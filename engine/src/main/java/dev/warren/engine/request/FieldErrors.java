@@ -23,6 +23,11 @@ public final class FieldErrors {
     at(pointer).add(new FieldError(pointer, detail));
   }
 
+  /** Adds the errors of a nested object. */
+  public void addAll(String pointer, FieldErrors nested) {
+    nested.all().forEach(error -> add(pointer + error.pointer(), error.detail()));
+  }
+
   /** Fixes a field's place in the answer, for errors that a later check adds. */
   void reserve(String pointer) {
     at(pointer);

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param maxRetries how often a failed attempt is followed by another; 0 is never
  * @param labels names and values by which callers find the task; sorted by name
  * @param headers the caller's headers as a JSON object, or null
+ * @param onFailure the call that follows a final failure, or null
  * @param origin why the task exists
  */
 public record TaskOptions(
@@ -29,6 +30,7 @@ public record TaskOptions(
     int maxRetries,
     SortedMap<String, String> labels,
     @Nullable String headers,
+    @Nullable FollowUp onFailure,
     TaskOrigin origin) {
 
   /** No options. */
@@ -55,6 +57,7 @@ public record TaskOptions(
         maxRetries,
         new TreeMap<>(),
         null,
+        null,
         TaskOrigin.CALL);
   }
 
@@ -66,6 +69,30 @@ public record TaskOptions(
   /** Returns these options for a task that exists for another reason. */
   public TaskOptions withOrigin(TaskOrigin other) {
     return new TaskOptions(
-        priority, eta, expires, softTimeLimit, timeLimit, maxRetries, labels, headers, other);
+        priority,
+        eta,
+        expires,
+        softTimeLimit,
+        timeLimit,
+        maxRetries,
+        labels,
+        headers,
+        onFailure,
+        other);
+  }
+
+  /** Returns these options with a call that follows a final failure. */
+  public TaskOptions followedBy(FollowUp call) {
+    return new TaskOptions(
+        priority,
+        eta,
+        expires,
+        softTimeLimit,
+        timeLimit,
+        maxRetries,
+        labels,
+        headers,
+        call,
+        origin);
   }
 }

@@ -62,7 +62,13 @@ public record OptionsBody(
         @Nullable Map<String, JsonNode> labels,
     @ErrorDetail(HEADERS_RULE)
         @Schema(description = "headers of the task's message, which the task can read")
-        @Nullable Map<String, JsonNode> headers) {
+        @Nullable Map<String, JsonNode> headers,
+    @Schema(
+            type = "object",
+            implementation = Object.class,
+            description =
+                "a task, as it is posted, that is stored if this one fails for good; not for groups")
+        @Nullable JsonNode onFailure) {
 
   private static final int LONGEST_HEADERS = 8192;
   private static final String HEADERS_RULE =
@@ -93,6 +99,7 @@ public record OptionsBody(
         Objects.requireNonNullElse(maxRetries, 0),
         labels == null ? new TreeMap<>() : checked(labels, errors),
         headers == null || headers.isEmpty() ? null : text(headers, errors),
+        null,
         TaskOrigin.CALL);
   }
 

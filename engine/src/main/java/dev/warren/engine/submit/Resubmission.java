@@ -39,6 +39,7 @@ public final class Resubmission {
         earlier.maxRetries(),
         earlier.labels(),
         earlier.headers(),
+        earlier.onFailure(),
         new TaskOrigin(null, null, task.id()));
   }
 }

@@ -4,6 +4,7 @@ import dev.warren.WarrenSettings;
 import dev.warren.engine.request.FieldErrors;
 import dev.warren.engine.request.RefusalException;
 import dev.warren.engine.request.RequestBinder;
+import dev.warren.engine.store.FollowUp;
 import dev.warren.engine.store.TaskOptions;
 import dev.warren.rabbit.KnownQueues;
 import dev.warren.wire.ChordMessage;
@@ -13,9 +14,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Turns a {@link NewTaskBody} into a task. Applies the defaults, and the rules that need settings,
@@ -25,6 +29,9 @@ import tools.jackson.databind.JsonNode;
 public final class TaskReader {
 
   private static final String OWN = ChordMessage.TASK;
+
+  /** It is read with each change of its task. */
+  private static final int LONGEST_FOLLOW_UP = 16_384;
 
   /** Celery's tasks that run another task for each of many items. */
   private static final Set<String> CHUNKS = Set.of("celery.map", "celery.starmap");
@@ -79,7 +86,44 @@ public final class TaskReader {
             queue(call.queue(), errors),
             call.options() == null ? TaskOptions.NONE : call.options().toOptions(asOf, errors));
     requireNoChunkOfChunks(task, errors);
-    return task;
+    JsonNode onFailure = call.options() == null ? null : call.options().onFailure();
+    return onFailure == null ? task : followed(task, onFailure, errors);
+  }
+
+  private NewTask followed(NewTask task, JsonNode body, FieldErrors errors) {
+    String pointer = "/options/onFailure";
+    if (!body.isObject()
+        || body.toString().length() > LONGEST_FOLLOW_UP
+        || Stream.of("onFailure", "countdown", "eta", "expires")
+            .anyMatch(body.path("options")::has)) {
+      errors.add(
+          pointer,
+          "must be a task of at most %d characters, without countdown, eta, expires and onFailure"
+              .formatted(LONGEST_FOLLOW_UP));
+      return task;
+    }
+    FieldErrors its = new FieldErrors();
+    NewTask call =
+        read(
+            body.has("queue") ? body : ((ObjectNode) body).deepCopy().put("queue", task.queue()),
+            its);
+    errors.addAll(pointer, its);
+    TaskOptions options = call.options();
+    JsonMapper json = JsonMapper.shared();
+    FollowUp followUp =
+        new FollowUp(
+            call.task(),
+            call.queue(),
+            json.writeValueAsString(call.args()),
+            json.writeValueAsString(call.kwargs()),
+            options.priority(),
+            options.softTimeLimit(),
+            options.timeLimit(),
+            options.maxRetries(),
+            options.labels(),
+            options.headers());
+    return new NewTask(
+        task.task(), task.args(), task.kwargs(), task.queue(), task.options().followedBy(followUp));
   }
 
   /** The name of a group's task. The task runs in chunks, so it cannot be a chunk itself. */
@@ -118,6 +162,9 @@ public final class TaskReader {
 
   /** The options; {@link TaskOptions#NONE} if the body has none. */
   public TaskOptions options(@Nullable OptionsBody options, FieldErrors errors) {
+    if (options != null && options.onFailure() != null) {
+      errors.add("/options/onFailure", "is only for a single task");
+    }
     return options == null ? TaskOptions.NONE : options.toOptions(clock.instant(), errors);
   }
 

@@ -46,6 +46,7 @@ class RelatedApiTest {
             0,
             new TreeMap<>(Map.of("customer", "Ann")),
             null,
+            null,
             TaskOrigin.CALL);
     StoredTask first =
         StoredTask.submitted(

@@ -3,6 +3,7 @@ package dev.warren.worker.autoconfigure;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.core.MethodIntrospector;
@@ -24,11 +25,19 @@ final class AnnotatedMethods {
   /** Finds the methods in the order of the beans. */
   static <A extends Annotation> void forEach(
       ListableBeanFactory beans, Class<A> annotation, Found<A> found) {
+    forEachClass(
+        beans,
+        (name, type) ->
+            of(type, annotation).forEach((method, its) -> found.take(name, method, its)));
+  }
+
+  /** Finds the classes of the application's own beans, with the name of each bean. */
+  static void forEachClass(ListableBeanFactory beans, BiConsumer<String, Class<?>> found) {
     BeanClasses classes = new BeanClasses(beans);
     for (String name : classes.names()) {
       Class<?> type = classes.of(name);
       if (type != null && !isSprings(type)) {
-        of(type, annotation).forEach((method, its) -> found.take(name, method, its));
+        found.accept(name, type);
       }
     }
   }

@@ -1,5 +1,6 @@
 package dev.warren.worker.autoconfigure;
 
+import dev.warren.TaskApi;
 import dev.warren.rabbit.connection.OncePerMinute;
 import dev.warren.worker.PoolInitializer;
 import dev.warren.worker.Schedule;
@@ -178,6 +179,21 @@ final class BeanClasses {
                   .noneMatch(type -> type != declared && declared.isAssignableFrom(type));
         });
     reveal(lazy);
+  }
+
+  /**
+   * Reveals the beans that show only an interface of tasks, which may be its implementation or a
+   * stub.
+   */
+  void revealApis() {
+    reveal(
+        names().stream()
+            .filter(
+                name -> {
+                  Class<?> type = of(name);
+                  return type != null && type.isAnnotationPresent(TaskApi.class);
+                })
+            .toList());
   }
 
   private @Nullable Method ownFactoryMethod(String name) {

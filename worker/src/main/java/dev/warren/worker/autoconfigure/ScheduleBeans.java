@@ -4,15 +4,17 @@ import dev.warren.WarrenException.ConfigurationException;
 import dev.warren.schedule.Hash;
 import dev.warren.schedule.ScheduleId;
 import dev.warren.worker.Schedule;
-import dev.warren.worker.Task;
 import dev.warren.worker.execute.DeclaredSchedules;
 import dev.warren.worker.execute.DeclaredSchedules.Declared;
+import dev.warren.worker.execute.DeclaredTask;
 import dev.warren.worker.execute.TaskRegistry;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ListableBeanFactory;
@@ -46,13 +48,13 @@ final class ScheduleBeans {
     requireTasks();
     Map<String, Declared> found = new TreeMap<>();
     Class<?>[] type = new Class<?>[1];
-    AnnotatedMethods.forEach(
+    TaskBeans.forEach(
         beans,
-        Task.class,
-        (bean, method, task) -> {
+        (bean, task) -> {
+          Method method = task.method();
           for (Schedule schedule :
               AnnotatedElementUtils.findMergedRepeatableAnnotations(method, Schedule.class)) {
-            String id = schedule.id().isEmpty() ? task.value() : schedule.id();
+            String id = schedule.id().isEmpty() ? task.name() : schedule.id();
             if (found.put(id, declared(id, task, schedule, method)) != null) {
               throw wrong(method, "two schedules have the id '" + id + "'; set another id", null);
             }
@@ -65,12 +67,14 @@ final class ScheduleBeans {
   }
 
   private void requireTasks() {
+    Set<Method> tasks = new HashSet<>();
+    TaskBeans.forEach(beans, (bean, task) -> tasks.add(task.method()));
     for (Class<? extends Annotation> annotation : List.of(Schedule.class, Schedule.List.class)) {
       AnnotatedMethods.forEach(
           beans,
           annotation,
           (bean, method, schedule) -> {
-            if (!AnnotatedElementUtils.hasAnnotation(method, Task.class)) {
+            if (!tasks.contains(method)) {
               throw wrong(method, "only a task can have a schedule; add @Task(\"name\")", null);
             }
           });
@@ -107,14 +111,14 @@ final class ScheduleBeans {
             });
   }
 
-  private Declared declared(String id, Task task, Schedule schedule, Method method) {
+  private Declared declared(String id, DeclaredTask task, Schedule schedule, Method method) {
     try {
       if (!ScheduleId.isValid(id)) {
         throw new IllegalArgumentException("id " + ScheduleId.RULE + ": " + id);
       }
       boolean isOff = fields.isOff(schedule);
       return new Declared(
-          isOff ? Map.of() : fields.of(id, task.value(), schedule), schedule.override(), isOff);
+          isOff ? Map.of() : fields.of(id, task.name(), schedule), schedule.override(), isOff);
     } catch (IllegalArgumentException e) {
       throw wrong(method, String.valueOf(e.getMessage()), e);
     }

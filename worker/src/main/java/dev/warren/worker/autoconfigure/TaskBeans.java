@@ -1,26 +1,25 @@
 package dev.warren.worker.autoconfigure;
 
+import dev.warren.ContextCarrier;
 import dev.warren.WarrenException.ConfigurationException;
 import dev.warren.wire.WireFormat;
 import dev.warren.worker.PoolInitializer;
 import dev.warren.worker.Task;
 import dev.warren.worker.TaskInterceptor;
+import dev.warren.worker.WorkerProperties;
+import dev.warren.worker.execute.DeclaredTask;
 import dev.warren.worker.execute.OnceTransactions;
-import dev.warren.worker.execute.RetryPolicy;
-import dev.warren.worker.execute.TaskRateLimit;
 import dev.warren.worker.execute.TaskRegistry;
-import dev.warren.worker.execute.TaskRules;
 import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
-import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
+import java.util.function.BiConsumer;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.ListableBeanFactory;
-import org.springframework.boot.convert.DurationStyle;
 
 /**
  * Finds and registers the {@link Task} methods of Spring beans. Creates only beans that have such a
@@ -47,6 +46,7 @@ final class TaskBeans {
    */
   void register() {
     new BeanClasses(beans).revealLazy();
+    new BeanClasses(beans).revealApis();
     registerKnown();
   }
 
@@ -63,37 +63,56 @@ final class TaskBeans {
   /** The beans with tasks or initializers, one in a line. */
   String names() {
     Set<String> names = new LinkedHashSet<>();
-    AnnotatedMethods.forEach(beans, Task.class, (name, method, task) -> names.add(name));
+    forEach(beans, (name, task) -> names.add(name));
     AnnotatedMethods.forEach(beans, PoolInitializer.class, (name, method, its) -> names.add(name));
     return String.join("\n", names);
   }
 
   private void registerKnown() {
-    AnnotatedMethods.forEach(beans, Task.class, this::register);
+    forEach(beans, this::register);
     if (registry.names().isEmpty()) {
       throw new ConfigurationException(
           "this worker knows no task: annotate a public method of a Spring bean with"
               + " @Task(\"name\"), or set warren.worker.enabled=false",
           null);
     }
-    registry.intercept(beans.getBeanProvider(TaskInterceptor.class).orderedStream().toList());
+    registry.intercept(
+        beans.getBeanProvider(ContextCarrier.class).orderedStream().toList(),
+        beans.getBeanProvider(TaskInterceptor.class).orderedStream().toList());
   }
 
-  private void register(String beanName, Method method, Task task) {
+  /** Finds the tasks in the order of the beans. */
+  static void forEach(ListableBeanFactory beans, BiConsumer<String, DeclaredTask> found) {
+    AnnotatedMethods.forEachClass(
+        beans,
+        (name, type) ->
+            DeclaredTask.of(type, AnnotatedMethods.of(type, Task.class))
+                .forEach(task -> found.accept(name, task)));
+  }
+
+  /**
+   * The settings of a worker, with the queues that the interfaces of its tasks name if they name
+   * none.
+   */
+  static WorkerProperties withQueues(
+      WorkerProperties properties, ListableBeanFactory beans, String defaultQueue) {
+    new BeanClasses(beans).revealApis();
+    List<DeclaredTask> tasks = new ArrayList<>();
+    forEach(beans, (name, task) -> tasks.add(task));
+    return properties.queue() == null && properties.queues().isEmpty()
+        ? properties.withQueues(DeclaredTask.queues(tasks, defaultQueue))
+        : properties;
+  }
+
+  private void register(String beanName, DeclaredTask task) {
     Object bean = beans.getBean(beanName);
     Type declared = new BeanClasses(beans).declared(beanName).getType();
-    registry.register(
-        task.value(),
+    task.register(
+        registry,
         ProxiedMethods.of(
-            bean, method, declared instanceof ParameterizedType ? declared : Object.class),
-        new TaskRules(
-            task.isolation(),
-            duration(task, "softTimeLimit", task.softTimeLimit()),
-            duration(task, "timeLimit", task.timeLimit()),
-            retries(task),
-            quota(task)));
-    if (task.once()) {
-      runOnce(task.value(), AopUtils.getTargetClass(bean), method);
+            bean, task.method(), declared instanceof ParameterizedType ? declared : Object.class));
+    if (task.isOnce()) {
+      task.names().forEach(name -> runOnce(name, AopUtils.getTargetClass(bean), task.method()));
     }
   }
 
@@ -106,55 +125,5 @@ final class TaskBeans {
           null);
     }
     registry.runOnce(name, transactions.of(name, type, method), beans.getBean(WireFormat.class));
-  }
-
-  private static @Nullable TaskRateLimit quota(Task task) {
-    try {
-      return TaskRateLimit.of(task.maxConcurrent(), task.rateLimit());
-    } catch (IllegalArgumentException e) {
-      throw new ConfigurationException(
-          "@Task(\"%s\"): %s".formatted(task.value(), e.getMessage()), e);
-    }
-  }
-
-  private static RetryPolicy retries(Task task) {
-
-    Duration backoff = duration(task, "backoff", task.backoff());
-    Duration maxBackoff = duration(task, "maxBackoff", task.maxBackoff());
-    boolean isFit = task.maxRetries() >= 0 && task.jitter() >= 0 && task.jitter() <= 1;
-    if (!isFit || backoff == null || maxBackoff == null) {
-      if (task.maxRetries() == 0) {
-        return RetryPolicy.NONE;
-      }
-      throw new ConfigurationException(
-          "@Task(\"%s\"): maxRetries must not be negative, jitter be 0 to 1, and backoff and"
-                  .formatted(task.value())
-              + " maxBackoff be there",
-          null);
-    }
-    return new RetryPolicy(
-        task.maxRetries(),
-        backoff,
-        maxBackoff,
-        task.jitter(),
-        List.of(task.retryOn()),
-        List.of(task.dontRetryOn()));
-  }
-
-  private static @Nullable Duration duration(Task task, String name, String text) {
-    if (text.isEmpty()) {
-      return null;
-    }
-    try {
-      Duration duration = DurationStyle.detectAndParse(text);
-      if (!duration.isNegative() && !duration.isZero()) {
-        return duration;
-      }
-    } catch (IllegalArgumentException e) { // reported below
-    }
-    throw new ConfigurationException(
-        "@Task(\"%s\", %s = \"%s\"): that is not a duration, such as 30s or 500ms"
-            .formatted(task.value(), name, text),
-        null);
   }
 }

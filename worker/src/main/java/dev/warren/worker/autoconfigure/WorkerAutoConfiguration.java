@@ -106,7 +106,7 @@ public class WorkerAutoConfiguration {
           broker,
           wire,
           registry,
-          properties,
+          TaskBeans.withQueues(properties, application, broker.settings().defaultQueue()),
           slotThreads(properties, application.getEnvironment()),
           timer ->
               executor(

@@ -3,6 +3,7 @@ package dev.warren.worker.execute;
 import dev.warren.wire.ChunkMessage;
 import dev.warren.wire.TaskMessage;
 import dev.warren.worker.TaskContext;
+import dev.warren.worker.current.CurrentTask;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -59,6 +60,7 @@ final class MapTask implements TaskHandler {
       throw new TaskArgumentException("needs 'task' with a signature and 'it' with a list");
     }
     RunningTask itemsContext = RunningTask.items(context);
+    CurrentTask.set(itemsContext);
     try {
       return results(task, items, itemsContext, context);
     } finally {

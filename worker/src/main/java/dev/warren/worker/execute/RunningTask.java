@@ -23,6 +23,11 @@ import org.jspecify.annotations.Nullable;
 /** A task's context, created in the thread that runs the task. Thread-safe. */
 final class RunningTask implements TaskContext {
 
+  private static final boolean HAS_TRANSACTIONS =
+      RunningTask.class.getResource(
+              "/org/springframework/transaction/support/TransactionSynchronization.class")
+          != null;
+
   private final TaskMessage task;
   private final @Nullable Instant deadline;
   private final Consumer<Progress> reports;
@@ -206,7 +211,9 @@ final class RunningTask implements TaskContext {
       throw new IllegalStateException("only a running task can be replaced, and no item of a map");
     }
     ReplacedException replacement = new ReplacedException(steps);
-    ReplacementAdvice.watchTransaction(replacement);
+    if (HAS_TRANSACTIONS) {
+      ReplacementAdvice.watchTransaction(replacement);
+    }
     return replacement;
   }
 

@@ -1,5 +1,6 @@
 package dev.warren.worker.execute;
 
+import dev.warren.ContextCarrier;
 import dev.warren.WarrenException.ConfigurationException;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.WireFormat;
@@ -15,6 +16,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -99,6 +101,22 @@ public final class TaskRegistry {
   /** Lets a registered method run in the transactions of {@code once}. */
   public void runOnce(String name, OnceTransactions.OfTask transactions, WireFormat wire) {
     handlers.computeIfPresent(name, (task, method) -> new OnceTask(method, transactions, wire));
+  }
+
+  /** As below, inside the context that carriers restore. */
+  public void intercept(List<ContextCarrier> carriers, List<TaskInterceptor> interceptors) {
+    intercept(
+        Stream.concat(carriers.stream().map(TaskRegistry::restoring), interceptors.stream())
+            .toList());
+  }
+
+  @SuppressWarnings("try") // the scope is only closed
+  private static TaskInterceptor restoring(ContextCarrier carrier) {
+    return (context, next) -> {
+      try (AutoCloseable restored = carrier.restore(context.headers())) {
+        return next.call();
+      }
+    };
   }
 
   /** Puts interceptors around all methods that are registered, with the first one outermost. */

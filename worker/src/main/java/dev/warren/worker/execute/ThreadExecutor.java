@@ -6,6 +6,7 @@ import dev.warren.wire.TaskMessage;
 import dev.warren.wire.celery.Signature;
 import dev.warren.wire.celery.Step;
 import dev.warren.wire.codec.Causes;
+import dev.warren.worker.current.CurrentTask;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -106,6 +107,7 @@ public final class ThreadExecutor implements TaskExecutor {
     RunningTask context =
         new RunningTask(
             task, reports, () -> stopping || limits.havePassed() || revoked.getAsBoolean());
+    CurrentTask.set(context);
     try {
       Object value = registry.call(task.task(), args(task), kwargs(task), context);
       Duration exceeded = limits.hard();
@@ -126,6 +128,7 @@ public final class ThreadExecutor implements TaskExecutor {
     } finally {
       limits.end();
       context.end();
+      CurrentTask.set(null);
       before.restore();
       Thread.interrupted(); // a late interrupt must not hit the next task
     }

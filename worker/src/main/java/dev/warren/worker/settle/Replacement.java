@@ -1,6 +1,7 @@
 package dev.warren.worker.settle;
 
 import dev.warren.WarrenException.EncodingException;
+import dev.warren.wire.RetryBudget;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.celery.Canvas;
@@ -38,9 +39,13 @@ final class Replacement {
     for (int i = 0; i < tree.size(); i++) {
       ObjectNode options = (ObjectNode) tree.get(i).path("options");
       add(options, "link_error", canvas.errbacks(), mapper);
-      if (!task.headers().isEmpty()) {
-        options.set("headers", mapper.valueToTree(task.headers()));
+      ObjectNode headers = mapper.valueToTree(task.headers());
+      headers.remove(RetryBudget.HEADER); // the store knows no single step
+      options.path("headers").forEachEntry(headers::set);
+      if (!headers.isEmpty()) {
+        options.set("headers", headers);
       }
+
       if (i == tree.size() - 1) {
         options.put("task_id", task.id());
         options.put("reply_to", task.wantsReply() ? task.replyTo() : null);

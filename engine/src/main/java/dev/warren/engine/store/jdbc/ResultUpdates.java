@@ -4,6 +4,8 @@ import dev.warren.engine.FailPoint;
 import dev.warren.engine.store.Attempt;
 import dev.warren.engine.store.DatabaseTime;
 import dev.warren.engine.store.ErrorFingerprint;
+import dev.warren.engine.store.FollowUp;
+import dev.warren.engine.store.NewRow;
 import dev.warren.engine.store.ResultStore.Applied;
 import dev.warren.engine.store.StoreUnavailableException;
 import dev.warren.engine.store.StoredTask;
@@ -99,6 +101,7 @@ final class ResultUpdates {
     database.batch(KEEP_ATTEMPT, batch.ended, ResultUpdates::bind);
     logs.add(batch.logs);
     errors.add(failures.values(), now);
+    addFollowUps(changed, now);
     Recipients.keepPythonErrors(
         database, updates.stream().filter(update -> failures.containsKey(update.id())).toList());
     database.count(batch.counted);
@@ -108,6 +111,20 @@ final class ResultUpdates {
         List.copyOf(batch.late.values()),
         batch.unknown,
         locked);
+  }
+
+  /** In the transaction of the failure, so that neither is there without the other. */
+  private void addFollowUps(List<StoredTask> changed, Instant now) {
+    List<NewRow> rows = new ArrayList<>();
+    for (StoredTask task : changed) {
+      FollowUp call = task.options().onFailure();
+      if (call != null && task.state() == TaskState.FAILED) {
+        rows.add(call.after(task, now));
+      }
+    }
+    if (!rows.isEmpty()) {
+      new TaskInserts(database, reads).addMissing(rows);
+    }
   }
 
   /** The fingerprints of the tasks that have failed for good. */

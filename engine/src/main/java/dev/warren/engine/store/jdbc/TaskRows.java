@@ -2,6 +2,7 @@ package dev.warren.engine.store.jdbc;
 
 import dev.warren.Progress;
 import dev.warren.engine.store.ErrorFingerprint;
+import dev.warren.engine.store.FollowUp;
 import dev.warren.engine.store.GroupPart;
 import dev.warren.engine.store.NewRow;
 import dev.warren.engine.store.ScheduledTick;
@@ -31,7 +32,7 @@ final class TaskRows {
           + " max_retries, attempts, retries, due_at, worker, submitted_at, started_at,"
           + " finished_at, progress_current, progress_total, group_id, first_item, items, done,"
           + " failed, generation, star, cancel_requested, error_type, error_message,"
-          + " labels, trace_parent, schedule_id, scheduled_for, retry_of, headers";
+          + " labels, trace_parent, schedule_id, scheduled_for, retry_of, headers, on_failure";
 
   /** All columns of a task, which has its arguments in another table. */
   static final String COLUMNS = WITHOUT_TEXTS + ", error_trace, result";
@@ -47,8 +48,8 @@ final class TaskRows {
       insert into task (id, task, queue, state, priority, eta, expires, soft_time_limit_ms,
         time_limit_ms, max_retries, attempts, retries, due_at, submitted_at, group_id, first_item, items, done, failed,
         generation, star, publish_at, accepted, cancel_requested, content_bytes, schedule_id,
-        scheduled_for, trace_parent, labels, retry_of, headers)
-      values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, 0, 0, ?, ?, ?, ?, ?, 0, 0, ?, ?, ?, ?, false, ?, ?, ?, ?, ?, ?, ?)
+        scheduled_for, trace_parent, labels, retry_of, headers, on_failure)
+      values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, 0, 0, ?, ?, ?, ?, ?, 0, 0, ?, ?, ?, ?, false, ?, ?, ?, ?, ?, ?, ?, ?)
       """;
 
   static final String INSERT_LABEL =
@@ -89,6 +90,7 @@ final class TaskRows {
         .text(labels(options.labels()))
         .id(origin.retryOf())
         .text(options.headers());
+    to.text(options.onFailure() == null ? null : options.onFailure().text());
   }
 
   static void bindContent(ParameterBinder to, NewRow row) throws SQLException {
@@ -182,6 +184,7 @@ final class TaskRows {
         row.getInt("max_retries"),
         labels(row.getString("labels")),
         row.getString("headers"),
+        FollowUp.read(row.getString("on_failure")),
         origin(row));
   }
 

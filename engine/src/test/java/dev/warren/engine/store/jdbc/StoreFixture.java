@@ -101,7 +101,8 @@ public final class StoreFixture {
             new ClassPathResource("dev/warren/engine/migration/V25__backfills_and_message_ids.sql"),
             new ClassPathResource("dev/warren/engine/migration/V26__intake.sql"),
             new ClassPathResource(
-                "dev/warren/engine/migration-" + vendor(source) + "/V26_1__reply_index.sql")),
+                "dev/warren/engine/migration-" + vendor(source) + "/V26_1__reply_index.sql"),
+            new ClassPathResource("dev/warren/engine/migration/V27__follow_ups.sql")),
         source);
     return source;
   }

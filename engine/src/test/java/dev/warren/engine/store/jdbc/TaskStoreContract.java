@@ -132,7 +132,7 @@ public abstract class TaskStoreContract {
         id(),
         "t",
         "q",
-        new TaskOptions(null, null, null, null, null, 0, labels, null, TaskOrigin.CALL),
+        new TaskOptions(null, null, null, null, null, 0, labels, null, null, TaskOrigin.CALL),
         NOW,
         null);
   }
@@ -381,6 +381,7 @@ public abstract class TaskStoreContract {
             Duration.ofMillis(1500),
             3,
             new TreeMap<>(Map.of("customer", "4711")),
+            null,
             null,
             new TaskOrigin(
                 "00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01",

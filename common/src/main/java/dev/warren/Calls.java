@@ -1,0 +1,314 @@
+package dev.warren;
+
+import dev.warren.WarrenException.ConfigurationException;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
+import java.lang.reflect.Array;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.lang.reflect.Proxy;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JavaType;
+import tools.jackson.databind.type.TypeFactory;
+
+/**
+ * Makes calls that the compiler checks, from an interface with {@link TaskApi}. Immutable.
+ *
+ * <pre>{@code
+ * static final Calls<Mails> MAILS = Calls.of(Mails.class);
+ *
+ * tasks.enqueue(MAILS.call(mails -> mails.confirm(7)).countdown(Duration.ofHours(1)));
+ * }</pre>
+ *
+ * A lambda runs once, in its caller, on a proxy that only records the call.
+ *
+ * @param <T> the interface
+ */
+public final class Calls<T> {
+
+  /** Calls one method of the interface, and returns what that returns. */
+  @FunctionalInterface
+  public interface WithResult<T, R> {
+    @Nullable R on(T tasks) throws Exception;
+  }
+
+  /** Calls one method of the interface. */
+  @FunctionalInterface
+  public interface WithoutResult<T> {
+    void on(T tasks) throws Exception;
+  }
+
+  /**
+   * Calls one method of the interface with {@code previous} as its first argument, and returns what
+   * that returns. {@code previous} only stands for a result that does not exist yet: do not read
+   * it.
+   */
+  @FunctionalInterface
+  public interface After<T, P, R> {
+    @Nullable R on(T tasks, P previous) throws Exception;
+  }
+
+  /**
+   * A method that is a task.
+   *
+   * @param aliases its former names
+   * @param queue null for the default queue
+   */
+  public record Declared(
+      Method method, TaskRef<?> task, List<String> aliases, @Nullable String queue) {}
+
+  private static final ClassValue<Calls<?>> KNOWN =
+      new ClassValue<>() {
+        @Override
+        protected Calls<?> computeValue(Class<?> type) {
+          return new Calls<>(type);
+        }
+      };
+
+  private final Class<T> api;
+  private final Map<Method, Declared> methods = new LinkedHashMap<>();
+
+  private Calls(Class<T> api) {
+    if (!api.isInterface() || !api.isAnnotationPresent(TaskApi.class)) {
+      throw new ConfigurationException(
+          api.getName() + " must be an interface with the annotation @TaskApi", null);
+    }
+    this.api = api;
+    Map<String, Method> names = new HashMap<>();
+    Method[] all = api.getMethods();
+    Arrays.sort(all, Comparator.comparing(Method::toString));
+    for (Method method : all) {
+      if (Modifier.isAbstract(method.getModifiers())) {
+        Declared declared = declared(method);
+        Stream.concat(Stream.of(declared.task.name()), declared.aliases.stream())
+            .forEach(name -> requireUnique(name, method, names.put(name, method)));
+        methods.put(method, declared);
+      }
+    }
+  }
+
+  /**
+   * Returns the calls of an interface.
+   *
+   * @throws ConfigurationException if it has no {@link TaskApi}, or two methods have one name
+   */
+  @SuppressWarnings("unchecked") // made for this class
+  public static <T> Calls<T> of(Class<T> api) {
+    return (Calls<T>) KNOWN.get(api);
+  }
+
+  private Declared declared(Method method) {
+    Class<?> owner =
+        method.getDeclaringClass().isAnnotationPresent(TaskApi.class)
+            ? method.getDeclaringClass()
+            : api;
+    TaskName name = method.getAnnotation(TaskName.class);
+    TypeFactory types = TypeFactory.createDefaultInstance();
+    JavaType result =
+        types.resolveMemberType(
+            method.getGenericReturnType(),
+            types.constructType(api).findSuperType(method.getDeclaringClass()).getBindings());
+    String queue = owner.getAnnotation(TaskApi.class).queue();
+    return new Declared(
+        method,
+        TaskRef.of(
+            name == null ? owner.getSimpleName() + "." + method.getName() : name.value(),
+            result.isPrimitive()
+                ? types.constructType(
+                    MethodType.methodType(result.getRawClass()).wrap().returnType())
+                : result),
+        name == null ? List.of() : List.of(name.aliases()),
+        queue.isEmpty() ? null : queue);
+  }
+
+  private static void requireUnique(String name, Method method, @Nullable Method other) {
+    if (other != null) {
+      throw new ConfigurationException(
+          "two tasks are named '%s': %s and %s; give one a @TaskName"
+              .formatted(name, other, method),
+          null);
+    }
+  }
+
+  /** Returns the methods that are tasks. */
+  public List<Declared> declared() {
+    return List.copyOf(methods.values());
+  }
+
+  /**
+   * Returns the call that a lambda makes, as in {@code mails -> mails.confirm(7)}.
+   *
+   * @throws IllegalArgumentException if the lambda makes no call or several, or changes the result
+   */
+  public <R> TaskCall<R> call(WithResult<T, R> lambda) {
+    return record(lambda, 0, null);
+  }
+
+  /** Like {@link #call}, for a method without a result, or whose result does not matter. */
+  public TaskCall<Void> run(WithoutResult<T> lambda) {
+    List<TaskCall<Void>> recorded = new ArrayList<>();
+    invoke(
+        tasks -> {
+          lambda.on(tasks);
+          return null;
+        },
+        (declared, args) -> {
+          recorded.add(call(TaskRef.of(declared.task.name(), Void.class), declared, args));
+          return standIn(declared.task.resultType());
+        });
+    return only(recorded);
+  }
+
+  /** Returns the call without its first argument, which the result of an earlier task replaces. */
+  @SuppressWarnings({"unchecked", "NullAway"}) // the stand-in is null, or has the result's type
+  <P, R> TaskCall<R> after(JavaType previous, After<T, P, R> lambda) {
+    Object standIn = standIn(previous);
+    return record(tasks -> lambda.on(tasks, (P) standIn), 1, standIn);
+  }
+
+  @SuppressWarnings("unchecked") // the lambda has returned what the method does
+  private <R> TaskCall<R> record(WithResult<T, R> lambda, int leftOut, @Nullable Object previous) {
+    List<TaskCall<R>> recorded = new ArrayList<>();
+    Object result =
+        invoke(
+            lambda,
+            (declared, args) -> {
+              if (leftOut > 0 && (args.isEmpty() || !isSame(args.get(0), previous))) {
+                throw new IllegalArgumentException(
+                    "the previous result must be the first argument of "
+                        + declared.task
+                        + ", unchanged");
+              }
+              recorded.add(
+                  call((TaskRef<R>) declared.task, declared, args.subList(leftOut, args.size())));
+              return standIn(declared.task.resultType());
+            });
+    TaskCall<R> call = only(recorded);
+    JavaType type = call.task().resultType();
+    if (!type.hasRawClass(Void.class) && !isSame(result, standIn(type))) {
+      throw new IllegalArgumentException(
+          "the lambda must return the result of "
+              + call.task()
+              + " unchanged, because the task has not run yet");
+    }
+    return call;
+  }
+
+  /** A number may have been widened on its way. */
+  private static boolean isSame(@Nullable Object value, @Nullable Object standIn) {
+    return value instanceof Number number && standIn instanceof Number
+        ? number.doubleValue() == 0
+        : Objects.equals(value, standIn);
+  }
+
+  private <R> TaskCall<R> only(List<TaskCall<R>> recorded) {
+    if (recorded.size() != 1) {
+      throw new IllegalArgumentException(
+          "the lambda must call one method of %s, but has called %s"
+              .formatted(
+                  api.getSimpleName(),
+                  recorded.isEmpty() ? "none" : recorded.stream().map(TaskCall::task).toList()));
+    }
+    return recorded.get(0);
+  }
+
+  private @Nullable Object invoke(WithResult<T, ?> lambda, Receiver receiver) {
+    try {
+      return lambda.on(proxy(receiver));
+    } catch (NullPointerException e) {
+      throw new IllegalArgumentException(
+          "the lambda has met a null; it cannot use the result of a task, which has not run yet",
+          e);
+    } catch (RuntimeException e) {
+      throw e;
+    } catch (Exception e) {
+      throw new IllegalArgumentException("the lambda has thrown " + e, e);
+    }
+  }
+
+  private static <R> TaskCall<R> call(
+      TaskRef<R> task, Declared declared, List<@Nullable Object> args) {
+    TaskCall<R> call = task.with(args.toArray());
+    return declared.queue == null ? call : call.onQueue(declared.queue);
+  }
+
+  /** What a recorded method returns: zero or false if it may be unboxed, else null. */
+  private static @Nullable Object standIn(JavaType type) {
+    Class<?> primitive = MethodType.methodType(type.getRawClass()).unwrap().returnType();
+    return primitive.isPrimitive() && primitive != void.class
+        ? Array.get(Array.newInstance(primitive, 1), 0)
+        : null;
+  }
+
+  /**
+   * Returns an implementation whose methods run on a pool, and block until their result is there.
+   */
+  T stub(WorkerPool pool) {
+    return proxy(
+        (declared, args) -> {
+          try {
+            return pool.apply(call(declared.task, declared, args));
+          } catch (InterruptedException e) {
+            if (Arrays.stream(declared.method.getExceptionTypes())
+                .anyMatch(type -> type.isInstance(e))) {
+              throw e;
+            }
+            Thread.currentThread().interrupt();
+            throw new WarrenException(
+                "interrupted while waiting for " + declared.task + ", which continues", e);
+          }
+        });
+  }
+
+  private interface Receiver {
+    @Nullable Object receive(Declared declared, List<@Nullable Object> args)
+        throws InterruptedException;
+  }
+
+  private T proxy(Receiver receiver) {
+    InvocationHandler handler =
+        (proxy, method, given) -> {
+          Declared declared = methods.get(method);
+          if (declared != null) {
+            return receiver.receive(declared, arguments(method, given));
+          }
+          if (method.isDefault()) { // the interface need not be public
+            return MethodHandles.privateLookupIn(method.getDeclaringClass(), MethodHandles.lookup())
+                .unreflectSpecial(method, method.getDeclaringClass())
+                .asFixedArity()
+                .bindTo(proxy)
+                .invokeWithArguments(given);
+          }
+          return switch (method.getName()) {
+            case "equals" -> proxy == given[0];
+            case "hashCode" -> System.identityHashCode(proxy);
+            default -> "calls of " + api.getName();
+          };
+        };
+    return api.cast(Proxy.newProxyInstance(api.getClassLoader(), new Class<?>[] {api}, handler));
+  }
+
+  /** Each of the variable arguments is a positional one. */
+  private static List<@Nullable Object> arguments(
+      Method method, @Nullable Object @Nullable [] given) {
+    List<@Nullable Object> args =
+        given == null ? new ArrayList<>() : new ArrayList<>(Arrays.asList(given));
+    if (method.isVarArgs()) {
+      Object rest = args.remove(args.size() - 1);
+      for (int i = 0; rest != null && i < Array.getLength(rest); i++) {
+        args.add(Array.get(rest, i));
+      }
+    }
+    return args;
+  }
+}

@@ -1,0 +1,59 @@
+package dev.warren.worker.execute;
+
+import dev.warren.WarrenException.ConfigurationException;
+import dev.warren.worker.Task;
+import java.lang.reflect.Method;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Finds and registers the tasks of objects, without Spring. */
+public final class PlainTasks {
+
+  private PlainTasks() {}
+
+  /**
+   * Registers the tasks of an object, and returns them.
+   *
+   * @throws ConfigurationException if it has none, or one that needs Spring
+   */
+  public static List<DeclaredTask> register(Object object, TaskRegistry registry) {
+    Class<?> type = object.getClass();
+    List<DeclaredTask> tasks = DeclaredTask.of(type, annotated(type));
+    if (tasks.isEmpty()) {
+      throw new ConfigurationException(
+          "%s has no task: annotate a public method with @Task, or implement an interface with @TaskApi"
+              .formatted(type.getName()),
+          null);
+    }
+    tasks.forEach(task -> task.register(registry, BeanMethod.of(object, task.method())));
+    return tasks;
+  }
+
+  /** A method that overrides a task is that task. */
+  private static Map<Method, Task> annotated(Class<?> type) {
+    Map<Method, Task> found = new LinkedHashMap<>();
+    Set<List<Object>> signatures = new HashSet<>();
+    Stream.concat(
+            Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass)
+                .flatMap(owner -> Arrays.stream(owner.getDeclaredMethods())),
+            interfaceMethods(type))
+        .filter(method -> !method.isBridge() && method.isAnnotationPresent(Task.class))
+        .filter(
+            method ->
+                signatures.add(List.of(method.getName(), List.of(method.getParameterTypes()))))
+        .forEach(method -> found.put(method, method.getAnnotation(Task.class)));
+    return found;
+  }
+
+  private static Stream<Method> interfaceMethods(Class<?> type) {
+    return Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass)
+        .flatMap(owner -> Arrays.stream(owner.getInterfaces()))
+        .flatMap(api -> Arrays.stream(api.getMethods()));
+  }
+}
