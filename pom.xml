@@ -49,6 +49,7 @@
     <module>starters/worker</module>
     <module>starters/jdbc</module>
     <module>engine</module>
+    <module>testkit</module>
     <module>producer</module>
     <module>starters/engine</module>
     <module>starters/console</module>
@@ -131,6 +132,11 @@
       <dependency>
         <groupId>dev.warren</groupId>
         <artifactId>warren-engine</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.warren</groupId>
+        <artifactId>warren-test</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

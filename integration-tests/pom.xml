@@ -48,6 +48,11 @@
       <version>${project.version}</version>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>dev.warren</groupId>
+      <artifactId>warren-test</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- The contract of the store. -->
     <dependency>
       <groupId>dev.warren</groupId>

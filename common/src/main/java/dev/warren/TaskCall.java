@@ -46,6 +46,7 @@ public final class TaskCall<R> implements Callable<R> {
     private static final Options NONE = new Options();
 
     private @Nullable Instant eta;
+    private @Nullable Duration countdown;
     private @Nullable Instant expires;
     private @Nullable Duration softTimeLimit;
     private @Nullable Duration timeLimit;
@@ -59,7 +60,7 @@ public final class TaskCall<R> implements Callable<R> {
 
     private List<@Nullable Object> values() {
       return Arrays.asList(
-          eta,
+          countdown == null ? eta : countdown,
           expires,
           softTimeLimit,
           timeLimit,
@@ -75,6 +76,7 @@ public final class TaskCall<R> implements Callable<R> {
     private Options copy() {
       Options copy = new Options();
       copy.eta = eta;
+      copy.countdown = countdown;
       copy.expires = expires;
       copy.softTimeLimit = softTimeLimit;
       copy.timeLimit = timeLimit;
@@ -136,14 +138,23 @@ public final class TaskCall<R> implements Callable<R> {
    *     year
    */
   public TaskCall<R> notBefore(Instant timestamp) {
-    return with(others -> others.eta = timestamp);
+    return startingAt(timestamp, null);
+  }
+
+  private TaskCall<R> startingAt(Instant timestamp, @Nullable Duration countdown) {
+    return with(
+        others -> {
+          others.eta = timestamp;
+          others.countdown = countdown;
+        });
   }
 
   /** Like {@link #notBefore}, with a delay from now. A negative delay counts as none. */
   public TaskCall<R> countdown(Duration delay) {
     Instant now = Instant.now();
     boolean isEndless = delay.compareTo(Duration.between(now, Instant.MAX)) >= 0;
-    return notBefore(isEndless ? Instant.MAX : delay.isNegative() ? now : now.plus(delay));
+    Duration wait = delay.isNegative() ? Duration.ZERO : delay;
+    return isEndless ? notBefore(Instant.MAX) : startingAt(now.plus(wait), wait);
   }
 
   /**
@@ -331,6 +342,11 @@ public final class TaskCall<R> implements Callable<R> {
   /** Returns the time before which the task must not start, or null. */
   public @Nullable Instant eta() {
     return options.eta;
+  }
+
+  /** Returns the delay from which {@link #eta()} was computed, or null. */
+  public @Nullable Duration countdown() {
+    return options.countdown;
   }
 
   /** Returns how long an attempt may run before the worker interrupts it, or null. */

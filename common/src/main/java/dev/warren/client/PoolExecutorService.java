@@ -24,14 +24,14 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /** The {@link ExecutorService} view of a pool; see {@link WorkerPool#asExecutorService()}. */
-final class PoolExecutorService implements ExecutorService {
+public final class PoolExecutorService implements ExecutorService {
 
   private static final Duration FOR_EVER = Duration.ofNanos(Long.MAX_VALUE);
 
   private final WorkerPool pool;
   private final PoolLifecycle life;
 
-  PoolExecutorService(WorkerPool pool, PoolLifecycle life) {
+  public PoolExecutorService(WorkerPool pool, PoolLifecycle life) {
     this.pool = pool;
     this.life = life;
   }

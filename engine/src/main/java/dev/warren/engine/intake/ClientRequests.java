@@ -28,20 +28,16 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
-import tools.jackson.databind.util.RawValue;
 
 /**
  * Answers the requests of clients, see {@link IntakeFormat.Operation}. One thread; blocks for the
@@ -137,8 +133,7 @@ final class ClientRequests {
       case WATCH ->
           watch(to, request.body.path("ids").valueStream().map(ClientRequests::id).toList());
       case FIND ->
-          answerIfKnown(
-              to, parts.store.find(id(request.body.path("id"))).map(ClientRequests::report));
+          answerIfKnown(to, parts.store.find(id(request.body.path("id"))).map(StatusReport::of));
       case CANCEL ->
           answerIfKnown(
               to,
@@ -229,7 +224,7 @@ final class ClientRequests {
         if (registration != null) {
           registration.offer(task);
         } else if (task.state().isFinished()) {
-          answers.answer(to, report(task));
+          answers.answer(to, StatusReport.of(task));
         }
       }
     }
@@ -242,7 +237,7 @@ final class ClientRequests {
       @Override
       public void onChange(StoredTask task, boolean isLast) {
         if (isLast || task.progress() != null) {
-          answers.answer(to, report(task));
+          answers.answer(to, StatusReport.of(task));
         }
       }
 
@@ -251,25 +246,5 @@ final class ClientRequests {
         // The client asks again.
       }
     };
-  }
-
-  /** A task, as {@code ReportedStatus} reads it. */
-  private static Map<String, @Nullable Object> report(StoredTask task) {
-    Map<String, @Nullable Object> report = new LinkedHashMap<>();
-    report.put("id", task.id().toString());
-    report.put("task", task.task());
-    report.put("queue", task.queue());
-    report.put("state", task.state().name());
-    report.put("attempts", task.attempts());
-    report.put("labels", task.options().labels());
-    report.put("progress", task.progress());
-    report.put("submittedAt", task.submittedAt().toString());
-    report.put("dueAt", Objects.toString(task.dueAt(), null));
-    report.put("startedAt", Objects.toString(task.startedAt(), null));
-    report.put("finishedAt", Objects.toString(task.finishedAt(), null));
-    report.put("error", task.error());
-    report.put("result", task.result() == null ? null : new RawValue(task.result()));
-    report.values().removeIf(Objects::isNull);
-    return report;
   }
 }

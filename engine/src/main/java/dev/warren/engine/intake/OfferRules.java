@@ -3,7 +3,6 @@ package dev.warren.engine.intake;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.warren.WarrenException;
-import dev.warren.engine.request.FieldErrors;
 import dev.warren.engine.request.RefusalException;
 import dev.warren.engine.request.RefusalException.Refusal;
 import dev.warren.engine.request.StrictJson;
@@ -21,12 +20,9 @@ import dev.warren.rabbit.KnownQueues;
 import dev.warren.rabbit.connection.QueueCounts;
 import dev.warren.rabbit.connection.QueueState;
 import dev.warren.rabbit.connection.Topology;
-import dev.warren.wire.TraceHeaders;
 import dev.warren.wire.codec.Json;
 import dev.warren.wire.codec.OneLine;
-import java.time.DateTimeException;
 import java.time.Instant;
-import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -73,19 +69,15 @@ final class OfferRules {
       if (offer.fault() != null) {
         return refused(offer, body, offer.fault(), now);
       }
-      body.remove("id");
-      JsonNode trace = body.remove(TraceHeaders.PARENT);
       discover(body.path("queue").asString(""), absent);
-      FieldErrors errors = new FieldErrors();
-      NewTask task = reader.read(body, asOf(body, now), errors);
-      errors.raise();
+      NewTask task = reader.readEntry(body, now);
+
       Content content =
           new Content(json.writeValueAsString(task.args()), json.writeValueAsString(task.kwargs()));
       requireSmall(offer, content);
-      TaskOptions options =
-          task.options().tracedBy(trace == null ? null : TraceHeaders.valid(trace.asString("")));
+
       StoredTask stored =
-          StoredTask.submitted(offer.id(), task.task(), task.queue(), options, now, null);
+          StoredTask.submitted(offer.id(), task.task(), task.queue(), task.options(), now, null);
       return new Arrival(
           new NewRow(
               stored,
@@ -117,20 +109,6 @@ final class OfferRules {
       known.learn(queue);
     } else {
       absent.add(queue);
-    }
-  }
-
-  /** A task that has expired on its way was in order when it was sent. It ends as expired. */
-  private static Instant asOf(JsonNode body, Instant now) {
-    JsonNode given = body.path("options").path("expires");
-    if (!given.isString()) {
-      return now;
-    }
-    try {
-      Instant expires = OffsetDateTime.parse(given.asString()).toInstant();
-      return expires.isAfter(now) ? now : expires.minusMillis(1);
-    } catch (DateTimeException e) {
-      return now;
     }
   }
 

@@ -4,29 +4,17 @@ import dev.warren.engine.FailPoint;
 import dev.warren.engine.store.Claim;
 import dev.warren.engine.store.Claim.Lease;
 import dev.warren.engine.store.DatabaseTime;
-import dev.warren.engine.store.FollowUp;
 import dev.warren.engine.store.OutboxStore;
-import dev.warren.engine.store.ScheduledTick;
 import dev.warren.engine.store.StoreUnavailableException;
-import dev.warren.engine.store.StoredTask;
-import dev.warren.engine.store.TaskOptions;
 import dev.warren.rabbit.TaskSender;
 import dev.warren.rabbit.connection.Threads;
 import dev.warren.rabbit.publish.PublishOutcome;
-import dev.warren.wire.RetryBudget;
-import dev.warren.wire.TaskMessage;
-import dev.warren.wire.TraceHeaders;
 import dev.warren.wire.WireFormat;
-import dev.warren.wire.celery.Canvas;
-import dev.warren.wire.celery.CustomHeaders;
 import dev.warren.wire.codec.WireMessage;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
@@ -39,7 +27,6 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import tools.jackson.databind.JsonNode;
 
 /**
  * Publishes tasks of the store, and tracks those whose confirm is pending. Thread-safe.
@@ -56,14 +43,6 @@ public final class TaskPublisher implements AutoCloseable {
   private static final Duration RENEW_EVERY = Duration.ofMillis(500);
   private static final Duration RENEW_BEFORE = Duration.ofMillis(2500);
 
-  /**
-   * Clocks that differ by at most this much count as equal, because the broker reports whole
-   * seconds.
-   */
-  private static final Duration SAME_TIME = Duration.ofSeconds(2);
-
-  private static final Duration LONGEST_TRACE = Duration.ofHours(1);
-
   private static final Logger log = LoggerFactory.getLogger(TaskPublisher.class);
 
   /** Writes a message to a queue, as {@link TaskSender#send(String, WireMessage)} does. */
@@ -73,11 +52,9 @@ public final class TaskPublisher implements AutoCloseable {
   }
 
   private final Sender sender;
-  private final WireFormat wire;
-  private final Supplier<String> replyQueue;
+  private final TaskMessages messages;
   private final OutboxStore store;
   private final Clock clock;
-  private final Clock brokerClock;
   private final ConcurrentMap<UUID, Lease> inFlight = new ConcurrentHashMap<>();
   private final ScheduledExecutorService renewing = Threads.scheduler("warren-leases");
   private volatile Renewal renewal =
@@ -95,11 +72,9 @@ public final class TaskPublisher implements AutoCloseable {
       Clock clock,
       Clock brokerClock) {
     this.sender = sender;
-    this.wire = wire;
-    this.replyQueue = replyQueue;
+    this.messages = new TaskMessages(wire, replyQueue, clock, brokerClock);
     this.store = store;
     this.clock = clock;
-    this.brokerClock = brokerClock;
   }
 
   /** Starts to renew leases. */
@@ -118,99 +93,9 @@ public final class TaskPublisher implements AutoCloseable {
     return DatabaseTime.micros(clock.instant().plus(LEASE));
   }
 
-  /**
-   * The message of a task.
-   *
-   * @throws dev.warren.WarrenException.EncodingException if it is too large
-   */
+  /** As {@link TaskMessages#of}. */
   public WireMessage message(Claim claim) {
-    StoredTask task = claim.task();
-    TaskMessage message =
-        task.part() == null ? plain(claim) : PartMessage.of(claim, task.part(), wire.mapper());
-    TaskOptions options = task.options();
-    Map<String, @Nullable Object> headers = headers(task);
-    if (headers.remove(FollowUp.PARENT) instanceof String failed) {
-      message = message.in(new Canvas(failed, failed, null, null, List.of(), List.of(), List.of()));
-    }
-    WireMessage written =
-        wire.writeTask(
-            message
-                .withHeaders(headers)
-                .replyingTo(replyQueue.get())
-                .expiringAt(byTheBroker(options.expires()))
-                .withPriority(options.priority())
-                .softlyLimitedTo(options.softTimeLimit())
-                .limitedTo(options.timeLimit())
-                .retriedTimes(task.attempts())
-                .trackingStart()
-                .bundlingReplies());
-    Map<String, Object> more = new LinkedHashMap<>();
-    if (options.eta() != null && task.attempts() == 0) {
-      // lets the worker measure how long the task waits from now on
-      more.put(WireFormat.DUE, options.eta().toEpochMilli());
-    }
-    ScheduledTick scheduled = options.origin().scheduled();
-    if (scheduled != null) {
-      more.put(WireFormat.SCHEDULE, scheduled.schedule());
-      more.put(WireFormat.SCHEDULED_FOR, scheduled.tick().toString());
-    }
-    return more.isEmpty() ? written : with(written, more);
-  }
-
-  private static WireMessage with(WireMessage message, Map<String, Object> more) {
-    Map<String, @Nullable Object> headers = new LinkedHashMap<>(message.headers());
-    headers.putAll(more);
-    return message.withHeaders(headers);
-  }
-
-  /** The caller's headers, the trace, the retries, and the request for the log of the attempts. */
-  private Map<String, @Nullable Object> headers(StoredTask task) {
-    Map<String, @Nullable Object> headers = new LinkedHashMap<>(trace(task));
-    String own = task.options().headers();
-    if (own != null) {
-      wire.mapper()
-          .readTree(own)
-          .forEachEntry((name, value) -> headers.putIfAbsent(name, CustomHeaders.plain(value)));
-    }
-    if (task.options().maxRetries() > 0) {
-      headers.put(
-          RetryBudget.HEADER, new RetryBudget(task.retries(), task.options().maxRetries()).text());
-    }
-    headers.put(WireFormat.WANTS_LOG, true);
-    return headers;
-  }
-
-  /**
-   * The trace that the task belongs to. A task that is sent much later than it was accepted begins
-   * a trace with a link. Tracing systems do not expect spans of an old trace.
-   */
-  private Map<String, @Nullable Object> trace(StoredTask task) {
-    String parent = task.options().origin().traceParent();
-    if (parent == null) {
-      return Map.of();
-    }
-    boolean isLate = clock.instant().isAfter(task.submittedAt().plus(LONGEST_TRACE));
-    return Map.of(isLate ? TraceHeaders.PREVIOUS : TraceHeaders.PARENT, parent);
-  }
-
-  /** The same time by the broker's clock, if that is another one. */
-  private @Nullable Instant byTheBroker(@Nullable Instant expires) {
-    if (expires == null) {
-      return null;
-    }
-    Duration ahead = Duration.between(clock.instant(), brokerClock.instant());
-    return ahead.abs().compareTo(SAME_TIME) <= 0 ? expires : expires.plus(ahead);
-  }
-
-  private TaskMessage plain(Claim claim) {
-    List<JsonNode> args = new ArrayList<>();
-    wire.mapper().readTree(claim.args()).forEach(args::add);
-    Map<String, JsonNode> kwargs = new LinkedHashMap<>();
-    wire.mapper()
-        .readTree(claim.kwargs())
-        .properties()
-        .forEach(field -> kwargs.put(field.getKey(), field.getValue()));
-    return TaskMessage.of(claim.task().id().toString(), claim.task().task(), args, kwargs);
+    return messages.of(claim);
   }
 
   /**

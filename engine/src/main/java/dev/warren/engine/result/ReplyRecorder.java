@@ -10,7 +10,6 @@ import dev.warren.engine.store.TaskState;
 import dev.warren.engine.store.TaskUpdate;
 import dev.warren.rabbit.connection.OncePerMinute;
 import dev.warren.rabbit.reply.ReplyBatches;
-import dev.warren.wire.LogLine;
 import dev.warren.wire.ReplyMessage;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.TaskStatus;
@@ -23,9 +22,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.json.JsonMapper;
@@ -47,15 +44,10 @@ public final class ReplyRecorder implements ReplyBatches.Handler {
 
   private static final Logger log = LoggerFactory.getLogger(ReplyRecorder.class);
 
-  /** Characters that a text column cannot hold: half of a surrogate pair, and NUL. */
-  private static final Pattern UNFIT = Pattern.compile("[\\x{D800}-\\x{DFFF}\\x00]");
-
-  private static final Pattern LONE_SURROGATE = Pattern.compile("[\\x{D800}-\\x{DFFF}]");
-
   private final ResultStore store;
   private final TaskWatch taskWatch;
   private final TaskRevoker revocations;
-  private final JsonMapper json;
+  private final UpdateReader updateReader;
   private final Clock clock;
   private final Counter late;
   private final Counter unknown;
@@ -71,7 +63,7 @@ public final class ReplyRecorder implements ReplyBatches.Handler {
     this.store = store;
     this.taskWatch = taskWatch;
     this.revocations = revocations;
-    this.json = json;
+    this.updateReader = new UpdateReader(json);
     this.clock = clock;
     this.late = metrics.counter("warren.results.late");
     this.unknown = metrics.counter("warren.results.unknown");
@@ -83,7 +75,7 @@ public final class ReplyRecorder implements ReplyBatches.Handler {
     Instant now = clock.instant();
     List<TaskUpdate> updates = new ArrayList<>(replies.size());
     for (ReplyMessage reply : replies) {
-      TaskUpdate update = update(reply);
+      TaskUpdate update = updateReader.read(reply);
       if (update != null) {
         updates.add(update);
       } else {
@@ -117,7 +109,7 @@ public final class ReplyRecorder implements ReplyBatches.Handler {
             .filter(reply -> reply.status() != TaskStatus.PROGRESS) // they would fill the prefetch
             .filter(
                 reply -> {
-                  UUID id = id(reply.taskId());
+                  UUID id = UpdateReader.id(reply.taskId());
                   return id != null && locked.contains(StoreIds.inStore(id));
                 })
             .toList());
@@ -186,71 +178,5 @@ public final class ReplyRecorder implements ReplyBatches.Handler {
         late.stream()
             .filter(task -> task.state() == TaskState.REVOKED && running.contains(task.id()))
             .toList());
-  }
-
-  private @Nullable TaskUpdate update(ReplyMessage reply) {
-    UUID id = id(reply.taskId());
-    if (id == null) {
-      log.debug("Ignored a reply whose task id is not a UUID");
-      return null;
-    }
-    return new TaskUpdate(
-        StoreIds.inStore(id),
-        StoreIds.generation(id),
-        reply.status(),
-        result(reply),
-        error(reply.error()),
-        fit(reply.worker()),
-        reply.attempt(),
-        reply.startedAt(),
-        reply.doneAt(),
-        new TaskUpdate.Extras(reply.dueAt(), log(reply), reply.extras().isDecided()));
-  }
-
-  /**
-   * The result as JSON: "null" for a task that returned nothing, and null if the reply has no
-   * result.
-   */
-  private @Nullable String result(ReplyMessage reply) {
-    return reply.result() == null && reply.status() != TaskStatus.SUCCESS
-        ? null
-        : escaped(json.writeValueAsString(reply.result()));
-  }
-
-  private @Nullable String log(ReplyMessage reply) {
-    List<LogLine> lines = reply.extras().log();
-    return lines.isEmpty() ? null : escaped(json.writeValueAsString(lines));
-  }
-
-  /**
-   * Escapes halves of surrogate pairs, which Python sends and UTF-8 cannot express. In JSON they
-   * only occur inside strings.
-   */
-  private static String escaped(String json) {
-    return LONE_SURROGATE
-        .matcher(json)
-        .replaceAll(half -> "\\\\u%04x".formatted((int) half.group().charAt(0)));
-  }
-
-  private static @Nullable TaskError error(@Nullable TaskError error) {
-    return error == null
-        ? null
-        : new TaskError(
-            String.valueOf(fit(error.type())),
-            String.valueOf(fit(error.message())),
-            fit(error.trace()),
-            error.python());
-  }
-
-  private static @Nullable String fit(@Nullable String text) {
-    return text == null ? null : UNFIT.matcher(text).replaceAll("\uFFFD");
-  }
-
-  private static @Nullable UUID id(String text) {
-    try {
-      return UUID.fromString(text);
-    } catch (IllegalArgumentException e) {
-      return null;
-    }
   }
 }

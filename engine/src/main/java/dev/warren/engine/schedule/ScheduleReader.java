@@ -41,7 +41,7 @@ public final class ScheduleReader {
   private final RequestBinder binder;
   private final ZoneId zone;
 
-  ScheduleReader(TaskReader tasks, RequestBinder binder, SchedulesProperties properties) {
+  public ScheduleReader(TaskReader tasks, RequestBinder binder, SchedulesProperties properties) {
     this.tasks = tasks;
     this.binder = binder;
     this.zone = properties.zone();

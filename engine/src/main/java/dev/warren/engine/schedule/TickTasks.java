@@ -30,7 +30,7 @@ public final class TickTasks {
    * @param previous the tick that fired before, or null
    * @param now when it is submitted; tasks are published in this order
    */
-  NewRow task(
+  public NewRow task(
       ScheduleDefinition schedule,
       UUID id,
       Instant tick,

@@ -8,8 +8,11 @@ import dev.warren.engine.store.FollowUp;
 import dev.warren.engine.store.TaskOptions;
 import dev.warren.rabbit.KnownQueues;
 import dev.warren.wire.ChordMessage;
+import dev.warren.wire.TraceHeaders;
 import java.time.Clock;
+import java.time.DateTimeException;
 import java.time.Instant;
+import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -72,11 +75,43 @@ public final class TaskReader {
   }
 
   /**
-   * As {@link #read(JsonNode, FieldErrors)}, for a task that has waited on its way here.
+   * Reads an entry of the intake, which may have waited on its way here.
    *
-   * @param asOf when its times were in order
+   * @throws RefusalException as {@link #read(JsonNode)}
    */
-  public NewTask read(JsonNode body, Instant asOf, FieldErrors errors) {
+  public NewTask readEntry(ObjectNode entry, Instant now) {
+    ObjectNode body = entry.objectNode().setAll(entry);
+    body.remove("id");
+    JsonNode trace = body.remove(TraceHeaders.PARENT);
+    FieldErrors errors = new FieldErrors();
+    NewTask task = read(body, asOf(body, now), errors);
+    errors.raise();
+    return trace == null
+        ? task
+        : new NewTask(
+            task.task(),
+            task.args(),
+            task.kwargs(),
+            task.queue(),
+            task.options().tracedBy(TraceHeaders.valid(trace.asString(""))));
+  }
+
+  /** A task that has expired on its way was in order when it was sent. It ends as expired. */
+  private static Instant asOf(JsonNode body, Instant now) {
+    JsonNode given = body.path("options").path("expires");
+    if (!given.isString()) {
+      return now;
+    }
+    try {
+      Instant expires = OffsetDateTime.parse(given.asString()).toInstant();
+      return expires.isAfter(now) ? now : expires.minusMillis(1);
+    } catch (DateTimeException e) {
+      return now;
+    }
+  }
+
+  private NewTask read(JsonNode body, Instant asOf, FieldErrors errors) {
+
     NewTaskBody call = binder.bind(body, NewTaskBody.class, errors);
     NewTask task =
         new NewTask(

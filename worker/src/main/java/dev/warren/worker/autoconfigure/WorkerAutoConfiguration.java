@@ -6,6 +6,7 @@ import dev.warren.autoconfigure.WarrenAutoConfiguration;
 import dev.warren.rabbit.Broker;
 import dev.warren.telemetry.WarrenTelemetry;
 import dev.warren.wire.WireFormat;
+import dev.warren.worker.ConsumedQueue;
 import dev.warren.worker.Isolation;
 import dev.warren.worker.WorkerProperties;
 import dev.warren.worker.WorkerProperties.ChildProperties;
@@ -18,6 +19,7 @@ import dev.warren.worker.execute.TaskLogs;
 import dev.warren.worker.execute.TaskRegistry;
 import dev.warren.worker.execute.TaskRules;
 import dev.warren.worker.execute.ThreadExecutor;
+import dev.warren.worker.execute.WorkerTasks;
 import dev.warren.worker.process.ChildMain;
 import dev.warren.worker.process.ChildSettings;
 import dev.warren.worker.process.ChildTasks;
@@ -42,6 +44,7 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Lazy;
 import org.springframework.context.support.AbstractApplicationContext;
 import org.springframework.core.env.Environment;
 import org.springframework.core.task.VirtualThreadTaskExecutor;
@@ -249,6 +252,44 @@ public class WorkerAutoConfiguration {
     EndAfterMaxTasks warrenEndAfterMaxTasks(
         WorkerRuntime runtime, ConfigurableApplicationContext context) {
       return new EndAfterMaxTasks(runtime, context);
+    }
+  }
+
+  /** A worker whose tasks the test kit runs. */
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnProperty(name = ChildMain.ROLE, havingValue = WorkerTasks.ROLE)
+  static class InATest {
+
+    /** Lazy, because tasks may depend on the kit. */
+    @Bean
+    @Lazy
+    WorkerTasks warrenWorkerTasks(
+        ApplicationContext application,
+        TaskBeans tasks,
+        TaskRegistry registry,
+        Initializer initializer,
+        WorkerProperties properties,
+        WarrenSettings settings,
+        WireFormat wire) {
+      tasks.register();
+      ScheduleBeans schedules =
+          new ScheduleBeans(
+              application,
+              application.getEnvironment(),
+              BuildTime.of(application.getBeanProvider(BuildProperties.class)),
+              wire.mapper());
+      if (properties.declareSchedules()) {
+        registry.declare(schedules.find());
+        schedules.requireFit(registry.schedules(), registry);
+      }
+      initializer.run();
+      return new WorkerTasks(
+          registry,
+          TaskBeans.withQueues(properties, application, settings.defaultQueue())
+              .consumed(settings.defaultQueue())
+              .stream()
+              .map(ConsumedQueue::name)
+              .toList());
     }
   }
 

@@ -14,6 +14,7 @@ import dev.warren.worker.execute.TaskExecutor;
 import dev.warren.worker.execute.TaskRegistry;
 import dev.warren.worker.telemetry.WorkerTelemetry;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ScheduledExecutorService;
@@ -93,6 +94,11 @@ public final class WorkerRuntime {
             upkeep,
             () -> spent.complete(null));
     this.gracefulStop = new GracefulStop(context, slot, consume.unsettled());
+  }
+
+  /** Returns the queues that this worker consumes from its start. */
+  public List<String> queueNames() {
+    return List.copyOf(context.queueNames());
   }
 
   /** Returns how many tasks run now. */

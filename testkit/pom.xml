@@ -1,0 +1,52 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+
+  <parent>
+    <groupId>dev.warren</groupId>
+    <artifactId>warren-parent</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+  </parent>
+
+  <artifactId>warren-test</artifactId>
+  <name>Warren test kit</name>
+  <description>Tests of submissions, tasks, retries, delays and schedules, without a broker.</description>
+
+  <properties>
+    <module.name>dev.warren.test</module.name>
+  </properties>
+
+  <dependencies>
+    <dependency>
+      <groupId>dev.warren</groupId>
+      <artifactId>warren-worker</artifactId>
+    </dependency>
+    <!-- Only its rules and its state machine: a database or Flyway would change the application under test. -->
+    <dependency>
+      <groupId>dev.warren</groupId>
+      <artifactId>warren-engine</artifactId>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.hibernate.validator</groupId>
+      <artifactId>hibernate-validator</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.junit.jupiter</groupId>
+      <artifactId>junit-jupiter-api</artifactId>
+    </dependency>
+    <!-- For @WarrenTest. -->
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-starter-test</artifactId>
+      <optional>true</optional>
+    </dependency>
+  </dependencies>
+</project>

@@ -1,0 +1,38 @@
+package dev.warren.test;
+
+import org.junit.jupiter.api.extension.BeforeEachCallback;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.ParameterContext;
+import org.junit.jupiter.api.extension.ParameterResolver;
+import org.junit.platform.commons.support.AnnotationSupport;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.test.context.junit.jupiter.SpringExtension;
+
+/** Resets the probe before each test, and passes it to tests that ask for it. */
+final class ProbeExtension implements BeforeEachCallback, ParameterResolver {
+
+  private static WarrenProbe probe(ExtensionContext test) {
+    return SpringExtension.getApplicationContext(test).getBean(WarrenProbe.class);
+  }
+
+  @Override
+  public void beforeEach(ExtensionContext test) {
+    WarrenProbe probe = probe(test);
+    probe.reset();
+    if (AnnotationSupport.isAnnotated(test.getTestMethod(), RunTwice.class)) {
+      probe.deliverTwice();
+    }
+  }
+
+  @Override
+  public boolean supportsParameter(ParameterContext parameter, ExtensionContext test) {
+    return parameter.getParameter().getType() == WarrenProbe.class
+        && !parameter.isAnnotated(Autowired.class)
+        && !parameter.getDeclaringExecutable().isAnnotationPresent(Autowired.class);
+  }
+
+  @Override
+  public Object resolveParameter(ParameterContext parameter, ExtensionContext test) {
+    return probe(test);
+  }
+}

@@ -1,0 +1,308 @@
+package dev.warren.test;
+
+import dev.warren.TaskCall;
+import dev.warren.Warren;
+import dev.warren.WarrenException;
+import dev.warren.WarrenException.ConfigurationException;
+import dev.warren.WarrenSettings;
+import dev.warren.test.memory.Faults;
+import dev.warren.test.memory.MemoryWarren;
+import dev.warren.wire.WireFormat;
+import dev.warren.worker.TaskInterceptor;
+import dev.warren.worker.execute.DeclaredTask;
+import dev.warren.worker.execute.PlainTasks;
+import dev.warren.worker.execute.TaskRegistry;
+import dev.warren.worker.execute.WorkerTasks;
+import dev.warren.worker.plain.Worker;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Shows what a test has submitted, runs it, moves the time, and causes faults. A {@link WarrenTest}
+ * gets it as a parameter. Without Spring:
+ *
+ * <pre>{@code
+ * try (WarrenProbe probe = WarrenProbe.of(new MailTasks())) {
+ *   new Shop(probe.warren().stored()).place(order);
+ *   probe.assertEnqueued(MAILS.call(mails -> mails.confirm(7))).advance(Duration.ofHours(1));
+ * }
+ * }</pre>
+ *
+ * Arguments and results travel as JSON, and tasks run through the binding, the interceptors and the
+ * retries of a real worker. Thread-safe; probes are independent of each other.
+ */
+public final class WarrenProbe implements AutoCloseable {
+
+  /** When tasks run. */
+  public enum Mode {
+    /** When the test drains, advances, or waits for a result. */
+    MANUAL,
+    /** As soon as they are submitted, before the submission returns. */
+    INLINE,
+    /**
+     * On a real broker, at once and in real time. Stored tasks need an engine; there are no faults.
+     */
+    BROKER
+  }
+
+  private final Warren warren;
+  private final SubmittedCalls calls;
+  private final Consumer<Duration> advance;
+  private final Runnable end;
+
+  WarrenProbe(Warren warren, SubmittedCalls calls, Consumer<Duration> advance, Runnable end) {
+    this.warren = warren;
+    this.calls = calls;
+    this.advance = advance;
+    this.end = end;
+  }
+
+  static WarrenProbe onBroker(
+      Warren warren, SubmittedCalls calls, RealBroker worker, List<String> queues, Runnable end) {
+    warren.intercept(
+        call -> {
+          calls.add(call, true);
+          return call;
+        });
+    return new WarrenProbe(
+        warren, calls, time -> worker.await(time, queues.stream().map(warren::pool).toList()), end);
+  }
+
+  /** Returns a probe in the mode MANUAL, for the tasks of these objects. */
+  public static WarrenProbe of(Object... tasks) {
+    Builder builder = builder();
+    List.of(tasks).forEach(builder::register);
+    return builder.start();
+  }
+
+  /** Begins a probe with other settings. */
+  public static Builder builder() {
+    return new Builder();
+  }
+
+  /** Returns the client to give to the code under test. */
+  public Warren warren() {
+    return warren;
+  }
+
+  /** Returns the time by which tasks are due, for the code under test. */
+  public Clock clock() {
+    return warren instanceof MemoryWarren memory ? memory.clock() : Clock.systemUTC();
+  }
+
+  /**
+   * Returns all calls so far, direct and stored, whether or not they have run. A call counts while
+   * it waits for its commit, and not after a rollback.
+   */
+  public List<TaskCall<?>> enqueued() {
+    return calls.all();
+  }
+
+  /** Asserts that a call has this task, these arguments, and each option that this one has. */
+  public WarrenProbe assertEnqueued(TaskCall<?> call) {
+    calls.assertSome(call);
+    return this;
+  }
+
+  /** Asserts that {@link #assertEnqueued} would fail. */
+  public WarrenProbe assertNotEnqueued(TaskCall<?> call) {
+    calls.assertNone(call);
+    return this;
+  }
+
+  /** Asserts that there was no call. */
+  public WarrenProbe assertNothingEnqueued() {
+    calls.assertNone(null);
+    return this;
+  }
+
+  /**
+   * Runs all tasks that are due, and those that they submit. A failure of a task is its result.
+   *
+   * @throws AssertionError if no bean has a task's name, or tasks submit each other without end
+   */
+  public WarrenProbe drain() {
+    return advance(Duration.ZERO);
+  }
+
+  /**
+   * Moves the time, and runs delays, retries and schedules in the order in which they become due.
+   */
+  public WarrenProbe advance(Duration time) {
+    if (time.isNegative()) {
+      throw new IllegalArgumentException("time only moves on: " + time);
+    }
+    advance.accept(time);
+    return this;
+  }
+
+  /**
+   * Runs one task as a direct one, and returns its result.
+   *
+   * @throws WarrenException.TaskFailedException if it fails for good
+   * @throws AssertionError if it waits for a later time, such as that of a retry
+   */
+  public <R> @Nullable R perform(TaskCall<R> call) {
+    try {
+      return warren.pool().apply(call);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new AssertionError("interrupted while waiting for " + call.task(), e);
+    }
+  }
+
+  /** From now on each task is delivered twice, as after a lost acknowledgement. */
+  public WarrenProbe deliverTwice() {
+    faults().deliverTwice();
+    return this;
+  }
+
+  /**
+   * The worker of the next task is lost after the task's effect, before its reply. The task runs
+   * again.
+   */
+  public WarrenProbe loseWorker() {
+    faults().loseWorker();
+    return this;
+  }
+
+  /** From now on a queue is full: a direct task fails, and a stored one waits. */
+  public WarrenProbe fillQueue(String queue) {
+    faults().fill(queue);
+    return this;
+  }
+
+  /** From now on the broker is away: nothing runs, and only an outbox takes tasks. */
+  public WarrenProbe stopBroker() {
+    faults().stopBroker();
+    return this;
+  }
+
+  /** Ends all faults. */
+  public WarrenProbe heal() {
+    faults().heal();
+    return this;
+  }
+
+  private Faults faults() {
+    if (warren instanceof MemoryWarren memory) {
+      return memory.faults();
+    }
+    throw new UnsupportedOperationException("a real broker has no faults on request");
+  }
+
+  /** Forgets the calls of an earlier test. */
+  void reset() {
+    calls.clear();
+    if (warren instanceof MemoryWarren memory) {
+      memory.reset();
+    }
+  }
+
+  @Override
+  public void close() {
+    end.run();
+  }
+
+  /** Collects what a probe without Spring needs. Not thread-safe. */
+  public static final class Builder {
+
+    private final List<Object> objects = new ArrayList<>();
+    private final List<TaskInterceptor> interceptors = new ArrayList<>();
+    private WarrenSettings settings = WarrenSettings.defaults();
+    private boolean isInline;
+    private @Nullable String uri;
+
+    private Builder() {}
+
+    /** Adds the tasks of an object. */
+    public Builder register(Object tasks) {
+      objects.add(tasks);
+      return this;
+    }
+
+    /** Adds an interceptor of tasks. Those of calls go to {@link Warren#intercept}. */
+    public Builder intercept(TaskInterceptor interceptor) {
+      interceptors.add(interceptor);
+      return this;
+    }
+
+    /** Sets the settings. They name the queues of other applications, in which tasks only wait. */
+    public Builder settings(WarrenSettings shared) {
+      settings = shared;
+      return this;
+    }
+
+    /** Chooses the mode INLINE. */
+    public Builder inline() {
+      isInline = true;
+      return this;
+    }
+
+    /** Chooses the mode BROKER, with a worker in this process. */
+    public Builder onBroker(String brokerUri) {
+      uri = brokerUri;
+      return this;
+    }
+
+    /** Returns the probe. Close it. */
+    public WarrenProbe start() {
+      WireFormat wire = new WireFormat(settings.maxMessageBytes());
+      TaskRegistry registry = new TaskRegistry(wire.mapper());
+      List<DeclaredTask> declared =
+          objects.stream()
+              .flatMap(object -> PlainTasks.register(object, registry).stream())
+              .toList();
+      declared.stream()
+          .filter(DeclaredTask::isOnce)
+          .findFirst()
+          .ifPresent(
+              task -> {
+                throw new ConfigurationException(
+                    "task %s has once, which needs a database; use @WarrenTest"
+                        .formatted(task.name()),
+                    null);
+              });
+      List<String> named = DeclaredTask.queues(declared, settings.defaultQueue());
+      List<String> queues = named.isEmpty() ? List.of(settings.defaultQueue()) : named;
+      SubmittedCalls calls = new SubmittedCalls(wire.mapper());
+      if (uri != null) {
+        return startOn(uri, calls, queues);
+      }
+      registry.intercept(interceptors);
+      WorkerTasks tasks = new WorkerTasks(registry, queues);
+      MemoryWarren warren =
+          new MemoryWarren(
+              settings, wire, () -> tasks, calls::add, isInline, UnaryOperator.identity());
+      return new WarrenProbe(warren, calls, warren::advance, warren::close);
+    }
+
+    private WarrenProbe startOn(String brokerUri, SubmittedCalls calls, List<String> queues) {
+      RealBroker watch = new RealBroker();
+      Worker.Builder builder = Worker.builder(brokerUri).settings(settings).intercept(watch);
+      objects.forEach(builder::register);
+      interceptors.forEach(builder::intercept);
+      Warren warren = Warren.connect(brokerUri, settings);
+      try {
+        Worker worker = builder.start();
+        return WarrenProbe.onBroker(
+            warren,
+            calls,
+            watch,
+            queues,
+            () -> {
+              warren.close();
+              worker.close();
+            });
+      } catch (RuntimeException e) {
+        warren.close();
+        throw e;
+      }
+    }
+  }
+}

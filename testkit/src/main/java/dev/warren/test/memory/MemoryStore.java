@@ -1,0 +1,372 @@
+package dev.warren.test.memory;
+
+import dev.warren.AsyncResult;
+import dev.warren.Progress;
+import dev.warren.StoredTasks;
+import dev.warren.TaskCall;
+import dev.warren.TaskId;
+import dev.warren.TaskStatus;
+import dev.warren.WarrenException;
+import dev.warren.WarrenException.NoSuchTaskException;
+import dev.warren.WarrenException.TaskRefusedException;
+import dev.warren.client.stored.EntryWriter;
+import dev.warren.client.stored.Intake;
+import dev.warren.client.stored.ReportedStatus;
+import dev.warren.engine.SchedulesProperties;
+import dev.warren.engine.intake.StatusReport;
+import dev.warren.engine.outbox.TaskMessages;
+import dev.warren.engine.request.RefusalException;
+import dev.warren.engine.request.RequestBinder;
+import dev.warren.engine.request.StrictJson;
+import dev.warren.engine.result.UpdateReader;
+import dev.warren.engine.schedule.ScheduleDefinition;
+import dev.warren.engine.schedule.ScheduleReader;
+import dev.warren.engine.schedule.TickTasks;
+import dev.warren.engine.store.Claim;
+import dev.warren.engine.store.FollowUp;
+import dev.warren.engine.store.NewRow;
+import dev.warren.engine.store.StoredTask;
+import dev.warren.engine.store.SubmissionStore;
+import dev.warren.engine.store.TaskState;
+import dev.warren.engine.store.state.TaskStateMachine;
+import dev.warren.engine.submit.NewTask;
+import dev.warren.engine.submit.Resubmission;
+import dev.warren.engine.submit.TaskReader;
+import dev.warren.wire.ReplyMessage;
+import dev.warren.wire.TaskIds;
+import dev.warren.worker.execute.DeclaredSchedules;
+import jakarta.validation.Validation;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.hibernate.validator.messageinterpolation.ParameterMessageInterpolator;
+import org.jspecify.annotations.Nullable;
+import org.springframework.util.function.SingletonSupplier;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Stored tasks in memory, by the engine's own rules and state machine. Thread-safe. */
+final class MemoryStore implements StoredTasks, Intake {
+
+  /** How long a drain waits for an outbox to send a task whose transaction is over. */
+  private static final Duration OUTBOX_TIMEOUT = Duration.ofSeconds(5);
+
+  /** The validator takes half a second to start, so all tests share one. */
+  private static final Supplier<RequestBinder> BINDER =
+      SingletonSupplier.of(
+              () ->
+                  new RequestBinder(
+                      Validation.byDefaultProvider()
+                          .configure()
+                          .messageInterpolator(new ParameterMessageInterpolator())
+                          .buildValidatorFactory()
+                          .getValidator()))
+          ::obtain;
+
+  private static final class Row {
+    private final NewRow added;
+    private final CompletableFuture<StoredTask> finished = new CompletableFuture<>();
+    private volatile StoredTask task;
+
+    Row(NewRow added) {
+      this.added = added;
+      this.task = added.task();
+    }
+  }
+
+  private final MemoryWarren warren;
+  private final MemoryBroker broker;
+  private final Faults faults;
+  private final EntryWriter entries;
+  private final TaskMessages messages;
+  private final UpdateReader updates;
+  private final JsonMapper json;
+  private final Map<UUID, Row> rows = new ConcurrentHashMap<>();
+  private final Map<UUID, CompletableFuture<Void>> inOutbox = new ConcurrentHashMap<>();
+
+  MemoryStore(MemoryWarren warren, MemoryBroker broker, Faults faults) {
+    this.warren = warren;
+    this.broker = broker;
+    this.faults = faults;
+    this.entries = new EntryWriter(warren.wire(), warren.settings().defaultQueue());
+    this.messages =
+        new TaskMessages(
+            warren.wire(), () -> "warren.results.test", broker.clock(), broker.clock());
+    this.json = warren.wire().mapper();
+    this.updates = new UpdateReader(json);
+  }
+
+  void reset() {
+    rows.clear();
+    inOutbox.clear();
+  }
+
+  private TaskReader reader() {
+    return new TaskReader(warren.settings(), warren.queues(), BINDER.get(), broker.clock());
+  }
+
+  /** Only an outbox calls this. */
+  @Override
+  public Entry write(TaskCall<?> call) {
+    Entry entry = entries.write(warren.seen(call, true), null);
+    CompletableFuture<Void> sent = new CompletableFuture<>();
+    Transactions.whenOver(
+        isCommitted -> {
+          if (isCommitted && !rows.containsKey(entry.id())) {
+            inOutbox.put(entry.id(), sent);
+            if (rows.containsKey(entry.id())) { // sent meanwhile
+              inOutbox.remove(entry.id());
+            }
+          }
+        });
+    return entry;
+  }
+
+  /** Waits for the tasks of committed transactions, which an outbox sends on its own thread. */
+  void awaitOutbox() {
+    for (Map.Entry<UUID, CompletableFuture<Void>> one : inOutbox.entrySet()) {
+      if (!faults.isAway()) {
+        one.getValue().completeOnTimeout(null, OUTBOX_TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
+        inOutbox.remove(one.getKey());
+      }
+    }
+  }
+
+  @Override
+  public CompletableFuture<Void> send(Entry entry) {
+    try {
+      faults.requireBroker();
+      store(entry);
+    } catch (TaskRefusedException e) {
+      broker.add(
+          null,
+          null,
+          "",
+          () -> {
+            throw e;
+          }); // its caller has gone, so the next drain tells
+    } catch (WarrenException e) {
+      return CompletableFuture.failedFuture(e);
+    }
+    Optional.ofNullable(inOutbox.remove(entry.id())).ifPresent(sent -> sent.complete(null));
+    warren.submitted();
+    return CompletableFuture.completedFuture(null);
+  }
+
+  @Override
+  public <R> TaskId<R> enqueue(TaskCall<R> call) {
+    faults.requireBroker();
+    Entry entry = entries.write(warren.seen(call, false), null);
+    store(entry);
+    warren.submitted();
+    return TaskId.of(entry.id().toString(), call.task());
+  }
+
+  @Override
+  public <R> List<TaskId<R>> enqueueAll(Iterable<? extends TaskCall<R>> calls) {
+    List<TaskId<R>> ids = new ArrayList<>();
+    calls.forEach(call -> ids.add(enqueue(call)));
+    return ids;
+  }
+
+  private void store(Entry entry) {
+    Instant now = broker.now();
+    try {
+      NewTask task = reader().readEntry((ObjectNode) StrictJson.read(entry.bytes()), now);
+      NewRow row =
+          new NewRow(
+              StoredTask.submitted(
+                  entry.id(), task.task(), task.queue(), task.options(), now, null),
+              json.writeValueAsString(task.args()),
+              json.writeValueAsString(task.kwargs()),
+              now,
+              true,
+              null);
+      NewRow first = add(row).added;
+      if (!json.readTree(first.args()).equals(json.readTree(row.args()))
+          || !json.readTree(first.kwargs()).equals(json.readTree(row.kwargs()))) {
+        throw new TaskRefusedException(
+            entry.id().toString(), "its id, or its idempotency key, is that of another call");
+      }
+    } catch (RefusalException e) {
+      throw new TaskRefusedException(entry.id().toString(), String.valueOf(e.getMessage()));
+    }
+  }
+
+  private Row add(NewRow added) {
+    Row row = new Row(added);
+    Row earlier = rows.putIfAbsent(added.task().id(), row);
+    if (earlier == null) {
+      publishWhenDue(row);
+    }
+    return earlier == null ? row : earlier;
+  }
+
+  private void publishWhenDue(Row row) {
+    broker.add(row.task.dueAt(), null, "", () -> publish(row));
+  }
+
+  private void publish(Row row) {
+    if (faults.isFull(row.task.queue())) {
+      faults.holdUntilHealed(() -> publishWhenDue(row));
+    } else if (!row.task.state().isFinished()) {
+      warren
+          .worker()
+          .send(
+              row.task.queue(),
+              messages.of(new Claim(row.task, row.added.args(), row.added.kwargs(), broker.now())),
+              reply -> apply(row, reply));
+    }
+  }
+
+  private void apply(Row row, ReplyMessage reply) {
+    StoredTask before;
+    StoredTask after;
+    synchronized (row) {
+      before = row.task;
+      after =
+          TaskStateMachine.after(
+              before, Objects.requireNonNull(updates.read(reply)), broker.now(), () -> 0.5);
+      row.task = after;
+    }
+    FollowUp followUp = after.options().onFailure();
+    if (after.state() == TaskState.FAILED && followUp != null) {
+      add(followUp.after(after, broker.now()));
+    }
+    if (after.state().isFinished()) {
+      row.finished.complete(after);
+    } else if (after.retries() > before.retries()) {
+      publishWhenDue(row);
+    }
+  }
+
+  /** Fires the ticks of the schedules that tasks declare. */
+  void schedule(DeclaredSchedules schedules) {
+    schedules
+        .schedules()
+        .forEach(
+            (id, declared) -> {
+              if (!declared.off()) {
+                ObjectNode body = json.valueToTree(declared.definition());
+                body.putIfAbsent("queue", body.stringNode(warren.consumed().get(0)));
+                tickAfter(
+                    new ScheduleReader(reader(), BINDER.get(), SchedulesProperties.defaults())
+                        .read(id, body, broker.now()),
+                    broker.now(),
+                    null);
+              }
+            });
+  }
+
+  private void tickAfter(ScheduleDefinition schedule, Instant after, @Nullable Instant previous) {
+    Instant tick = schedule.ticks().next(after);
+    if (tick != null) {
+      broker.add(
+          schedule.ticks().fireTime(tick),
+          null,
+          "",
+          () -> {
+            add(
+                new TickTasks(json)
+                    .task(
+                        schedule,
+                        schedule.ticks().taskId(tick),
+                        tick,
+                        previous,
+                        broker.now(),
+                        null));
+            tickAfter(schedule, tick, tick);
+          });
+    }
+  }
+
+  private Row row(TaskId<?> id) {
+    Row row = known(id);
+    if (row == null) {
+      throw new NoSuchTaskException(id.toString());
+    }
+    return row;
+  }
+
+  private @Nullable Row known(TaskId<?> id) {
+    faults.requireBroker();
+    awaitOutbox();
+    return rows.get(id.uuid());
+  }
+
+  private <R> TaskStatus<R> status(TaskId<R> id, StoredTask task) {
+    return new ReportedStatus<>(
+        id, json.readTree(json.writeValueAsString(StatusReport.of(task))), json);
+  }
+
+  @Override
+  public <R> Optional<TaskStatus<R>> find(TaskId<R> id) {
+    return Optional.ofNullable(known(id)).map(row -> status(id, row.task));
+  }
+
+  @Override
+  public <R> AsyncResult<R> result(TaskId<R> id) {
+    Row row = known(id);
+    CompletableFuture<R> result =
+        row == null
+            ? CompletableFuture.failedFuture(new NoSuchTaskException(id.toString()))
+            : row.finished.thenApply(
+                task -> {
+                  TaskStatus<R> status = status(id, task);
+                  WarrenException failure = status.failure();
+                  if (failure != null) {
+                    throw failure;
+                  }
+                  return status.result();
+                });
+    return new MemoryResult<>(id.toString(), result, warren::drainUntil, () -> cancel(id))
+        .reporting(() -> row == null ? Progress.UNKNOWN : status(id, row.task).progress());
+  }
+
+  @Override
+  public boolean cancel(TaskId<?> id) {
+    Row row = row(id);
+    boolean isUnfinished = !row.task.state().isFinished();
+    warren.worker().revoke(id.toString());
+    apply(
+        row,
+        new ReplyMessage(
+            id.toString(),
+            dev.warren.wire.TaskStatus.REVOKED,
+            null,
+            TaskStateMachine.CANCELLED,
+            null,
+            0,
+            null,
+            null));
+    return isUnfinished;
+  }
+
+  @Override
+  public <R> TaskId<R> retry(TaskId<R> id) {
+    Row row = row(id);
+    if (!row.task.state().isFinished()) {
+      throw new TaskRefusedException(
+          id.toString(),
+          "only a task that has finished can be run again; it is " + row.task.state());
+    }
+    UUID next = UUID.fromString(TaskIds.next());
+    add(
+        Resubmission.row(
+            next,
+            row.task,
+            new SubmissionStore.Content(row.added.args(), row.added.kwargs()),
+            broker.now()));
+    warren.submitted();
+    return id.withUuid(next);
+  }
+}

@@ -1,0 +1,27 @@
+package dev.warren.test.memory;
+
+import java.util.function.Consumer;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+/** The transaction of the calling thread. */
+public final class Transactions {
+
+  private Transactions() {}
+
+  /** Tells whether it has committed, once it is over; at once if there is none. */
+  public static void whenOver(Consumer<Boolean> action) {
+    if (!TransactionSynchronizationManager.isSynchronizationActive()
+        || !TransactionSynchronizationManager.isActualTransactionActive()) {
+      action.accept(true);
+      return;
+    }
+    TransactionSynchronizationManager.registerSynchronization(
+        new TransactionSynchronization() {
+          @Override
+          public void afterCompletion(int status) {
+            action.accept(status == STATUS_COMMITTED);
+          }
+        });
+  }
+}
