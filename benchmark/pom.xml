@@ -27,6 +27,15 @@
       <artifactId>warren-worker</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.warren</groupId>
+      <artifactId>warren-jdbc</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-jdbc</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-amqp</artifactId>
     </dependency>

@@ -27,10 +27,11 @@ import org.springframework.boot.SpringApplication;
  * round (5), {@code warm-up} in seconds (10), {@code before} (another checkout), {@code items} of
  * the group (100000; 0: no groups), {@code root} (where the project is; the working directory).
  *
- * <p>With {@code throughput}, {@code items}, {@code map}, {@code isolation}, {@code scale}, {@code
- * backlog}, {@code growth} or {@code footprint} as the first argument: {@link ThroughputBenchmark},
- * {@link ItemsBenchmark}, {@link MapBenchmark}, {@link IsolationBenchmark}, {@link ScaleBenchmark},
- * {@link BacklogBenchmark}, {@link GrowthBenchmark}, {@link FootprintBenchmark}.
+ * <p>With {@code throughput}, {@code stored}, {@code items}, {@code map}, {@code isolation}, {@code
+ * scale}, {@code backlog}, {@code growth} or {@code footprint} as the first argument: {@link
+ * ThroughputBenchmark}, {@link StoredBenchmark}, {@link ItemsBenchmark}, {@link MapBenchmark},
+ * {@link IsolationBenchmark}, {@link ScaleBenchmark}, {@link BacklogBenchmark}, {@link
+ * GrowthBenchmark}, {@link FootprintBenchmark}.
  */
 public final class Benchmark {
 
@@ -84,6 +85,7 @@ public final class Benchmark {
               RawRelay.Pace.valueOf(arguments.text("pace", "TUNED")));
       case DatabaseJobs.ROLE -> DatabaseJobs.work(arguments);
       case "throughput" -> new ThroughputBenchmark(arguments).run();
+      case "stored" -> new StoredBenchmark(arguments).run();
       case "items" -> new ItemsBenchmark(arguments).run();
       case "map" -> new MapBenchmark(arguments).run();
       case "scale" -> new ScaleBenchmark(arguments).run();

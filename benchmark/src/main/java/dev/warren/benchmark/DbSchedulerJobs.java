@@ -13,7 +13,7 @@ import java.util.List;
 final class DbSchedulerJobs implements DatabaseJobs {
 
   /** The table that db-scheduler expects, with the only index that these tasks need. */
-  private static final String TABLE =
+  static final String TABLE =
       """
       create table if not exists scheduled_tasks (
         task_name text, task_instance text, task_data bytea, execution_time timestamptz,

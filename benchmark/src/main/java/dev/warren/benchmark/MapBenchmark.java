@@ -36,7 +36,8 @@ final class MapBenchmark {
     try (Workers workers = new Workers(arguments, folder, "bench-map");
         RemoteClient python = python()) {
       List<SideRounds> sides = new ArrayList<>();
-      sides.add(new SideRounds("CPython's `multiprocessing.Pool`", python, "-", null, List.of()));
+      sides.add(
+          new SideRounds("CPython's `multiprocessing.Pool`", python, "-", List.of(), List.of()));
       for (Build build : arguments.builds()) {
         sides.add(side("`WorkerPool.map`", build, workers, Workers.Kind.THREAD, type));
         sides.add(

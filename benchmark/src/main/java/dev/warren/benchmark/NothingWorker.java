@@ -2,6 +2,8 @@ package dev.warren.benchmark;
 
 import dev.warren.TaskRef;
 import dev.warren.worker.Task;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 
 /** A worker whose tasks do nothing, one of them for a while. */
@@ -20,6 +22,8 @@ public class NothingWorker {
   /** Does nothing for so many milliseconds. */
   static final TaskRef<Integer> SLEEP = TaskRef.of("bench.sleep", Integer.class);
 
+  static final TaskRef<Long> NOW = TaskRef.of("bench.now", Long.class);
+
   /** Returns what it is given. */
   @Task("bench.nothing")
   public int nothing(int given) {
@@ -37,5 +41,15 @@ public class NothingWorker {
   public int sleep(int millis) throws InterruptedException {
     Thread.sleep(millis);
     return millis;
+  }
+
+  /** When it began. */
+  @Task("bench.now")
+  public long now() {
+    return nanosSince1970();
+  }
+
+  static long nanosSince1970() {
+    return ChronoUnit.NANOS.between(Instant.EPOCH, Instant.now());
   }
 }

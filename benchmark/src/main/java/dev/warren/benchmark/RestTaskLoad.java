@@ -8,14 +8,8 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.LongStream;
 
 /** Single tasks over REST, by so many callers. Each caller sends one after the other. */
 final class RestTaskLoad implements Load {
@@ -78,34 +72,18 @@ final class RestTaskLoad implements Load {
   @Override
   public RemoteClient.Round round(String target, int callers, Duration time) throws Exception {
     HttpRequest post = posts.apply(target);
-    ExecutorService threads = Executors.newFixedThreadPool(callers);
-    try {
-      long began = System.nanoTime();
-      List<Future<long[]>> all = new ArrayList<>();
-      for (int i = 0; i < callers; i++) {
-        all.add(threads.submit(() -> callUntil(began + time.toNanos(), post)));
-      }
-      LongStream nanos = LongStream.empty();
-      for (Future<long[]> one : all) {
-        nanos = LongStream.concat(nanos, LongStream.of(one.get()));
-      }
-      long[] each = nanos.toArray();
-      return RemoteClient.Round.of(
-          each.length, Latencies.of(each, (System.nanoTime() - began) / 1e9));
-    } finally {
-      threads.shutdownNow();
-    }
-  }
-
-  private long[] callUntil(long end, HttpRequest post) throws IOException, InterruptedException {
-    LongStream.Builder nanos = LongStream.builder();
-    for (long now = System.nanoTime(); now - end < 0; ) {
-      call.make(http, post);
-      long then = System.nanoTime();
-      nanos.add(then - now);
-      now = then;
-    }
-    return nanos.build().toArray();
+    long began = System.nanoTime();
+    long[] each =
+        Callers.run(
+            callers,
+            time,
+            () -> {
+              long now = System.nanoTime();
+              call.make(http, post);
+              return System.nanoTime() - now;
+            });
+    return RemoteClient.Round.of(
+        each.length, Latencies.of(each, (System.nanoTime() - began) / 1e9));
   }
 
   private static HttpResponse<String> submit(HttpClient http, HttpRequest post)

@@ -37,14 +37,26 @@ final class SideRounds {
       String target,
       @Nullable ProcessHandle broker,
       List<Server> servers) {
+    this(
+        title,
+        client,
+        target,
+        broker == null ? List.<ProcessHandle>of() : List.of(broker),
+        servers);
+  }
+
+  /** As above, with a broker and a database. */
+  SideRounds(
+      String title,
+      RemoteClient client,
+      String target,
+      List<ProcessHandle> brokers,
+      List<Server> servers) {
     this.title = title;
     this.client = client;
     this.target = target;
     this.processes =
-        List.of(
-            broker == null ? List.of() : List.of(broker),
-            servers.stream().map(Server::process).toList(),
-            List.of(client.process()));
+        List.of(brokers, servers.stream().map(Server::process).toList(), List.of(client.process()));
   }
 
   /**

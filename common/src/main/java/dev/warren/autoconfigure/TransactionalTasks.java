@@ -21,7 +21,7 @@ import org.springframework.util.function.SingletonSupplier;
  * The stored tasks of a Spring application. Inside a transaction, a task goes to the outbox, or is
  * refused: it never runs by accident for a transaction that rolls back. Thread-safe.
  */
-final class TransactionalTasks extends ForwardingTasks {
+public final class TransactionalTasks extends ForwardingTasks {
   private static final String CHOICES =
       "or choose: atOnce().enqueue(…) ignores the transaction, and afterCommit().enqueue(…) loses the"
           + " task if this process dies after the commit";
@@ -42,7 +42,7 @@ final class TransactionalTasks extends ForwardingTasks {
   /** Found at first use, because the outbox needs these tasks. */
   private final Supplier<Application> application;
 
-  TransactionalTasks(StoredTasks direct, ListableBeanFactory beans) {
+  public TransactionalTasks(StoredTasks direct, ListableBeanFactory beans) {
     this.direct = direct;
     this.application = SingletonSupplier.of(() -> describe(direct, beans))::obtain;
   }

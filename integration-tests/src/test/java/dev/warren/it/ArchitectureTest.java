@@ -206,6 +206,7 @@ class ArchitectureTest {
                   resideInAnyPackage(
                       "dev.warren.engine..",
                       "dev.warren.jdbc",
+                      "dev.warren.test..",
                       "dev.warren.producer..",
                       "dev.warren.worker..")))
           .should()

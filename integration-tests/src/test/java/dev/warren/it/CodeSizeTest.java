@@ -34,12 +34,15 @@ class CodeSizeTest {
       Map.ofEntries(
           Map.entry("GroupView", 12),
           Map.entry("DeadLetterView", 14),
+          Map.entry("FollowUp", 10),
+          Map.entry("OptionsBody", 10),
           Map.entry("ReplyMessage", 9),
           Map.entry("Step", 17),
           Map.entry("StoredTask", 16),
           Map.entry("TaskGroup", 10),
           Map.entry("TaskMessage", 21),
           Map.entry("TaskMessage#new", 21),
+          Map.entry("TaskOptions", 10),
           Map.entry("TaskUpdate", 10),
           Map.entry("TaskView", 17));
 
@@ -89,7 +92,7 @@ class CodeSizeTest {
 
   private Path[] sources() throws IOException {
     try (Stream<Path> all =
-        Stream.of("common", "worker", "jdbc", "engine", "producer", "cli")
+        Stream.of("common", "worker", "jdbc", "engine", "testkit", "producer", "cli")
             .map(module -> ProjectFiles.module(module + "/src/main/java"))
             .flatMap(CodeSizeTest::walk)) {
       return all.filter(file -> file.toString().endsWith(".java")).toArray(Path[]::new);

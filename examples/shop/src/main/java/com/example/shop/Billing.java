@@ -1,6 +1,5 @@
 package com.example.shop;
 
-import dev.warren.TaskRef;
 import dev.warren.worker.Schedule;
 import dev.warren.worker.Task;
 import jakarta.persistence.EntityManager;
@@ -8,12 +7,9 @@ import org.springframework.stereotype.Component;
 
 /** The shop's tasks. */
 @Component
-class Billing {
-  static final TaskRef<Receipt> BILL = TaskRef.of("shop.bill", Receipt.class);
+class Billing implements Bills {
 
   private static final long CENTS_PER_ITEM = 450;
-
-  record Receipt(long invoice, long cents) {}
 
   private final EntityManager database;
 
@@ -22,7 +18,8 @@ class Billing {
   }
 
   /** Writes one invoice, even if the task is delivered twice. */
-  @Task(value = "shop.bill", once = true, maxRetries = 5)
+  @Override
+  @Task(once = true, maxRetries = 5)
   public Receipt bill(long purchaseId) {
     Invoice invoice = new Invoice();
     invoice.purchaseId = purchaseId;

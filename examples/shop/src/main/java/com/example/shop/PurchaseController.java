@@ -1,6 +1,8 @@
 package com.example.shop;
 
-import com.example.shop.Billing.Receipt;
+import static com.example.shop.Bills.BILLS;
+
+import com.example.shop.Bills.Receipt;
 import dev.warren.StoredTasks;
 import dev.warren.TaskId;
 import jakarta.persistence.EntityManager;
@@ -43,7 +45,7 @@ class PurchaseController {
     purchase.quantity = wish.quantity();
     database.persist(purchase);
     TaskId<Receipt> billing =
-        tasks.enqueue(Billing.BILL.with(purchase.id).label("item", wish.item()));
+        tasks.enqueue(BILLS.call(bills -> bills.bill(purchase.id)).label("item", wish.item()));
     purchase.billing = billing.toString();
     if (wish.quantity() > IN_STOCK) {
       throw new ResponseStatusException(HttpStatus.CONFLICT, "out of stock");
@@ -58,6 +60,8 @@ class PurchaseController {
     if (purchase == null) {
       throw new ResponseStatusException(HttpStatus.NOT_FOUND);
     }
-    return tasks.result(TaskId.of(purchase.billing, Billing.BILL)).get(Duration.ofSeconds(30));
+    TaskId<Receipt> billing =
+        TaskId.of(purchase.billing, BILLS.call(bills -> bills.bill(id)).task());
+    return tasks.result(billing).get(Duration.ofSeconds(30));
   }
 }

@@ -1,6 +1,7 @@
 package dev.warren.it.probe;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatObject;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.warren.AsyncResult;
@@ -196,7 +197,7 @@ abstract class ProbeContract {
   void aTypedCallRunsAMethodThatItsBeanInherits(Way way) throws Exception {
     Order order = new Order(7, List.of("tea"));
 
-    assertThat(run(way, SHOP.call(shop -> shop.echo(order)))).isEqualTo(order);
+    assertThatObject(run(way, SHOP.call(shop -> shop.echo(order)))).isEqualTo(order);
     probe.assertEnqueued(SHOP.call(shop -> shop.echo(order)));
   }
 
@@ -205,7 +206,7 @@ abstract class ProbeContract {
   void aMessageFromBeforeANewNameAndANewOptionalParameterStillRuns(Way way) throws Exception {
     assertThat(run(way, TaskRef.of("Shop.hello", String.class).with("Ann").onQueue("shop")))
         .isEqualTo("Hello Ann");
-    assertThat(run(way, SHOP.call(shop -> shop.greet("Ann", Optional.of("Hi")))))
+    assertThatObject(run(way, SHOP.call(shop -> shop.greet("Ann", Optional.of("Hi")))))
         .isEqualTo("Hi Ann");
   }
 
@@ -286,7 +287,7 @@ abstract class ProbeContract {
     assertThat(pool.apply(Chord.of(Group.of(tenant), SHOP, Shop::tenant))).isEqualTo("acme");
     assertThat(pool.map(tenant.task(), List.of(1, 2, 3), 2)).containsOnly("acme");
     assertThat(pool.imap(tenant.task(), List.of(1)).next()).isEqualTo("acme");
-    assertThat(pool.apply(SHOP.call(shop -> shop.handOver(false)))).isEqualTo("acme");
+    assertThatObject(pool.apply(SHOP.call(shop -> shop.handOver(false)))).isEqualTo("acme");
     assertThat(pool.apply(TaskRef.of("Shop.handOver", Object.class), true))
         .isEqualTo(List.of("acme", "acme"));
     TENANT.remove();
@@ -299,7 +300,7 @@ abstract class ProbeContract {
     TaskCall<Integer> failing = SHOP.call(shop -> shop.fail("no"));
 
     assertThat(pool.stub(Shop.class).add(2, 3)).isEqualTo(5);
-    assertThat(pool.apply(Chain.of(three).then(SHOP, (shop, sum) -> shop.add(sum, 4))))
+    assertThatObject(pool.apply(Chain.of(three).then(SHOP, (shop, sum) -> shop.add(sum, 4))))
         .isEqualTo(7);
     assertThat(pool.apply(Chord.of(Group.of(three, three), SHOP, Shop::sum))).isEqualTo(6);
     assertThat(pool.starmap(three.task(), List.of(List.of(1, 1), List.of(2, 2))))
