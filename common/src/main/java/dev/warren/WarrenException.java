@@ -93,10 +93,17 @@ public class WarrenException extends RuntimeException {
 
     /** Creates an exception for a task that may be stored or not. */
     public OutcomeUnknownException(String taskId, Throwable cause) {
-      super(
+      this(
           "task %s may be stored or not; enqueue the call again with withId(\"%s\"), which stores it at most once"
               .formatted(taskId, taskId),
+          taskId,
           cause);
+    }
+
+    /** Creates an exception for a task that may be stored or not, with another remedy. */
+    public OutcomeUnknownException(String message, String taskId, Throwable cause) {
+      super(message, cause);
+
       this.taskId = taskId;
     }
 

@@ -18,6 +18,11 @@ public record RetryBudget(int used, int most) {
   /** The header, with a value such as {@code 1/5}. */
   public static final String HEADER = "warren_retries";
 
+  /**
+   * The header of a task that has replaced a stored one: the attempts before that of the latter.
+   */
+  public static final String EARLIER_ATTEMPTS = "warren_earlier_attempts";
+
   private static final Pattern FORM = Pattern.compile("([0-9]{1,9})/([0-9]{1,9})");
 
   /** Returns the budget in the headers of a task; null if there is none. */

@@ -281,7 +281,9 @@ public record TaskMessage(
 
   /** Returns the number of this attempt; 1 is the first. */
   public int attempt() {
-    return (int) Math.min(Integer.MAX_VALUE, 1L + retries + lostAttempts);
+    int earlier =
+        headers.get(RetryBudget.EARLIER_ATTEMPTS) instanceof Integer count ? Math.max(0, count) : 0;
+    return (int) Math.min(Integer.MAX_VALUE, 1L + earlier + retries + lostAttempts);
   }
 
   /** Returns whether the caller wants a reply. */

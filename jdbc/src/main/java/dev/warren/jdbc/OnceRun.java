@@ -66,6 +66,7 @@ final class OnceRun {
   /** Returns the result that is committed. */
   byte[] run(Callable<byte[]> method) throws Exception {
     Deadline patience = null;
+    Deadline quiet = Deadline.in(PATIENCE);
     for (int failures = 1; ; failures++) {
       try {
         byte[] result = firstOrStored(method);
@@ -74,7 +75,10 @@ final class OnceRun {
         }
       } catch (Exception e) {
         if (stage == Stage.MARKING && has(e, OnceRun::isLockTimeout)) {
-          log.debug("Another copy of task {} still runs; waiting for it", marker.id());
+          if (quiet.hasPassed()) { // the task's time limit ends this wait
+            quiet = Deadline.in(PATIENCE);
+            log.warn("Task {} waits for the open transaction of another copy of it", marker.id());
+          }
         } else {
           patience = patience == null ? Deadline.in(PATIENCE) : patience;
           if (!isPassing(e) || patience.hasPassed()) {

@@ -74,7 +74,8 @@ public @interface Task {
    * How often a failed task is retried. The first retry comes after {@link #backoff}, and each
    * further wait is twice as long. Between attempts the broker holds the task, not a worker. After
    * the last retry the task fails and goes to the dead-letter queue. Applies to single tasks, not
-   * to the items of a chunk. A REST caller's own {@code maxRetries} come on top of these retries.
+   * to the items of a chunk. If the caller of a stored task asks for retries too, the larger number
+   * counts.
    */
   int maxRetries() default 0;
 

@@ -210,9 +210,10 @@ final class IntakeSender {
     synchronized (this) {
       inFlight--;
     }
-    for (Waiting one : batch) {
+    for (int place = 0; place < batch.size(); place++) {
+      Waiting one = batch.get(place);
       String id = one.entry.id().toString();
-      JsonNode refusal = answer == null ? null : answer.path("refused").get(id);
+      JsonNode refusal = answer == null ? null : answer.path("refused").get(String.valueOf(place));
       if (failure != null) {
         one.sent.completeExceptionally(
             failure instanceof OutcomeUnknownException

@@ -6,6 +6,7 @@ import dev.warren.TaskCall;
 import dev.warren.TaskId;
 import dev.warren.TaskStatus;
 import dev.warren.WarrenException;
+import dev.warren.WarrenException.EngineUnavailableException;
 import dev.warren.WarrenException.NoSuchTaskException;
 import dev.warren.WarrenException.OutcomeUnknownException;
 import dev.warren.WarrenException.TaskRefusedException;
@@ -117,7 +118,15 @@ public final class RabbitStoredTasks implements StoredTasks, Intake, AutoCloseab
   public <R> TaskId<R> retry(TaskId<R> id) {
     UUID next =
         TaskIds.at(System.currentTimeMillis(), 7); // a request that is sent twice adds one task
-    ask(Operation.RETRY, Map.of("id", id.toString(), "as", next.toString()));
+    try {
+      ask(Operation.RETRY, Map.of("id", id.toString(), "as", next.toString()));
+    } catch (EngineUnavailableException e) {
+      throw new OutcomeUnknownException(
+          "task %s may have been retried or not; look up task %s before you retry it again"
+              .formatted(id, next),
+          next.toString(),
+          e);
+    }
     return id.withUuid(next);
   }
 

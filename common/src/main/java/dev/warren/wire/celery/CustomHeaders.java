@@ -46,7 +46,13 @@ public final class CustomHeaders {
 
   /** Warren's own headers that tasks may read. */
   private static final Set<String> READABLE =
-      Set.of("warren_schedule", "warren_scheduled_for", "warren_wants_log", "warren_retries");
+      Set.of(
+          "warren_schedule",
+          "warren_scheduled_for",
+          "warren_wants_log",
+          "warren_retries",
+          "warren_earlier_attempts",
+          "warren_items");
 
   private CustomHeaders() {}
 

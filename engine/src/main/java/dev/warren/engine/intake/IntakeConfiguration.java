@@ -59,7 +59,11 @@ public class IntakeConfiguration {
         capacity,
         watch,
         relay::wake,
-        () -> writer.isBehind() || !broker.isEmpty(broker.settings().intake()));
+        // Another engine may hold calls that it cannot store.
+        () ->
+            writer.isBehind()
+                || capacity.room() <= 0
+                || !broker.isEmpty(broker.settings().intake()));
   }
 
   @Bean

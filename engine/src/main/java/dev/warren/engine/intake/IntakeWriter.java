@@ -50,6 +50,9 @@ final class IntakeWriter {
   private static final int MOST_ROWS = 1000;
   private static final Duration HELD_AFTER = Duration.ofSeconds(1);
 
+  /** Longer than a pause between two tries. Calls that stay away so long went to another engine. */
+  private static final Duration GONE_AFTER = Duration.ofSeconds(15);
+
   private static final Logger log = LoggerFactory.getLogger(IntakeWriter.class);
 
   private final OfferRules rules;
@@ -60,6 +63,7 @@ final class IntakeWriter {
   private final Clock clock;
   private final OncePerMinute logLimit = new OncePerMinute();
   private volatile @Nullable Deadline heldFrom; // null between batches
+  private volatile @Nullable Deadline heldUntil; // null during a try
 
   IntakeWriter(
       OfferRules rules,
@@ -79,7 +83,8 @@ final class IntakeWriter {
   /** Whether calls have waited here for a while. */
   boolean isBehind() {
     Deadline held = heldFrom;
-    return held != null && held.hasPassed();
+    Deadline until = heldUntil;
+    return held != null && held.hasPassed() && (until == null || !until.hasPassed());
   }
 
   /** Throws if the calls have to come again. */
@@ -87,6 +92,17 @@ final class IntakeWriter {
     if (heldFrom == null) {
       heldFrom = Deadline.in(HELD_AFTER);
     }
+    heldUntil = null;
+    try {
+      storeAndAnswer(offers);
+      heldFrom = null;
+    } finally {
+      heldUntil = Deadline.in(GONE_AFTER);
+    }
+  }
+
+  private void storeAndAnswer(List<Offer> offers) {
+
     capacity.require(1);
     Map<Offer, String> refused = new IdentityHashMap<>();
     Set<String> absent = new HashSet<>();
@@ -101,7 +117,6 @@ final class IntakeWriter {
     store(batch.values(), absent, refused);
     answer(offers, refused);
     FailPoint.INTAKE_ANSWERED.hit();
-    heldFrom = null;
   }
 
   private void store(Collection<Offer> offers, Set<String> absent, Map<Offer, String> refused) {
@@ -207,7 +222,9 @@ final class IntakeWriter {
     }
   }
 
+  /** A refusal names its call by the place in the message, because two calls may have one id. */
   private void answer(List<Offer> offers, Map<Offer, String> refused) {
+    Map<Recipient, Integer> places = new HashMap<>();
     Map<Recipient, Map<String, String>> messages = new LinkedHashMap<>();
     for (Offer offer : offers) {
       String why = refused.get(offer);
@@ -217,8 +234,9 @@ final class IntakeWriter {
       if (offer.message() != null) {
         Map<String, String> refusals =
             messages.computeIfAbsent(offer.message(), first -> new HashMap<>());
+        int place = places.merge(offer.message(), 1, Integer::sum) - 1;
         if (why != null) {
-          refusals.put(offer.id().toString(), why);
+          refusals.put(String.valueOf(place), why);
         }
       }
     }

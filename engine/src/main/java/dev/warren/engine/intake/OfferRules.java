@@ -14,6 +14,7 @@ import dev.warren.engine.store.TaskOptions;
 import dev.warren.engine.store.jdbc.IntakeRows;
 import dev.warren.engine.store.jdbc.IntakeRows.Arrival;
 import dev.warren.engine.submit.NewTask;
+import dev.warren.engine.submit.Resubmission;
 import dev.warren.engine.submit.TaskReader;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.KnownQueues;
@@ -70,6 +71,7 @@ final class OfferRules {
         return refused(offer, body, offer.fault(), now);
       }
       discover(body.path("queue").asString(""), absent);
+      discover(body.at("/options/onFailure/queue").asString(""), absent);
       NewTask task = reader.readEntry(body, now);
 
       Content content =
@@ -103,9 +105,13 @@ final class OfferRules {
     if (known.accepts(queue) || absent.contains(queue) || !KnownQueues.isLearnable(queue)) {
       return;
     }
-    QueueCounts counts = broker.queueState(queue) == QueueState.THERE ? broker.counts(queue) : null;
-    if (counts != null
-        && (counts.consumers() > 0 || broker.queueState(Topology.due(queue)) == QueueState.THERE)) {
+    QueueState state = broker.queueState(queue);
+    QueueCounts counts = state == QueueState.THERE ? broker.counts(queue) : null;
+    if (state == QueueState.UNAVAILABLE // its node is down
+        || (counts != null
+            && (counts.consumers() > 0
+                || broker.queueState(Topology.due(queue)) == QueueState.THERE))) {
+
       known.learn(queue);
     } else {
       absent.add(queue);
@@ -135,7 +141,7 @@ final class OfferRules {
             StoreIds.isPart(offer.id()) ? StoreIds.next(now.toEpochMilli()) : offer.id(),
             name(call.path("task")),
             name(call.path("queue")),
-            TaskOptions.NONE,
+            optionsForARetry(call, now),
             now,
             null);
     Object args =
@@ -152,6 +158,20 @@ final class OfferRules {
             null),
         offer.recipient(),
         OneLine.of(why));
+  }
+
+  /** A call whose queue had no worker yet can be retried as it was meant. */
+  private TaskOptions optionsForARetry(JsonNode call, Instant now) {
+    if (!(call.deepCopy() instanceof ObjectNode anywhere)) {
+      return TaskOptions.NONE;
+    }
+    anywhere.remove("queue");
+    try {
+      TaskOptions options = reader.readEntry(anywhere, now).options();
+      return Resubmission.untimed(options, options.origin());
+    } catch (RefusalException e) {
+      return TaskOptions.NONE;
+    }
   }
 
   private static String name(JsonNode given) {

@@ -8,6 +8,7 @@ import dev.warren.engine.store.StoreUnavailableException;
 import dev.warren.engine.store.StoredTask;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.connection.BackgroundLoop;
+import dev.warren.rabbit.connection.OncePerMinute;
 import dev.warren.rabbit.connection.Threads;
 import dev.warren.rabbit.publish.PublishOutcome;
 import dev.warren.wire.TaskError;
@@ -58,6 +59,8 @@ public final class OutboxRelay implements AutoCloseable {
   private static final int FIRST_OFFER = 8;
 
   private static final Logger log = LoggerFactory.getLogger(OutboxRelay.class);
+
+  private final OncePerMinute logLimit = new OncePerMinute();
 
   private final Supplier<Broker.State> broker;
   private final Supplier<Set<String>> paused;
@@ -255,6 +258,9 @@ public final class OutboxRelay implements AutoCloseable {
       offers.put(task.queue(), FIRST_OFFER);
       marker.postponed(answer.lease(), soon());
     } else if (outcome == PublishOutcome.UNROUTABLE) {
+      if (logLimit.tryAcquire("no queue")) {
+        log.warn("The broker has no queue '{}'; its tasks wait in the store", task.queue());
+      }
       missingQueue.accept(task.queue());
       marker.postponed(answer.lease(), clock.instant().plus(TRY_AGAIN));
     } else if (answer.failure() instanceof EncodingException e) { // above the broker's own limit

@@ -2,9 +2,11 @@ package dev.warren.engine.outbox;
 
 import dev.warren.engine.store.Claim;
 import dev.warren.engine.store.FollowUp;
+import dev.warren.engine.store.GroupPart;
 import dev.warren.engine.store.ScheduledTick;
 import dev.warren.engine.store.StoredTask;
 import dev.warren.engine.store.TaskOptions;
+import dev.warren.wire.ItemPlace;
 import dev.warren.wire.RetryBudget;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.TraceHeaders;
@@ -110,6 +112,10 @@ public final class TaskMessages {
     if (task.options().maxRetries() > 0) {
       headers.put(
           RetryBudget.HEADER, new RetryBudget(task.retries(), task.options().maxRetries()).text());
+    }
+    GroupPart part = task.part();
+    if (part != null) {
+      headers.put(ItemPlace.HEADER, new ItemPlace(task.id().toString(), part.done()).text());
     }
     headers.put(WireFormat.WANTS_LOG, true);
     return headers;

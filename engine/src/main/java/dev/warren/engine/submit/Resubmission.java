@@ -29,7 +29,11 @@ public final class Resubmission {
 
   /** The options of a task that runs again now. */
   public static TaskOptions options(StoredTask task) {
-    TaskOptions earlier = task.options();
+    return untimed(task.options(), new TaskOrigin(null, null, task.id()));
+  }
+
+  /** The same options without a start and an expiry. */
+  public static TaskOptions untimed(TaskOptions earlier, TaskOrigin origin) {
     return new TaskOptions(
         earlier.priority(),
         null,
@@ -40,6 +44,6 @@ public final class Resubmission {
         earlier.labels(),
         earlier.headers(),
         earlier.onFailure(),
-        new TaskOrigin(null, null, task.id()));
+        origin);
   }
 }

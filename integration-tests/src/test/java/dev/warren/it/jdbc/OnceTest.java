@@ -11,6 +11,7 @@ import dev.warren.WorkerPool;
 import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.WorkerProcess;
+import dev.warren.wire.ItemPlace;
 import dev.warren.wire.TaskMessage;
 import dev.warren.worker.Task;
 import dev.warren.worker.execute.Outcome;
@@ -237,6 +238,21 @@ class OnceTest {
   }
 
   @Test
+  void theRestOfAStoredPartIsKnownUnderItsNewId() {
+    LedgerContext app = site.on(UserDatabase.H2);
+    TaskMessage whole =
+        message(id, "celery.map", Map.of("task", "ledger.book"), List.of(entry, -entry));
+    TaskMessage rest = message(UUID.randomUUID().toString(), "ledger.book", -entry);
+
+    deliver(app, whole.withHeaders(Map.of(ItemPlace.HEADER, new ItemPlace(id, 0).text())));
+    Outcome again =
+        deliver(app, rest.withHeaders(Map.of(ItemPlace.HEADER, new ItemPlace(id, 1).text())));
+
+    assertThat(again.kind()).isEqualTo(Outcome.Kind.SUCCEEDED);
+    assertThat(List.of(app.effects(entry), app.effects(-entry))).containsExactly(1, 1);
+  }
+
+  @Test
   void aChildProcessThatDiesAfterItsCommitHasHadItsEffect() throws Exception {
     try (HikariDataSource pool = UserDatabase.POSTGRESQL.newPool()) {
       JdbcTemplate jdbc = new JdbcTemplate(pool);
@@ -305,11 +321,20 @@ class OnceTest {
 
   /** Runs a copy of this test's message, as a slot of the worker does. */
   private Outcome deliver(LedgerContext app, String task, Object... arguments) {
+    return deliver(app, message(id, task, arguments));
+  }
+
+  private static TaskMessage message(String id, String task, Object... arguments) {
+
     List<Object> args = new ArrayList<>();
     for (Object argument : arguments) {
       args.add(JsonMapper.shared().valueToTree(argument));
     }
+    return TaskMessage.of(id, task, args, Map.of());
+  }
+
+  private Outcome deliver(LedgerContext app, TaskMessage message) {
     return new ThreadExecutor(app.beans.getBean(TaskRegistry.class), threads)
-        .run(TaskMessage.of(id, task, args, Map.of()), () -> false, progress -> {});
+        .run(message, () -> false, progress -> {});
   }
 }

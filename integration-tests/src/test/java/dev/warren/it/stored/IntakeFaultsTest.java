@@ -160,7 +160,7 @@ class IntakeFaultsTest {
       TaskId<Integer> id = tasks.enqueue(COUNT.with(tag).withId(unknown.taskId()));
 
       assertThat(tasks.result(id).get(Deadline.TASK)).isEqualTo(1);
-      assertThat(producer.rest().get("/api/v1/tasks?task=s.count").json().path("items")).hasSize(1);
+      assertThat(producer.rest().get("/api/v1/tasks?task=s.count").json().path("tasks")).hasSize(1);
     }
   }
 

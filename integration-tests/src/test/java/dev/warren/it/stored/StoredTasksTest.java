@@ -181,6 +181,31 @@ class StoredTasksTest {
   }
 
   @Test
+  void aCallForAQueueWithoutWorkersKeepsItsOptionsForARetry() throws Exception {
+    TaskCall<Integer> call = COUNT.with(tag).onQueue("late").label("customer", tag).withId(tag);
+    assertThatThrownBy(() -> tasks.enqueue(call.maxRetries(3).countdown(Duration.ofHours(1))))
+        .isInstanceOf(TaskRefusedException.class);
+
+    EmbeddedWorker late =
+        WorkerProcess.on(uri).queue("late", 20).running(StoredWorker.class).startEmbedded();
+    try (late) {
+      TaskId<Integer> again = tasks.retry(TaskId.of(tag, COUNT));
+
+      assertThat(tasks.result(again).get(Deadline.TASK)).isEqualTo(1);
+      assertThat(tasks.find(again).orElseThrow().labels()).containsEntry("customer", tag);
+    }
+  }
+
+  @Test
+  void theFailureOfAReplacementUsesUpTheRetriesOfItsTask() {
+    TaskId<Object> id =
+        tasks.enqueue(TaskRef.of("s.delegate", Object.class).with(tag).maxRetries(2));
+
+    assertThatThrownBy(() -> tasks.result(id).get(Deadline.HEALED)).hasMessageContaining("run 3");
+    assertThat(StoredWork.runs("delegate" + tag)).isEqualTo(3);
+  }
+
+  @Test
   void whatOnlyOneKindOfTaskCanHaveIsRefusedForTheOther() {
     assertThatThrownBy(() -> warren.pool().applyAsync(COUNT.with(tag).label("a", "b")))
         .hasMessageContaining("only a stored task");

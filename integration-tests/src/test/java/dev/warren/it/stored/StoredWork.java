@@ -1,5 +1,6 @@
 package dev.warren.it.stored;
 
+import dev.warren.TaskRef;
 import dev.warren.it.kit.Deadline;
 import dev.warren.worker.DoNotRetry;
 import dev.warren.worker.RetryLater;
@@ -66,5 +67,16 @@ class StoredWork {
   @Task(value = "s.selective", dontRetryOn = IllegalArgumentException.class)
   public void selective(String tag) {
     throw new IllegalArgumentException("run " + count(tag));
+  }
+
+  @Task("s.delegate")
+  public Object delegate(String tag, TaskContext context) {
+    count("delegate" + tag);
+    return context.replaceWith(TaskRef.of("s.broken", Object.class).with(tag));
+  }
+
+  @Task("s.broken")
+  public void broken(String tag) {
+    throw new IllegalStateException("run " + count(tag));
   }
 }

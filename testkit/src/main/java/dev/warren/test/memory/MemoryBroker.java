@@ -99,7 +99,7 @@ public final class MemoryBroker {
   }
 
   private void run(Job job) {
-    if (job.depth > DEEPEST) {
+    if (job.depth > DEEPEST && !job.task.isEmpty()) {
       throw new AssertionError(
           "the drain does not end: task %s submits itself, directly or through others, %d times in a row"
               .formatted(job.task, DEEPEST));

@@ -1,11 +1,13 @@
 package dev.warren.worker.execute;
 
+import dev.warren.wire.ItemPlace;
 import dev.warren.wire.WireFormat;
 import dev.warren.worker.TaskContext;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -22,7 +24,12 @@ record OnceTask(TaskHandler method, OnceTransactions.OfTask transactions, WireFo
     RunningTask running = (RunningTask) context;
     // An initializer has no id of its own, and runs in each process.
     String id = running.hasCaller() ? running.id() : UUID.randomUUID().toString();
-    byte[] result = transactions.run(id, running.item(), () -> written(args, kwargs, context));
+    ItemPlace place = ItemPlace.of(running.headers());
+    Callable<byte[]> work = () -> written(args, kwargs, context);
+    byte[] result =
+        place == null
+            ? transactions.run(id, running.item(), work)
+            : transactions.run(place.part(), place.first() + running.item(), work);
     JsonNode value = wire.mapper().readTree(result).get(0);
     return value.isNull() ? null : value;
   }

@@ -1,6 +1,7 @@
 package dev.warren.worker.settle;
 
 import dev.warren.WarrenException.EncodingException;
+import dev.warren.wire.ItemPlace;
 import dev.warren.wire.RetryBudget;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.WireFormat;
@@ -40,7 +41,13 @@ final class Replacement {
       ObjectNode options = (ObjectNode) tree.get(i).path("options");
       add(options, "link_error", canvas.errbacks(), mapper);
       ObjectNode headers = mapper.valueToTree(task.headers());
-      headers.remove(RetryBudget.HEADER); // the store knows no single step
+      boolean isCounted =
+          headers.has(RetryBudget.HEADER) || headers.has(RetryBudget.EARLIER_ATTEMPTS);
+      // The store knows no single step, and ignores the reply of an attempt that is over.
+      headers.remove(List.of(RetryBudget.HEADER, RetryBudget.EARLIER_ATTEMPTS, ItemPlace.HEADER));
+      if (isCounted && i == tree.size() - 1) {
+        headers.put(RetryBudget.EARLIER_ATTEMPTS, task.attempt() - 1);
+      }
       options.path("headers").forEachEntry(headers::set);
       if (!headers.isEmpty()) {
         options.set("headers", headers);

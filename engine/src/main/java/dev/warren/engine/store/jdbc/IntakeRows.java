@@ -109,8 +109,22 @@ public final class IntakeRows {
                         args == null ? null : new Content(args, TaskRows.text(row, "kwargs"))));
               }
             });
+    if (!refused.isEmpty() && lockRefused(refused) < refused.size()) {
+      throw Database.lostRace("another engine has replaced a refused call meanwhile");
+    }
     new Retention(database).remove(refused);
     return known;
+  }
+
+  private int lockRefused(List<UUID> ids) {
+    return database
+        .sql(
+            "select id from task where id = any(:ids) and error_type = :type and worker is null order by id for update")
+        .param("ids", SqlValues.ids(ids))
+        .param("type", IntakeFormat.REFUSED)
+        .query(UUID.class)
+        .list()
+        .size();
   }
 
   private static TaskUpdate refusal(Arrival arrival, Instant now) {

@@ -15,6 +15,7 @@ import dev.warren.engine.store.jdbc.AttemptLogs.AttemptLog;
 import dev.warren.engine.store.series.CountedTask;
 import dev.warren.engine.store.state.TaskBuilder;
 import dev.warren.engine.store.state.TaskStateMachine;
+import dev.warren.wire.IntakeFormat;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.TaskStatus;
 import java.sql.SQLException;
@@ -101,7 +102,8 @@ final class ResultUpdates {
     database.batch(KEEP_ATTEMPT, batch.ended, ResultUpdates::bind);
     logs.add(batch.logs);
     errors.add(failures.values(), now);
-    addFollowUps(changed, now);
+    addFollowUps(
+        changed.stream().filter(task -> !batch.cancelled.contains(task.id())).toList(), now);
     Recipients.keepPythonErrors(
         database, updates.stream().filter(update -> failures.containsKey(update.id())).toList());
     database.count(batch.counted);
@@ -118,7 +120,9 @@ final class ResultUpdates {
     List<NewRow> rows = new ArrayList<>();
     for (StoredTask task : changed) {
       FollowUp call = task.options().onFailure();
-      if (call != null && task.state() == TaskState.FAILED) {
+      TaskError error = task.error();
+      boolean isRefused = error != null && IntakeFormat.REFUSED.equals(error.type());
+      if (call != null && task.state() == TaskState.FAILED && !isRefused) {
         rows.add(call.after(task, now));
       }
     }

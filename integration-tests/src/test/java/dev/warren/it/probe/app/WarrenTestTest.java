@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.slf4j.MDC;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Qualifier;
@@ -36,6 +37,9 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 /** The kit in a Spring application with a database, as its users write tests. */
 @Tag(Ci.MAIN_JOB)
+@Timeout(
+    value = 60,
+    threadMode = Timeout.ThreadMode.SAME_THREAD) // a test's transaction is its thread's
 @WarrenTest
 @SpringBootTest(
     classes = WarrenTestTest.Application.class,
