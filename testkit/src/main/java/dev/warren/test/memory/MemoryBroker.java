@@ -7,6 +7,7 @@ import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
+import java.util.Objects;
 import java.util.PriorityQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -117,7 +118,8 @@ public final class MemoryBroker {
     try {
       work.get(LONGEST_JOB.toSeconds(), TimeUnit.SECONDS);
     } catch (ExecutionException e) {
-      throw new AssertionError(String.valueOf(e.getCause().getMessage()), e.getCause());
+      Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
+      throw new AssertionError(String.valueOf(cause.getMessage()), cause);
     } catch (TimeoutException e) {
       AssertionError stuck =
           new AssertionError(
