@@ -206,7 +206,7 @@ public final class Calls<T> {
 
   /** A number may have been widened on its way. */
   private static boolean isSame(@Nullable Object value, @Nullable Object standIn) {
-    return value instanceof Number number && standIn instanceof Number
+    return (value instanceof Number number && standIn instanceof Number)
         ? number.doubleValue() == 0
         : Objects.equals(value, standIn);
   }

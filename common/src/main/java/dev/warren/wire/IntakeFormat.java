@@ -134,7 +134,8 @@ public final class IntakeFormat {
   private static @Nullable BigDecimal seconds(@Nullable Duration time) {
     return time == null
         ? null
-        : BigDecimal.valueOf(time.toSeconds()).add(BigDecimal.valueOf(time.getNano(), NANO_DIGITS));
+        : BigDecimal.valueOf(time.toSeconds())
+            .add(BigDecimal.valueOf(time.toNanosPart(), NANO_DIGITS));
   }
 
   /** Returns the id of an entry, even if the rest is unreadable; null if it has none. */

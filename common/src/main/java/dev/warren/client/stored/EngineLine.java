@@ -76,6 +76,7 @@ final class EngineLine implements ReplyListener.Handler, AutoCloseable {
    *
    * @throws PoolClosedException if it is closed already
    */
+  @SuppressWarnings("CollectionUndefinedEquality") // by identity
   synchronized <T extends @Nullable Object> CompletableFuture<T> future() {
     if (isClosed) {
       throw closed();

@@ -104,7 +104,7 @@ final class IntakeWriter {
   private void storeAndAnswer(List<Offer> offers) {
 
     capacity.require(1);
-    Map<Offer, String> refused = new IdentityHashMap<>();
+    IdentityHashMap<Offer, String> refused = new IdentityHashMap<>();
     Set<String> absent = new HashSet<>();
     Map<UUID, Offer> batch = new LinkedHashMap<>();
     for (Offer offer : offers) {

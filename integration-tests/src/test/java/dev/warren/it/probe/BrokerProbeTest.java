@@ -28,7 +28,10 @@ import org.junit.jupiter.api.Test;
 class BrokerProbeTest extends ProbeContract {
 
   private final String uri = TestBroker.shared().newVirtualHost();
-  @AutoClose private final EmbeddedProducer producer = ProducerProcess.on(uri).startEmbedded();
+
+  @SuppressWarnings("UnusedVariable")
+  @AutoClose
+  private final EmbeddedProducer producer = ProducerProcess.on(uri).startEmbedded();
 
   @Override
   WarrenProbe.Builder choose(WarrenProbe.Builder builder) {

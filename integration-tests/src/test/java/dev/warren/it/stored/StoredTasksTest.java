@@ -60,7 +60,11 @@ class StoredTasksTest {
   private static final TaskRef<Object> WAIT = TaskRef.of("s.wait", Object.class);
 
   private static String uri;
-  @AutoClose private static EmbeddedWorker worker;
+
+  @SuppressWarnings("UnusedVariable")
+  @AutoClose
+  private static EmbeddedWorker worker;
+
   @AutoClose private static EmbeddedProducer producer;
   @AutoClose private static Warren warren;
   @AutoClose private static PlainAmqp amqp;

@@ -133,7 +133,7 @@ final class MemoryStore implements StoredTasks, Intake {
 
   /** Waits for the tasks of committed transactions, which an outbox sends on its own thread. */
   void awaitOutbox() {
-    for (Map.Entry<UUID, CompletableFuture<Void>> one : inOutbox.entrySet()) {
+    for (Map.Entry<UUID, CompletableFuture<Void>> one : Map.copyOf(inOutbox).entrySet()) {
       if (!faults.isAway()) {
         one.getValue().completeOnTimeout(null, OUTBOX_TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
         inOutbox.remove(one.getKey());

@@ -47,7 +47,9 @@ public final class StoreHealth implements HealthIndicator, AutoCloseable {
 
   /** Also checks while nobody asks for the health. */
   void start() {
-    timer.scheduleWithFixedDelay(this::question, CHECK_SECONDS, CHECK_SECONDS, TimeUnit.SECONDS);
+    var unused =
+        timer.scheduleWithFixedDelay(
+            this::question, CHECK_SECONDS, CHECK_SECONDS, TimeUnit.SECONDS);
   }
 
   /** Why the database refused the last check; null if it accepted it. Never blocks. */
