@@ -10,7 +10,9 @@ import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaCall;
 import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
+import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchCondition;
@@ -25,8 +27,18 @@ import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 
 /** The laws of the code that a reader can rely on without looking. */
-@AnalyzeClasses(packages = "dev.warren", importOptions = DoNotIncludeTests.class)
+@AnalyzeClasses(
+    packages = "dev.warren",
+    importOptions = {DoNotIncludeTests.class, ArchitectureTest.NoTestJars.class})
 class ArchitectureTest {
+
+  /** The engine shares its fixtures as a jar. */
+  static final class NoTestJars implements ImportOption {
+    @Override
+    public boolean includes(Location location) {
+      return !location.contains("-tests.jar");
+    }
+  }
 
   private static final String SETTLE = "dev.warren.worker.settle";
   private static final String RENEWALS = "dev.warren.worker.consume.DeliveryRenewals";
@@ -69,6 +81,7 @@ class ArchitectureTest {
               "dev.warren.queue",
               "dev.warren.client..",
               "dev.warren.autoconfigure",
+              "dev.warren.test",
               "dev.warren.worker.consume",
               "dev.warren.worker.control",
               "dev.warren.worker.plain",
