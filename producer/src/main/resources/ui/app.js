@@ -4,11 +4,13 @@ import { Problem, get, host, optional, post, remove } from "./api.js";
 import { attempt, isOpen, say } from "./parts/dialogs.js";
 import { help, listen } from "./parts/keys.js";
 import { LOOPBACK, empty, settings } from "./parts/format.js";
+import { badge, forgetErrors, summarize } from "./parts/summary.js";
 
 /** Fragment → module; the second one shows a single object. */
 const ROUTES = {
   "": ["overview"],
   tasks: ["tasks", "task"],
+  names: ["names", "name"],
   errors: ["errors"],
   groups: ["groups", "group"],
   queues: ["queues", "queue"],
@@ -23,6 +25,7 @@ const ROUTES = {
 const NAVIGATION = {
   "": "Overview",
   tasks: "Tasks",
+  names: "Task names",
   errors: "Errors",
   groups: "Groups",
   queues: "Queues",
@@ -46,9 +49,10 @@ let faults = 0;
 let isPaused = false;
 let isMenuOpen = false; // only a narrow window has a menu
 let signInFault = null;
+let summary = null;
 
 page.update = draw;
-page.refresh = () => page.module && load(visit); // the page of another visit may call it late
+page.refresh = () => (forgetErrors(), page.module && load(visit)); // the page of another visit may call it late
 /** Whether the caller has all these scopes, and the producer accepts such changes. */
 page.may = (...scopes) =>
   !page.me || scopes.every((scope) => page.me.scopes.includes(scope) && !(page.me.features?.readOnly && CHANGING.includes(scope)));
@@ -96,6 +100,8 @@ async function load(mine) {
   clearTimeout(timer);
   const turn = ++loads;
   const isLate = () => mine !== visit || turn !== loads;
+  page.summary = summarize(page); // a page that shows these numbers waits for them; no other one does
+  const counted = page.summary.catch(() => null).then((latest) => isLate() || (summary = latest));
   try {
     const data = (await page.module?.load?.(page)) ?? {};
     if (isLate()) return;
@@ -108,7 +114,7 @@ async function load(mine) {
     faults++;
   }
   draw();
-  plan(mine);
+  counted.then(() => isLate() || (draw(), plan(mine)));
 }
 
 function plan(mine) {
@@ -165,21 +171,33 @@ function content() {
   </main>`;
 }
 
+function beside(route) {
+  const one = badge(route, summary);
+  return one ? html`<span class="badge ${one.tone}" title=${`${one.text} ${one.meaning}`}>${one.text}<span class="hidden"> ${one.meaning}</span></span>` : nothing;
+}
+
+/** Whether the page follows the producer. */
+function pulse() {
+  if (!page.me || page.fault?.status === 401) return nothing;
+  const isAway = page.fault && !(page.fault.status in REFUSALS);
+  const [tone, text] = isAway ? ["bad", "stale"] : isPaused ? ["warn", "paused"] : settings.every && !page.module?.once ? ["good", "live"] : ["", "still"];
+  return html`<button class="pulse ${tone}" title=${isPaused ? "Continue the refresh" : "Pause the refresh"} @click=${togglePause}>${text}</button>`;
+}
+
 function draw() {
   const here = page.path[0] ?? "";
   render(
     html`<div class="shell">
       <div class="side ${isMenuOpen ? "open" : ""}">
-        <a class="brand" href="#/"><img src="icon.svg" alt="" />Warren</a>
+        <div class="top"><a class="brand" href="#/"><img src="icon.svg" alt="" />Warren</a>${pulse()}</div>
         <button class="toggle" aria-expanded=${isMenuOpen} @click=${() => ((isMenuOpen = !isMenuOpen), draw())}>Menu</button>
         <nav aria-label="Pages">
           ${Object.entries(NAVIGATION).filter(([route]) => route !== "try" || page.may("submit")).map(
             ([route, label]) =>
-              html`<a href=${`#/${route}`} aria-current=${here === route ? "page" : nothing}>${label}</a>`,
+              html`<a href=${`#/${route}`} aria-current=${here === route ? "page" : nothing}>${label}${beside(route)}</a>`,
           )}
         </nav>
         <div class="foot">
-          ${isPaused ? html`<button @click=${togglePause}>Refresh is paused</button>` : nothing}
           ${!page.me || page.me.scopes.includes("admin") ? html`<a href="#/audit">Audit</a>` : nothing}
           <a href="#/settings">Settings</a>
           ${host.isEmbedded ? nothing : html`<a href="../docs">REST API</a>`}

@@ -4,21 +4,17 @@ import { get, post } from "../api.js";
 import { ask, attempt } from "../parts/dialogs.js";
 import { start } from "../parts/bulk.js";
 import { bars } from "../parts/chart.js";
-import { chip, empty, exactTime, number, time } from "../parts/format.js";
+import { counted, tasksOf } from "../parts/failures.js";
+import { chip, empty, exactTime, time } from "../parts/format.js";
 import { figure, table, unseen } from "../parts/table.js";
 
 export const title = () => "Errors";
 
 const TABS = { "": "open", RESOLVED: "resolved", IGNORED: "ignored" };
-const MOST_COUNTED = 10_000;
 const DAY = 86_400_000;
 
 export const load = (page) =>
   get("errors", { status: page.query.get("status") || "OPEN,REGRESSED", task: page.query.get("task"), queue: page.query.get("queue") });
-
-/** The failed tasks of a group. */
-export const tasksOf = (error) => `#/tasks?state=FAILED&q=fingerprint:${error.fingerprint}`;
-export const counted = (error) => `${number(error.count)}${error.count === MOST_COUNTED ? "+" : ""}`;
 
 const decide = (page, error, action, done) =>
   attempt(done, () => post(["errors", error.fingerprint, action], {})).then(page.refresh);
@@ -33,9 +29,11 @@ const ignore = (page, error) =>
       post(["errors", error.fingerprint, "ignore"], days ? { until: new Date(Date.now() + days * DAY).toISOString() } : {}),
   }).then((done) => done && page.refresh());
 
-const description = (error) => html`<a href=${tasksOf(error)}>${error.type}</a> ${error.status === "OPEN" ? nothing : chip(error.status)}
-  <div class="anywhere">${error.message}</div>
-  <span class="sub">${[error.tasks.join(", "), error.frames[0], error.workers.join(", ")].filter(Boolean).join(" · ")}</span>
+/** When its tasks are deleted, an error has only its type, and a message with a ? for each value. */
+const description = (error) => html`<a href=${tasksOf(error)}><b>${error.tasks.join(", ") || error.type}</b></a> ${error.status === "OPEN" ? nothing : chip(error.status)}
+  <div class="anywhere">${error.example?.message ?? error.message.replaceAll("?", "…")}</div>
+  <span class="sub" title=${error.frames[0] ?? nothing}>${[error.type, error.frames[0]?.split(".").slice(-2).join(".")].filter(Boolean).join(" in ")}${
+    error.example ? html` · <a href=${`#/tasks/${error.example.id}`}>latest</a>` : nothing}</span>
   ${error.ignoredUntil ? html`<span class="sub">until ${exactTime(error.ignoredUntil)}</span>` : nothing}`;
 
 function buttons(page, error) {
@@ -51,9 +49,8 @@ function buttons(page, error) {
 const columns = (page) => ({
   error: { label: "Error", kind: "wide", cell: description },
   hours: { label: "Last 24 h", kind: "fit", cell: (error) => bars(error.hours, "Failures in the last 24 hours") },
-  tasks: { ...figure("Tasks", (error) => error.count), cell: counted },
-  first: figure("First seen", (error) => error.firstSeen, time),
-  last: figure("Last seen", (error) => error.lastSeen, time),
+  tasks: { ...figure("Tasks", (error) => error.count), cell: (error) => html`<b>${counted(error)} ×</b>` },
+  last: { ...figure("Last seen", (error) => error.lastSeen), cell: (error) => html`${time(error.lastSeen)}<span class="sub">first: ${time(error.firstSeen)}</span>` },
   ...(page.may("operate") && { actions: { label: unseen("Actions"), kind: "fit", cell: (error) => buttons(page, error) } }),
 });
 
@@ -64,9 +61,9 @@ export function view(page, { errors }) {
     <div class="head"><h1>Errors</h1></div>
     <nav class="tabs" aria-label="Status">${Object.entries(TABS).map(([one, label]) =>
       html`<a href=${href(one)} aria-current=${status === one ? "true" : nothing}>${label}</a>`)}</nav>
-    <section class="card">${errors.length
+    <section class="card wraps">${errors.length
       ? table(columns(page), errors, page)
       : empty(`No ${TABS[status] ?? "such"} errors`, "Tasks that fail for good appear here, equal failures as one error.")}</section>
-    <p class="muted">A ? stands for a value that may differ between failures. These are errors of tasks that were submitted over REST;
-      <a href="#/tasks?state=FAILED">failed tasks</a> also lists those of other programs, if the producer observes them.</p>`;
+    <p class="muted">Each row shows the latest of its failures. These are errors of stored tasks;
+      <a href="#/tasks?state=FAILED">failed tasks</a> also lists direct ones, if the producer observes them.</p>`;
 }

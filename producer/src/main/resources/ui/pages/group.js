@@ -1,7 +1,9 @@
 import { html, nothing } from "../lib/lit-html.js";
 import { get, post } from "../api.js";
 import { ask } from "../parts/dialogs.js";
-import { brief, card, chip, facts, number, time, word } from "../parts/format.js";
+import { brief, card, chip, facts, named, number, time, word } from "../parts/format.js";
+import { groupBar } from "../parts/group-bar.js";
+import { runFailedAgain } from "../parts/group-retry.js";
 import { table } from "../parts/table.js";
 import { columns } from "../parts/task-columns.js";
 
@@ -50,12 +52,17 @@ export function view(page, { group, results, from, parts, failed }) {
     <div class="head">
       <div><p class="crumb"><a href="#/groups">Groups</a></p><h1>${group.task}</h1></div>
       ${chip(group.state)}
-      <div class="actions">${group.finishedAt || !page.may("cancel") ? nothing : html`<button aria-keyshortcuts="c" @click=${() => cancel(page, group)}>Cancel</button>`}</div>
+      <div class="actions">${group.finishedAt || !page.may("cancel") ? nothing : html`<button aria-keyshortcuts="c" @click=${() => cancel(page, group)}>Cancel</button>`}
+        ${group.finishedAt && group.failed && page.may("submit", "read-args")
+          ? html`<button class="primary" aria-keyshortcuts="r" @click=${() => runFailedAgain(group)}>Run failed items again</button>` : nothing}</div>
     </div>
     <section class="card"><div class="body grid">
-      <div><progress max="1" value=${group.fraction} aria-label="Progress"></progress> ${number(group.done)} of ${number(group.items)} items done${
-        group.failed ? html`, <b>${number(group.failed)} failed</b>` : nothing}</div>
-      ${facts([["Id", html`<code>${group.id}</code>`], ["Queue", group.queue], ["Submitted", time(group.submittedAt)],
+      <p class="outcomes"><span><b>${number(group.done - group.failed)}</b> succeeded</span>
+        ${group.failed ? html`<span class="bad"><b>${number(group.failed)}</b> failed</span>` : nothing}
+        ${group.done < group.items ? html`<span><b>${number(group.items - group.done)}</b> to go</span>` : nothing}
+        <span class="muted">of ${number(group.items)} items</span></p>
+      ${groupBar(group)}
+      ${facts([["Id", html`<code>${group.id}</code>`], ["Task", named("names", group.task)], ["Queue", named("queues", group.queue)], ["Submitted", time(group.submittedAt)],
         ["Finished", group.finishedAt ? time(group.finishedAt) : null],
         ["Parts", Object.entries(group.parts).map(([state, parts]) => `${number(parts)} ${word(state)}`).join(", ")]])}
     </div></section>

@@ -1,21 +1,22 @@
 // What runs, what waits, what needs an operator.
 import { html, nothing } from "../lib/lit-html.js";
 import { get, optional } from "../api.js";
-import { card, chip, empty, number, short, time } from "../parts/format.js";
-import { ranges, series, seriesCard } from "../parts/series.js";
+import { directFailures, failuresCard } from "../parts/failures.js";
+import { card, chip, count, empty, named, number, short, tile, time } from "../parts/format.js";
+import { ranges, series, seriesCard, timesCard } from "../parts/series.js";
+import { tally } from "../parts/summary.js";
 
 export const title = () => "Overview";
 
-const CHARTS = { "Tasks": { by: "outcome" }, "Run time": { metric: "run", by: "task" }, "Wait time": { metric: "wait", by: "queue" } };
-
 export async function load(page) {
-  const [overview, charts, queues, failed] = await Promise.all([
-    get("overview"),
-    series(page, Object.values(CHARTS)),
+  const [summary, charts, queues, direct] = await Promise.all([
+    page.summary,
+    series(page, [{ by: "outcome" }, { metric: "run", by: "task" }, { metric: "wait", by: "queue" }]),
     optional(get("queues"), []),
-    get("tasks", { state: "FAILED", source: "all", limit: 8 }),
+    directFailures(page),
   ]);
-  return { ...overview, charts, queues, failed: failed.tasks };
+  // Without an overview, a second call tells why.
+  return { ...summary, ...(summary.overview ?? (await get("overview"))), charts, queues, direct };
 }
 
 const PLACES = { queue: ["Queue", "queues"], worker: ["Worker", "workers"], schedule: ["Schedule", "schedules"] };
@@ -26,36 +27,34 @@ function problem({ kind, name, detail, since }) {
   return html`<li class="notice"><span>${place}${detail}.</span> <span class="since">${time(since)}</span></li>`;
 }
 
-const tile = (value, label, href, isBad) => html`<a class="tile ${isBad ? "bad" : ""}" href=${href}><b>${value}</b><span>${label}</span></a>`;
-
-export function view(page, { tiles, problems, charts, queues, failed }) {
+export function view(page, { tiles, problems, counts, errors, direct, charts: [outcomes, run, wait], queues }) {
   const { slots } = tiles;
+  // Queues also hold direct tasks, which have no row before a worker reports them.
+  const backlog = [tiles.waiting && `${number(tiles.waiting)} in queues`, tiles.oldestSeconds && `oldest ${short(tiles.oldestSeconds)}`];
+  const state = (name, label, more) => tile(tally(counts[name]), label, { href: `#/tasks?state=${name}`, ...more });
   return html`
     <div class="head"><h1>Overview</h1><div class="actions">${ranges(page)}</div></div>
     ${problems.length ? html`<ul class="problems" aria-label="Problems">${problems.map(problem)}</ul>` : nothing}
     <div class="tiles" aria-live="polite">
-      ${tile(number(tiles.running), "running", "#/tasks?state=STARTED")}
-      ${tile(html`${number(slots.busy)}<small> / ${number(slots.all)}</small>`, "slots busy", "#/workers", !slots.all)}
-      ${tile(number(tiles.waiting), "waiting", "#/queues")}
-      ${tile(short(tiles.oldestSeconds), "longest wait", "#/tasks?state=QUEUED", tiles.oldestSeconds > 600)}
-      ${tile(number(tiles.scheduled), "scheduled", "#/tasks?state=SCHEDULED")}
-      ${tile(number(tiles.failedLastHour), "failed in 1 hour", "#/tasks?state=FAILED&q=finished:<1h", tiles.failedLastHour > 0)}
-      ${tile(number(tiles.deadLetters), "dead letters", "#/dead-letters", tiles.deadLetters > 0)}
+      ${state("STARTED", "running", { note: `${number(slots.busy)} of ${number(slots.all)} slots busy`, isBad: !slots.all })}
+      ${state("QUEUED", "queued", { note: backlog.filter(Boolean).join(", "), isBad: tiles.oldestSeconds > 600 })}
+      ${state("SCHEDULED", "scheduled")}
+      ${state("RETRYING", "retrying")}
+      ${state("FAILED", "failed", { note: errors?.length ? count(errors.length, "open error") : "", isBad: tiles.failedLastHour > 0 })}
+      ${tile(number(tiles.deadLetters), "dead letters", { href: "#/dead-letters", isBad: tiles.deadLetters > 0 })}
     </div>
-    <div class="columns charts">${Object.keys(CHARTS).map((name, i) => seriesCard(page, name, charts[i]))}</div>
-    <div class="columns">
+    <div class="columns lead">${seriesCard(page, "Tasks", outcomes)} ${failuresCard(errors, direct, "#/errors")}</div>
+    <div class="columns lead">
+      ${timesCard("Run time", run, "names")}
+      <div class="pile">
       ${card("Queues", queues.length ? html`<div class="scroll"><table>
         <thead><tr><th>Queue</th><th class="number">Waiting</th><th class="number">Consumers</th></tr></thead>
         <tbody>${queues.map((one) => html`<tr>
-          <td><a href=${`#/queues/${encodeURIComponent(one.name)}`}>${one.name}</a> ${one.paused ? chip("PAUSED") : nothing}</td>
+          <td class="anywhere">${named("queues", one.name)} ${one.paused ? chip("PAUSED") : nothing}</td>
           <td class="number">${number(one.size + one.due)}${one.maxLength ? html`<span class="muted"> / ${number(one.maxLength)}</span>` : nothing}</td>
           <td class="number">${number(one.consumers)}</td></tr>`)}</tbody></table></div>`
         : empty("The broker is away", "Queues appear when it answers."))}
-      ${card("Latest failures", failed.length ? html`<div class="scroll"><table>
-        <tbody>${failed.map((task) => html`<tr>
-          <td><a href=${`#/tasks/${task.id}`}>${task.task}</a><span class="sub">${task.error?.type}: ${task.error?.message}</span></td>
-          <td class="fit muted">${time(task.finishedAt)}</td></tr>`)}</tbody></table></div>`
-        : empty("No task has failed", "Failed tasks appear here, with their error."),
-        html`<a href="#/tasks?state=FAILED">All</a>`)}
+      ${timesCard("Wait time", wait, "queues")}
+      </div>
     </div>`;
 }

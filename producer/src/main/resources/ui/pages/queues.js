@@ -33,6 +33,6 @@ export const view = (page, { queues }) => html`
   <div class="head"><h1>Queues</h1></div>
   <section class="card">${queues.length
     ? table(columns(page), queues, page)
-    : empty("No queues", "The producer's settings name none.")}</section>
-  <p class="muted">To add a queue, such as that of a Python worker, set <code>warren.queues.&lt;name&gt;.max-length</code> in the producer.
+    : empty("No queues", "Neither the settings nor a worker name one.")}</section>
+  <p class="muted">The list has the queues of the settings, and those that workers have reported.
     Due tasks were delayed or retried, and go first. Each slot of a worker is a consumer.</p>`;

@@ -4,11 +4,12 @@ import { events, get, optional, post, url } from "../api.js";
 import { attemptsCard } from "../parts/attempts.js";
 import { showCode } from "../parts/copy.js";
 import { ask, attempt } from "../parts/dialogs.js";
+import { counted, tasksOf } from "../parts/failures.js";
 import { caller, FINAL, card, chip, code, duration, exactTime, facts, json, named, number, time } from "../parts/format.js";
 import { logs, watchLog } from "../parts/log.js";
+import { stackTrace } from "../parts/stack-trace.js";
 import { table } from "../parts/table.js";
-import { columns, labels, ranFor } from "../parts/task-columns.js";
-import { counted, tasksOf } from "./errors.js";
+import { columns, labels, progressOf, ranFor } from "../parts/task-columns.js";
 
 export const title = (page) => `Task ${page.path[1]}`;
 
@@ -115,7 +116,7 @@ const REASONS = {
 const reasons = ({ reasons: all }) =>
   card(all[0].code === "running" ? "Where it runs" : "Why it waits", html`<div class="body grid">${all.map((one) => html`<p>${REASONS[one.code]?.(one) ?? one.detail ?? one.code}</p>`)}</div>`);
 
-/** Values of another program's task are texts, as Python writes them. */
+/** Values of a direct task are texts, as Python writes them. */
 const text = (task, value) => (task.source === "observed" && value ? value : json(value));
 
 function call(page, task) {
@@ -127,12 +128,14 @@ function call(page, task) {
   return html`${code(text(task, task.args), whole)}${task.kwargs && kwargs !== "{}" ? code(kwargs, whole) : nothing}`;
 }
 
-function outcome(task, same) {
-  if (task.error) {
-    return card(task.state === "FAILED" ? "Error" : "Last error", html`<div class="body grid">
-      <p><b>${task.error.type}</b>: ${task.error.message}</p>${task.error.trace ? code(task.error.trace) : nothing}</div>`,
-      same ? html`<a href=${tasksOf(same)}>same error: ${counted(same)} ${same.count === 1 ? "task" : "tasks"}</a>` : nothing);
-  }
+function failure({ state, error }, same) {
+  return html`<div class="failure">${card(state === "FAILED" ? "Error" : "Last error", html`<div class="body grid">
+    <p><b class="message">${error.message || error.type}</b>${error.message ? html`<span class="muted">${error.type}</span>` : nothing}</p>
+    ${error.trace ? stackTrace(error.trace) : nothing}</div>`,
+    same ? html`<a href=${tasksOf(same)}>same error: ${counted(same)} ${same.count === 1 ? "task" : "tasks"}</a>` : nothing)}</div>`;
+}
+
+function result(task) {
   if (task.resultRemoved) return card("Result", html`<div class="body muted">The producer has removed it to save space.</div>`);
   return task.state === "SUCCEEDED" && !task.group ? card("Result", html`<div class="body">${code(text(task, task.result ?? null), url(["tasks", task.id]))}</div>`) : nothing;
 }
@@ -159,11 +162,11 @@ function trace(page, id) {
 
 export function view(page, { task, attempts, why, same, related }) {
   const isFinal = FINAL.has(task.state);
-  const isObserved = task.source === "observed"; // another program has submitted it
+  const isObserved = task.source === "observed";
   const { progress } = task;
   return html`
     <div class="head">
-      <div><p class="crumb"><a href="#/tasks">Tasks</a></p><h1>${task.task || "unknown"}</h1></div>
+      <div><p class="crumb"><a href="#/tasks">Tasks</a>${task.task ? html` / ${named("names", task.task)}` : nothing}</p><h1>${task.task || "unknown"}</h1></div>
       ${chip(task.state)}
       <div class="actions">
         ${isObserved || task.group || !task.args ? nothing : html`<button @click=${() => showCode(task, page.isSignedIn())}>Copy as code</button>`}
@@ -172,13 +175,14 @@ export function view(page, { task, attempts, why, same, related }) {
         ${isFinal && !task.group && !isObserved && page.may("submit") ? html`<button class="primary" aria-keyshortcuts="r" @click=${() => runAgain(page, task)}>Run again</button>` : nothing}
       </div>
     </div>
-    ${progress ? html`<div><progress max="1" value=${progress.fraction ?? 0} aria-label="Progress"></progress> ${number(progress.current)}${progress.total > 0 ? ` of ${number(progress.total)}` : ""}</div>` : nothing}
+    ${task.error ? failure(task, same) : nothing}
+    ${progress ? html`<div>${progressOf(progress)}</div>` : nothing}
     ${why?.state === task.state ? reasons(why) : nothing}
     ${page.state.stack && !isFinal ? stack(page.state.stack) : nothing}
     <div class="columns">
       ${card("Task", html`<div class="body">${facts([
         ["Id", html`<code>${task.messageId ?? task.id}</code>`],
-        ["Submitted by", isObserved ? "another program; only that program can run it again" : null],
+        ["Kind", isObserved ? "direct (only observed); only its sender can run it again" : "stored"],
         ["Queue", isObserved ? task.queue : named("queues", task.queue)],
         ["Group", task.group ? html`<a href=${`#/groups/${task.group.id}`}>${task.group.id}</a>` : null],
         ["Retry of", task.retryOf ? html`<a href=${`#/tasks/${task.retryOf}`}>${task.retryOf}</a>` : null],
@@ -195,5 +199,5 @@ export function view(page, { task, attempts, why, same, related }) {
       ])}</div>`)}
       ${card("Arguments", html`<div class="body grid">${call(page, task)}</div>`)}
     </div>
-    ${outcome(task, same)} ${attemptsCard(task, attempts)} ${logs(page, task, attempts)} ${related ? relatedCard(task, related) : nothing}`;
+    ${result(task)} ${attemptsCard(task, attempts)} ${logs(page, task, attempts)} ${related ? relatedCard(task, related) : nothing}`;
 }

@@ -4,8 +4,9 @@ import { get, optional, post } from "../api.js";
 import { buttons, search, zoned } from "../parts/bulk.js";
 import { ask, say } from "../parts/dialogs.js";
 import { suggest } from "../parts/suggest.js";
-import { FINAL, card, count, empty, facts, number, time, word } from "../parts/format.js";
+import { FINAL, card, count, empty, facts, time, word } from "../parts/format.js";
 import { ranges, series, seriesCard } from "../parts/series.js";
+import { everySource, tally } from "../parts/summary.js";
 import { table, unseen } from "../parts/table.js";
 import { chooser, chosenColumns, columns } from "../parts/task-columns.js";
 
@@ -24,12 +25,11 @@ const EXAMPLES = {
   "attempts:>1": "also retries",
   "state:unfinished": "also group, trace, fingerprint",
 };
-const SOURCES = { all: "all", rest: "REST API", observed: "other programs" };
-const COMPACT = new Intl.NumberFormat("en", { notation: "compact" });
+const SOURCES = { all: "stored and direct", rest: "stored", observed: "direct (only observed)" };
 
-/** Tasks of Java clients and Python programs are known only if the producer observes them. */
-const observes = (page) => page.me?.features?.observe === "tasks";
-const sourceOf = (page) => page.query.get("source") ?? (observes(page) ? "all" : "rest");
+const observes = (page) => everySource(page) === "all";
+const sourceOf = (page) => page.query.get("source") ?? everySource(page);
+const hasChart = (page) => page.query.get("chart") === "on";
 const isLive = (page) => page.query.get("live") !== "off";
 
 /** Rows must not move away below the user's choice. */
@@ -37,7 +37,7 @@ const isHeld = (page) => !isLive(page) || page.state.chosen.size > 0 || Boolean(
 
 async function list(page) {
   const { state } = page;
-  const { range, columns, live, ...filter } = Object.fromEntries(page.query);
+  const { range, columns, live, chart, ...filter } = Object.fromEntries(page.query);
   const parameters = { ...filter, ...(filter.q && { q: zoned(filter.q) }), source: sourceOf(page), args: chosenColumns(page).includes("args"), limit: 50 };
   const asked = JSON.stringify(parameters);
   const stays = () => state.list?.asked === asked && isHeld(page);
@@ -51,12 +51,12 @@ async function list(page) {
 export async function load(page) {
   page.state.chosen ??= new Set();
   const q = search(page.query);
-  const by = /(^|\s)state:(failed|succeeded|revoked|cancell?ed|expired)/i.test(q) ? "task" : "outcome"; // one outcome is one line
+  const by = /(^|\s)state:(failed|succeeded|revoked|cancell?ed|expired)/i.test(q) ? "task" : "outcome"; // one outcome is one colour
   try {
     const [found, counts, [chart]] = await Promise.all([
       list(page),
-      optional(get(["tasks", "counts"], { source: sourceOf(page) }), {}),
-      series(page, [{ by, q }]),
+      sourceOf(page) === everySource(page) ? page.summary.then((all) => all.counts) : optional(get(["tasks", "counts"], { source: sourceOf(page) }), {}),
+      hasChart(page) ? series(page, [{ by, q }]) : [],
     ]);
     return { ...found, counts, chart };
   } catch (e) {
@@ -65,13 +65,12 @@ export async function load(page) {
   }
 }
 
-const estimate = (value) => (value > 10_000 ? `≈${COMPACT.format(value)}` : `${number(value)}+`);
-const counted = (entry) => (entry ? html` <small>${entry.exact ? number(entry.value) : estimate(entry.value)}</small>` : nothing);
+const counted = (entry) => (entry ? html` <small>${tally(entry)}</small>` : nothing);
 
 function tabs(page, counts) {
   const state = page.query.get("state") ?? "";
   const href = (value) => page.link({ state: value, cursor: "" });
-  return html`<nav class="tabs" aria-label="States" aria-live="polite">
+  return html`<nav class="tabs states" aria-label="States" aria-live="polite">
     <a href=${href("")} aria-current=${state ? nothing : "true"}>all</a>
     ${STATES.map((one) => html`<a href=${href(one)} aria-current=${state === one ? "true" : nothing}>${word(one)}${counted(counts[one])}</a>`)}
   </nav>`;
@@ -80,7 +79,7 @@ function tabs(page, counts) {
 function source(page) {
   const chosen = sourceOf(page);
   return observes(page) || chosen !== "rest"
-    ? html`<label>Submitted by<select name="source" @change=${(event) => page.search({ source: event.target.value, cursor: "" })}>
+    ? html`<label><span class="hidden">Kind of task</span><select name="source" @change=${(event) => page.search({ source: event.target.value, cursor: "" })}>
         ${Object.entries(SOURCES).map(([value, name]) => html`<option value=${value} ?selected=${value === chosen}>${name}</option>`)}</select></label>`
     : nothing;
 }
@@ -93,9 +92,9 @@ function filters(page) {
     page.search({ ...Object.fromEntries(new FormData(event.target)), cursor: "" });
   };
   return html`<form class="filters" @submit=${submit} role="search">
-    <label class="grow">Search<input name="q" .value=${page.query.get("q") ?? ""} placeholder="mail error:*Timeout* submitted:<2h"
+    <label class="grow"><span class="hidden">Search</span><input name="q" .value=${page.query.get("q") ?? ""} placeholder="Search: mail error:*Timeout* submitted:<2h"
       list="suggestions" autocomplete="off" @input=${suggest} /></label><datalist id="suggestions"></datalist>
-    <label>Queue<input name="queue" .value=${page.query.get("queue") ?? ""} /></label>
+    <label class="short"><span class="hidden">Queue</span><input name="queue" placeholder="Queue" .value=${page.query.get("queue") ?? ""} /></label>
     ${source(page)}
     <button>Search</button>
     <button type="button" class="quiet" @click=${help}>Examples</button>
@@ -143,7 +142,7 @@ function none(page, { searchedTo, wrong }) {
   if (searchedTo) return empty("No task matches yet", "The search can go on with older tasks.");
   if (search(page.query)) return empty("No task matches", "Change the filter, or choose another state.");
   return empty("No tasks yet", sourceOf(page) === "observed"
-    ? "Tasks of Java clients and Python programs appear here while they run."
+    ? "Tasks that go straight to a queue appear here while they run."
     : html`<a href="#/try">Run the first one</a>, or send it with <code>POST /api/v1/tasks</code>.`);
 }
 
@@ -151,22 +150,26 @@ const tools = (page, tasks) => html`<div class="tools">
   ${actions(page, tasks)}
   <label class="check"><input type="checkbox" role="switch" .checked=${isLive(page)}
     @change=${(event) => page.search({ live: event.target.checked ? "" : "off" })} /><span>Live${isLive(page) && isHeld(page) ? ", after your choice" : ""}</span></label>
+  <label class="check"><input type="checkbox" .checked=${hasChart(page)}
+    @change=${(event) => page.search({ chart: event.target.checked ? "on" : "" })} /><span>Chart</span></label>
   ${chooser(page)}</div>`;
 
 export function view(page, data) {
   const { tasks, next, searchedTo, counts, chart, dropped, warnings = [], wrong } = data;
   const shown = { choice: { label: unseen("Choose"), kind: "fit choice", cell: (task) => choice(page, task) }, ...columns(chosenColumns(page)) };
   return html`
-    <div class="head"><h1>Tasks</h1></div>
-    ${tabs(page, counts)} ${filters(page)}
-    ${wrong ? nothing : html`<div class="low">${seriesCard(page, observes(page) ? "Tasks over time, from all sources" : "Tasks over time", chart, ranges(page))}</div>`}
+    <div class="pile">
+      <div class="head"><h1>Tasks</h1>${tabs(page, counts)}</div>
+      ${filters(page)}
+    </div>
+    ${wrong || !hasChart(page) ? nothing : html`<div class="low">${seriesCard(page, observes(page) ? "Stored and direct tasks over time" : "Tasks over time", chart, ranges(page))}</div>`}
     ${warnings.map((text) => html`<p class="muted">${text}.</p>`)}
-    ${dropped ? html`<p class="muted">This producer has left out ${count(dropped, "task")} of other programs since its start.</p>` : nothing}
     ${card("Newest first", tasks.length ? table(shown, tasks) : none(page, data), tools(page, tasks))}
     <div class="head">
       ${page.query.get("cursor") ? html`<a class="button" href="#/tasks" @click=${(e) => (e.preventDefault(), page.search({ cursor: "" }))}>Newest</a>` : nothing}
       ${next ? html`<div class="actions">
         ${searchedTo ? html`<span class="muted">Searched back to ${time(searchedTo)}</span>` : nothing}
         <button @click=${() => page.search({ cursor: next })}>${searchedTo ? "Search on" : "Older"}</button></div>` : nothing}
-    </div>`;
+    </div>
+    ${dropped && sourceOf(page) === "observed" ? html`<p class="muted">Direct tasks are listed as far as their events arrive: ${count(dropped, "task")} did not get a row. They run all the same.</p>` : nothing}`;
 }

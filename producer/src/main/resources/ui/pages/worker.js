@@ -2,7 +2,9 @@
 import { html, nothing } from "../lib/lit-html.js";
 import { get, post } from "../api.js";
 import { ask, say } from "../parts/dialogs.js";
-import { bytes, card, chip, code, duration, empty, facts, json, number, time } from "../parts/format.js";
+import { bytes, card, chip, duration, empty, facts, named, number, time } from "../parts/format.js";
+import { table } from "../parts/table.js";
+import { application } from "./workers.js";
 
 export const title = (page) => `Worker ${page.path[1]}`;
 export const load = (page) => get(["workers", page.path[1]]);
@@ -35,9 +37,21 @@ const held = (tasks, begun) => html`<div class="scroll"><table>
   <tbody>${tasks.map((task) => html`<tr><td><a href=${`#/tasks/${task.id}`}>${task.task}</a><span class="sub mono">${task.args ?? task.id}</span></td>
     <td>${task.queue}</td><td class="fit muted">${begun ? time(task.startedAt) : nothing}</td></tr>`)}</tbody></table></div>`;
 
+function plain(value) {
+  if (Array.isArray(value)) return value.map((one) => (typeof one === "object" ? JSON.stringify(one) : one)).join(", ");
+  const text = typeof value === "object" ? JSON.stringify(value) : `${value}`;
+  const [isTime, hours = 0, minutes = 0, secs = 0] = /^PT(?=\d)(?:(\d+)H)?(?:(\d+)M)?(?:([\d.]+)S)?$/.exec(text) ?? [];
+  return isTime ? html`<span title=${text}>${duration(hours * 3600 + minutes * 60 + Number(secs))}</span>` : text;
+}
+
+const SETTING = {
+  name: { label: "Setting", kind: "anywhere", cell: ([name]) => html`<code>${name}</code>` },
+  value: { label: "Value", kind: "anywhere", cell: ([, value]) => (value === null ? html`<span class="muted">not set</span>` : plain(value)) },
+};
+
 export const view = (page, worker) => html`
   <div class="head">
-    <div><p class="crumb"><a href="#/workers">Workers</a></p><h1>${worker.name}</h1></div>
+    <div><p class="crumb"><a href="#/workers">Workers</a></p><h1>${application(worker) || worker.name}</h1></div>
     ${chip(worker.status)} ${worker.slots.draining ? html`<span class="chip warn">stops</span>` : nothing}
     <div class="actions">${(worker.live?.commands ?? []).filter((one) => COMMANDS[one] && page.may("admin")).map((one) =>
       html`<button @click=${() => send(page, worker, one)}>${COMMANDS[one].label}</button>`)}</div>
@@ -45,6 +59,7 @@ export const view = (page, worker) => html`
   ${worker.live ? nothing : html`<div class="notice"><span>It does not answer now. The page shows its last heartbeat.</span></div>`}
   <div class="columns">
     ${card("Process", html`<div class="body">${facts([
+      ["Name", worker.name],
       ["Slots", `${worker.slots.busy} of ${worker.slots.all ?? "?"} busy`],
       ["Queues", worker.queues.map((queue) => `${queue.name}${queue.weight > 1 ? ` (weight ${queue.weight})` : ""}`).join(", ")],
       ["Tasks since start", number(worker.process.processed)],
@@ -53,11 +68,11 @@ export const view = (page, worker) => html`
       ["Load of its machine", worker.process.load.join("  ")],
       ["Clock differs by", `${worker.process.clockSkewSeconds} s`],
       ["Host, process", `${worker.process.host}, ${worker.process.pid ?? "?"}`],
-      ["Version", `${worker.kind} ${worker.version ?? ""}`],
+      ["Runs on", `${worker.kind} ${worker.version ?? ""}`],
     ])}</div>`)}
     ${card("Running", worker.live?.running.length ? held(worker.live.running, true) : empty("Nothing runs", "It waits for tasks."))}
   </div>
   ${worker.live?.reserved.length ? card("Waiting in this worker", held(worker.live.reserved)) : nothing}
-  ${worker.live ? html`<div class="columns">
-    ${card(`Tasks that it knows (${worker.live.tasks.length})`, html`<div class="body">${code(worker.live.tasks.join("\n"))}</div>`)}
-    ${card("Settings", html`<div class="body">${code(json(worker.live.settings))}</div>`)}</div>` : nothing}`;
+  ${worker.live ? html`
+    ${card(`Tasks that it knows (${worker.live.tasks.length})`, html`<div class="body links">${worker.live.tasks.map((name) => named("names", name))}</div>`)}
+    ${card("Settings", html`<div class="dense">${table(SETTING, Object.entries(worker.live.settings))}</div>`)}` : nothing}`;

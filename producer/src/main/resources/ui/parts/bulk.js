@@ -33,11 +33,11 @@ export async function start(action, filter) {
   let found;
   if (!(await attempt(null, async () => { found = await post("bulk", { ...order, dryRun: true }); }))) return;
   const { value, exact } = found.matches;
-  if (!value && exact) return say(`${label}: no task of the REST API matches${action === "retry" ? ", or all have run again" : ""}`);
+  if (!value && exact) return say(`${label}: no stored task matches${action === "retry" ? ", or all have run again" : ""}`);
   const tasks = value ? `${exact ? "" : "more than "}${count(value, "task")}` : "all tasks that a longer search finds";
   const operation = await ask({
     title: `${verb} ${tasks}${after}?`,
-    text: html`<span class="muted">Filter:</span> <code>${filter}</code><br />${text} This applies only to tasks that were submitted over REST.
+    text: html`<span class="muted">Filter:</span> <code>${filter}</code><br />${text} This applies only to stored tasks.
       ${value > 100 ? `This takes ${exact ? "about" : "more than"} ${duration(value / 100)}; you can stop it.` : nothing}`,
     confirm: `${verb} them${after}`,
     danger,

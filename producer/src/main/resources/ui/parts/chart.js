@@ -5,21 +5,13 @@ import { clock, exactTime, number } from "./format.js";
 const WIDTH = 600; // the drawing is stretched to its box; texts are outside of it
 const HEIGHT = 150;
 const TICKS = 4;
+const THINNEST = 3; // one failure among thousands of tasks is still seen
 
-/** The smallest of 1, 2, 5, 10, 20 … that is not below a value. */
+/** The smallest round number that is not below a value. Its half is round, too. */
 function ceiling(value) {
   const unit = 10 ** Math.floor(Math.log10(value));
-  return [1, 2, 5, 10].find((step) => step * unit >= value * 0.9999) * unit;
+  return [1, 2, 4, 6, 8, 10].find((step) => step * unit >= value * 0.9999) * unit;
 }
-
-/** A line with gaps where values are missing. A value between two gaps is a dot. */
-function path(values, x, y) {
-  const before = (i) => values[i - 1] ?? null;
-  return values.map((value, i) => (value === null ? "" : `${before(i) === null ? `M${x(i)},${y(value)}` : ""}L${x(i)},${y(value)}`)).join("");
-}
-
-/** The values between two gaps. They need a wider stroke to be seen. */
-const alone = (values) => values.map((value, i) => ((values[i - 1] ?? values[i + 1] ?? null) === null ? value : null));
 
 function numbers({ title, lines, at, format }) {
   return html`<div class="scroll numbers" tabindex="0" role="region" aria-label=${`Numbers: ${title}`}><table>
@@ -30,18 +22,26 @@ function numbers({ title, lines, at, format }) {
 }
 
 /**
- * Lines over time, with the values below the pointer in the legend.
+ * Stacked bars over time, with the values below the pointer in the legend.
  * @param state what the user has chosen in this chart; it outlives a redraw
- * @param lines [{name, colour, values}], one value or null for each time in `at`
+ * @param lines [{name, colour, values}], one value or null for each time in `at`; the first is at the bottom.
+ *   One without a colour is only in the legend
  */
 export function chart({ title, lines, at, format = number, least = 0, state, update }) {
-  const top = ceiling(Math.max(least, 1e-3, ...lines.flatMap(({ values }) => values)));
-  const x = (i) => Math.round((i / Math.max(1, at.length - 1)) * WIDTH * 10) / 10;
-  const y = (value) => Math.round((HEIGHT - 1 - (value / top) * (HEIGHT - 2)) * 10) / 10;
+  const drawn = lines.filter(({ colour }) => colour);
+  const top = ceiling(Math.max(least, 2e-3, ...at.map((_, i) => drawn.reduce((sum, { values }) => sum + (values[i] ?? 0), 0))));
+  const width = WIDTH / at.length;
+  const stack = (i) => {
+    let y = HEIGHT;
+    return drawn.filter(({ values }) => values[i] !== null && (values[i] || !least)).map(({ colour, values }) => {
+      const height = Math.max(THINNEST, (values[i] / top) * HEIGHT);
+      return svg`<rect class=${colour} x=${(i + 0.1) * width} width=${width * 0.8} y=${(y -= height)} height=${height} />`;
+    });
+  };
   const chosen = state.point !== undefined && state.point < at.length ? state.point : null;
   const point = (event) => {
     const box = event.currentTarget.getBoundingClientRect();
-    state.point = Math.max(0, Math.min(at.length - 1, Math.round(((event.clientX - box.left) / box.width) * (at.length - 1))));
+    state.point = Math.max(0, Math.min(at.length - 1, Math.floor(((event.clientX - box.left) / box.width) * at.length)));
     update();
   };
   const leave = () => (delete state.point, update());
@@ -52,13 +52,13 @@ export function chart({ title, lines, at, format = number, least = 0, state, upd
       <div class="y" aria-hidden="true">${[top, top / 2, 0].map((value) => html`<span>${format(value)}</span>`)}</div>
       <svg viewBox=${`0 0 ${WIDTH} ${HEIGHT}`} preserveAspectRatio="none" aria-hidden="true" @pointermove=${point} @pointerdown=${point} @pointerleave=${leave}>
         ${[1, HEIGHT / 2, HEIGHT - 1].map((at) => svg`<line class="grid" x1="0" x2=${WIDTH} y1=${at} y2=${at} />`)}
-        ${lines.map(({ colour, values }) => svg`<path class=${colour} d=${path(values, x, y)} /><path class="dots ${colour}" d=${path(alone(values), x, y)} />`)}
-        ${chosen === null ? nothing : svg`<line class="pointer" x1=${x(chosen)} x2=${x(chosen)} y1="0" y2=${HEIGHT} />`}
+        ${chosen === null ? nothing : svg`<rect class="pointer" x=${chosen * width} width=${width} height=${HEIGHT} />`}
+        ${at.map((_, i) => stack(i))}
       </svg>
       <div class="x" aria-hidden="true">${ticks.map((time) => html`<span>${clock(time, isLong)}</span>`)}</div>
     </div>
     <figcaption class="legend">
-      ${lines.map(({ name, colour, values, all }) => html`<span class="entry"><svg viewBox="0 0 10 10" aria-hidden="true"><circle class=${colour} cx="5" cy="5" r="4" /></svg>
+      ${lines.map(({ name, colour, values, all }) => html`<span class="entry">${colour ? html`<svg viewBox="0 0 10 10" aria-hidden="true"><circle class=${colour} cx="5" cy="5" r="4" /></svg>` : nothing}
         <span>${name}</span> <b>${chosen === null ? all : format(values[chosen])}</b></span>`)}
       <span class="when">${chosen === null ? nothing : exactTime(at[chosen])}</span>
     </figcaption>

@@ -120,7 +120,7 @@ export function code(value, whole) {
     : nothing}`;
 }
 
-/** A link to the page of a queue, worker or schedule. */
+/** A link to the page of a queue, worker, schedule or task name. */
 export const named = (route, name) => (name ? html`<a href=${`#/${route}/${encodeURIComponent(name)}`}>${name}</a>` : null);
 
 /** A value as a search needs it. */
@@ -134,6 +134,12 @@ export const facts = (pairs) =>
 export const empty = (title, text) => html`<div class="empty"><b>${title}</b><span>${text}</span></div>`;
 export const card = (title, body, actions = nothing) =>
   html`<section class="card"><header><h2>${title}</h2>${actions}</header>${body}</section>`;
+
+/** A large figure; with `href` it leads to what it counts. */
+export function tile(value, label, { href = "", isBad = false, note = "" } = {}) {
+  const content = html`<b>${value}</b><span>${label}</span>${note ? html`<span class="note">${note}</span>` : nothing}`;
+  return href ? html`<a class="tile ${isBad ? "bad" : ""}" href=${href}>${content}</a>` : html`<div class="tile">${content}</div>`;
+}
 
 /** The name of all callers of a producer that has no keys. */
 export const LOOPBACK = "loopback";

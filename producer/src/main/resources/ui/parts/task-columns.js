@@ -1,6 +1,6 @@
 // What a list can show of a task, and the user's choice of it.
 import { html, nothing } from "../lib/lit-html.js";
-import { between, chip, duration, named, quoted, time } from "./format.js";
+import { between, chip, duration, named, number, quoted, time } from "./format.js";
 
 /** Each label leads to the tasks that have it, too. */
 export const labels = (all = {}) => Object.entries(all).map(([name, value]) =>
@@ -8,8 +8,14 @@ export const labels = (all = {}) => Object.entries(all).map(([name, value]) =>
 
 export const ranFor = (task) => duration(between(task.startedAt, task.finishedAt ?? (task.state === "STARTED" ? new Date() : null)));
 
-const name = ({ id, task, source, error }) => html`<a href=${`#/tasks/${id}`}>${task || "unknown"}</a>
-  ${source ? html`<span class="tag">other program</span>` : nothing}
+/** How far a task is, by its own report. Without a total, there is only a count. */
+export const progressOf = ({ current, total, fraction }) => (total > 0
+  ? html`<progress max="1" value=${fraction} aria-label="Progress"></progress> ${number(current)} of ${number(total)}`
+  : `${number(current)} done`);
+
+const name = ({ id, task, state, source, error, progress }) => html`<a href=${`#/tasks/${id}`}>${task || "unknown"}</a>
+  ${source ? html`<span class="tag" title="Only observed: it went straight to its queue">direct</span>` : nothing}
+  ${progress && state === "STARTED" ? html`<span class="sub">${progressOf(progress)}</span>` : nothing}
   ${error ? html`<span class="sub">${error.type}: ${error.message.slice(0, 200)}</span>` : nothing}`;
 
 const ALWAYS = {

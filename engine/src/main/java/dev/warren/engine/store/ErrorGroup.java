@@ -2,6 +2,7 @@ package dev.warren.engine.store;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,15 +37,25 @@ public record ErrorGroup(
    * @param hours failures in each of the last 24 hours, the oldest hour first; as {@code count},
    *     they cover the newest failures only
    * @param tasks names of the tasks that failed last; {@code queues} and {@code workers} alike
+   * @param example the newest failure; null if there is none
    */
   public record Failures(
       int count,
       List<Integer> hours,
       List<String> tasks,
       List<String> queues,
-      List<String> workers) {
+      List<String> workers,
+      @Nullable Example example) {
 
     /** Of more failures, only the newest ones are counted. */
     public static final int MOST_COUNTED = 10_000;
   }
+
+  /**
+   * One failure of a group.
+   *
+   * @param id of the failed task
+   * @param message the first 300 characters of its error's message
+   */
+  public record Example(UUID id, String task, String message) {}
 }

@@ -94,6 +94,7 @@ abstract class ConsolePages {
             "tasks/" + observed,
             "tasks/" + failed,
             "errors",
+            "names/demo.fail",
             "groups/" + group,
             "queues",
             "queues/" + encoded(MARKED_QUEUE),
@@ -104,6 +105,8 @@ abstract class ConsolePages {
         .forEach(page -> PAGES.put(page, "<img src=x"));
     PAGES.putAll(
         Map.of(
+            "names",
+            "text.word_count",
             "groups",
             "demo.fail",
             "schedules",

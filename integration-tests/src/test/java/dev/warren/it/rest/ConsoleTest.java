@@ -12,6 +12,7 @@ import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.PlainAmqp;
 import dev.warren.it.kit.TestBroker;
 import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -68,6 +69,62 @@ class ConsoleTest extends ConsolePages {
     browser.awaitText("DemoTasks: This task fails on purpose: " + MARKUP);
     assertThat(browser.count("main img")).isZero();
     assertThat(browser.count("svg.span.bad")).as("bars of attempts").isEqualTo(1);
+    assertThat(browser.text())
+        .containsSubsequence("DemoTasks.fail(", "frames of the platform", "Arguments")
+        .doesNotContain("java.lang.reflect");
+  }
+
+  @Test
+  void equalFailuresAreOneLineWithARealMessage() {
+    for (int order : List.of(4711, 4712)) {
+      run("demo.fail", "[\"SMTP 451 for order " + order + "\"]");
+      browser.awaitText("same error: ");
+    }
+
+    for (String page : List.of("errors", "", "names/demo.fail")) {
+      browser.open(page);
+      browser.awaitText("SMTP 451 for order 4712");
+      assertThat(browser.text()).as(page).doesNotContain("SMTP ?");
+    }
+    browser.awaitText("2 ×");
+    browser.awaitText("known to ");
+    assertThat(browser.count("nav a[href='#/errors'] .badge")).isEqualTo(1);
+  }
+
+  @Test
+  void onlyTheFailedItemsOfAGroupRunAgain() {
+    Map<String, Object> group = new LinkedHashMap<>();
+    group.put("task", "demo.progress");
+    group.put("star", true);
+    group.put("chunkSize", 2);
+    group.put("items", List.of(List.of(1, 0), List.of(-7, 0), List.of(-8, 0), List.of(1, 0)));
+    browser.open("groups/" + post("groups", group));
+
+    browser.click("Run failed items again");
+    browser.click("Run them again");
+
+    browser.awaitText("of 2 items");
+    browser.awaitText("1000000: -7");
+    browser.awaitText("1000000: -8");
+  }
+
+  @Test
+  void aRunningTaskShowsItsProgressInTheList() {
+    String id = post("tasks", Map.of("task", "demo.progress", "args", List.of(777, 200)));
+    try {
+      browser.open("tasks?state=STARTED");
+
+      browser.awaitText(" of 777");
+    } finally {
+      post("tasks/" + id + "/cancel", Map.of());
+    }
+  }
+
+  @Test
+  void aWorkerIsNamedAfterItsApplication() {
+    browser.open("workers");
+
+    browser.awaitText("warren-worker");
   }
 
   @Test
@@ -157,11 +214,11 @@ class ConsoleTest extends ConsolePages {
             return browser.text().contains("demo.sleep");
           });
     }
-    assertThat(browser.text()).contains("Submitted by").doesNotContain("Run all again");
+    assertThat(browser.text()).doesNotContain("Run all again");
 
     browser.click("demo.sleep");
 
-    browser.awaitText("another program");
+    browser.awaitText("direct (only observed); only its sender");
     browser.awaitText("(0.125,)");
     assertThat(browser.text()).doesNotContain("Run again", "Copy as code");
   }
@@ -179,10 +236,11 @@ class ConsoleTest extends ConsolePages {
     browser.awaitText("succeeded");
 
     browser.open("tasks?q=text.word_count");
-    Deadline.await("the chart has lines", Deadline.TASK, () -> browser.count(".plot path") > 0);
+    browser.click("Chart");
+    Deadline.await("the chart has bars", Deadline.TASK, () -> browser.count(".plot rect.c1") > 0);
     assertThat(browser.accessibilityFaults()).isEmpty();
 
-    browser.open("tasks?q=text.no_such_task");
+    browser.open("tasks?q=text.no_such_task&chart=on");
     browser.awaitText("No tasks in this time");
   }
 

@@ -5,6 +5,7 @@ import dev.warren.engine.store.ErrorGroup;
 import dev.warren.engine.store.ErrorGroup.Failures;
 import java.time.Instant;
 import java.util.List;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,15 +34,26 @@ public record ErrorGroupView(
    * @param count exact below 10,000
    * @param hours failures in each of the last 24 hours, the oldest hour first
    * @param tasks names of the tasks that failed last
+   * @param example the newest failure; null if there is none
    */
   public record FailuresView(
       int count,
       List<Integer> hours,
       List<String> tasks,
       List<String> queues,
-      List<String> workers) {}
+      List<String> workers,
+      @Nullable ExampleView example) {}
+
+  /**
+   * One failure.
+   *
+   * @param id of the failed task
+   * @param message the first 300 characters of its error's message
+   */
+  public record ExampleView(UUID id, String task, String message) {}
 
   static ErrorGroupView of(ErrorGroup group, Failures failures) {
+    ErrorGroup.Example example = failures.example();
     return new ErrorGroupView(
         group.fingerprint().id(),
         group.fingerprint().type(),
@@ -55,6 +67,9 @@ public record ErrorGroupView(
             failures.hours(),
             failures.tasks(),
             failures.queues(),
-            failures.workers()));
+            failures.workers(),
+            example == null
+                ? null
+                : new ExampleView(example.id(), example.task(), example.message())));
   }
 }

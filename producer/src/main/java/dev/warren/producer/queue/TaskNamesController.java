@@ -56,7 +56,11 @@ final class TaskNamesController {
   private Map<String, JsonNode> ask() {
     try {
       return commands
-          .askAll("registered", Map.of(), workers.live().size(), Duration.ofSeconds(1))
+          .askAll(
+              "registered",
+              Map.of("taskinfoitems", TaskNamesView.LIMITS),
+              workers.live().size(),
+              Duration.ofSeconds(1))
           .join();
     } catch (CompletionException e) {
       throw new BrokerUnavailableException("failed to ask the workers", e);

@@ -1,5 +1,7 @@
 package dev.warren.producer.series;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import dev.warren.engine.store.series.Durations;
 import dev.warren.engine.store.series.SeriesQuery;
 import dev.warren.engine.store.series.SeriesQuery.Metric;
@@ -43,11 +45,13 @@ public record SeriesView(
    * @param tasks how many tasks all points have
    * @param values one for each point: a number of tasks, or seconds that 95 % of the tasks did not
    *     exceed; null if there was no such task
+   * @param p95 seconds that 95 % of the tasks of all points did not exceed; only for times
    */
   public record LineView(
       String name,
       long tasks,
-      @ArraySchema(schema = @Schema(types = {"number", "null"})) List<@Nullable Number> values) {}
+      @ArraySchema(schema = @Schema(types = {"number", "null"})) List<@Nullable Number> values,
+      @JsonInclude(Include.NON_NULL) @Nullable Double p95) {}
 
   static SeriesView of(SeriesQuery query, List<Point> points, List<String> ignored) {
     Map<String, Line> lines = new HashMap<>();
@@ -116,13 +120,20 @@ public record SeriesView(
     }
 
     LineView view(Metric metric) {
+      Durations all = new Durations();
+      for (Durations some : times) {
+        if (some != null) {
+          all.add(some);
+        }
+      }
       return new LineView(
           name,
           sum,
           IntStream.range(0, tasks.length)
               .<@Nullable Number>mapToObj(
                   i -> metric == Metric.THROUGHPUT ? (Number) tasks[i] : seconds(times[i]))
-              .toList());
+              .toList(),
+          metric == Metric.THROUGHPUT ? null : seconds(all));
     }
 
     private static @Nullable Double seconds(@Nullable Durations times) {

@@ -158,13 +158,29 @@ public record TaskView(
     }
   }
 
-  /** The items of a group that the task computes, and how many of them have an outcome. */
-  public record PartView(UUID id, int first, int items, int done, int failed) {
+  /**
+   * The items of a group that the task computes, and how many of them have an outcome.
+   *
+   * @param star true if each item is a list of arguments; left out otherwise
+   */
+  public record PartView(
+      UUID id,
+      int first,
+      int items,
+      int done,
+      int failed,
+      @JsonInclude(Include.NON_NULL) @Nullable Boolean star) {
 
     static @Nullable PartView of(@Nullable GroupPart part) {
       return part == null
           ? null
-          : new PartView(part.group(), part.first(), part.items(), part.done(), part.failed());
+          : new PartView(
+              part.group(),
+              part.first(),
+              part.items(),
+              part.done(),
+              part.failed(),
+              part.star() ? true : null);
     }
   }
 

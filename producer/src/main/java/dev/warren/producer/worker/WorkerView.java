@@ -48,6 +48,7 @@ public record WorkerView(
    * @param memoryBytes its resident memory; null if unknown
    * @param load the load of its machine over 1, 5 and 15 minutes
    * @param clockSkewSeconds by how much its clock is ahead of the producer's
+   * @param application null if the worker reports neither a name nor a version
    */
   public record ProcessView(
       @Nullable String host,
@@ -56,7 +57,11 @@ public record WorkerView(
       @Nullable Long uptimeSeconds,
       @Nullable Long memoryBytes,
       List<Double> load,
-      double clockSkewSeconds) {}
+      double clockSkewSeconds,
+      @Nullable ApplicationView application) {}
+
+  /** The application whose tasks a worker runs. */
+  public record ApplicationView(@Nullable String name, @Nullable String version) {}
 
   static WorkerView of(KnownWorker worker, @Nullable LiveWorkerView live) {
     WorkerEvent event = worker.event();
@@ -91,7 +96,15 @@ public record WorkerView(
         number(event.warren("uptime")),
         number(event.warren("rss")),
         load,
-        Math.round(event.clockSkew() * 10) / 10.0);
+        Math.round(event.clockSkew() * 10) / 10.0,
+        application(event.warren("application")));
+  }
+
+  private static @Nullable ApplicationView application(JsonNode node) {
+    return node.isEmpty()
+        ? null
+        : new ApplicationView(
+            node.path("name").asString(null), node.path("version").asString(null));
   }
 
   private static @Nullable Long number(JsonNode node) {

@@ -27,7 +27,10 @@ import dev.warren.worker.process.ProcessExecutor;
 import dev.warren.worker.runtime.WorkerRuntime;
 import dev.warren.worker.telemetry.WorkerTelemetry;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadFactory;
 import org.slf4j.Logger;
@@ -105,23 +108,47 @@ public class WorkerAutoConfiguration {
         ObjectProvider<ApplicationOrigin> origin,
         ObjectProvider<WorkerTelemetry> telemetry,
         ObjectProvider<WarrenTelemetry> spans) {
-      return new WorkerRuntime(
-          broker,
-          wire,
-          registry,
-          TaskBeans.withQueues(properties, application, broker.settings().defaultQueue()),
-          slotThreads(properties, application.getEnvironment()),
-          timer ->
-              executor(
-                  broker.settings(),
-                  wire,
-                  registry,
-                  properties,
-                  origin,
-                  new TaskBeans(application, registry),
-                  timer),
-          telemetry.getIfAvailable(() -> WorkerTelemetry.NONE),
-          spans.getIfAvailable(() -> WarrenTelemetry.NONE));
+      WorkerRuntime runtime =
+          new WorkerRuntime(
+              broker,
+              wire,
+              registry,
+              TaskBeans.withQueues(properties, application, broker.settings().defaultQueue()),
+              slotThreads(properties, application.getEnvironment()),
+              timer ->
+                  executor(
+                      broker.settings(),
+                      wire,
+                      registry,
+                      properties,
+                      origin,
+                      new TaskBeans(application, registry),
+                      timer),
+              telemetry.getIfAvailable(() -> WorkerTelemetry.NONE),
+              spans.getIfAvailable(() -> WarrenTelemetry.NONE));
+      Map<String, String> identity = identity(application);
+      runtime.heartbeat().add("application", () -> identity);
+      return runtime;
+    }
+
+    /** The application's name and version, as far as it has them. */
+    private static Map<String, String> identity(ApplicationContext application) {
+      BuildProperties build = application.getBeanProvider(BuildProperties.class).getIfUnique();
+      Environment environment = application.getEnvironment();
+      Map<String, String> identity = new HashMap<>();
+      identity.put(
+          "name",
+          environment.getProperty(
+              "spring.application.name",
+              build == null ? "" : Objects.toString(build.getArtifact(), "")));
+      identity.put(
+          "version",
+          environment.getProperty(
+              "spring.application.version",
+              build == null ? "" : Objects.toString(build.getVersion(), "")));
+
+      identity.values().removeIf(String::isBlank);
+      return Map.copyOf(identity);
     }
 
     /**

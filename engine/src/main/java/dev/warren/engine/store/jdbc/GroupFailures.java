@@ -1,17 +1,22 @@
 package dev.warren.engine.store.jdbc;
 
+import dev.warren.engine.store.ErrorGroup.Example;
 import dev.warren.engine.store.ErrorGroup.Failures;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /** Collects the failed tasks of one group of equal failures. For one thread. */
@@ -35,7 +40,9 @@ final class GroupFailures {
           + " order by error_fingerprint desc, finished_at desc limit :most) as newest%<d";
 
   private static final String LATEST =
-      "select * from (select task, queue, worker, " + HOURS_AGO + OF_GROUP;
+      "select * from (select id, task, queue, worker, finished_at, left(error_message, 300) as message, "
+          + HOURS_AGO
+          + OF_GROUP;
 
   /** Reads the index only. */
   private static final String BY_HOUR =
@@ -48,6 +55,8 @@ final class GroupFailures {
   private final TreeSet<String> tasks = new TreeSet<>();
   private final TreeSet<String> queues = new TreeSet<>();
   private final TreeSet<String> workers = new TreeSet<>();
+  private OffsetDateTime exampleAt = OffsetDateTime.MIN;
+  private @Nullable Example example;
   private int read; // how many of the newest failures there are
 
   private GroupFailures() {}
@@ -117,6 +126,15 @@ final class GroupFailures {
     if (worker != null) {
       workers.add(worker);
     }
+    OffsetDateTime finished = row.getObject("finished_at", OffsetDateTime.class);
+    if (finished != null && finished.isAfter(exampleAt)) {
+      exampleAt = finished;
+      example =
+          new Example(
+              row.getObject("id", UUID.class),
+              TaskRows.text(row, "task"),
+              Objects.toString(row.getString("message"), ""));
+    }
     count(row, 1);
   }
 
@@ -133,6 +151,7 @@ final class GroupFailures {
             .toList(),
         List.copyOf(tasks),
         List.copyOf(queues),
-        List.copyOf(workers));
+        List.copyOf(workers),
+        example);
   }
 }

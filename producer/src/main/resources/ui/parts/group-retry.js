@@ -1,0 +1,51 @@
+// Submits the items of a group that have not succeeded, as a new group.
+import { get, post } from "../api.js";
+import { ask } from "./dialogs.js";
+import { count } from "./format.js";
+
+/**
+ * @param {string} id of a group
+ * @returns {Promise<any[]>} its parts with items that have not succeeded, in the order of the items
+ */
+async function failedParts(id) {
+  const parts = [];
+  let cursor;
+  do {
+    const found = await get("tasks", { group: id, state: "FAILED,EXPIRED,REVOKED", limit: 100, cursor });
+    parts.push(...found.tasks);
+    cursor = found.next;
+  } while (cursor);
+  return parts.sort((one, other) => one.group.first - other.group.first);
+}
+
+/**
+ * @param {any} group a finished one
+ * @returns {Promise<{id: string}>} the new group
+ */
+async function submit(group) {
+  const parts = await failedParts(group.id);
+  const items = [];
+  for (const { id, group: { first, items: limit } } of parts) {
+    const [{ args }, results] = await Promise.all([get(["tasks", id, "arguments"]), get(["groups", group.id, "results"], { from: first, limit })]);
+    for (const { index, state } of results) if (!["SUCCEEDED", "REMOVED"].includes(state)) items.push(args[index - first]);
+  }
+  if (items.length !== group.failed) throw new Error(`The producer still has ${items.length} of the ${group.failed} failed items. Submit them anew.`);
+  const options = { ...parts[0].options, eta: undefined, expires: undefined };
+  const { task, queue, chunkSize } = group;
+  // With the key, a second click finds the first one's group.
+  return post("groups", { task, queue, chunkSize, star: Boolean(parts[0].group.star), options, items }, { headers: { "Idempotency-Key": `again-${group.id}` } });
+}
+
+/**
+ * Asks, and opens the new group.
+ * @param {any} group a finished one
+ */
+export async function runFailedAgain(group) {
+  const next = await ask({
+    title: `Run ${count(group.failed, "item")} again?`,
+    text: "They become a new group with the same queue, limits and labels, but without custom headers. This group stays as it is.",
+    confirm: "Run them again",
+    action: () => submit(group),
+  });
+  if (next?.id) location.hash = `#/groups/${next.id}`;
+}

@@ -1,0 +1,74 @@
+// The numbers that navigation, overview and task list share. They are read once, so that they agree.
+import { get, optional } from "../api.js";
+
+/**
+ * @typedef {{value: number, exact: boolean}} Count
+ * @typedef {{overview: any, counts: Record<string, Count>, errors: any[] | null}} Summary
+ */
+
+/** The most errors that one answer has. */
+export const MOST_ERRORS = 50;
+const ERRORS_FRESH_FOR = 15_000;
+const COMPACT = new Intl.NumberFormat("en", { notation: "compact" });
+
+/** @type {{at: number, failed: number | undefined, errors: any[] | null} | null} */
+let known = null;
+
+/**
+ * Direct tasks are known only if the producer observes them.
+ * @param {any} page
+ * @returns {"all" | "rest"}
+ */
+export const everySource = (page) => (page.me?.features?.observe === "tasks" ? "all" : "rest");
+
+/** After a change by the user. */
+export const forgetErrors = () => void (known = null);
+
+/**
+ * Errors cost the database most. They are read again when the number of failed tasks changes, or after a while.
+ * @param {any} page
+ * @returns {Promise<Summary>}
+ */
+export async function summarize(page) {
+  const [overview, counts] = await Promise.all([
+    optional(get("overview")),
+    optional(get(["tasks", "counts"], { source: everySource(page) }), {}),
+  ]);
+  const failed = counts.FAILED?.value;
+  if (known && known.failed === failed && Date.now() - known.at < ERRORS_FRESH_FOR) return { overview, counts, errors: known.errors };
+  const errors = (await optional(get("errors", { status: "OPEN,REGRESSED", limit: MOST_ERRORS })))?.errors ?? null;
+  known = { at: Date.now(), failed, errors };
+  return { overview, counts, errors };
+}
+
+/**
+ * A number of tasks, which is an estimate above 10,000.
+ * @param {Count | undefined} count
+ * @returns {string}
+ */
+export function tally(count) {
+  if (!count) return "–";
+  if (!count.exact && count.value > 10_000) return `≈${COMPACT.format(count.value)}`;
+  return `${count.value.toLocaleString("en")}${count.exact ? "" : "+"}`;
+}
+
+/**
+ * What stands beside a page's name in the navigation; nothing if there is nothing to count.
+ * @param {string} route
+ * @param {Summary | null} summary
+ * @returns {{text: string, meaning: string, tone: string} | null}
+ */
+export function badge(route, summary) {
+  if (!summary) return null;
+  const { overview, counts, errors } = summary;
+  /** @type {Record<string, [number | undefined, string, string]>} */
+  const badges = {
+    "": [overview?.problems.length, "problems", "warn"],
+    tasks: [counts.STARTED?.value, "running", "busy"],
+    errors: [errors?.length, "open", "bad"],
+    queues: [overview?.tiles.waiting, "messages wait", ""],
+    "dead-letters": [overview?.tiles.deadLetters, "messages", "bad"],
+  };
+  const [value, meaning, tone] = badges[route] ?? [0, "", ""];
+  return value ? { text: `${COMPACT.format(value)}${route === "errors" && value === MOST_ERRORS ? "+" : ""}`, meaning, tone } : null;
+}
