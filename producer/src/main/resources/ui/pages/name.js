@@ -18,7 +18,7 @@ export async function load(page) {
   const name = page.path[1];
   const q = `task:${quoted(name)}`;
   const [[outcomes, run, wait], known, open, direct, found, latest] = await Promise.all([
-    series(page, [{ by: "outcome", q }, { metric: "run", by: "task", q }, { metric: "wait", by: "task", q }]),
+    series(page, [{ by: "outcome", q }, { metric: "run", by: "task", q, isInBars: true }, { metric: "wait", by: "task", q }]),
     optional(get("task-names")),
     optional(get("errors", { status: "OPEN,REGRESSED", task: name })),
     directFailures(page, name),

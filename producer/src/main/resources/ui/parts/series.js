@@ -8,8 +8,8 @@ import { card, duration, empty, named, number } from "./format.js";
 const RANGES = { "15m": "15 min", "1h": "1 hour", "24h": "24 hours", "7d": "7 days" };
 /** The outcomes in the order of a stack. Failures stand on the axis, where their heights can be compared. */
 const COLOURS = { failed: "c2", expired: "c5", lost: "c4", retried: "c3", revoked: "c6", succeeded: "c1", submitted: "" };
-/** Percentiles cannot be added up, so the producer chooses them for the width of a bar. */
-const TIME_STEPS = { "15m": "30s", "1h": "1m", "24h": "1h", "7d": "1h" };
+/** Percentiles cannot be added up, so a question with `isInBars` asks for the width of a bar. */
+const TIME_STEPS = { "15m": "30s", "1h": "1m", "24h": "5m", "7d": "1h" };
 const MOST_BARS = 60;
 const LABELS = { revoked: "cancelled" };
 const WRITTEN_EVERY = 5000;
@@ -26,7 +26,8 @@ export async function series(page, questions) {
   const last = page.state.series;
   if (last?.asked === asked && Date.now() - last.at < freshFor(last.answers)) return last.answers;
   const at = Date.now();
-  const answers = await Promise.all(questions.map((question) => optional(get("series", { ...question, from, step: question.metric ? TIME_STEPS[from] : "" }))));
+  const answers = await Promise.all(questions.map(({ isInBars, ...question }) =>
+    optional(get("series", { ...question, from, step: isInBars ? TIME_STEPS[from] : "" }))));
   page.state.series = { asked, at, answers };
   return answers;
 }

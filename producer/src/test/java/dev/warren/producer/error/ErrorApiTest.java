@@ -59,6 +59,7 @@ class ErrorApiTest {
     String id = error.path("fingerprint").asString();
 
     assertThat(error.path("message").asString()).isEqualTo("order ? is gone");
+    assertThat(error.at("/example/message").asString()).isEqualTo("order 7 is gone");
     assertThat(error.path("count").asInt()).isEqualTo(1);
     assertThat(error.path("hours").path(23).asInt()).isEqualTo(1);
     assertThat(error.path("tasks").toString()).isEqualTo("[\"shop.order\"]");

@@ -52,6 +52,7 @@ class SeriesApiTest {
     assertThat(run.at("/series/0/values").valueStream().filter(JsonNode::isNumber))
         .singleElement()
         .satisfies(seconds -> assertThat(seconds.asDouble()).isBetween(0.006, 0.008));
+    assertThat(run.at("/series/0/p95").asDouble()).isBetween(0.006, 0.008);
     assertThat(http.get("/api/v1/series?q=queue:busy+state:failed").json().path("series"))
         .isEmpty();
   }

@@ -21,6 +21,7 @@ class WorkerViewTest {
             """
             ,"sw_ident":"warren","sw_ver":"1.2","pid":12,"active":3,"processed":9,"loadavg":[1,2,3],
             "warren":{"slots":8,"busy":3,"draining":true,"paused":["mail"],"uptime":60,"rss":1024,
+              "application":{"name":"shop","version":"2.4"},
               "queues":{"tasks":{"weight":2,"running":3,"held":5,"renewed":1,"finished":6,"seconds":1.5},
                 "mail":{}}}""");
 
@@ -32,6 +33,8 @@ class WorkerViewTest {
         .containsExactly(
             new WorkerView.QueueShareView("tasks", 2, 3, 5, 1, false),
             new WorkerView.QueueShareView("mail", 1, 0, 0, 0, true));
+    assertThat(view.process().application())
+        .isEqualTo(new WorkerView.ApplicationView("shop", "2.4"));
     assertThat(view.process().host()).isEqualTo("host-a");
     assertThat(view.process().memoryBytes()).isEqualTo(1024);
     assertThat(view.process().clockSkewSeconds()).isEqualTo(7);

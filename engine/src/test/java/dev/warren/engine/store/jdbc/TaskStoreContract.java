@@ -299,6 +299,8 @@ public abstract class TaskStoreContract {
     assertThat(failures.hours()).hasSize(24).endsWith(1, 1, 0);
     assertThat(failures.tasks()).containsExactly("t");
     assertThat(failures.workers()).containsExactly("w1");
+    assertThat(failures.example())
+        .isEqualTo(new ErrorGroup.Example(second.id(), "t", "order 2 is gone"));
 
     Exact fingerprint = new Exact(group.fingerprint().id());
     assertThat(found(new Condition(Field.FINGERPRINT, false, List.of(fingerprint))))
