@@ -364,7 +364,9 @@ class OutboxTest {
     int transactions = Ci.count(200, 10_000);
     Set<UUID> sent = ConcurrentHashMap.newKeySet();
     ExecutorService callers = Executors.newFixedThreadPool(4);
-    try (LedgerContext app = site.own(pool).withTables().start()) {
+    try (LedgerContext app = site.own(pool).withTables().start();
+        HikariDataSource plain = database.pool(pool.getJdbcUrl())) {
+      JdbcTemplate reader = new JdbcTemplate(plain); // a serializable count could fail
       Callable<TaskId<String>> caller =
           () -> app.transaction().execute(open -> app.tasks().enqueue(Ledger.BOOK.with(entry)));
       for (Future<TaskId<String>> id :
@@ -376,8 +378,12 @@ class OutboxTest {
       Deadline.await(
           "all have run",
           Duration.ofMinutes(10),
-          () -> app.ledger().runs(entry) >= transactions && app.effects(entry) == transactions);
-      app.awaitEmptyOutbox();
+          () ->
+              app.ledger().runs(entry) >= transactions
+                  && reader.queryForObject("select count(*) from effect", Integer.class)
+                      == transactions
+                  && reader.queryForObject("select count(*) from warren_outbox", Integer.class)
+                      == 0);
       Deadline.await(
           "no connection is borrowed",
           Deadline.TASK,
