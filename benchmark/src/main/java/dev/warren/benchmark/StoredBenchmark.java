@@ -93,11 +93,7 @@ final class StoredBenchmark {
 
   private RemoteClient client(String kind, String url) throws IOException {
     return RemoteClient.java(
-        arguments.build(),
-        folder.resolve(kind + ".log"),
-        kind,
-        "--postgres=" + url,
-        "--broker=" + arguments.broker());
+        arguments.build(), folder.resolve(kind + ".log"), kind, "--postgres=" + url);
   }
 
   private void measure(String what, List<SideRounds> sides, int size) throws Exception {
