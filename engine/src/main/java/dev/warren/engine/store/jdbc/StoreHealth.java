@@ -46,10 +46,9 @@ public final class StoreHealth implements HealthIndicator, AutoCloseable {
   }
 
   /** Also checks while nobody asks for the health. */
+  @SuppressWarnings("FutureReturnValueIgnored") // a check logs its own failure
   void start() {
-    var unused =
-        timer.scheduleWithFixedDelay(
-            this::question, CHECK_SECONDS, CHECK_SECONDS, TimeUnit.SECONDS);
+    timer.scheduleWithFixedDelay(this::question, CHECK_SECONDS, CHECK_SECONDS, TimeUnit.SECONDS);
   }
 
   /** Why the database refused the last check; null if it accepted it. Never blocks. */
