@@ -43,6 +43,7 @@ class CodeSizeTest {
           Map.entry("TaskMessage", 21),
           Map.entry("TaskMessage#new", 21),
           Map.entry("TaskOptions", 10),
+          Map.entry("TaskOptions#new", 10),
           Map.entry("TaskUpdate", 10),
           Map.entry("TaskView", 17));
 
