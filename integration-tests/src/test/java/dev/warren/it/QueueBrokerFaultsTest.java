@@ -23,6 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -43,6 +44,21 @@ class QueueBrokerFaultsTest {
   static void start() {
     broker = TestBroker.own();
     warren = Warren.connect(broker.uri());
+  }
+
+  /** The test before may have restarted the broker. */
+  @BeforeEach
+  void awaitTheSharedClient() {
+    Deadline.await("the client is connected", Deadline.HEALED, QueueBrokerFaultsTest::isConnected);
+  }
+
+  private static boolean isConnected() {
+    try {
+      warren.queue("connected", 0, Integer.class).close();
+      return true;
+    } catch (BrokerUnavailableException e) {
+      return false;
+    }
   }
 
   @Tag(Ci.NIGHTLY)
