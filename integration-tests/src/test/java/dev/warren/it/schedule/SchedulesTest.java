@@ -82,23 +82,23 @@ class SchedulesTest {
   }
 
   @Test
-  void aScheduleOfWorkersWhoseQueueTheProducerLacksIsAProblem() {
+  void aScheduleSubmitsToAQueueThatTheProducerLearnsFromItsWorkers() {
     String own = TestBroker.shared().newVirtualHost();
     try (EmbeddedProducer lacking = ProducerProcess.on(own).startEmbedded();
         EmbeddedWorker billing =
             WorkerProcess.on(own).queue("billing").running(ScheduledWorker.class).startEmbedded()) {
       assertThat(billing).isNotNull();
       Deadline.await(
-          "the overview names it",
+          "it submits to their queue",
           Deadline.TASK,
           () ->
               lacking
                   .rest()
-                  .get("/api/v1/overview")
+                  .get(PATH + "nightly")
                   .json()
-                  .path("problems")
-                  .toString()
-                  .contains("Its workers consume [billing]"));
+                  .path("queue")
+                  .asString("")
+                  .equals("billing"));
     }
   }
 
