@@ -25,7 +25,8 @@ final class Deployment implements Site, AutoCloseable {
 
   /** Queues that stay, by design: docs/reference/queues.md. */
   private static final Pattern STAYS =
-      Pattern.compile("warren\\.(results\\..*|revoked.*|paused.*|delay\\..*|replies\\..*)");
+      Pattern.compile(
+          "warren\\.(intake.*|results\\..*|revoked.*|paused.*|delay\\..*|replies\\..*)");
 
   private final TestCluster brokers = TestCluster.own();
   private final String queue = TestBroker.uniqueName("cluster");
