@@ -59,7 +59,7 @@ final class ClusterCampaign {
         Files.createDirectories(
             ProjectFiles.module(
                 "integration-tests/target/crash/cluster-%d-%d"
-                    .formatted(SEED, ProcessHandle.current().pid())));
+                    .formatted(SEED, System.currentTimeMillis())));
     say("campaign on a cluster: seed %d", SEED);
     try (History history = new History(folder.resolve("history.jsonl"))) {
       try (Deployment site = new Deployment(MAX_LENGTH);
