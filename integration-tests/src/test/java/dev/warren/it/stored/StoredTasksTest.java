@@ -333,15 +333,12 @@ class StoredTasksTest {
             .rest()
             .post(
                 "/api/v1/groups",
-                Map.of(
-                    "task",
-                    "s.final",
-                    "chunkSize",
-                    3,
-                    "options",
-                    Map.of("maxRetries", 3),
-                    "items",
-                    List.of(tag + 1, tag + 2, tag + 3)));
+                "application/json",
+"""
+{"task": "s.final", "chunkSize": 3, "options": {"maxRetries": 3}, "items": ["%1$s1", "%1$s2", "%1$s3"]}
+"""
+                    .formatted(tag));
+    assertThat(posted.status()).as(posted.body()).isEqualTo(202);
 
     Deadline.await(
         "all have failed",
