@@ -273,6 +273,80 @@ public final class TaskCall<R> implements Callable<R> {
         });
   }
 
+  /**
+   * Returns this call with a key, such as a tenant. The keys of a queue take turns, and a limit may
+   * have a part per key. Only for {@link StoredTasks}.
+   *
+   * @param key 1 to 200 characters
+   */
+  public TaskCall<R> key(String key) {
+    return stored("key", key);
+  }
+
+  /**
+   * Returns this call with a weight for its {@link #key}: a key of weight 3 gets three turns while
+   * one of weight 1 gets one. The weight of the key's latest call counts.
+   *
+   * @param weight 1 to 1000; the default is 1
+   */
+  public TaskCall<R> weight(int weight) {
+    return stored("weight", weight);
+  }
+
+  /**
+   * Returns this call as one that starts after the earlier ordered calls of its {@link #key} have
+   * finished, whatever their outcome is.
+   */
+  public TaskCall<R> inOrder() {
+    return stored("inOrder", true);
+  }
+
+  /**
+   * Like {@link #inOrder}, but if this task fails for good, its key stops until the task is
+   * retried, skipped or deleted.
+   */
+  public TaskCall<R> strictlyInOrder() {
+    return stored("inOrder", "strict");
+  }
+
+  /**
+   * Returns this call under up to five limits, which hold over all workers. The engine refuses a
+   * limit that it does not know. Only for {@link StoredTasks}.
+   */
+  public TaskCall<R> limits(String... names) {
+    return stored("limits", List.of(names));
+  }
+
+  /** Returns this call as {@link Unique#of unique by a key}. */
+  public TaskCall<R> unique(String key) {
+    return unique(Unique.of(key));
+  }
+
+  /** Returns this call as {@link Unique#byArguments unique by its arguments}. */
+  public TaskCall<R> unique() {
+    return unique(Unique.byArguments());
+  }
+
+  /**
+   * Returns this call as one that adds no task if it is a duplicate. Its id then leads to the task
+   * that exists. Only for {@link StoredTasks}.
+   */
+  public TaskCall<R> unique(Unique rule) {
+    return stored("unique", rule.option());
+  }
+
+  /**
+   * Returns this call as one of a series that runs once, with the newest arguments. A call that
+   * comes after the task went to its queue begins a new series. Only for {@link StoredTasks}.
+   *
+   * @param quiet the task is due when no call has come for this time
+   * @param longest and at the latest this time after the first call
+   */
+  public TaskCall<R> debounce(String key, Duration quiet, Duration longest) {
+    return stored(
+        "debounce", Map.of("key", key, "quiet", quiet.toString(), "longest", longest.toString()));
+  }
+
   private TaskCall<R> stored(String option, Object value) {
     return with(others -> others.stored = plus(others.stored, option, value));
   }

@@ -46,7 +46,7 @@ class UnknownSettings implements SmartInitializingSingleton {
    */
   private static final Pattern OTHERS =
       Pattern.compile(
-          "warren\\.(producer\\.data|worker\\.(enabled|role|management\\.address)|fail-at"
+          "warren\\.(producer\\.data|worker\\.(enabled|role|management\\.address)|fail-at|limits\\..*"
               + "|pool\\.process\\.starting|(test|fuzz|crash)\\..*"
               + "|(.*\\.)?(service\\.(host|port)|port)([.\\[].*)?)");
 

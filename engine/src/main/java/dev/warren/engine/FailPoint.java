@@ -28,6 +28,12 @@ public enum FailPoint {
   INTAKE_COMMITTED,
   /** Tasks from the intake are published and answered; their messages are not acknowledged. */
   INTAKE_ANSWERED,
+
+  /** Tasks have their permits and their places in the outbox; nothing is committed. */
+  ADMISSION_BEFORE_COMMIT,
+
+  /** Tasks are admitted, and not published. */
+  ADMISSION_COMMITTED,
   /** A request was read; nothing is stored. */
   S1_RECEIVED,
   /** Rows are written but not committed. */

@@ -34,16 +34,16 @@ class CodeSizeTest {
       Map.ofEntries(
           Map.entry("GroupView", 12),
           Map.entry("DeadLetterView", 14),
-          Map.entry("FollowUp", 10),
-          Map.entry("OptionsBody", 10),
+          Map.entry("FollowUp", 11),
+          Map.entry("OptionsBody", 16),
           Map.entry("ReplyMessage", 9),
           Map.entry("Step", 17),
           Map.entry("StoredTask", 16),
           Map.entry("TaskGroup", 10),
           Map.entry("TaskMessage", 21),
           Map.entry("TaskMessage#new", 21),
-          Map.entry("TaskOptions", 10),
-          Map.entry("TaskOptions#new", 10),
+          Map.entry("TaskOptions", 11),
+          Map.entry("TaskOptions#new", 11),
           Map.entry("TaskUpdate", 10),
           Map.entry("TaskView", 17));
 

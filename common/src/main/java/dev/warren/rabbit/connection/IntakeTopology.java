@@ -15,7 +15,7 @@ import java.util.concurrent.TimeoutException;
  *
  * <table>
  * <caption>Queues</caption>
- * <tr><td>{@code <intake>}</td><td>new tasks; a full queue rejects publishes</td></tr>
+ * <tr><td>{@code <intake>}</td><td>new tasks, for one engine at a time, which keeps their order; a full queue rejects publishes</td></tr>
  * <tr><td>{@code <intake>.requests}</td><td>questions and orders, which expire when their caller has given up</td></tr>
  * <tr><td>{@code <intake>.owner}</td><td>no messages; an argument names the store, and the broker refuses to declare it with another</td></tr>
  * </table>
@@ -51,7 +51,9 @@ public final class IntakeTopology {
     if (type == QueueType.QUORUM) {
       arguments.put("x-delivery-limit", Topology.UNLIMITED_DELIVERIES);
     }
-    QueueDeclaration.declareWithDefaults(connection, intake, arguments, any -> true);
+    Map<String, Object> inOrder = new LinkedHashMap<>(arguments);
+    inOrder.put("x-single-active-consumer", true);
+    QueueDeclaration.declareWithDefaults(connection, intake, inOrder, any -> true);
     arguments.put("x-message-ttl", REQUEST_TIMEOUT.toMillis());
     QueueDeclaration.declareWithDefaults(connection, requests(intake), arguments, any -> true);
   }

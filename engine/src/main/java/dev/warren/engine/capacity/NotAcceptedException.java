@@ -19,6 +19,8 @@ public final class NotAcceptedException extends WarrenException {
     IDEMPOTENCY_MISMATCH,
     /** Another request with the same idempotency key is under way. */
     IN_PROGRESS,
+    /** A retry would be the duplicate of a task that holds its unique key. */
+    DUPLICATE,
     /** The producer is about to end. */
     DRAINING
   }

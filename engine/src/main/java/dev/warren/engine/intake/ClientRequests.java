@@ -8,6 +8,7 @@ import dev.warren.engine.result.TaskWatch;
 import dev.warren.engine.result.Watch;
 import dev.warren.engine.result.WatchListener;
 import dev.warren.engine.store.DatabaseTime;
+import dev.warren.engine.store.NewRow;
 import dev.warren.engine.store.Recipient;
 import dev.warren.engine.store.StoreUnavailableException;
 import dev.warren.engine.store.StoredTask;
@@ -34,6 +35,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
@@ -132,8 +135,7 @@ final class ClientRequests {
       case ROOM -> answers.answer(to, Map.of("room", parts.capacity.room()));
       case WATCH ->
           watch(to, request.body.path("ids").valueStream().map(ClientRequests::id).toList());
-      case FIND ->
-          answerIfKnown(to, parts.store.find(id(request.body.path("id"))).map(StatusReport::of));
+      case FIND -> answerIfKnown(to, find(id(request.body.path("id"))).map(StatusReport::of));
       case CANCEL ->
           answerIfKnown(
               to,
@@ -146,11 +148,19 @@ final class ClientRequests {
       case RETRY ->
           answerIfKnown(
               to,
-              parts
-                  .store
-                  .find(id(request.body.path("id")))
+              find(id(request.body.path("id")))
                   .map(task -> retry(task, id(request.body.path("as")))));
     }
+  }
+
+  private Optional<StoredTask> find(UUID id) {
+    return parts
+        .store
+        .find(id)
+        .or(
+            () ->
+                Optional.ofNullable(parts.store.aliases(List.of(id)).get(id))
+                    .flatMap(parts.store::find));
   }
 
   private static UUID id(JsonNode text) {
@@ -192,12 +202,13 @@ final class ClientRequests {
                         "its arguments are removed (warren.producer.max-finished-bytes)"));
     parts.capacity.require(1);
     Instant now = DatabaseTime.micros(clock.instant());
-    if (parts
-        .rows
-        .add(
-            List.of(new IntakeRows.Arrival(Resubmission.row(as, task, content, now), null, null)),
-            now)
-        .isEmpty()) {
+    NewRow row = Resubmission.row(as, task, content, now);
+    IntakeRows.Known known =
+        parts.rows.add(List.of(new IntakeRows.Arrival(row, null, null)), now).get(as);
+    if (known != null && known.duplicateOf() != null) {
+      throw new IllegalArgumentException(Resubmission.duplicateOf(known.duplicateOf()));
+    }
+    if (known == null) {
       parts.capacity.added(1);
       parts.relay.run();
     }
@@ -209,10 +220,32 @@ final class ClientRequests {
    * change.
    */
   private void watch(Recipient to, List<UUID> ids) {
+    Set<UUID> unknown = watch(to, ids, StatusReport::of);
+    parts
+        .store
+        .aliases(unknown)
+        .forEach(
+            (alias, task) -> {
+              unknown.remove(alias);
+              watch(
+                  to,
+                  List.of(task),
+                  found -> {
+                    Map<String, @Nullable Object> report = StatusReport.of(found);
+                    report.put("id", alias.toString());
+                    return report;
+                  });
+            });
+    boolean isCertain = unknown.isEmpty() || !parts.hasBacklog.getAsBoolean();
+    answers.answer(to, Map.of("watched", ids, "unknown", isCertain ? unknown : Set.of()));
+  }
+
+  /** Returns the ids that no task has. */
+  private Set<UUID> watch(Recipient to, List<UUID> ids, Function<StoredTask, Object> report) {
     Map<UUID, Watch<StoredTask>.Registration> watching = new HashMap<>();
     for (UUID id : ids) {
       if (parts.watch.isHalfFree()) {
-        watching.put(id, parts.watch.register(id, IntakeFormat.WATCH_FOR, listener(to)));
+        watching.put(id, parts.watch.register(id, IntakeFormat.WATCH_FOR, listener(to, report)));
       }
     }
     Set<UUID> unknown = new HashSet<>(ids);
@@ -224,20 +257,19 @@ final class ClientRequests {
         if (registration != null) {
           registration.offer(task);
         } else if (task.state().isFinished()) {
-          answers.answer(to, StatusReport.of(task));
+          answers.answer(to, report.apply(task));
         }
       }
     }
-    boolean isCertain = unknown.isEmpty() || !parts.hasBacklog.getAsBoolean();
-    answers.answer(to, Map.of("watched", ids, "unknown", isCertain ? unknown : Set.of()));
+    return unknown;
   }
 
-  private WatchListener<StoredTask> listener(Recipient to) {
+  private WatchListener<StoredTask> listener(Recipient to, Function<StoredTask, Object> report) {
     return new WatchListener<>() {
       @Override
       public void onChange(StoredTask task, boolean isLast) {
         if (isLast || task.progress() != null) {
-          answers.answer(to, StatusReport.of(task));
+          answers.answer(to, report.apply(task));
         }
       }
 

@@ -151,7 +151,9 @@ final class IntakeWriter {
   private Arrival leased(Arrival arrival) {
     NewRow row = arrival.row();
     Instant lease =
-        arrival.refusal() == null && row.task().state() == TaskState.QUEUED
+        arrival.refusal() == null
+                && row.task().state() == TaskState.QUEUED
+                && !row.task().takesTurns()
             ? relay.leaseFor(row.task().queue())
             : null;
     return lease == null

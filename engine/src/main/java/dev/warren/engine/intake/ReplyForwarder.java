@@ -14,17 +14,17 @@ import dev.warren.wire.TaskStatus;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.util.RawValue;
@@ -63,10 +63,11 @@ final class ReplyForwarder implements AutoCloseable {
   private void round() throws InterruptedException {
     try {
       Instant now = clock.instant();
-      List<Recipients.Due> due = store.claim(now, DatabaseTime.micros(now.plus(LEASE)), BATCH);
+      Instant lease = DatabaseTime.micros(now.plus(LEASE));
+      List<Recipients.Due> due = store.claim(now, lease, BATCH);
       if (!due.isEmpty()) {
         busy = Deadline.in(BUSY_FOR);
-        store.sent(send(due));
+        store.sent(send(due), lease);
         return;
       }
     } catch (StoreUnavailableException e) {
@@ -78,18 +79,21 @@ final class ReplyForwarder implements AutoCloseable {
   /**
    * Returns the tasks whose reply the broker has, or whose client is gone. The others' leases end.
    */
-  private List<UUID> send(List<Recipients.Due> due) throws InterruptedException {
-    Map<UUID, CompletableFuture<PublishOutcome>> sent = new LinkedHashMap<>();
-    due.forEach(one -> sent.put(one.task().id(), answers.send(one.recipient(), reply(one))));
+  private Set<UUID> send(List<Recipients.Due> due) throws InterruptedException {
+    List<Map.Entry<UUID, CompletableFuture<PublishOutcome>>> sent =
+        due.stream()
+            .map(one -> Map.entry(one.task().id(), answers.send(one.recipient(), reply(one))))
+            .toList();
     Deadline deadline = Deadline.in(CONFIRM_LIMIT);
-    List<UUID> done = new ArrayList<>();
-    for (Map.Entry<UUID, CompletableFuture<PublishOutcome>> one : sent.entrySet()) {
+    Set<UUID> done = sent.stream().map(Map.Entry::getKey).collect(Collectors.toSet());
+    for (Map.Entry<UUID, CompletableFuture<PublishOutcome>> one : sent) {
       try {
         PublishOutcome outcome = one.getValue().get(deadline.leftNanos(), TimeUnit.NANOSECONDS);
-        if (outcome == PublishOutcome.ACCEPTED || outcome == PublishOutcome.UNROUTABLE) {
-          done.add(one.getKey());
+        if (outcome != PublishOutcome.ACCEPTED && outcome != PublishOutcome.UNROUTABLE) {
+          done.remove(one.getKey());
         }
       } catch (ExecutionException | TimeoutException e) {
+        done.remove(one.getKey());
         log.debug("Failed to send the reply of task {}; trying again later", one.getKey(), e);
       }
     }

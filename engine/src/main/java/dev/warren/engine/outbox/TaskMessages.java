@@ -10,6 +10,7 @@ import dev.warren.wire.ItemPlace;
 import dev.warren.wire.RetryBudget;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.TraceHeaders;
+import dev.warren.wire.Turn;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.celery.Canvas;
 import dev.warren.wire.celery.CustomHeaders;
@@ -86,6 +87,9 @@ public final class TaskMessages {
       // lets the worker measure how long the task waits from now on
       more.put(WireFormat.DUE, options.eta().toEpochMilli());
     }
+    if (task.takesTurns()) {
+      more.put(Turn.HEADER, options.flow().turn().text());
+    }
     ScheduledTick scheduled = options.origin().scheduled();
     if (scheduled != null) {
       more.put(WireFormat.SCHEDULE, scheduled.schedule());
@@ -109,7 +113,7 @@ public final class TaskMessages {
           .readTree(own)
           .forEachEntry((name, value) -> headers.putIfAbsent(name, CustomHeaders.plain(value)));
     }
-    if (task.options().maxRetries() > 0) {
+    if (task.options().maxRetries() > 0 || task.takesTurns()) { // a back-off holds no permit
       headers.put(
           RetryBudget.HEADER, new RetryBudget(task.retries(), task.options().maxRetries()).text());
     }

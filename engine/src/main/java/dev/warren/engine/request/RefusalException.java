@@ -16,6 +16,7 @@ public final class RefusalException extends WarrenException {
     PAYLOAD_TOO_LARGE,
     INVALID_TASK,
     INVALID_PARAMETER,
+    INVALID_LIMIT,
     INVALID_SCHEDULE,
     NEVER_FIRES,
     TOO_MANY_TICKS,

@@ -82,7 +82,8 @@ public final class ScheduleRuns {
       submitted(1);
       return new Submitted(row.task(), false);
     }
-    if (idempotency == null || !earlier.fingerprint().equals(idempotency.fingerprint())) {
+    if (!earlier.isDuplicate()
+        && (idempotency == null || !earlier.fingerprint().equals(idempotency.fingerprint()))) {
       throw new NotAcceptedException(
           Reason.IDEMPOTENCY_MISMATCH, "this Idempotency-Key was used with another request");
     }

@@ -1,8 +1,10 @@
 package dev.warren.engine.store;
 
+import dev.warren.engine.store.flow.Flow;
 import dev.warren.schedule.Hash;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Objects;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
@@ -26,7 +28,8 @@ public record FollowUp(
     @Nullable Duration timeLimit,
     int maxRetries,
     SortedMap<String, String> labels,
-    @Nullable String headers) {
+    @Nullable String headers,
+    @Nullable Flow flow) {
 
   /** The member of a task's stored headers that has the id of the failed task before it. */
   public static final String PARENT = "parent_id";
@@ -56,6 +59,7 @@ public record FollowUp(
                 labels,
                 all.put(PARENT, failed.id().toString()).toString(),
                 null,
+                Objects.requireNonNullElse(flow, Flow.NONE),
                 TaskOrigin.CALL)
             .tracedBy(failed.options().origin().traceParent());
     return new NewRow(

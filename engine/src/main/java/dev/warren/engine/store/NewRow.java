@@ -20,4 +20,10 @@ public record NewRow(
     String kwargs,
     @Nullable Instant publishAt,
     boolean accepted,
-    @Nullable Idempotency idempotency) {}
+    @Nullable Idempotency idempotency) {
+
+  /** Returns this row with other arguments. */
+  public NewRow calling(String otherArgs, String otherKwargs) {
+    return new NewRow(task, otherArgs, otherKwargs, publishAt, accepted, idempotency);
+  }
+}

@@ -46,4 +46,9 @@ public interface QueryStore {
    * from}.
    */
   List<StoredTask> parts(UUID group, int from, int limit);
+
+  /** The tasks that those of the ids lead to whose calls were duplicates. */
+  default Map<UUID, UUID> aliases(Collection<UUID> ids) {
+    return Map.of();
+  }
 }

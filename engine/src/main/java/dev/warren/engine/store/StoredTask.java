@@ -1,6 +1,7 @@
 package dev.warren.engine.store;
 
 import dev.warren.Progress;
+import dev.warren.engine.store.flow.Flow;
 import dev.warren.engine.store.state.TaskStateMachine;
 import dev.warren.wire.TaskError;
 import java.time.Instant;
@@ -49,6 +50,32 @@ public record StoredTask(
     return part == null ? 0 : part.generation();
   }
 
+  /** Whether it reaches the outbox only through the admission. */
+  public boolean takesTurns() {
+    return options.flow().takesTurns();
+  }
+
+  /** Returns this task with other options. */
+  public StoredTask with(TaskOptions others) {
+    return new StoredTask(
+        id,
+        task,
+        queue,
+        others,
+        state,
+        attempts,
+        retries,
+        dueAt,
+        worker,
+        submittedAt,
+        startedAt,
+        finishedAt,
+        progress,
+        result,
+        error,
+        part);
+  }
+
   /** A new task: SCHEDULED if its eta is in the future, QUEUED otherwise. */
   public static StoredTask submitted(
       UUID id,
@@ -57,7 +84,8 @@ public record StoredTask(
       TaskOptions options,
       Instant now,
       @Nullable GroupPart part) {
-    Instant eta = options.eta();
+    Flow.Debounce debounce = options.flow().debounce();
+    Instant eta = debounce == null ? options.eta() : now.plus(debounce.quiet());
     boolean later = eta != null && eta.isAfter(now);
     return new StoredTask(
         id,

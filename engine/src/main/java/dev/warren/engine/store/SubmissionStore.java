@@ -26,7 +26,15 @@ public interface SubmissionStore {
    * @param task its task; null if the task has been pruned
    * @param accepted whether the earlier request was accepted; false while its outcome is open
    */
-  record Earlier(String fingerprint, UUID id, @Nullable StoredTask task, boolean accepted) {}
+  record Earlier(String fingerprint, UUID id, @Nullable StoredTask task, boolean accepted) {
+
+    /** In place of a fingerprint: the task holds the unique key of the request. */
+    public static final String DUPLICATE = "duplicate";
+
+    public boolean isDuplicate() {
+      return fingerprint.equals(DUPLICATE);
+    }
+  }
 
   /**
    * Removes tasks that the broker certainly did not take, with their idempotency keys. Tasks that

@@ -1,5 +1,6 @@
 package dev.warren.engine.store;
 
+import dev.warren.engine.store.flow.Flow;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -31,6 +32,7 @@ public record TaskOptions(
     SortedMap<String, String> labels,
     @Nullable String headers,
     @Nullable FollowUp onFailure,
+    Flow flow,
     TaskOrigin origin) {
 
   /** No options. */
@@ -58,6 +60,7 @@ public record TaskOptions(
         new TreeMap<>(),
         null,
         null,
+        Flow.NONE,
         TaskOrigin.CALL);
   }
 
@@ -78,6 +81,7 @@ public record TaskOptions(
         labels,
         headers,
         onFailure,
+        flow,
         other);
   }
 
@@ -93,6 +97,23 @@ public record TaskOptions(
         labels,
         headers,
         call,
+        flow,
+        origin);
+  }
+
+  /** Returns these options with another flow control. */
+  public TaskOptions withFlow(Flow other) {
+    return new TaskOptions(
+        priority,
+        eta,
+        expires,
+        softTimeLimit,
+        timeLimit,
+        maxRetries,
+        labels,
+        headers,
+        onFailure,
+        other,
         origin);
   }
 }

@@ -15,6 +15,7 @@ import dev.warren.engine.store.SubmissionStore;
 import dev.warren.engine.store.SubmissionStore.EarlierGroup;
 import dev.warren.engine.store.TaskGroup;
 import dev.warren.engine.store.TaskState;
+import dev.warren.engine.store.flow.Flow;
 import dev.warren.engine.submit.Groups.Taken;
 import dev.warren.wire.WireFormat;
 import java.time.Instant;
@@ -153,7 +154,9 @@ public final class GroupUpload implements AutoCloseable {
             group.options(),
             now,
             place);
-    batch.add(new NewRow(task, part.args(), NO_KWARGS, null, true, null));
+    batch.add(
+        new NewRow(
+            task, part.args(), NO_KWARGS, null, group.options().flow().equals(Flow.NONE), null));
     batchBytes += part.bytes();
     if (batch.size() >= BATCH || batchBytes >= BATCH_BYTES) {
       flush();
@@ -204,7 +207,9 @@ public final class GroupUpload implements AutoCloseable {
   }
 
   private Taken repeated(EarlierGroup earlier, @Nullable Idempotency idempotency) {
-    if (idempotency != null && !earlier.fingerprint().equals(idempotency.fingerprint())) {
+    if (idempotency != null
+        && !earlier.fingerprint().equals(SubmissionStore.Earlier.DUPLICATE)
+        && !earlier.fingerprint().equals(idempotency.fingerprint())) {
       throw new NotAcceptedException(
           Reason.IDEMPOTENCY_MISMATCH, "this Idempotency-Key was used with another request");
     }

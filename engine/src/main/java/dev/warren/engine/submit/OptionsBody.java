@@ -68,7 +68,36 @@ public record OptionsBody(
             implementation = Object.class,
             description =
                 "a task, as it is posted, that is stored if this one fails for good; not for groups")
-        @Nullable JsonNode onFailure) {
+        @Nullable JsonNode onFailure,
+    @Schema(
+            implementation = String.class,
+            description = "such as a tenant: keys take turns, and a limit may have a part per key")
+        @Nullable JsonNode key,
+    @Min(1)
+        @Max(1000)
+        @ErrorDetail("must be an integer from 1 to 1000")
+        @Schema(description = "the share of its key in the turns. Default: 1")
+        @Nullable Integer weight,
+    @Schema(
+            oneOf = {Boolean.class, String.class},
+            description =
+                "true: it starts after the earlier ordered tasks of its key have finished. \"strict\": and its final failure stops the key")
+        @Nullable JsonNode inOrder,
+    @Schema(
+            implementation = Object.class,
+            description = "the names of up to 5 limits that it runs under, or one name")
+        @Nullable JsonNode limits,
+    @Schema(
+            implementation = Object.class,
+            description =
+                "a key; true for its arguments; or {key, until: started or finished, within: seconds}. A duplicate is answered with the task that exists")
+        @Nullable JsonNode unique,
+    @Schema(
+            type = "object",
+            implementation = Object.class,
+            description =
+                "{key, quiet, longest}, in seconds: a series of calls runs once, with the newest arguments")
+        @Nullable JsonNode debounce) {
 
   private static final int LONGEST_HEADERS = 8192;
   private static final String HEADERS_RULE =
@@ -100,6 +129,7 @@ public record OptionsBody(
         labels == null ? new TreeMap<>() : checked(labels, errors),
         headers == null || headers.isEmpty() ? null : text(headers, errors),
         null,
+        FlowOptions.read(this, errors),
         TaskOrigin.CALL);
   }
 

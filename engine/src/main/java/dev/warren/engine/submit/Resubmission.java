@@ -27,6 +27,11 @@ public final class Resubmission {
         null);
   }
 
+  /** Why a call does not run again. */
+  public static String duplicateOf(UUID holder) {
+    return "task %s holds its unique key; wait for that task, or cancel it".formatted(holder);
+  }
+
   /** The options of a task that runs again now. */
   public static TaskOptions options(StoredTask task) {
     return untimed(task.options(), new TaskOrigin(null, null, task.id()));
@@ -44,6 +49,7 @@ public final class Resubmission {
         earlier.labels(),
         earlier.headers(),
         earlier.onFailure(),
+        earlier.flow().undebounced(),
         origin);
   }
 }

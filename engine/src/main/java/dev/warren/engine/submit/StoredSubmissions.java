@@ -16,6 +16,7 @@ import dev.warren.engine.store.SubmissionStore.Content;
 import dev.warren.engine.store.SubmissionStore.Earlier;
 import dev.warren.engine.store.TaskOptions;
 import dev.warren.engine.store.TaskState;
+import dev.warren.engine.store.flow.Flow;
 import dev.warren.rabbit.Broker;
 import dev.warren.wire.codec.WireMessage;
 import java.time.Clock;
@@ -40,8 +41,8 @@ import tools.jackson.databind.json.JsonMapper;
  *       and only if nobody but {@link FirstPublish} has published it (G2).
  *   <li><b>I3</b> A task that the broker has neither confirmed nor refused stays, and the {@link
  *       OutboxRelay} publishes it again.
- *   <li><b>I4</b> A task of a paused queue is stored and not published: neither the broker nor the
- *       queue's bound has a say.
+ *   <li><b>I4</b> A task of a paused queue, or with flow control, is stored and not published:
+ *       neither the broker nor the queue's bound has a say.
  *   <li><b>I5</b> A caller waits no longer than the limits of the database and of {@link
  *       FirstPublish}.
  * </ol>
@@ -149,7 +150,7 @@ public final class StoredSubmissions implements Submissions, AutoCloseable {
     Instant laterAt =
         task.state() == TaskState.SCHEDULED
             ? task.dueAt()
-            : isPaused.test(call.queue()) ? now : null;
+            : isPaused.test(call.queue()) || !call.options().flow().equals(Flow.NONE) ? now : null;
     boolean isLater = laterAt != null;
     if (!isLater) {
       requireBroker();
@@ -207,7 +208,10 @@ public final class StoredSubmissions implements Submissions, AutoCloseable {
   }
 
   private static CompletableFuture<Submitted> repeated(Earlier earlier, NewRow row) {
-    if (!isSame(earlier, row)) {
+    if (earlier.isDuplicate() && row.task().options().origin().retryOf() != null) {
+      return refused(Reason.DUPLICATE, Resubmission.duplicateOf(earlier.id()));
+    }
+    if (!earlier.isDuplicate() && !isSame(earlier, row)) {
       return refused(
           Reason.IDEMPOTENCY_MISMATCH, "this Idempotency-Key was used with another request");
     }

@@ -6,9 +6,12 @@ import dev.warren.engine.request.RefusalException;
 import dev.warren.engine.request.RequestBinder;
 import dev.warren.engine.store.FollowUp;
 import dev.warren.engine.store.TaskOptions;
+import dev.warren.engine.store.flow.Flow;
 import dev.warren.rabbit.KnownQueues;
 import dev.warren.wire.ChordMessage;
 import dev.warren.wire.TraceHeaders;
+import dev.warren.wire.Turn;
+import dev.warren.wire.TurnRule;
 import java.time.Clock;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -19,6 +22,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -43,9 +47,22 @@ public final class TaskReader {
   private final KnownQueues queues;
   private final RequestBinder binder;
   private final Clock clock;
+  private final FlowRules flows;
 
+  /** Creates a reader that takes any limit. */
   public TaskReader(
       WarrenSettings settings, KnownQueues queues, RequestBinder binder, Clock clock) {
+    this(settings, queues, binder, clock, FlowRules.ANY);
+  }
+
+  @Autowired
+  public TaskReader(
+      WarrenSettings settings,
+      KnownQueues queues,
+      RequestBinder binder,
+      Clock clock,
+      FlowRules flows) {
+    this.flows = flows;
     this.settings = settings;
     this.queues = queues;
     this.binder = binder;
@@ -113,13 +130,21 @@ public final class TaskReader {
   private NewTask read(JsonNode body, Instant asOf, FieldErrors errors) {
 
     NewTaskBody call = binder.bind(body, NewTaskBody.class, errors);
+    String name = name(call.task(), errors);
+    List<JsonNode> args = Objects.requireNonNullElse(call.args(), List.of());
+    Map<String, JsonNode> kwargs = Objects.requireNonNullElse(call.kwargs(), Map.of());
+    TurnRule rule = flows.declared(name);
     NewTask task =
         new NewTask(
-            name(call.task(), errors),
-            Objects.requireNonNullElse(call.args(), List.of()),
-            Objects.requireNonNullElse(call.kwargs(), Map.of()),
+            name,
+            args,
+            kwargs,
             queue(call.queue(), errors),
-            call.options() == null ? TaskOptions.NONE : call.options().toOptions(asOf, errors));
+            FlowOptions.completed(
+                call.options() == null ? TaskOptions.NONE : call.options().toOptions(asOf, errors),
+                rule == null ? null : rule.of(args, kwargs),
+                flows,
+                errors));
     requireNoChunkOfChunks(task, errors);
     JsonNode onFailure = call.options() == null ? null : call.options().onFailure();
     return onFailure == null ? task : followed(task, onFailure, errors);
@@ -156,7 +181,8 @@ public final class TaskReader {
             options.timeLimit(),
             options.maxRetries(),
             options.labels(),
-            options.headers());
+            options.headers(),
+            options.flow());
     return new NewTask(
         task.task(), task.args(), task.kwargs(), task.queue(), task.options().followedBy(followUp));
   }
@@ -195,12 +221,25 @@ public final class TaskReader {
     }
   }
 
-  /** The options; {@link TaskOptions#NONE} if the body has none. */
-  public TaskOptions options(@Nullable OptionsBody options, FieldErrors errors) {
+  /** The options of a group. */
+  public TaskOptions options(String task, @Nullable OptionsBody options, FieldErrors errors) {
     if (options != null && options.onFailure() != null) {
       errors.add("/options/onFailure", "is only for a single task");
     }
-    return options == null ? TaskOptions.NONE : options.toOptions(clock.instant(), errors);
+    TaskOptions read =
+        options == null ? TaskOptions.NONE : options.toOptions(clock.instant(), errors);
+    Flow.Uniqueness unique = read.flow().unique();
+    if (read.flow().debounce() != null) {
+      errors.add("/options/debounce", "is only for a single task");
+    }
+    if (unique != null && (unique.key() == null || unique.untilStarted())) {
+      errors.add(
+          "/options/unique",
+          "must have a key for a group, which holds it until it has finished, or within a time");
+    }
+    TurnRule rule = flows.declared(task);
+    return FlowOptions.completed(
+        read, rule == null ? null : new Turn("", rule.limits()), flows, errors);
   }
 
   /** The queue's name. The error text lists the known queues, also for a wrong type. */

@@ -6,11 +6,12 @@ alter table task add column reply_at timestamp(6) with time zone;
 
 -- A Celery client that waits for the end of a task.
 create table task_recipient (
-  task_id        uuid primary key references task (id) on delete cascade,
+  task_id        uuid not null references task (id) on delete cascade,
   reply_to       varchar(600) not null,
   correlation_id varchar(600) not null,
   -- the exception as Python knows it, as JSON; or null
-  python_error   text
+  python_error   text,
+  primary key (task_id, correlation_id)
 );
 
 -- The queues that workers consume.

@@ -6,6 +6,8 @@ import dev.warren.engine.request.FieldErrors;
 import dev.warren.engine.request.RefusalException;
 import dev.warren.engine.request.RequestBinder;
 import dev.warren.engine.request.StrictJson;
+import dev.warren.engine.store.TaskOptions;
+import dev.warren.engine.store.flow.Flow;
 import dev.warren.engine.submit.GroupUpload;
 import dev.warren.engine.submit.NewGroup;
 import dev.warren.engine.submit.TaskReader;
@@ -94,12 +96,17 @@ public final class GroupReader {
 
   private NewGroup group(ObjectNode fields, FieldErrors errors) {
     GroupHeadBody head = binder.bind(fields, GroupHeadBody.class, errors);
-    return new NewGroup(
-        TaskReader.itemsTask(head.task(), errors),
-        tasks.queue(head.queue(), errors),
-        tasks.options(head.options(), errors),
-        head.star(),
-        Objects.requireNonNullElse(head.chunkSize(), GroupHeadBody.DEFAULT_CHUNK));
+    String task = TaskReader.itemsTask(head.task(), errors);
+    String queue = tasks.queue(head.queue(), errors);
+    TaskOptions options = tasks.options(task, head.options(), errors);
+    boolean isByItem =
+        !options.flow().limits().isEmpty() || options.flow().order() != Flow.Order.NONE;
+    int chunkSize =
+        Objects.requireNonNullElse(head.chunkSize(), isByItem ? 1 : GroupHeadBody.DEFAULT_CHUNK);
+    if (isByItem && chunkSize > 1) {
+      errors.add("/chunkSize", "must be 1 under a limit or in order, which count single items");
+    }
+    return new NewGroup(task, queue, options, head.star(), chunkSize);
   }
 
   /** Reads one group. */

@@ -70,7 +70,7 @@ final class TaskController {
     UUID task = observed.id(id);
     Duration limit = Parameters.wait(wait, maxWait);
     try {
-      return polls.get(request, task, limit);
+      return polls.get(request, limit.isZero() ? task : tasks.own(task), limit);
     } catch (ProblemException e) {
       if (!TaskLookup.isUnknown(e)) {
         throw e;
@@ -87,11 +87,12 @@ final class TaskController {
   @Operation(summary = "Ask for a task's arguments")
   ArgumentsView arguments(@PathVariable String id) {
     UUID task = observed.id(id);
-    if (tasks.known(task).isEmpty()) {
+    StoredTask known = tasks.known(task).orElse(null);
+    if (known == null) {
       return observed.arguments(task);
     }
     return readLimiter
-        .call(() -> submissions.content(task))
+        .call(() -> submissions.content(known.id()))
         .map(content -> new ArgumentsView(content.args(), content.kwargs()))
         .orElseThrow(() -> RetryController.argumentsRemoved(task));
   }

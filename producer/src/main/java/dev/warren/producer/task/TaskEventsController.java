@@ -47,6 +47,6 @@ final class TaskEventsController {
     Parameters.requireGet(request);
 
     return EventStreams.answer(
-        streams.open(taskWatch, Parameters.id(id), tasks::find, "task", TaskView::of));
+        streams.open(taskWatch, tasks.own(Parameters.id(id)), tasks::find, "task", TaskView::of));
   }
 }

@@ -5,6 +5,7 @@ import dev.warren.engine.store.StoredTask;
 import dev.warren.producer.web.Problem;
 import dev.warren.producer.web.ProblemException;
 import dev.warren.producer.web.ReadLimiter;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.springframework.stereotype.Component;
@@ -32,7 +33,17 @@ public final class TaskLookup {
 
   /** As {@link #find}; empty if the task is unknown. */
   public Optional<StoredTask> known(UUID id) {
-    return readLimiter.call(() -> store.find(id));
+    return readLimiter.call(() -> store.find(id)).or(() -> alias(id).flatMap(this::known));
+  }
+
+  /** The task that an id leads to, if its call was a duplicate. */
+  Optional<UUID> alias(UUID id) {
+    return Optional.ofNullable(readLimiter.call(() -> store.aliases(List.of(id))).get(id));
+  }
+
+  /** The id under which a task's changes are announced. */
+  UUID own(UUID id) {
+    return alias(id).orElse(id);
   }
 
   static ProblemException unknown(UUID id) {

@@ -11,6 +11,7 @@ import dev.warren.engine.store.StoredTask;
 import dev.warren.engine.store.TaskOptions;
 import dev.warren.engine.store.TaskOrigin;
 import dev.warren.engine.store.TaskState;
+import dev.warren.engine.store.flow.Flow;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.TraceHeaders;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -120,10 +121,11 @@ public record TaskView(
       @Nullable BigDecimal softTimeLimit,
       @Nullable BigDecimal timeLimit,
       @Nullable Integer maxRetries,
-      @Nullable Map<String, String> labels) {
+      @Nullable Map<String, String> labels,
+      @JsonUnwrapped FlowView flow) {
 
     private static final OptionsView NONE =
-        new OptionsView(null, null, null, null, null, null, null);
+        new OptionsView(null, null, null, null, null, null, null, FlowView.of(Flow.NONE));
 
     /** Leaves out the headers, which may be as secret as arguments. */
     static @Nullable OptionsView of(TaskOptions options) {
@@ -135,7 +137,8 @@ public record TaskView(
               seconds(options.softTimeLimit()),
               seconds(options.timeLimit()),
               options.maxRetries() == 0 ? null : options.maxRetries(),
-              options.labels().isEmpty() ? null : options.labels());
+              options.labels().isEmpty() ? null : options.labels(),
+              FlowView.of(options.flow()));
       return view.equals(NONE) ? null : view;
     }
 

@@ -100,6 +100,7 @@ public final class ProblemAdvice {
       case STORE_FULL -> new ProblemException(Problem.STORE_FULL, detail).retryAfter(LATER);
       case DRAINING -> new ProblemException(Problem.DRAINING, detail).retryAfter(LATER);
       case IN_PROGRESS -> new ProblemException(Problem.IN_PROGRESS, detail).retryAfter(SOON);
+      case DUPLICATE -> new ProblemException(Problem.DUPLICATE, detail);
       case IDEMPOTENCY_MISMATCH -> new ProblemException(Problem.IDEMPOTENCY_MISMATCH, detail);
     };
   }

@@ -6,6 +6,7 @@ import dev.warren.control.RemoteControl;
 import dev.warren.engine.pause.PausedQueues;
 import dev.warren.engine.store.StoreIds;
 import dev.warren.engine.store.StoredTask;
+import dev.warren.engine.store.TaskPlace;
 import dev.warren.engine.store.jdbc.Backlogs;
 import dev.warren.engine.worker.KnownWorker;
 import dev.warren.engine.worker.Throughput;
@@ -66,14 +67,17 @@ final class FactFinder {
   /** The facts; {@code messageId} is the id that another program chose for the task, or null. */
   Facts find(StoredTask task, @Nullable String messageId) {
     Broker.State state = broker.state();
+    TaskPlace place = backlogs.place(task.id(), task.queue()).orElse(null);
+    boolean isParked = place == null && task.takesTurns() && !task.state().isFinished();
     return new Facts(
         task,
-        backlogs.place(task.id(), task.queue()).orElse(null),
+        place,
         paused.find(task.queue()).orElse(null),
         new BrokerFacts(
             state, watch.since(), state == Broker.State.DOWN ? null : status(task.queue())),
         workers(task, messageId, state != Broker.State.DOWN && !task.state().isFinished()),
-        clock.instant());
+        clock.instant(),
+        isParked ? backlogs.held(task, clock.instant()) : null);
   }
 
   private @Nullable QueueStatus status(String queue) {

@@ -4,6 +4,7 @@ import dev.warren.QueueStatus;
 import dev.warren.engine.store.QueuePause;
 import dev.warren.engine.store.StoredTask;
 import dev.warren.engine.store.TaskPlace;
+import dev.warren.engine.store.jdbc.FlowReads;
 import dev.warren.rabbit.Broker;
 import java.time.Duration;
 import java.time.Instant;
@@ -24,7 +25,19 @@ record Facts(
     @Nullable QueuePause pause,
     BrokerFacts broker,
     WorkerFacts workers,
-    Instant now) {
+    Instant now,
+    FlowReads.@Nullable Held held) {
+
+  /** The facts of a task that does not wait for its turn. */
+  Facts(
+      StoredTask task,
+      @Nullable TaskPlace place,
+      @Nullable QueuePause pause,
+      BrokerFacts broker,
+      WorkerFacts workers,
+      Instant now) {
+    this(task, place, pause, broker, workers, now, null);
+  }
 
   /**
    * What the broker says.

@@ -48,12 +48,15 @@ final class Reasons {
       delayed();
       paused();
       broker();
+      if (facts.held() != null && !isDelayed()) {
+        reasons.addAll(FlowReasons.of(facts.held()));
+      }
       TaskPlace place = facts.place();
       if (place != null && !place.isPublished() && !isDelayed()) {
         outbox(place);
       }
       workers();
-      if (place == null || place.isPublished()) {
+      if (place == null ? facts.held() == null : place.isPublished()) {
         published(place);
       }
       if (reasons.isEmpty()) {

@@ -8,6 +8,7 @@ import dev.warren.engine.store.StoredTask;
 import dev.warren.engine.store.TaskOptions;
 import dev.warren.engine.store.TaskOrigin;
 import dev.warren.engine.store.TaskStore;
+import dev.warren.engine.store.flow.Flow;
 import dev.warren.producer.web.ApiTest;
 import dev.warren.producer.web.Http;
 import java.time.Instant;
@@ -47,6 +48,7 @@ class RelatedApiTest {
             new TreeMap<>(Map.of("customer", "Ann")),
             null,
             null,
+            Flow.NONE,
             TaskOrigin.CALL);
     StoredTask first =
         StoredTask.submitted(

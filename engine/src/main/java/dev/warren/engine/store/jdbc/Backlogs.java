@@ -1,6 +1,7 @@
 package dev.warren.engine.store.jdbc;
 
 import dev.warren.engine.store.Backlog;
+import dev.warren.engine.store.StoredTask;
 import dev.warren.engine.store.TaskPlace;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -81,9 +82,18 @@ public final class Backlogs {
                   row -> {
                     backlogs.put(TaskRows.text(row, "queue"), backlog(row));
                   });
+          addTurns(backlogs, now);
           return null;
         });
     return backlogs;
+  }
+
+  /** A task that a limit holds back needs no slot, so it is no load. */
+  private void addTurns(Map<String, Backlog> backlogs, Instant now) {
+    new FlowReads(database)
+        .admissible(now)
+        .forEach(
+            (queue, tasks) -> backlogs.merge(queue, new Backlog(tasks, 0, 0, null), Backlog::plus));
   }
 
   private static Backlog backlog(ResultSet row) throws SQLException {
@@ -103,6 +113,11 @@ public final class Backlogs {
                 .param("queue", queue)
                 .query((row, index) -> TaskRows.present(TaskRows.timestamp(row, "due")))
                 .optional());
+  }
+
+  /** As {@link FlowReads#held}. */
+  public FlowReads.Held held(StoredTask task, Instant now) {
+    return new FlowReads(database).held(task, now);
   }
 
   /** Where an unfinished task waits; empty if it has finished. */

@@ -37,6 +37,7 @@ final class BulkBatches {
 
   private static final String PART = "part-of-group";
   private static final String RETRIED = "retried";
+  private static final String DUPLICATE = "duplicate";
   private static final String FINISHED = "finished";
   private static final String WITHOUT_ARGUMENTS = "arguments-removed";
 
@@ -196,8 +197,15 @@ final class BulkBatches {
         break;
       }
     }
-    effect.added = inserts.addMissing(retried).size();
-    effect.done = retried.size();
+    List<NewRow> added = inserts.addMissing(retried);
+    for (NewRow row : retried) {
+      if (row.task().options().flow().mayBeDuplicate() && !added.contains(row)) {
+        effect.skip(DUPLICATE);
+      } else {
+        effect.done++;
+      }
+    }
+    effect.added = added.size();
     return effect;
   }
 

@@ -53,7 +53,7 @@ public final class BulkOperations {
   private final BulkBatches batches;
 
   BulkOperations(DataSource source, TaskCounts counts) {
-    this.database = new Database(source, counts::add);
+    this.database = new Database(source, counts);
     this.batches = new BulkBatches(database);
   }
 

@@ -5,6 +5,7 @@ import dev.warren.engine.store.ResultStore.Cancelled;
 import dev.warren.engine.store.StoredTask;
 import dev.warren.engine.store.TaskState;
 import dev.warren.engine.store.jdbc.TaskReads.Locked;
+import dev.warren.engine.store.jdbc.TurnRequests.Kind;
 import dev.warren.engine.store.series.CountedTask;
 import dev.warren.engine.store.series.TaskOutcome;
 import dev.warren.engine.store.state.TaskBuilder;
@@ -29,7 +30,12 @@ final class CancelStatements {
   }
 
   Optional<Cancelled> cancel(UUID id, Instant now) {
-    return cancel(List.of(id), now).stream().findFirst();
+    return cancel(List.of(id), now).stream()
+        .findFirst()
+        .or(
+            () ->
+                Optional.ofNullable(database.read(() -> reads.aliases(List.of(id))).get(id))
+                    .flatMap(task -> cancel(task, now)));
   }
 
   /** Uses one transaction per batch, because a group may have many parts. */
@@ -63,6 +69,8 @@ final class CancelStatements {
         TaskRows.UPDATE,
         all.stream().filter(Cancelled::ended).toList(),
         (to, ended) -> TaskRows.bindUpdate(to, ended.task(), null, null, null));
+    TurnRequests.add(
+        database, Kind.REVIEW, all.stream().filter(Cancelled::ended).map(Cancelled::task).toList());
     database.batch(
         "update task set cancel_requested = true where id = ?",
         all.stream().filter(Cancelled::requested).toList(),

@@ -3,6 +3,7 @@ package dev.warren.engine.store.jdbc;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.warren.engine.store.StoreUnavailableException;
 import dev.warren.engine.store.series.CountedTask;
+import dev.warren.engine.store.series.TaskCounts;
 import dev.warren.engine.store.series.TaskOutcome;
 import dev.warren.wire.codec.Causes;
 import java.sql.PreparedStatement;
@@ -13,7 +14,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -61,17 +61,17 @@ final class Database {
   private final JdbcTemplate jdbc;
   private final JdbcClient client;
   private final TransactionTemplate transactions;
-  private final Consumer<CountedTask> counts;
+  private final TaskCounts counts;
 
   /** A database whose tasks nobody counts. */
   Database(DataSource source) {
-    this(source, task -> {});
+    this(source, new TaskCounts());
   }
 
   /**
    * @param counts receives what has become of tasks; never blocks or throws
    */
-  Database(DataSource source, Consumer<CountedTask> counts) {
+  Database(DataSource source, TaskCounts counts) {
     this.counts = counts;
     HikariDataSource pool = DataSourceUnwrapper.unwrap(source, HikariDataSource.class);
     this.isPostgres = pool != null && pool.getDataSource() instanceof PostgresConnections;
@@ -122,14 +122,22 @@ final class Database {
 
   /** Counts tasks as soon as the current transaction has committed. */
   void count(List<CountedTask> tasks) {
-    if (tasks.isEmpty()) {
-      return;
+    if (!tasks.isEmpty()) {
+      onCommit(() -> tasks.forEach(counts::add));
     }
+  }
+
+  /** Wakes this engine's admission as soon as the current transaction has committed. */
+  void wakeAdmission() {
+    onCommit(counts::turnsChanged);
+  }
+
+  private static void onCommit(Runnable action) {
     TransactionSynchronizationManager.registerSynchronization(
         new TransactionSynchronization() {
           @Override
           public void afterCommit() {
-            tasks.forEach(counts);
+            action.run();
           }
         });
   }

@@ -2,7 +2,10 @@ package dev.warren.engine.store.jdbc;
 
 import dev.warren.engine.store.Idempotency;
 import dev.warren.engine.store.StoreUnavailableException;
+import dev.warren.engine.store.SubmissionStore;
 import dev.warren.engine.store.SubmissionStore.EarlierGroup;
+import dev.warren.engine.store.jdbc.TurnRequests.Kind;
+import dev.warren.engine.store.jdbc.TurnRequests.Request;
 import dev.warren.engine.store.series.TaskOutcome;
 import java.time.Duration;
 import java.time.Instant;
@@ -33,9 +36,10 @@ final class GroupLifecycle {
   /** A running producer puts the parts of a group into the outbox in less time. */
   private static final Duration SEALER_IS_DEAD = Duration.ofSeconds(3);
 
+  /** A part with flow control may stay parked, so it is accepted only by its release. */
   private static final String UNRELEASED =
       "group_id = :group and publish_at is null and heard_at is null"
-          + " and state in ('SCHEDULED', 'QUEUED')";
+          + " and state in ('SCHEDULED', 'QUEUED') and (flow is null or accepted = false)";
 
   private final Database database;
   private final TaskInserts intake;
@@ -67,6 +71,7 @@ final class GroupLifecycle {
         database.write(
             () -> {
               EarlierGroup known = key == null ? null : intake.claim(key, id);
+              known = known == null ? duplicated(id) : known;
               if (known == null) {
                 int sealed =
                     database
@@ -89,6 +94,11 @@ final class GroupLifecycle {
       drop(id);
     }
     return earlier;
+  }
+
+  private @Nullable EarlierGroup duplicated(UUID id) {
+    UUID holder = new UniqueKeys(database, new TaskReads(database)).earlierGroup(id);
+    return holder == null ? null : new EarlierGroup(SubmissionStore.Earlier.DUPLICATE, holder);
   }
 
   /** The group is accepted, even if this fails. */
@@ -143,9 +153,17 @@ final class GroupLifecycle {
             .query(UUID.class)
             .list();
     database.count(parts, TaskOutcome.SUBMITTED);
+    if (!parts.isEmpty() && new TaskReads(database).find(parts.get(0)).orElseThrow().takesTurns()) {
+      TurnRequests.add(
+          database, parts.stream().map(part -> Request.of(part, Kind.TURN, null)).toList());
+      return database
+          .sql("update task set accepted = true where id = any(:ids)")
+          .param("ids", SqlValues.ids(parts))
+          .update();
+    }
     return database
         .sql(
-            "update task set publish_at = greatest(coalesce(due_at, :now), :now)"
+            "update task set publish_at = greatest(coalesce(due_at, :now), :now), accepted = true"
                 + " where id = any(:ids)")
         .param("now", SqlValues.time(now))
         .param("ids", SqlValues.ids(parts))

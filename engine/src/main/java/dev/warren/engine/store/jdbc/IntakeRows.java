@@ -5,6 +5,7 @@ import dev.warren.engine.store.NewRow;
 import dev.warren.engine.store.Recipient;
 import dev.warren.engine.store.SubmissionStore.Content;
 import dev.warren.engine.store.TaskUpdate;
+import dev.warren.engine.store.flow.Flow;
 import dev.warren.engine.store.series.TaskCounts;
 import dev.warren.wire.IntakeFormat;
 import dev.warren.wire.TaskError;
@@ -47,11 +48,19 @@ public final class IntakeRows {
     }
   }
 
-  /** A task whose id the store had before, with its arguments unless they are removed. */
-  public record Known(String task, @Nullable Content content) {}
+  /**
+   * A task whose id the store had before, with its arguments unless they are removed; or a call
+   * that leads to another task, because it is a duplicate.
+   */
+  public record Known(String task, @Nullable Content content, @Nullable UUID duplicateOf) {
+
+    public Known(String task, @Nullable Content content) {
+      this(task, content, null);
+    }
+  }
 
   public IntakeRows(DataSource source, TaskCounts counts) {
-    this.database = new Database(source, counts::add);
+    this.database = new Database(source, counts);
     this.reads = new TaskReads(database);
     this.inserts = new TaskInserts(database, reads);
     this.results = new ResultUpdates(database, reads);
@@ -68,12 +77,18 @@ public final class IntakeRows {
           Map<UUID, Known> known = known(arrivals);
           List<Arrival> added =
               arrivals.stream().filter(one -> !known.containsKey(one.id())).toList();
+          Map<UUID, UUID> duplicates;
           try {
-            inserts.insert(added.stream().map(Arrival::row).toList());
+            duplicates = inserts.insert(added.stream().map(Arrival::row).toList());
+            database.batch(
+                "insert into task_alias (id, task_id) values (?, ?)",
+                List.copyOf(duplicates.entrySet()),
+                (to, one) -> to.id(one.getKey()).id(one.getValue()));
           } catch (DuplicateKeyException e) {
             throw Database.lostRace("another engine has stored one of the tasks meanwhile");
           }
-          Recipients.add(database, added);
+          Recipients.add(database, added, duplicates);
+          noteDuplicates(added, duplicates, known);
           List<TaskUpdate> refusals =
               added.stream()
                   .filter(one -> one.refusal != null)
@@ -87,17 +102,36 @@ public final class IntakeRows {
         });
   }
 
+  private static void noteDuplicates(
+      List<Arrival> arrivals, Map<UUID, UUID> duplicates, Map<UUID, Known> known) {
+    for (Arrival one : arrivals) {
+      if (duplicates.containsKey(one.id())) {
+        known.put(one.id(), new Known(one.row.task().task(), null, duplicates.get(one.id())));
+      }
+    }
+  }
+
   private Map<UUID, Known> known(List<Arrival> arrivals) {
     Map<UUID, Known> known = new HashMap<>();
+    noteDuplicates(
+        arrivals,
+        reads.aliases(
+            arrivals.stream()
+                .filter(one -> one.row.task().options().flow().mayBeDuplicate())
+                .map(Arrival::id)
+                .toList()),
+        known);
     List<UUID> refused = new ArrayList<>();
     database
         .sql(
-            "select id, task, error_type, worker, args, kwargs from task left join task_content on task_id = id where id = any(:ids)")
+            "select id, task, error_type, worker, flow, args, kwargs from task left join task_content on task_id = id where id = any(:ids)")
         .param("ids", SqlValues.ids(arrivals.stream().map(Arrival::id).toList()))
         .query(
             row -> {
               UUID id = TaskRows.uuid(row, "id");
-              String args = row.getString("args");
+              // Later calls of its series replace the arguments of a debounced task.
+              boolean mayDiffer = Flow.read(row.getString("flow")).debounce() != null;
+              String args = mayDiffer ? null : row.getString("args");
               if (IntakeFormat.REFUSED.equals(row.getString("error_type"))
                   && row.getString("worker") == null) {
                 refused.add(id);

@@ -39,7 +39,7 @@ final class JdbcScheduleStore implements ScheduleStore {
   private final ScheduleChanges changes;
 
   JdbcScheduleStore(DataSource source, TaskCounts counts) {
-    this.database = new Database(source, counts::add);
+    this.database = new Database(source, counts);
     this.changes = new ScheduleChanges(database);
   }
 

@@ -57,7 +57,7 @@ final class JdbcTaskStore implements TaskStore {
   private final GroupLifecycle groupLife;
 
   JdbcTaskStore(DataSource source, TaskCounts counts) {
-    this.database = new Database(source, counts::add);
+    this.database = new Database(source, counts);
     this.reads = new TaskReads(database);
     this.listing = new TaskListing(database, "task", TaskRows.BRIEF, Set.of(), TaskRows::task);
     this.intake = new TaskInserts(database, reads);
@@ -241,5 +241,10 @@ final class JdbcTaskStore implements TaskStore {
   @Override
   public Removed removeContents(long bytes, int limit) {
     return database.write(() -> retention.removeContents(bytes, limit));
+  }
+
+  @Override
+  public Map<UUID, UUID> aliases(Collection<UUID> ids) {
+    return database.read(() -> reads.aliases(ids));
   }
 }

@@ -56,7 +56,7 @@ public final class ObservedTasks implements OldRows {
 
   /** Uses a database that has its tables. */
   public ObservedTasks(DataSource source, TaskCounts counts) {
-    this.database = new Database(source, counts::add);
+    this.database = new Database(source, counts);
     this.listing =
         new TaskListing(
             database, "observed_task", ObservedRows.BRIEF, UNKNOWN_FIELDS, ObservedRows::asStored);

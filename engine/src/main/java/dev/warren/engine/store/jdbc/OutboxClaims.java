@@ -136,7 +136,8 @@ final class OutboxClaims {
         row.getLong("bytes"));
   }
 
-  private List<Claim> leased(List<UUID> due, Instant until) {
+  /** Leases tasks that this transaction has locked. */
+  List<Claim> leased(List<UUID> due, Instant until) {
     if (due.isEmpty()) {
       return List.of(); // an idle relay runs only one query
     }

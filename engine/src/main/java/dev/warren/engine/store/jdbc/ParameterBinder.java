@@ -59,6 +59,11 @@ final class ParameterBinder {
     return this;
   }
 
+  ParameterBinder real(double number) throws SQLException {
+    statement.setDouble(++index, number);
+    return this;
+  }
+
   ParameterBinder flag(@Nullable Boolean flag) throws SQLException {
     if (flag == null) {
       statement.setNull(++index, Types.BOOLEAN);

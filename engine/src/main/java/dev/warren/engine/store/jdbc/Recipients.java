@@ -8,6 +8,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -43,18 +44,26 @@ public final class Recipients {
     this.database = new Database(source);
   }
 
-  static void add(Database database, List<IntakeRows.Arrival> arrivals) {
+  /** The caller of a duplicate gets the reply of the task that exists. */
+  static void add(
+      Database database, List<IntakeRows.Arrival> arrivals, Map<UUID, UUID> duplicates) {
     List<IntakeRows.Arrival> awaited =
         arrivals.stream().filter(one -> one.recipient() != null).toList();
     database.batch(
-        "insert into task_recipient (task_id, reply_to, correlation_id) values (?, ?, ?)",
+        "insert into task_recipient (task_id, reply_to, correlation_id) values (?, ?, ?) on conflict do nothing",
         awaited,
         (to, one) -> {
           Recipient recipient = Objects.requireNonNull(one.recipient());
-          to.id(one.id()).text(recipient.queue()).text(recipient.correlationId());
+          to.id(duplicates.getOrDefault(one.id(), one.id()))
+              .text(recipient.queue())
+              .text(recipient.correlationId());
         });
     database.batch(
-        MOVE, awaited, (to, one) -> to.timestamp(one.row().task().submittedAt()).id(one.id()));
+        MOVE,
+        awaited,
+        (to, one) ->
+            to.timestamp(one.row().task().submittedAt())
+                .id(duplicates.getOrDefault(one.id(), one.id())));
   }
 
   /**
@@ -117,11 +126,16 @@ public final class Recipients {
         python == null ? null : JsonMapper.shared().readValue(python, PythonError.class));
   }
 
-  /** The broker has the replies of these tasks, or their clients are gone. */
-  public void sent(List<UUID> ids) {
+  /**
+   * The broker has the replies of these tasks, or their clients are gone. A task that has gained a
+   * recipient since its lease began stays due.
+   */
+  public void sent(Collection<UUID> ids, Instant leaseUntil) {
     database.write(
         () ->
             database.batch(
-                MOVE, ids.stream().sorted().toList(), (to, id) -> to.timestamp(null).id(id)));
+                "update task set reply_at = null where id = ? and reply_at = ?",
+                ids.stream().sorted().toList(),
+                (to, id) -> to.id(id).timestamp(leaseUntil)));
   }
 }

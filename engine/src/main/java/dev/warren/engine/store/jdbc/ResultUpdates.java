@@ -11,13 +11,18 @@ import dev.warren.engine.store.StoreUnavailableException;
 import dev.warren.engine.store.StoredTask;
 import dev.warren.engine.store.TaskState;
 import dev.warren.engine.store.TaskUpdate;
+import dev.warren.engine.store.flow.Flow;
 import dev.warren.engine.store.jdbc.AttemptLogs.AttemptLog;
+import dev.warren.engine.store.jdbc.TurnRequests.Kind;
+import dev.warren.engine.store.jdbc.TurnRequests.Request;
 import dev.warren.engine.store.series.CountedTask;
 import dev.warren.engine.store.state.TaskBuilder;
 import dev.warren.engine.store.state.TaskStateMachine;
 import dev.warren.wire.IntakeFormat;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.TaskStatus;
+import dev.warren.wire.Turn;
+import dev.warren.wire.TurnNote;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
@@ -101,6 +106,7 @@ final class ResultUpdates {
         (to, task) -> bind(to, task, batch.heardAt(task.id()), failures.get(task.id())));
     database.batch(KEEP_ATTEMPT, batch.ended, ResultUpdates::bind);
     logs.add(batch.logs);
+    askForTurns(changed, batch);
     errors.add(failures.values(), now);
     addFollowUps(
         changed.stream().filter(task -> !batch.cancelled.contains(task.id())).toList(), now);
@@ -113,6 +119,32 @@ final class ResultUpdates {
         List.copyOf(batch.late.values()),
         batch.unknown,
         locked);
+  }
+
+  /** The admission learns of a start or an end from the task's row. */
+  private void askForTurns(List<StoredTask> changed, Batch batch) {
+    List<Request> requests = new ArrayList<>();
+    List<StoredTask> inTurn = changed.stream().filter(StoredTask::takesTurns).toList();
+    for (StoredTask task : inTurn) {
+      String closing = batch.closings.get(task.id());
+      if (task.dueAt() != null || closing != null) {
+        requests.add(
+            new Request(
+                0,
+                task.id(),
+                task.dueAt() == null ? Kind.REVIEW : Kind.TURN,
+                Instant.EPOCH,
+                closing));
+      }
+    }
+    database.batch(
+        "update task set flow = ? where id = ?",
+        inTurn.stream().filter(task -> batch.returned.contains(task.id())).toList(),
+        (to, task) -> to.text(task.options().flow().text()).id(task.id()));
+    TurnRequests.insert(database, requests);
+    if (!inTurn.isEmpty()) {
+      database.wakeAdmission();
+    }
   }
 
   /** In the transaction of the failure, so that neither is there without the other. */
@@ -146,8 +178,13 @@ final class ResultUpdates {
   private static void bind(
       ParameterBinder to, StoredTask task, Instant heardAt, @Nullable ErrorFingerprint failure)
       throws SQLException {
+    boolean isParked = task.takesTurns() && task.dueAt() != null;
     TaskRows.bindUpdate(
-        to, shown(task), task.dueAt(), task.state().isFinished() ? null : heardAt, failure);
+        to,
+        shown(task),
+        isParked ? null : task.dueAt(),
+        isParked || task.state().isFinished() ? null : heardAt,
+        failure);
   }
 
   /** The remaining items of a part are due at once, which is no eta. */
@@ -180,6 +217,8 @@ final class ResultUpdates {
     private final List<EndedAttempt> ended = new ArrayList<>();
     private final List<AttemptLog> logs = new ArrayList<>();
     private final List<CountedTask> counted = new ArrayList<>();
+    private final Set<UUID> returned = new HashSet<>();
+    private final Map<UUID, String> closings = new HashMap<>();
     private int unknown;
 
     Batch(Instant now, List<TaskReads.Locked> locked) {
@@ -195,10 +234,13 @@ final class ResultUpdates {
     void take(TaskUpdate update) {
       UUID id = update.id();
       StoredTask before = tasks.get(id);
+      TurnNote note = update.status() == TaskStatus.FAILURE ? TurnNote.read(update.result()) : null;
       if (before == null) {
         unknown++;
       } else if (before.state().isFinished()) {
         late.put(id, before);
+      } else if (note != null && note.demand() != null) {
+        giveTurn(before, Turn.read(note.demand()));
       } else {
         boolean mayRunAgain = !cancelled.contains(id);
         StoredTask after = TaskStateMachine.after(before, update, now, Batch::jitter, mayRunAgain);
@@ -206,6 +248,9 @@ final class ResultUpdates {
           tasks.put(id, after);
           changed.put(id, after);
           silentUntil.remove(id);
+          if (note != null) {
+            closings.put(id, String.valueOf(update.result()));
+          }
           Instant dueAt = TaskStateMachine.timestamp(update.extras().dueAt());
           if (update.status() == TaskStatus.RETRY && dueAt != null && dueAt.isAfter(now)) {
             silentUntil.put(id, dueAt);
@@ -230,6 +275,20 @@ final class ResultUpdates {
      */
     Instant heardAt(UUID id) {
       return silentUntil.getOrDefault(id, now);
+    }
+
+    /** A worker has not run the task, because its code declares limits that the task lacked. */
+    private void giveTurn(StoredTask task, Turn demanded) {
+      Flow flow = task.options().flow();
+      if (!flow.turn().covers(demanded)) { // else an older copy of its message has come back
+        TaskBuilder draft =
+            new TaskBuilder(task.with(task.options().withFlow(flow.with(demanded))));
+        draft.state = task.attempts() == 0 ? TaskState.QUEUED : TaskState.RETRYING;
+        draft.dueAt = now;
+        tasks.put(task.id(), draft.done());
+        changed.put(task.id(), draft.done());
+        returned.add(task.id());
+      }
     }
 
     private static double jitter() {

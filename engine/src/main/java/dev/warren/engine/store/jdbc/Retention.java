@@ -2,6 +2,8 @@ package dev.warren.engine.store.jdbc;
 
 import dev.warren.engine.store.ResultStore.Removed;
 import dev.warren.engine.store.TaskQuery.Place;
+import dev.warren.engine.store.jdbc.TurnRequests.Kind;
+import dev.warren.engine.store.jdbc.TurnRequests.Request;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -214,6 +216,12 @@ final class Retention {
     update("delete from task_attempt where task_id = any(:ids)", ids);
     update("delete from task_log where task_id = any(:ids)", ids);
     update("delete from idempotency where task_id = any(:ids)", ids);
+    update("delete from task_key where task_id = any(:ids)", ids);
+    update("delete from task_alias where task_id = any(:ids)", ids);
+    TurnRequests.add(
+        database,
+        new TurnRows(database)
+            .of(ids).stream().map(turn -> Request.of(turn.task(), Kind.REVIEW, null)).toList());
     update("delete from task_group where id = any(:ids)", ids);
     return update("delete from task where id = any(:ids)", ids);
   }

@@ -45,6 +45,24 @@ class StoreConfiguration {
 
   @Bean
   @DependsOnDatabaseInitialization
+  AdmissionRound admissionRound(DataSource source, TaskCounts counts) {
+    return new AdmissionRound(source, counts);
+  }
+
+  @Bean
+  @DependsOnDatabaseInitialization
+  LimitRows limitRows(DataSource source, TaskCounts counts) {
+    return new LimitRows(source, counts);
+  }
+
+  @Bean
+  @DependsOnDatabaseInitialization
+  FlowReads flowReads(DataSource source) {
+    return new FlowReads(source);
+  }
+
+  @Bean
+  @DependsOnDatabaseInitialization
   Pauses pauses(DataSource source) {
     return new Pauses(source);
   }

@@ -6,6 +6,8 @@ import dev.warren.engine.store.NewRow;
 import dev.warren.engine.store.StoredTask;
 import dev.warren.engine.store.SubmissionStore;
 import dev.warren.engine.store.SubmissionStore.Earlier;
+import dev.warren.engine.store.jdbc.TurnRequests.Kind;
+import dev.warren.engine.store.jdbc.TurnRequests.Request;
 import dev.warren.engine.store.series.CountedTask;
 import dev.warren.engine.store.series.TaskOutcome;
 import java.sql.ResultSet;
@@ -72,8 +74,29 @@ final class TaskInserts {
   List<@Nullable Earlier> addNow(List<NewRow> rows) {
     Set<NewRow> repeated = repeated(rows);
     List<NewRow> added = rows.stream().filter(row -> !repeated.contains(row)).toList();
-    insert(added);
-    return earlier(rows, repeated);
+    Map<UUID, UUID> duplicates = insert(added);
+    List<@Nullable Earlier> earlier = earlier(rows, repeated);
+    for (int i = 0; i < rows.size() && !duplicates.isEmpty(); i++) {
+      UUID holder = duplicates.get(rows.get(i).task().id());
+      if (holder != null) {
+        earlier.set(i, duplicate(rows.get(i), holder));
+      }
+    }
+    return earlier;
+  }
+
+  /** A repeated request finds the same task. A refused retry may be repeated later. */
+  private Earlier duplicate(NewRow row, UUID holder) {
+    Idempotency key = row.idempotency();
+    if (key != null && row.task().options().origin().retryOf() != null) {
+      database.sql("delete from idempotency where request_key = ?").param(key.key()).update();
+    } else if (key != null) {
+      database
+          .sql("update idempotency set task_id = ? where request_key = ?")
+          .params(holder, key.key())
+          .update();
+    }
+    return new Earlier(Earlier.DUPLICATE, holder, reads.find(holder).orElse(null), true);
   }
 
   /**
@@ -91,15 +114,19 @@ final class TaskInserts {
                 .query(UUID.class)
                 .list());
     List<NewRow> added = rows.stream().filter(row -> !known.contains(row.task().id())).toList();
-    insert(added);
-    return added;
+    Map<UUID, UUID> duplicates = insert(added);
+    return added.stream().filter(row -> !duplicates.containsKey(row.task().id())).toList();
   }
 
   /**
    * A task that may still be withdrawn is counted by its publisher, and a part by the release of
    * its group.
+   *
+   * @return the duplicates, which are not added, and the task that each leads to
    */
-  void insert(List<NewRow> added) {
+  Map<UUID, UUID> insert(List<NewRow> rows) {
+    UniqueKeys.Sifted sifted = new UniqueKeys(database, reads).sift(rows);
+    List<NewRow> added = sifted.rows();
     database.batch(TaskRows.INSERT, added, TaskRows::bindInsert);
     database.batch(TaskRows.INSERT_CONTENT, added, TaskRows::bindContent);
     insertLabels(added);
@@ -109,6 +136,13 @@ final class TaskInserts {
             .filter(row -> row.accepted() && row.publishAt() != null)
             .map(row -> CountedTask.of(row.task(), TaskOutcome.SUBMITTED))
             .toList());
+    TurnRequests.add(
+        database,
+        added.stream()
+            .filter(row -> row.publishAt() != null && row.task().takesTurns())
+            .map(row -> Request.of(row.task().id(), Kind.TURN, row.task().dueAt()))
+            .toList());
+    return sifted.duplicates();
   }
 
   private void markRetried(List<NewRow> added) {

@@ -9,7 +9,9 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
@@ -148,6 +150,21 @@ final class TaskReads {
             "select %s from task where id = any(:ids) order by id for update%s"
                 .formatted(TaskRows.COLUMNS, how))
         .param("ids", SqlValues.ids(ids.stream().distinct().sorted().toList()));
+  }
+
+  /** The tasks that those of the ids lead to whose calls were duplicates. */
+  Map<UUID, UUID> aliases(Collection<UUID> ids) {
+    Map<UUID, UUID> tasks = new HashMap<>();
+    if (!ids.isEmpty()) {
+      database
+          .sql("select id, task_id from task_alias where id = any(:ids)")
+          .param("ids", SqlValues.ids(ids))
+          .query(
+              row -> {
+                tasks.put(TaskRows.uuid(row, "id"), TaskRows.uuid(row, "task_id"));
+              });
+    }
+    return tasks;
   }
 
   /** The ids that belong to a task. */

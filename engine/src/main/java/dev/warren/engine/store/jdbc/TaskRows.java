@@ -10,6 +10,7 @@ import dev.warren.engine.store.StoredTask;
 import dev.warren.engine.store.TaskOptions;
 import dev.warren.engine.store.TaskOrigin;
 import dev.warren.engine.store.TaskState;
+import dev.warren.engine.store.flow.Flow;
 import dev.warren.wire.TaskError;
 import java.nio.charset.StandardCharsets;
 import java.sql.ResultSet;
@@ -32,7 +33,7 @@ final class TaskRows {
           + " max_retries, attempts, retries, due_at, worker, submitted_at, started_at,"
           + " finished_at, progress_current, progress_total, group_id, first_item, items, done,"
           + " failed, generation, star, cancel_requested, error_type, error_message,"
-          + " labels, trace_parent, schedule_id, scheduled_for, retry_of, headers, on_failure";
+          + " labels, trace_parent, schedule_id, scheduled_for, retry_of, headers, on_failure, flow";
 
   /** All columns of a task, which has its arguments in another table. */
   static final String COLUMNS = WITHOUT_TEXTS + ", error_trace, result";
@@ -43,13 +44,16 @@ final class TaskRows {
 
   static final String UNFINISHED = "('SCHEDULED', 'QUEUED', 'STARTED', 'RETRYING')";
 
+  /** See {@link TurnRequests}. */
+  static final String PARKED = "(publish_at is null and heard_at is null)";
+
   static final String INSERT =
       """
       insert into task (id, task, queue, state, priority, eta, expires, soft_time_limit_ms,
         time_limit_ms, max_retries, attempts, retries, due_at, submitted_at, group_id, first_item, items, done, failed,
         generation, star, publish_at, accepted, cancel_requested, content_bytes, schedule_id,
-        scheduled_for, trace_parent, labels, retry_of, headers, on_failure)
-      values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, 0, 0, ?, ?, ?, ?, ?, 0, 0, ?, ?, ?, ?, false, ?, ?, ?, ?, ?, ?, ?, ?)
+        scheduled_for, trace_parent, labels, retry_of, headers, on_failure, flow)
+      values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, 0, 0, ?, ?, ?, ?, ?, 0, 0, ?, ?, ?, ?, false, ?, ?, ?, ?, ?, ?, ?, ?, ?)
       """;
 
   static final String INSERT_LABEL =
@@ -81,7 +85,8 @@ final class TaskRows {
     to.id(part == null ? null : part.group()).count(part == null ? null : part.first());
     to.count(part == null ? null : part.items()).count(part == null ? null : part.generation());
     to.flag(part == null ? null : part.star());
-    to.timestamp(row.publishAt()).flag(row.accepted()).number(bytes(row.args(), row.kwargs()));
+    to.timestamp(task.takesTurns() ? null : row.publishAt());
+    to.flag(row.accepted()).number(bytes(row.args(), row.kwargs()));
     TaskOrigin origin = options.origin();
     ScheduledTick scheduled = origin.scheduled();
     to.text(scheduled == null ? null : scheduled.schedule());
@@ -91,6 +96,7 @@ final class TaskRows {
         .id(origin.retryOf())
         .text(options.headers());
     to.text(options.onFailure() == null ? null : options.onFailure().text());
+    to.text(options.flow().text());
   }
 
   static void bindContent(ParameterBinder to, NewRow row) throws SQLException {
@@ -126,7 +132,7 @@ final class TaskRows {
     to.text(failure == null ? null : failure.id()).id(task.id());
   }
 
-  private static long bytes(@Nullable String... texts) {
+  static long bytes(@Nullable String... texts) {
     long bytes = 0;
     for (String text : texts) {
       bytes += text == null ? 0 : text.getBytes(StandardCharsets.UTF_8).length;
@@ -185,6 +191,7 @@ final class TaskRows {
         labels(row.getString("labels")),
         row.getString("headers"),
         FollowUp.read(row.getString("on_failure")),
+        Flow.read(row.getString("flow")),
         origin(row));
   }
 

@@ -19,6 +19,8 @@ public final class TaskCounts {
 
   private Map<Key, Times> counts = new HashMap<>(); // guarded by this
 
+  private volatile Runnable admission = () -> {};
+
   private record Key(String queue, String task, String worker, TaskOutcome outcome) {}
 
   private static final class Times {
@@ -41,6 +43,16 @@ public final class TaskCounts {
       long tasks,
       String runTimes,
       String waitTimes) {}
+
+  /** Sets who is told, after its commit, that a transaction has work for the admission. */
+  public void onTurns(Runnable listener) {
+    admission = listener;
+  }
+
+  /** Tells the listener of {@link #onTurns}. */
+  public void turnsChanged() {
+    admission.run();
+  }
 
   /** Counts a task. */
   public synchronized void add(CountedTask task) {

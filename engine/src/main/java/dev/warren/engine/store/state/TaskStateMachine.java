@@ -129,7 +129,7 @@ public final class TaskStateMachine {
 
   /** Whether the failed attempt has already been followed by another one (I2). */
   private static boolean isOldFailure(StoredTask task, TaskUpdate update) {
-    if (task.options().maxRetries() == 0) {
+    if (task.options().maxRetries() == 0 && !task.takesTurns()) {
       return false;
     }
     boolean retrying = task.state() == TaskState.RETRYING && task.retries() > 0;

@@ -102,7 +102,8 @@ public final class StoreFixture {
             new ClassPathResource("dev/warren/engine/migration/V26__intake.sql"),
             new ClassPathResource(
                 "dev/warren/engine/migration-" + vendor(source) + "/V26_1__reply_index.sql"),
-            new ClassPathResource("dev/warren/engine/migration/V27__follow_ups.sql")),
+            new ClassPathResource("dev/warren/engine/migration/V27__follow_ups.sql"),
+            new ClassPathResource("dev/warren/engine/migration/V28__flow_control.sql")),
         source);
     return source;
   }

@@ -42,6 +42,7 @@ import dev.warren.engine.store.TaskQuery.Place;
 import dev.warren.engine.store.TaskState;
 import dev.warren.engine.store.TaskStore;
 import dev.warren.engine.store.TaskUpdate;
+import dev.warren.engine.store.flow.Flow;
 import dev.warren.engine.store.state.Updates;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.TaskStatus;
@@ -132,7 +133,8 @@ public abstract class TaskStoreContract {
         id(),
         "t",
         "q",
-        new TaskOptions(null, null, null, null, null, 0, labels, null, null, TaskOrigin.CALL),
+        new TaskOptions(
+            null, null, null, null, null, 0, labels, null, null, Flow.NONE, TaskOrigin.CALL),
         NOW,
         null);
   }
@@ -385,6 +387,7 @@ public abstract class TaskStoreContract {
             new TreeMap<>(Map.of("customer", "4711")),
             null,
             null,
+            Flow.NONE,
             new TaskOrigin(
                 "00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01",
                 new ScheduledTick("hourly", NOW),

@@ -42,7 +42,7 @@ final class OpenApiProblems {
               Problem.IDENTITY_UNAVAILABLE,
               Problem.HTTP_VERSION),
           new Rule(
-              "PUT .*/schedules/.*|POST .*/(tasks|groups|retry|commands|pause|ignore|bulk|session"
+              "PUT .*/(schedules|limits)/.*|POST .*/(tasks|groups|retry|commands|pause|ignore|bulk|session"
                   + "|\\{queue}/\\{key}/requeue|schedules/(preview|.*/(backfill|resume)))",
               Problem.MALFORMED_JSON,
               Problem.JSON_LIMITS,
@@ -82,9 +82,12 @@ final class OpenApiProblems {
               Problem.STORE_FULL),
           new Rule("(GET|POST|DELETE) .*/schedules/\\{id}.*", Problem.SCHEDULE_NOT_FOUND),
           new Rule(
-              ".*/(tasks|groups|schedules|errors|bulk|audit|suggest|session)(/.*)?",
+              ".*/(tasks|groups|schedules|errors|bulk|audit|limits|keys|suggest|session)(/.*)?",
               Problem.DB_UNAVAILABLE),
           new Rule(".*/errors/.*", Problem.ERROR_NOT_FOUND),
+          new Rule("(GET|DELETE) .*/limits/.*", Problem.LIMIT_NOT_FOUND),
+          new Rule("PUT .*/limits/.*", Problem.INVALID_LIMIT),
+          new Rule("POST .*/skip", Problem.NOT_STOPPED),
           new Rule(".*/stack", Problem.NOT_RUNNING, Problem.COMMAND_REFUSED),
           new Rule(".*/(stack|log)", Problem.BROKER_UNAVAILABLE, Problem.WORKER_SILENT),
           new Rule(".*/tasks/\\{id}.*", Problem.TASK_NOT_FOUND),
@@ -97,6 +100,7 @@ final class OpenApiProblems {
               "POST .*/retry",
               Problem.NOT_TERMINAL,
               Problem.PART_OF_GROUP,
+              Problem.DUPLICATE,
               Problem.ARGUMENTS_REMOVED),
           new Rule(".*/(queues|dead-letters|task-names|why).*", Problem.BROKER_UNAVAILABLE),
           new Rule("GET .*/arguments", Problem.ARGUMENTS_REMOVED),

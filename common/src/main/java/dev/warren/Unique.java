@@ -1,0 +1,86 @@
+package dev.warren;
+
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Says which calls of a task are duplicates, and for how long. See {@link TaskCall#unique(Unique)}.
+ * An immutable value.
+ *
+ * <pre>{@code
+ * REINDEX.with(id).unique(Unique.of("doc-" + id).until(Unique.Until.STARTED))
+ * }</pre>
+ */
+public final class Unique {
+
+  /** When a task gives up its key. */
+  public enum Until {
+    /** When its first attempt starts. So a change that this attempt may miss gets another run. */
+    STARTED,
+    /** When it has succeeded, has failed for good, was cancelled or has expired. */
+    FINISHED
+  }
+
+  private final @Nullable String key;
+  private final @Nullable Until until;
+  private final @Nullable Duration window;
+
+  private Unique(@Nullable String key, @Nullable Until until, @Nullable Duration window) {
+    this.key = key;
+    this.until = until;
+    this.window = window;
+  }
+
+  /** Calls with this key, of 1 to 200 characters, are duplicates until the first has finished. */
+  public static Unique of(String key) {
+    return new Unique(Objects.requireNonNull(key, "key"), null, null);
+  }
+
+  /** Calls with equal arguments are duplicates until the first has finished. */
+  public static Unique byArguments() {
+    return new Unique(null, null, null);
+  }
+
+  /** Returns this rule with another end, in place of a window. */
+  public Unique until(Until end) {
+    return new Unique(key, end, null);
+  }
+
+  /** Returns this rule for a time from the first call, whatever becomes of its task. */
+  public Unique within(Duration time) {
+    return new Unique(key, null, time);
+  }
+
+  Map<String, Object> option() {
+    Map<String, Object> option = new LinkedHashMap<>();
+    if (key != null) {
+      option.put("key", key);
+    }
+    if (until != null) {
+      option.put("until", until.name().toLowerCase(Locale.ROOT));
+    }
+    if (window != null) {
+      option.put("within", window.toString());
+    }
+    return option;
+  }
+
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof Unique unique && option().equals(unique.option());
+  }
+
+  @Override
+  public int hashCode() {
+    return option().hashCode();
+  }
+
+  @Override
+  public String toString() {
+    return "Unique" + option();
+  }
+}

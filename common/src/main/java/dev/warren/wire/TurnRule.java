@@ -1,0 +1,50 @@
+package dev.warren.wire;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * The key and the limits that the code of a task declares. Heartbeats carry it as JSON.
+ *
+ * @param parameter the name of the parameter that is the key; empty if there is none
+ * @param position its place among the positional arguments
+ */
+public record TurnRule(String parameter, int position, List<String> limits) {
+
+  /** The member of a heartbeat that has the rules by the names of their tasks. */
+  public static final String MEMBER = "turns";
+
+  private static final Pattern PLAIN =
+      Pattern.compile("[^\\p{Cntrl}\\p{Cs}]{0," + Turn.LONGEST_KEY + "}");
+
+  /** Reads a rule; null if there is none. */
+  public static @Nullable TurnRule read(JsonNode rule) {
+    return rule.isObject()
+        ? new TurnRule(
+            rule.path("parameter").asString(""),
+            rule.path("position").asInt(-1),
+            rule.path("limits").valueStream().map(name -> name.asString("")).toList())
+        : null;
+  }
+
+  /** The turn of a call whose arguments are JSON nodes. */
+  public Turn of(
+      List<? extends @Nullable Object> args, Map<String, ? extends @Nullable Object> kwargs) {
+    Object given =
+        position >= 0 && position < args.size() ? args.get(position) : kwargs.get(parameter);
+    if (parameter.isEmpty() || !(given instanceof JsonNode value) || value.isNull()) {
+      return new Turn("", limits);
+    }
+    String key = value.isString() ? value.asString() : value.toString();
+    // An argument is not refused for being a poor key.
+    return new Turn(
+        PLAIN.matcher(key).matches() ? key : UUID.nameUUIDFromBytes(key.getBytes(UTF_8)).toString(),
+        limits);
+  }
+}

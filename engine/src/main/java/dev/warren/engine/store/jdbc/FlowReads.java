@@ -1,0 +1,187 @@
+package dev.warren.engine.store.jdbc;
+
+import dev.warren.engine.store.StoredTask;
+import dev.warren.engine.store.flow.Choice;
+import dev.warren.engine.store.flow.Flow;
+import dev.warren.engine.store.flow.Gate;
+import dev.warren.engine.store.flow.Gates;
+import dev.warren.engine.store.flow.Lane;
+import dev.warren.engine.store.flow.LaneSet;
+import dev.warren.engine.store.flow.Limit;
+import dev.warren.wire.Turn;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads what the admission holds back, and why. Thread-safe; takes no lock. Blocks, and throws
+ * {@link dev.warren.engine.store.StoreUnavailableException}.
+ */
+public final class FlowReads {
+
+  /** How many tasks are counted, where each costs a row. */
+  private static final int MOST_COUNTED = 10_000;
+
+  private final Database database;
+  private final TurnRows turns;
+  private final LimitRows limits;
+
+  /**
+   * Why a task is not admitted.
+   *
+   * @param gates its gates that are not open
+   * @param holder the task that its ordered key waits for, or null
+   * @param ahead the tasks of its lane before it, counted up to 10,000
+   */
+  public record Held(String key, List<Gate> gates, @Nullable StoredTask holder, long ahead) {}
+
+  /**
+   * The use of a limit.
+   *
+   * @param closedUntil the time of its next token, if it has to wait for that
+   */
+  public record Use(Limit limit, int admitted, long waiting, @Nullable Instant closedUntil) {}
+
+  /**
+   * The waiting tasks of a key.
+   *
+   * @param stoppedBy the failed task that has stopped it, or null
+   */
+  public record KeyBacklog(
+      String queue,
+      String key,
+      List<String> limits,
+      boolean inOrder,
+      long waiting,
+      @Nullable UUID stoppedBy) {}
+
+  public FlowReads(DataSource source) {
+    this(new Database(source));
+  }
+
+  FlowReads(Database database) {
+    this.database = database;
+    this.turns = new TurnRows(database);
+    this.limits = new LimitRows(database);
+  }
+
+  private Gates gates(Instant now) {
+    Gates gates = limits.gates(now);
+    new TurnChanges(database, new LaneRows(database), gates, now).countPermits();
+    return gates;
+  }
+
+  /** Why a parked task waits. */
+  Held held(StoredTask task, Instant now) {
+    Flow flow = task.options().flow();
+    UUID lane = Lane.id(task.queue(), flow);
+    return database.read(
+        () ->
+            new Held(
+                flow.key(),
+                gates(now).of(flow.limits(), flow.key()).stream()
+                    .filter(gate -> gate.block() != null)
+                    .toList(),
+                database
+                    .sql("select holder from lane where id = ? and holder <> ?")
+                    .params(lane, task.id())
+                    .query(UUID.class)
+                    .optional()
+                    .flatMap(new TaskReads(database)::find)
+                    .orElse(null),
+                Math.floorMod(
+                    turns.heads(lane, MOST_COUNTED).indexOf(task.id()), MOST_COUNTED + 1)));
+  }
+
+  /** By queue, the waiting tasks that only slots are missing for; counted up to 10,000. */
+  Map<String, Long> admissible(Instant now) {
+    LaneRows lanes = new LaneRows(database);
+    Map<String, Long> counts = new HashMap<>();
+    Map<String, List<LaneSet>> byQueue =
+        lanes.sets().stream().collect(Collectors.groupingBy(set -> set.queue));
+    byQueue.forEach(
+        (queue, sets) ->
+            new Choice(gates(now), lanes::ready, any -> MOST_COUNTED)
+                .of(sets, MOST_COUNTED)
+                .values()
+                .forEach(count -> counts.merge(queue, (long) count, Long::sum)));
+    return counts;
+  }
+
+  /** The use of each limit, by name. Reads all lanes. */
+  public SortedMap<String, Use> uses(Instant now) {
+    return database.read(
+        () -> {
+          SortedMap<String, Limit> all = limits.read();
+          SortedMap<String, Use> uses = new TreeMap<>();
+          if (all.isEmpty()) {
+            return uses;
+          }
+          Map<String, Long> waiting = new HashMap<>();
+          database
+              .sql("select limits, sum(waiting) as tasks from lane group by limits")
+              .query(
+                  row -> {
+                    long tasks = row.getLong("tasks");
+                    Turn.names(TaskRows.text(row, "limits"))
+                        .forEach(name -> waiting.merge(name, tasks, Long::sum));
+                  });
+          for (Gate gate : gates(now).of(List.copyOf(all.keySet()), null)) {
+            String name = gate.id().limit();
+            uses.put(
+                name,
+                new Use(
+                    Objects.requireNonNull(all.get(name)),
+                    gate.admitted(),
+                    waiting.getOrDefault(name, 0L),
+                    gate.openAt().isAfter(now) ? gate.openAt() : null));
+          }
+          return uses;
+        });
+  }
+
+  /**
+   * The keys with the most waiting tasks. Reads all lanes.
+   *
+   * @param limit only keys under this limit; null for all
+   */
+  public List<KeyBacklog> longest(@Nullable String limit, boolean onlyStopped, int most) {
+    String condition =
+        (limit == null ? "true" : "position(:name in ',' || limits || ',') > 0")
+            + (onlyStopped
+                ? " and (select state from task where task.id = holder) = 'FAILED'"
+                : "");
+    return database.read(
+        () ->
+            database
+                .sql(
+                    """
+                    select l.*, (select state from task where task.id = l.holder) as state
+                    from (select * from lane where %s order by waiting desc, id limit :most) l
+                    order by waiting desc, id
+                    """
+                        .formatted(condition))
+                .param("name", "," + limit + ",")
+                .param("most", most)
+                .query(
+                    (row, index) -> {
+                      Lane lane = LaneRows.lane(row, index);
+                      return new KeyBacklog(
+                          lane.queue,
+                          lane.key,
+                          lane.limits,
+                          lane.isOrdered,
+                          lane.waiting,
+                          "FAILED".equals(row.getString("state")) ? lane.holder : null);
+                    })
+                .list());
+  }
+}

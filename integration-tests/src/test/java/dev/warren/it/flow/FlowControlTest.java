@@ -1,0 +1,365 @@
+package dev.warren.it.flow;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.warren.AsyncResult;
+import dev.warren.StoredTasks;
+import dev.warren.TaskCall;
+import dev.warren.TaskId;
+import dev.warren.TaskRef;
+import dev.warren.Warren;
+import dev.warren.it.kit.Deadline;
+import dev.warren.it.kit.EmbeddedProducer;
+import dev.warren.it.kit.ProducerProcess;
+import dev.warren.it.kit.Rest;
+import dev.warren.it.kit.TaskApi;
+import dev.warren.it.kit.TestBroker;
+import dev.warren.it.kit.TestPostgres;
+import dev.warren.it.kit.WorkerProcess;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Flow control with two engines on one PostgreSQL, and two workers with four slots each. */
+class FlowControlTest {
+
+  private static final TaskRef<Integer> NOTE = TaskRef.of("f.note", Integer.class);
+  private static final TaskRef<Integer> FLAKY = TaskRef.of("f.flaky", Integer.class);
+  private static final TaskRef<Object> BROKEN = TaskRef.of("f.broken", Object.class);
+
+  private static final List<AutoCloseable> STARTED = new ArrayList<>();
+  private static String uri;
+  private static Rest rest;
+  private static Rest other;
+  private static StoredTasks tasks;
+  private static Warren warren;
+
+  private final String tag = UUID.randomUUID().toString();
+  private final FlowWork.Journal journal = FlowWork.of(tag);
+
+  @BeforeAll
+  static void start() {
+    uri = TestBroker.shared().newVirtualHost();
+    String url = TestPostgres.shared().newDatabase();
+    rest = engine(url);
+    other = engine(url);
+    for (int i = 0; i < 2; i++) {
+      STARTED.add(
+          WorkerProcess.on(uri)
+              .queue("tasks", 20)
+              .concurrency(4)
+              .running(FlowWork.class)
+              .startEmbedded());
+    }
+    warren = Warren.connect(uri);
+    STARTED.add(warren);
+    tasks = warren.stored();
+  }
+
+  private static Rest engine(String url) {
+    EmbeddedProducer engine =
+        ProducerProcess.on(uri)
+            .queue("tasks", 20)
+            .database(url, TestPostgres.USER, TestPostgres.PASSWORD)
+            .set("warren.limits.crm.concurrent", 3)
+            .set("warren.limits.crm.per-key.concurrent", 2)
+            .startEmbedded();
+    STARTED.add(engine);
+    return engine.rest();
+  }
+
+  @AfterAll
+  static void stop() throws Exception {
+    for (int i = STARTED.size() - 1; i >= 0; i--) {
+      STARTED.remove(i).close();
+    }
+  }
+
+  @AfterEach
+  void openTheGate() {
+    journal.gate.countDown();
+  }
+
+  private void limit(String json) {
+    Rest.Answer answer = rest.put("/api/v1/limits/" + tag, json.replace('\'', '"'));
+    assertThat(answer.status()).as(answer.body()).isIn(200, 201);
+  }
+
+  private Rest.Answer post(Rest to, String path, String json) {
+    return to.post(
+        "/api/v1/" + path, "application/json", json.replace('\'', '"').replace("TAG", tag));
+  }
+
+  private Rest.Answer postNote(Rest to, int number, String options) {
+    return post(
+        to,
+        "tasks",
+        "{'task':'f.note','args':['TAG',%d],'options':{%s}}".formatted(number, options));
+  }
+
+  private List<TaskId<Integer>> notes(int count, UnaryOperator<TaskCall<Integer>> options) {
+    return tasks.enqueueAll(
+        IntStream.range(0, count).mapToObj(i -> options.apply(NOTE.with(tag, i))).toList());
+  }
+
+  private void awaitRunning(int count) {
+    Deadline.await(count + " run", Deadline.TASK, () -> journal.running.get() == count);
+  }
+
+  private void finish(List<TaskId<Integer>> ids) throws Exception {
+    journal.gate.countDown();
+    for (AsyncResult<Integer> result : ids.stream().map(tasks::result).toList()) {
+      result.get(Deadline.TASK);
+    }
+  }
+
+  private void awaitReason(Object id, String... texts) {
+    Deadline.awaitAsserted(
+        "why names the cause",
+        Deadline.TASK,
+        () -> assertThat(other.get("/api/v1/tasks/" + id + "/why").body()).contains(texts));
+  }
+
+  @Test
+  void aLimitHoldsOverAllWorkersChangesWhileTasksFlowAndFreesThemWhenItIsDeleted()
+      throws Exception {
+    limit("{'concurrent':2}");
+    List<TaskId<Integer>> ids = notes(40, call -> call.limits(tag));
+    awaitRunning(2);
+    awaitReason(ids.get(39), "limit-full", tag);
+    assertThat(other.get("/api/v1/limits/" + tag).json().path("waiting").asInt()).isEqualTo(38);
+    assertThat(rest.get("/api/v1/queues/tasks").json().path("size").asInt()).isZero();
+    assertThat(journal.mostAtOnce).hasValue(2);
+
+    limit("{'concurrent':5}");
+    awaitRunning(5);
+    assertThat(other.delete("/api/v1/limits/" + tag).status()).isEqualTo(204);
+    awaitRunning(8);
+
+    finish(ids);
+    assertThat(journal.order).hasSize(40);
+    assertThat(rest.get("/api/v1/limits/" + tag).problem()).endsWith("limit-not-found");
+  }
+
+  @Test
+  void aLimitOfTheSettingsHoldsInTotalAndPerKey() throws Exception {
+    List<TaskId<Integer>> ids = new ArrayList<>(notes(10, call -> call.key(tag).limits("crm")));
+    awaitRunning(2);
+    awaitReason(ids.get(9), "for key '" + tag);
+    assertThat(rest.get("/api/v1/keys?under=crm").json().at("/keys/0/waiting").asInt())
+        .isEqualTo(8);
+
+    ids.addAll(notes(10, call -> call.key("other" + tag).limits("crm")));
+    awaitRunning(3);
+
+    finish(ids);
+    assertThat(journal.mostAtOnce).hasValue(3);
+  }
+
+  @Test
+  void aSmallTenantDoesNotWaitBehindALargeOne() throws Exception {
+    List<TaskId<Integer>> ids = new ArrayList<>(notes(200, call -> call.key(tag)));
+    awaitRunning(8);
+    ids.add(tasks.enqueue(NOTE.with(tag, -1).key("small" + tag)));
+    awaitReason(ids.get(199), "\"turn\"");
+
+    finish(ids);
+
+    assertThat(journal.order.indexOf(-1)).isBetween(8, 100);
+  }
+
+  @Test
+  void tasksOfAKeyRunInTheOrderOfTheirSubmissionFromJavaAndOverBothEngines() throws Exception {
+    journal.gate.countDown();
+    List<TaskId<Integer>> ids = new ArrayList<>(notes(30, call -> call.key(tag).inOrder()));
+    for (int i = 30; i < 40; i++) {
+      ids.add(
+          TaskId.of(
+              TaskApi.id(postNote(i % 2 == 0 ? rest : other, i, "'key':'TAG','inOrder':true")),
+              NOTE));
+    }
+
+    finish(ids);
+
+    assertThat(journal.order).isEqualTo(IntStream.range(0, 40).boxed().toList());
+    assertThat(journal.mostAtOnce).hasValue(1);
+  }
+
+  @Test
+  void theRetriesThatATaskDeclaresKeepItsKey() throws Exception {
+    finish(
+        tasks.enqueueAll(
+            List.of(FLAKY.with(tag, 1).key(tag).inOrder(), FLAKY.with(tag, 2).key(tag).inOrder())));
+
+    assertThat(journal.order).containsExactly(1, 1, 1, 2, 2, 2);
+  }
+
+  @Test
+  void aStrictKeySaysWhereItHasStoppedAndGoesOnWhenThatTaskIsSkipped() throws Exception {
+    TaskId<Object> failed = tasks.enqueue(BROKEN.with(tag).key(tag).strictlyInOrder());
+    List<TaskId<Integer>> next = notes(1, call -> call.key(tag).inOrder());
+    awaitReason(next.get(0), "key-stopped", failed.toString());
+    assertThat(rest.get("/api/v1/keys?stopped=true").body()).contains(failed.toString());
+
+    assertThat(post(other, "tasks/" + failed + "/skip", "").status()).isEqualTo(200);
+
+    finish(next);
+    assertThat(post(other, "tasks/" + failed + "/skip", "").problem()).endsWith("not-stopped");
+  }
+
+  @Test
+  void sixtyFourCallersAtAllDoorsGetOneTask() throws Exception {
+    ExecutorService callers = Executors.newFixedThreadPool(64);
+    List<Callable<String>> calls =
+        IntStream.range(0, 64)
+            .<Callable<String>>mapToObj(
+                i ->
+                    () ->
+                        i % 3 == 0
+                            ? tasks.enqueue(NOTE.with(tag, 7).unique(tag)).toString()
+                            : TaskApi.id(postNote(i % 3 == 1 ? rest : other, 7, "'unique':'TAG'")))
+            .toList();
+    List<TaskId<Integer>> ids = new ArrayList<>();
+    for (Future<String> id : callers.invokeAll(calls)) {
+      ids.add(TaskId.of(id.get(), NOTE));
+    }
+    callers.shutdown();
+
+    finish(ids);
+
+    assertThat(journal.order).containsExactly(7);
+    assertThat(
+            ids.stream()
+                .map(id -> rest.get("/api/v1/tasks/" + id + "?wait=1").json().path("id"))
+                .distinct())
+        .hasSize(1);
+    assertThat(ids).allMatch(id -> tasks.find(id).orElseThrow().result() == 7);
+  }
+
+  @Test
+  void aRetryAgainstALiveDuplicateIsRefusedWithTheCause() throws Exception {
+    List<TaskId<Integer>> done = notes(1, call -> call.unique(tag));
+    finish(done);
+    TaskId<Integer> live = notes(1, call -> call.unique(tag).countdown(Duration.ofHours(1))).get(0);
+
+    Rest.Answer answer = post(rest, "tasks/" + done.get(0) + "/retry", "");
+
+    assertThat(answer.status()).isEqualTo(409);
+    assertThat(answer.body()).contains("duplicate", live.toString());
+    assertThatThrownBy(() -> tasks.retry(done.get(0))).hasMessageContaining(live.toString());
+  }
+
+  @Test
+  void aDebouncedSeriesRunsOnceWithItsLastArguments() throws Exception {
+    List<TaskId<Integer>> ids = new ArrayList<>(notes(1, call -> call.key(tag).inOrder()));
+    ids.addAll(
+        notes(
+            20,
+            call ->
+                call.key(tag)
+                    .inOrder()
+                    .debounce(tag, Duration.ofMillis(50), Duration.ofSeconds(1))));
+
+    finish(ids);
+
+    assertThat(journal.order).containsExactly(0, 19);
+  }
+
+  @Test
+  void aGroupHoldsItsLimitForEachItemAndItsKeyUntilItHasFinished() {
+    limit("{'concurrent':2}");
+    String group =
+        "{'task':'f.note','star':true,'options':{'limits':['TAG'],'unique':'TAG'},'items':[['TAG',1],['TAG',2],['TAG',3],['TAG',4]]}";
+    String id = TaskApi.id(post(rest, "groups", group));
+    awaitRunning(2);
+
+    assertThat(TaskApi.id(post(other, "groups", group))).isEqualTo(id);
+    journal.gate.countDown();
+
+    assertThat(rest.get("/api/v1/groups/" + id + "?wait=20").json().path("state").asString())
+        .isEqualTo("SUCCEEDED");
+    assertThat(journal.order).containsExactlyInAnyOrder(1, 2, 3, 4);
+    assertThat(journal.mostAtOnce).hasValue(2);
+    assertThat(post(rest, "groups", group.replace("'star'", "'chunkSize':2,'star'")).body())
+        .contains("must be 1 under a limit");
+  }
+
+  @Test
+  void theTicksOfAScheduleObeyUniqueness() {
+    String path = "/api/v1/schedules/s" + tag;
+    Rest.Answer put =
+        rest.put(
+            path,
+            "{'when':[{'every':'1s'}],'overlap':'allow','task':'f.note','args':['%s',1],'options':{'key':'a','unique':true}}"
+                .formatted(tag)
+                .replace('\'', '"'));
+    assertThat(put.status()).as(put.body()).isEqualTo(201);
+
+    Deadline.await(
+        "a tick is a duplicate",
+        Deadline.TASK,
+        () -> rest.get(path + "/runs").body().toLowerCase(Locale.ROOT).contains("duplicate"));
+    assertThat(rest.post(path + "/run", "application/json", "").status()).isEqualTo(202);
+
+    rest.delete(path);
+    awaitRunning(1);
+    assertThat(journal.order).containsExactly(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          'limits':['nowhere']                            | there is no limit 'nowhere'
+          'limits':['a b']                                | /options/limits must be up to 5 names
+          'key':'LONG'                                    | /options/key must be a string of 1 to 200
+          'inOrder':true                                  | needs /options/key
+          'key':'a','inOrder':'yes'                       | /options/inOrder must be true, false or
+          'unique':{'until':'ever'}                       | /options/unique/until must be
+          'debounce':{'key':'a'}                          | /options/debounce/quiet must be seconds
+          'debounce':{'key':'a','quiet':9,'longest':'1s'} | must not be shorter than quiet
+          'debounce':{'key':'a','quiet':1},'unique':'a'   | excludes unique
+          """)
+  void wrongOptionsAreRefusedWithTheCause(String options, String cause) {
+    Rest.Answer answer = postNote(rest, 1, options.replace("LONG", "x".repeat(201)));
+
+    assertThat(answer.status()).isEqualTo(422);
+    assertThat(answer.json().path("detail").asString()).contains(cause);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          {'concurrent':-1}          | /concurrent must be an integer from 0
+          {'rate':'fast'}            | /rate must be up to
+          {'burst':5}                | /burst needs a rate
+          {'perKey':{'rate':'1/w'}}  | /perKey/rate must be up to
+          {'concurent':5}            | known are burst, concurrent, perKey, rate
+          """)
+  void aWrongLimitIsRefusedWithTheCause(String body, String cause) {
+    Rest.Answer answer = rest.put("/api/v1/limits/" + tag, body.replace('\'', '"'));
+
+    assertThat(answer.status()).isEqualTo(422);
+    assertThat(answer.json().path("detail").asString()).contains(cause);
+  }
+}

@@ -1,0 +1,65 @@
+package dev.warren.it.flow;
+
+import dev.warren.it.kit.Deadline;
+import dev.warren.worker.DoNotRetry;
+import dev.warren.worker.Task;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.springframework.stereotype.Component;
+
+/** Tasks that write their own journal, for a worker in the tests' own JVM. */
+@Component
+public class FlowWork {
+
+  /** What the tasks of one test have seen. */
+  static final class Journal {
+    final List<Integer> order = new CopyOnWriteArrayList<>();
+    final AtomicInteger running = new AtomicInteger();
+    final AtomicInteger mostAtOnce = new AtomicInteger();
+    final CountDownLatch gate = new CountDownLatch(1);
+  }
+
+  private static final Map<String, Journal> JOURNALS = new ConcurrentHashMap<>();
+
+  static Journal of(String tag) {
+    return JOURNALS.computeIfAbsent(tag, first -> new Journal());
+  }
+
+  /** Waits until the test opens its gate. */
+  @Task("f.note")
+  public int note(String tag, int number) throws InterruptedException {
+    Journal journal = of(tag);
+    journal.mostAtOnce.accumulateAndGet(journal.running.incrementAndGet(), Math::max);
+    try {
+      journal.order.add(number);
+      if (!journal.gate.await(Deadline.TASK.toSeconds(), TimeUnit.SECONDS)) {
+        throw new IllegalStateException("the gate stayed closed");
+      }
+      Thread.sleep(5);
+      return number;
+    } finally {
+      journal.running.decrementAndGet();
+    }
+  }
+
+  /** Fails in its first two attempts. */
+  @Task(value = "f.flaky", maxRetries = 2, backoff = "50ms")
+  public int flaky(String tag, int number) {
+    of(tag).order.add(number);
+    if (Collections.frequency(of(tag).order, number) < 3) {
+      throw new IllegalStateException("not yet");
+    }
+    return number;
+  }
+
+  @Task("f.broken")
+  public void broken(String tag) {
+    throw new DoNotRetry(tag);
+  }
+}

@@ -1,0 +1,15 @@
+package dev.warren.it.store;
+
+import dev.warren.engine.store.jdbc.AdmissionContract;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.AutoClose;
+
+class PostgresAdmissionTest extends AdmissionContract {
+
+  @AutoClose private final PostgresDatabase database = new PostgresDatabase();
+
+  @Override
+  protected DataSource emptyDatabase() {
+    return database.migrated();
+  }
+}
