@@ -1,7 +1,7 @@
 package dev.warren.wire;
 
+import dev.warren.wire.celery.CustomHeaders;
 import java.util.Map;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -15,16 +15,14 @@ import org.jspecify.annotations.Nullable;
 public record ItemPlace(String part, int first) {
 
   /** The header, with the id, a slash, and the number. */
-  public static final String HEADER = "warren_items";
+  public static final String HEADER = CustomHeaders.ITEM_PLACE;
 
   private static final Pattern FORM = Pattern.compile("([0-9a-f-]{36})/([0-9]{1,9})");
 
   /** Returns the place in the headers of a task; null if there is none. */
   public static @Nullable ItemPlace of(Map<String, ? extends @Nullable Object> headers) {
-    Matcher form = headers.get(HEADER) instanceof String text ? FORM.matcher(text) : null;
-    return form != null && form.matches()
-        ? new ItemPlace(form.group(1), Integer.parseInt(form.group(2)))
-        : null;
+    return TaskHeaders.pair(
+        headers.get(HEADER), FORM, (part, first) -> new ItemPlace(part, Integer.parseInt(first)));
   }
 
   /** Returns the value of the header. */

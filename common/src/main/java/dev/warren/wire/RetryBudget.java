@@ -1,7 +1,7 @@
 package dev.warren.wire;
 
+import dev.warren.wire.celery.CustomHeaders;
 import java.util.Map;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -16,21 +16,21 @@ import org.jspecify.annotations.Nullable;
 public record RetryBudget(int used, int most) {
 
   /** The header, with a value such as {@code 1/5}. */
-  public static final String HEADER = "warren_retries";
+  public static final String HEADER = CustomHeaders.RETRY_BUDGET;
 
   /**
    * The header of a task that has replaced a stored one: the attempts before that of the latter.
    */
-  public static final String EARLIER_ATTEMPTS = "warren_earlier_attempts";
+  public static final String EARLIER_ATTEMPTS = CustomHeaders.EARLIER_ATTEMPTS;
 
   private static final Pattern FORM = Pattern.compile("([0-9]{1,9})/([0-9]{1,9})");
 
   /** Returns the budget in the headers of a task; null if there is none. */
   public static @Nullable RetryBudget of(Map<String, ? extends @Nullable Object> headers) {
-    Matcher form = headers.get(HEADER) instanceof String text ? FORM.matcher(text) : null;
-    return form != null && form.matches()
-        ? new RetryBudget(Integer.parseInt(form.group(1)), Integer.parseInt(form.group(2)))
-        : null;
+    return TaskHeaders.pair(
+        headers.get(HEADER),
+        FORM,
+        (used, most) -> new RetryBudget(Integer.parseInt(used), Integer.parseInt(most)));
   }
 
   /** Returns the value of the header. */

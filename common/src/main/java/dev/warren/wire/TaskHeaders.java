@@ -13,6 +13,9 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Writes and reads the headers of a task in Celery's message protocol v2. Pure functions. */
@@ -154,6 +157,13 @@ final class TaskHeaders {
     return new MalformedException(
         Reason.BAD_HEADER,
         "header 'timelimit' is not [hard, soft], each a number of seconds or null");
+  }
+
+  /** Reads a header of two parts, the groups of a form. Returns null if it has another form. */
+  static <T> @Nullable T pair(
+      @Nullable Object header, Pattern form, BiFunction<String, String, T> of) {
+    Matcher parts = header instanceof String text ? form.matcher(text) : null;
+    return parts != null && parts.matches() ? of.apply(parts.group(1), parts.group(2)) : null;
   }
 
   /** Returns the count in a header, or 0 if there is no valid count. */

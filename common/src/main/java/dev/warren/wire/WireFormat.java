@@ -5,6 +5,7 @@ import dev.warren.wire.celery.CanvasFormat;
 import dev.warren.wire.celery.ControlFormat;
 import dev.warren.wire.celery.ControlReply;
 import dev.warren.wire.celery.ControlRequest;
+import dev.warren.wire.celery.CustomHeaders;
 import dev.warren.wire.celery.Signature;
 import dev.warren.wire.codec.Decoded;
 import dev.warren.wire.codec.Json;
@@ -50,13 +51,13 @@ public final class WireFormat {
   public static final String DUE = "warren_due";
 
   /** The header with the id of the schedule that submitted the task. */
-  public static final String SCHEDULE = "warren_schedule";
+  public static final String SCHEDULE = CustomHeaders.SCHEDULE;
 
   /** The header with the tick that the task belongs to, as ISO-8601. */
-  public static final String SCHEDULED_FOR = "warren_scheduled_for";
+  public static final String SCHEDULED_FOR = CustomHeaders.SCHEDULED_FOR;
 
   /** The header of a task whose caller wants the log of its attempts in the replies. */
-  public static final String WANTS_LOG = "warren_wants_log";
+  public static final String WANTS_LOG = CustomHeaders.WANTS_LOG;
 
   private final Json json;
   private final TaskFormat tasks;

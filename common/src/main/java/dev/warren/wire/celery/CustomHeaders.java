@@ -44,15 +44,19 @@ public final class CustomHeaders {
   private static final Pattern BROKERS =
       Pattern.compile("x-death|x-(first|last)-death-.*|x-(delivery|acquired)-count");
 
-  /** Warren's own headers that tasks may read. */
+  // Warren's own headers that tasks may read. The package above says what each means.
+  public static final String SCHEDULE = "warren_schedule";
+  public static final String SCHEDULED_FOR = "warren_scheduled_for";
+  public static final String WANTS_LOG = "warren_wants_log";
+  public static final String RETRY_BUDGET = "warren_retries";
+  public static final String EARLIER_ATTEMPTS = "warren_earlier_attempts";
+  public static final String ITEM_PLACE = "warren_items";
+
   private static final Set<String> READABLE =
-      Set.of(
-          "warren_schedule",
-          "warren_scheduled_for",
-          "warren_wants_log",
-          "warren_retries",
-          "warren_earlier_attempts",
-          "warren_items");
+      Set.of(SCHEDULE, SCHEDULED_FOR, WANTS_LOG, RETRY_BUDGET, EARLIER_ATTEMPTS, ITEM_PLACE);
+
+  /** Headers by which the broker sends copies of a message to other queues. */
+  private static final Set<String> ROUTING = Set.of("CC", "BCC");
 
   private CustomHeaders() {}
 
@@ -70,7 +74,7 @@ public final class CustomHeaders {
 
   /** Returns whether a caller may give a header this name. */
   public static boolean isFree(String name) {
-    return Json.isName(name) && isOwn(name) && !READABLE.contains(name) && !name.matches("B?CC");
+    return Json.isName(name) && isOwn(name) && !READABLE.contains(name) && !ROUTING.contains(name);
   }
 
   private static boolean isOwn(String name) {

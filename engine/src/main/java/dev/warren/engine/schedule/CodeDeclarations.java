@@ -11,6 +11,7 @@ import dev.warren.engine.store.StoredSchedule.Declaration;
 import dev.warren.engine.store.StoredSchedule.Progress;
 import dev.warren.engine.store.StoredSchedule.Status;
 import dev.warren.engine.store.TaskState;
+import dev.warren.rabbit.KnownQueues;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -112,8 +113,9 @@ public final class CodeDeclarations {
     String queue = reader.read(id, definition, clock.instant()).call().queue();
     return consumed.contains(queue)
         ? null
-        : "Its workers consume %s, but it submits to '%s'; add their queue to the producer's warren.queues"
-            .formatted(consumed, queue);
+        : ("Its workers consume %s, but it submits to '%s'. The producer learns up to %d queues, and"
+                + " only names that fit into a URL; add their queue to its warren.queues")
+            .formatted(consumed, queue, KnownQueues.MOST);
   }
 
   /**

@@ -227,8 +227,16 @@ public abstract class SchedulesContract {
     one.declarations.declare("nightly", chosen, clock.instant(), false);
 
     assertThat(one.reader.stored(one.schedules.find("nightly")).call().queue()).isEqualTo(expected);
-    assertThat(one.declarations.unreachable("nightly", chosen, consumed) != null)
-        .isEqualTo(isFault);
+    String fault = one.declarations.unreachable("nightly", chosen, consumed);
+    if (isFault) {
+      assertThat(fault)
+          .contains(
+              "consume [other], but it submits to 'tasks'",
+              "learns up to 500 queues",
+              "warren.queues");
+    } else {
+      assertThat(fault).isNull();
+    }
   }
 
   @Test

@@ -193,7 +193,7 @@ public final class TaskListController {
             .distinct()
             .map(
                 field ->
-                    "The field %s is unknown for tasks of other programs, so none of them has a value there"
+                    "The field %s is unknown for direct tasks, so none of them has a value there"
                         .formatted(field.name().toLowerCase(Locale.ROOT)))
             .toList();
     return warnings.isEmpty() ? null : warnings;

@@ -7,15 +7,15 @@ import org.jspecify.annotations.Nullable;
 
 /** Which tasks a caller asks for. */
 enum TaskSource {
-  /** Tasks of this API. */
+  /** Stored tasks. */
   REST,
-  /** Tasks that other programs have submitted, as events of workers describe them. */
+  /** Direct tasks, as events of workers describe them. */
   OBSERVED,
   /** Both. */
   ALL;
 
   static final String DESCRIPTION =
-      "rest (default), observed (tasks of other programs), or all; needs"
+      "rest (stored tasks; default), observed (direct tasks), or all; needs"
           + " warren.producer.observe=tasks";
 
   /**

@@ -193,17 +193,12 @@ public record DeclaredTask(
               + " maxBackoff be there",
           null);
     }
-    List<Class<? extends Throwable>> retried = List.of(task.retryOn());
-    if (task.maxRetries() == 0 && retried.equals(List.of(Exception.class))) {
-      retried =
-          List.of(Throwable.class); // the task leaves it to its caller, who asks for any failure
-    }
     return new RetryPolicy(
         task.maxRetries(),
         backoff,
         maxBackoff,
         task.jitter(),
-        retried,
+        List.of(task.retryOn()),
         List.of(task.dontRetryOn()));
   }
 

@@ -59,7 +59,7 @@ public record Outcome(
     if (kind != Kind.FAILED || (budget == null && !own.exist())) {
       return this;
     }
-    RetryPolicy rules = budget == null ? own : own.atMost(Math.max(own.most(), budget.most()));
+    RetryPolicy rules = budget == null ? own : own.withCallers(budget.most());
     boolean isNewItem = value instanceof List<?> before && !before.isEmpty();
     int retries = budget == null ? task.retries() : isNewItem ? 0 : budget.used();
     Duration wait = rules.before(isTimeLimitExceeded() ? new TimeoutException() : thrown, retries);

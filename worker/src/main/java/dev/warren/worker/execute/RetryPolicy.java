@@ -30,15 +30,12 @@ public record RetryPolicy(
   public static final RetryPolicy NONE =
       new RetryPolicy(0, Duration.ZERO, Duration.ZERO, 0, List.of(), List.of());
 
+  /** The default of {@code retryOn}. */
+  private static final List<Class<? extends Throwable>> EXCEPTIONS = List.of(Exception.class);
+
   /** What a task without rules of its own does with a caller's retries. */
   private static final RetryPolicy ANY =
-      new RetryPolicy(
-          0,
-          Duration.ofSeconds(1),
-          Duration.ofMinutes(10),
-          0.2,
-          List.of(Throwable.class),
-          List.of());
+      new RetryPolicy(0, Duration.ofSeconds(1), Duration.ofMinutes(10), 0.2, EXCEPTIONS, List.of());
 
   /** Copies the lists. */
   public RetryPolicy {
@@ -51,6 +48,23 @@ public record RetryPolicy(
     RetryPolicy rules = equals(NONE) ? ANY : this;
     return new RetryPolicy(
         retries, rules.backoff, rules.maxBackoff, rules.jitter, rules.on, rules.notOn);
+  }
+
+  /**
+   * These rules with the retries that a caller asks for. If the task has no retries and names no
+   * exceptions, it leaves the choice to its caller, who means any failure.
+   */
+  RetryPolicy withCallers(int retries) {
+    RetryPolicy rules = atMost(Math.max(most, retries));
+    return exist() || !rules.on.equals(EXCEPTIONS)
+        ? rules
+        : new RetryPolicy(
+            retries,
+            rules.backoff,
+            rules.maxBackoff,
+            rules.jitter,
+            List.of(Throwable.class),
+            rules.notOn);
   }
 
   /** Whether there are any retries. */
