@@ -3,6 +3,7 @@ import { html, nothing } from "../lib/lit-html.js";
 import { get, optional } from "../api.js";
 import { directFailures, failuresCard } from "../parts/failures.js";
 import { card, count, duration, empty, facts, named, number, quoted, tile, time } from "../parts/format.js";
+import { describe, signature } from "../parts/parameters.js";
 import { ranges, series, seriesCard } from "../parts/series.js";
 import { everySource } from "../parts/summary.js";
 import { table } from "../parts/table.js";
@@ -17,16 +18,17 @@ export const title = (page) => page.path[1];
 export async function load(page) {
   const name = page.path[1];
   const q = `task:${quoted(name)}`;
-  const [[outcomes, run, wait], known, open, direct, found, latest] = await Promise.all([
+  const [[outcomes, run, wait], known, open, direct, found, latest, described] = await Promise.all([
     series(page, [{ by: "outcome", q }, { metric: "run", by: "task", q, isInBars: true }, { metric: "wait", by: "task", q }]),
     optional(get("task-names")),
     optional(get("errors", { status: "OPEN,REGRESSED", task: name })),
     directFailures(page, name),
     optional(get("schedules", { q: name, limit: 100 })),
     get("tasks", { task: name, source: everySource(page), args: page.may("read-args"), limit: 10 }),
+    (page.state.described ??= describe(name).catch(() => null)),
   ]);
   return {
-    name, outcomes, run, wait, direct, errors: open?.errors ?? null, tasks: latest.tasks,
+    name, outcomes, run, wait, direct, errors: open?.errors ?? null, tasks: latest.tasks, parameters: described?.parameters,
     known: known?.tasks.find((/** @type {{name: string}} */ one) => one.name === name),
     schedules: (found?.schedules ?? []).filter((/** @type {{task: string}} */ one) => one.task === name),
   };
@@ -62,7 +64,7 @@ function limitsCard(known) {
  * @param {any} page
  * @param {Awaited<ReturnType<typeof load>>} data
  */
-export function view(page, { name, outcomes, run, wait, errors, direct, known, schedules, tasks }) {
+export function view(page, { name, outcomes, run, wait, errors, direct, known, schedules, tasks, parameters }) {
   const list = `#/tasks?q=${encodeURIComponent(`task:${quoted(name)}`)}`;
   const finished = total(outcomes, ["succeeded", "failed", "revoked", "expired"]);
   const failed = total(outcomes, ["failed"]);
@@ -81,7 +83,10 @@ export function view(page, { name, outcomes, run, wait, errors, direct, known, s
     <div class="columns">${seriesCard(page, "Tasks", outcomes)} ${seriesCard(page, "Run time", run)}</div>
     <div class="columns">
       ${failuresCard(errors, direct, `#/errors?task=${encodeURIComponent(name)}`)}
-      <div class="pile">${limitsCard(known)}
+      <div class="pile">
+        ${parameters ? card("Parameters", html`<div class="body">${signature(parameters)}</div>`,
+          page.may("submit") ? html`<a href=${`#/try?task=${encodeURIComponent(name)}`}>Run it</a>` : nothing) : nothing}
+        ${limitsCard(known)}
         ${card("Schedules", schedules.length ? table(SCHEDULE, schedules) : html`<p class="body muted">No schedule runs it.</p>`)}</div>
     </div>
     ${tasks.length ? card("Latest tasks", table(columns([...(page.may("read-args") ? ["args"] : []), "run", "submitted"]), tasks), html`<a href=${list}>All</a>`) : nothing}`;

@@ -7,6 +7,7 @@ import { ask, attempt } from "../parts/dialogs.js";
 import { counted, tasksOf } from "../parts/failures.js";
 import { caller, FINAL, card, chip, code, duration, exactTime, facts, json, named, number, time } from "../parts/format.js";
 import { logs, watchLog } from "../parts/log.js";
+import { byName, describe, signature } from "../parts/parameters.js";
 import { stackTrace } from "../parts/stack-trace.js";
 import { table } from "../parts/table.js";
 import { columns, labels, progressOf, ranFor } from "../parts/task-columns.js";
@@ -31,6 +32,15 @@ function follow(page, id) {
   }).catch(() => {}).finally(() => (stream = null));
 }
 
+/** Asks once, and the page does not wait: its arguments are readable without their names. */
+function askForNames(page, name) {
+  const { state } = page;
+  state.asked ??= describe(name).catch(() => null).then((described) => {
+    state.parameters = described?.parameters;
+    page.update();
+  });
+}
+
 export async function load(page) {
   const id = page.path[1];
   // Arguments never change, and only some callers may read them.
@@ -42,6 +52,7 @@ export async function load(page) {
   const isOwn = task.source !== "observed";
   const isFinal = FINAL.has(task.state);
   if (isOwn && page.path[1] === id) watchLog(page, task);
+  if (call && task.task && !task.group && page.path[1] === id) askForNames(page, task.task);
   const [all, why, errors, related] = await Promise.all([
     isOwn ? optional(get(["tasks", id, "attempts"])) : null,
     isFinal ? null : optional(get(["tasks", id, "why"])),
@@ -125,7 +136,10 @@ function call(page, task) {
   }
   const whole = url(["tasks", task.id, "arguments"]);
   const kwargs = text(task, task.kwargs);
-  return html`${code(text(task, task.args), whole)}${task.kwargs && kwargs !== "{}" ? code(kwargs, whole) : nothing}`;
+  const { parameters } = page.state;
+  return (parameters && Array.isArray(task.args) && byName(parameters, task, whole))
+    || html`${code(text(task, task.args), whole)}${task.kwargs && kwargs !== "{}" ? code(kwargs, whole) : nothing}
+      ${parameters ? html`<p class="muted">Its parameters:</p>${signature(parameters)}` : nothing}`;
 }
 
 function failure({ state, error }, same) {

@@ -1,21 +1,49 @@
 // Submit a task by hand.
 import { html, nothing } from "../lib/lit-html.js";
 import { get, optional, post } from "../api.js";
+import { describe, entered, fields } from "../parts/parameters.js";
 
 export const once = true;
 export const title = () => "Run a task";
-export const load = async () => ({
-  names: (await optional(get("task-names"), { tasks: [] })).tasks,
-  queues: await optional(get("queues"), []),
-});
+
+export async function load(page) {
+  const task = page.query.get("task");
+  const [known, queues, described] = await Promise.all([
+    optional(get("task-names"), { tasks: [] }),
+    optional(get("queues"), []),
+    task ? describe(task) : null,
+  ]);
+  page.state.described = described;
+  return { names: known.tasks, queues };
+}
+
+/** The fields follow the name. A task that no worker describes takes JSON. */
+async function choose({ target }, page) {
+  const task = target.value;
+  if (page.state.described) {
+    page.state.described = null;
+    page.update();
+  }
+  if (!page.data.names.some((one) => one.name === task)) return;
+  const described = await describe(task).catch(() => null);
+  const { args, kwargs } = target.form.elements;
+  if (target.value !== task) return;
+  page.state.isJson ||= Boolean(args?.value || kwargs?.value || document.activeElement === args); // keep what the user has begun
+  page.state.described = described;
+  page.update();
+}
+
+const parametersOf = ({ state }) => (state.isJson ? null : state.described?.parameters);
 
 async function submit(event, page) {
   event.preventDefault();
-  const { task, queue, args, kwargs, options } = Object.fromEntries(new FormData(event.target));
-  // As text, so that large numbers keep their digits.
-  const place = queue ? `"queue":${JSON.stringify(queue)},` : ""; // without the broker no queue can be chosen
-  const body = `{"task":${JSON.stringify(task)},${place}"args":${args || "[]"},"kwargs":${kwargs || "{}"},"options":${options || "{}"}}`;
+  const form = new FormData(event.target);
+  const parameters = parametersOf(page);
   try {
+    const { task, queue, args, kwargs, options } = { ...Object.fromEntries(form), ...(parameters && entered(parameters, form)) };
+    // As text, so that large numbers keep their digits.
+    const place = queue ? `"queue":${JSON.stringify(queue)},` : ""; // without the broker no queue can be chosen
+    const body = `{"task":${JSON.stringify(task)},${place}"args":${args || "[]"},"kwargs":${kwargs || "{}"},"options":${options || "{}"}}`;
     location.hash = `#/tasks/${(await post("tasks", body)).id}`;
   } catch (e) {
     const { errors = [] } = e.body ?? {};
@@ -24,19 +52,27 @@ async function submit(event, page) {
   }
 }
 
-export const view = (page, { names, queues }) => html`
+const asJson = html`
+  <label>Arguments (JSON list)<textarea name="args" rows="4" placeholder='["the quick brown fox"]' spellcheck="false"></textarea></label>
+  <label>Keyword arguments (JSON object)<textarea name="kwargs" rows="2" placeholder="{}" spellcheck="false"></textarea></label>`;
+
+export function view(page, { names, queues }) {
+  const parameters = parametersOf(page);
+  const itsQueue = queues.find((one) => page.state.described?.queues.includes(one.name));
+  return html`
   <div class="head"><h1>Run a task</h1></div>
   <section class="card"><form class="body form" @submit=${(event) => submit(event, page)}>
     <div class="row">
-      <label>Task<input name="task" list="names" required autocomplete="off" placeholder="text.word_count" /></label>
+      <label>Task<input name="task" list="names" required autocomplete="off" placeholder="text.word_count"
+        .value=${page.query.get("task") ?? ""} @input=${(event) => choose(event, page)} /></label>
       <datalist id="names">${names.map((one) => html`<option value=${one.name}></option>`)}</datalist>
-      <label>Queue<select name="queue">${queues.map((one) => html`<option>${one.name}</option>`)}</select></label>
+      <label>Queue<select name="queue">${queues.map((one) => html`<option .selected=${one === itsQueue}>${one.name}</option>`)}</select></label>
     </div>
-    <label>Arguments (JSON list)<textarea name="args" rows="4" placeholder='["the quick brown fox"]' spellcheck="false"></textarea></label>
-    <div class="row">
-      <label>Keyword arguments (JSON object)<textarea name="kwargs" rows="2" placeholder="{}" spellcheck="false"></textarea></label>
-      <label>Options (JSON object)<textarea name="options" rows="2" placeholder='{"maxRetries": 3, "countdown": 10}' spellcheck="false"></textarea></label>
-    </div>
+    ${parameters ? html`${fields(parameters)}` : asJson}
+    <label class="check"><input type="checkbox" .checked=${Boolean(page.state.isJson)}
+      @change=${({ target }) => ((page.state.isJson = target.checked), page.update())} /><span>Enter the arguments as JSON</span></label>
+    <label>Options (JSON object)<textarea name="options" rows="2" placeholder='{"maxRetries": 3, "countdown": 10}' spellcheck="false"></textarea></label>
     ${page.state.fault ? html`<p class="fault" role="alert">${page.state.fault}</p>` : nothing}
     <div class="buttons"><button class="primary">Run</button></div>
   </form></section>`;
+}

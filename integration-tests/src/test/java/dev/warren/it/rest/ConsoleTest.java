@@ -150,7 +150,7 @@ class ConsoleTest extends ConsolePages {
     browser.open("try");
     browser.fill("options", "{\"labels\":{\"customer\":\"4711\"}}");
     browser.fill("task", "text.word_count");
-    browser.fill("args", "[\"labelled\"]");
+    browser.fill("arg.text", "labelled");
     browser.click("Run");
 
     browser.click("customer: 4711");
@@ -223,8 +223,31 @@ class ConsoleTest extends ConsolePages {
     assertThat(browser.text()).doesNotContain("Run again", "Copy as code");
   }
 
+  @Test
+  void theFormHasAFieldForEachParameterAndTheTaskShowsItsArgumentsByName() {
+    browser.open("names/demo.progress");
+    browser.awaitText("Parameters");
+    browser.photograph("parameters");
+    browser.click("Run it");
+    browser.fill("arg.steps", "1.5");
+    browser.fill("arg.seconds", "0");
+    browser.click("Run");
+    browser.awaitText("steps: that is not a whole number");
+    assertThat(browser.accessibilityFaults()).isEmpty();
+    browser.photograph("parameters-form");
+
+    browser.fill("arg.steps", "2");
+    browser.click("Run");
+
+    browser.awaitText("succeeded");
+    browser.awaitText("steps\n2\nseconds\n0");
+    browser.photograph("parameters-task");
+    assertThat(browser.errors()).isEmpty();
+  }
+
   private static void run(String task, String args) {
     browser.open("try");
+    browser.click("Enter the arguments as JSON");
     browser.fill("task", task);
     browser.fill("args", args);
     browser.click("Run");

@@ -3,6 +3,7 @@ package dev.warren.worker.control;
 import dev.warren.rabbit.publish.DelayQueues;
 import dev.warren.wire.celery.LamportClock;
 import dev.warren.worker.event.Events;
+import dev.warren.worker.execute.TaskParameter;
 import dev.warren.worker.settle.UnsettledDeliveries;
 import dev.warren.worker.slot.Revocations;
 import java.util.ArrayList;
@@ -80,6 +81,7 @@ public final class InspectCommands {
     putWithAlias(table, "revoked", "dump_revoked", arguments -> revocations.last(MOST_REVOKED));
     putWithAlias(table, "registered", "dump_tasks", this::registered);
     table.put("declared_schedules", arguments -> subjects.registry().schedules().answer());
+    table.put("task_parameters", this::parameters);
     table.put("memsample", arguments -> stats.memory());
     table.put("memdump", arguments -> "- rss: " + stats.memory());
   }
@@ -178,6 +180,11 @@ public final class InspectCommands {
                     subjects.registry().rulesOf(name),
                     items.isEmpty() ? TaskInfo.USUAL : items))
         .toList();
+  }
+
+  private @Nullable Object parameters(CommandArguments arguments) {
+    List<TaskParameter> parameters = subjects.registry().parametersOf(arguments.text("task_name"));
+    return parameters == null ? null : parameters.stream().map(TaskParameter::answer).toList();
   }
 
   // --- queues ------------------------------------------------------------------------------------

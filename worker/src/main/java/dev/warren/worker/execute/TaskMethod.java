@@ -4,6 +4,7 @@ import dev.warren.WarrenException.ConfigurationException;
 import dev.warren.wire.codec.PlainValues;
 import dev.warren.worker.Kwargs;
 import dev.warren.worker.TaskContext;
+import dev.warren.worker.execute.TaskParameter.Kind;
 import java.lang.reflect.Array;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -279,6 +280,23 @@ final class TaskMethod implements TaskHandler {
                   slot.type().getRawClass().getSimpleName(),
                   firstLine(e.getOriginalMessage())));
     }
+  }
+
+  /** The parameters that take arguments, with that for other keywords last. */
+  List<TaskParameter> parameters() {
+    List<TaskParameter> all = new ArrayList<>();
+    for (Slot slot : slots) {
+      boolean isRest = varargs && all.size() == slots.size() - 1;
+      all.add(describe(slot, isRest ? Kind.REST : slot.optional() ? Kind.OPTIONAL : Kind.REQUIRED));
+    }
+    if (otherKeywords != null) {
+      all.add(describe(otherKeywords, Kind.KEYWORDS));
+    }
+    return all;
+  }
+
+  private TaskParameter describe(Slot slot, Kind kind) {
+    return new TaskParameter(slot.name(), kind, TypeSchema.of(slot.type(), mapper));
   }
 
   private String namesHint() {

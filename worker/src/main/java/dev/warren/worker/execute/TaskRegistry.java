@@ -191,6 +191,12 @@ public final class TaskRegistry {
     }
   }
 
+  /** The parameters of a registered method; null if there is none of that name. */
+  public @Nullable List<TaskParameter> parametersOf(String name) {
+    TaskMethod method = methods.get(name);
+    return method == null ? null : method.parameters();
+  }
+
   /** Sets the schedules of the registered tasks. */
   public void declare(DeclaredSchedules declared) {
     schedules = declared;

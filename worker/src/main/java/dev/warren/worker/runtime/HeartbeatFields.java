@@ -74,6 +74,8 @@ public final class HeartbeatFields {
     if (expiry != null) {
       fields.put("delaysExpireSeconds", expiry.toSeconds() + 1);
     }
+    // Workers with the same value know the same tasks, so a producer asks only one about them.
+    fields.put("tasks", Integer.toHexString(slot.registry().names().hashCode()));
     fields.put("queues", queues());
     more.forEach((member, value) -> fields.put(member, value.get()));
     return fields;
