@@ -8,6 +8,7 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Proxy;
+import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -15,7 +16,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JavaType;
@@ -114,10 +114,10 @@ public final class Calls<T> {
             : api;
     TaskName name = method.getAnnotation(TaskName.class);
     TypeFactory types = TypeFactory.createDefaultInstance();
-    JavaType result =
-        types.resolveMemberType(
-            method.getGenericReturnType(),
-            types.constructType(api).findSuperType(method.getDeclaringClass()).getBindings());
+    JavaType result = typeIn(method, method.getGenericReturnType());
+    if (result.getRawClass().getName().equals("kotlin.Unit")) { // as the value of a type variable
+      result = types.constructType(Void.class);
+    }
     String queue = owner.getAnnotation(TaskApi.class).queue();
     return new Declared(
         method,
@@ -129,6 +129,13 @@ public final class Calls<T> {
                 : result),
         name == null ? List.of() : List.of(name.aliases()),
         queue.isEmpty() ? null : queue);
+  }
+
+  /** A type of a method, with the variables that this interface binds. */
+  private JavaType typeIn(Method method, Type type) {
+    TypeFactory types = TypeFactory.createDefaultInstance();
+    return types.resolveMemberType(
+        type, types.constructType(api).findSuperType(method.getDeclaringClass()).getBindings());
   }
 
   private static void requireUnique(String name, Method method, @Nullable Method other) {
@@ -169,10 +176,39 @@ public final class Calls<T> {
     return only(recorded);
   }
 
+  /**
+   * Returns the task of a method with one parameter, for a map: {@code
+   * pool.map(MAILS.task(Mails::confirm), orders)}. A map runs on the queue of its pool.
+   *
+   * @throws IllegalArgumentException if that is no reference to such a method
+   */
+  public <P, R> TaskRef<R> task(After<T, P, R> method) {
+    RuntimeException misfit = null;
+    for (Method candidate :
+        methods.keySet()) { // a reference does not tell the type of its parameter
+      try {
+        TaskCall<R> call =
+            candidate.getParameterCount() == 1
+                ? after(typeIn(candidate, candidate.getGenericParameterTypes()[0]), method)
+                : null;
+        if (call != null && call.args().isEmpty()) {
+          return call.task();
+        }
+      } catch (IllegalArgumentException | ClassCastException e) {
+        misfit = e;
+      }
+    }
+    throw new IllegalArgumentException(
+        "this needs a reference to a method with one parameter, such as %s::send"
+            .formatted(api.getSimpleName()),
+        misfit);
+  }
+
   /** Returns the call without its first argument, which the result of an earlier task replaces. */
   @SuppressWarnings({"unchecked", "NullAway"}) // the stand-in is null, or has the result's type
   <P, R> TaskCall<R> after(JavaType previous, After<T, P, R> lambda) {
-    Object standIn = standIn(previous);
+    Object zero = standIn(previous);
+    Object standIn = zero == null ? KotlinStandIn.of(previous.getRawClass(), lambda) : zero;
     return record(tasks -> lambda.on(tasks, (P) standIn), 1, standIn);
   }
 
@@ -206,9 +242,12 @@ public final class Calls<T> {
 
   /** A number may have been widened on its way. */
   private static boolean isSame(@Nullable Object value, @Nullable Object standIn) {
+    if (standIn == null || !MethodType.methodType(standIn.getClass()).hasWrappers()) {
+      return value == standIn;
+    }
     return (value instanceof Number number && standIn instanceof Number)
         ? number.doubleValue() == 0
-        : Objects.equals(value, standIn);
+        : standIn.equals(value);
   }
 
   private <R> TaskCall<R> only(List<TaskCall<R>> recorded) {

@@ -50,7 +50,8 @@ public final class Chord<R> {
    */
   public static <T, P, R> Chord<R> of(
       Group<P> group, Calls<T> api, Calls.After<T, List<P>, R> callback) {
-    return of(group, api.after(TypeFactory.unknownType(), callback));
+    return of(
+        group, api.after(TypeFactory.createDefaultInstance().constructType(List.class), callback));
   }
 
   /**

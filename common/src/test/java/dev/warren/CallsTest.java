@@ -28,6 +28,8 @@ class CallsTest {
 
     int sum(List<Long> counts);
 
+    double price(long item);
+
     default String ship(long count) {
       return ship(count, "home");
     }
@@ -74,6 +76,15 @@ class CallsTest {
     assertThatThrownBy(
             () -> Chain.of(count).then(SHOP, (shop, counted) -> shop.ship(counted + 1, "far")))
         .hasMessageContaining("first argument");
+  }
+
+  @Test
+  void aReferenceToAMethodWithOneParameterIsTheTaskOfAMap() {
+    assertThat(SHOP.task(Shop::price)).isEqualTo(TaskRef.of("Shop.price", Double.class));
+    assertThat(SHOP.task(Shop::sum)).isEqualTo(TaskRef.of("Shop.sum", Integer.class));
+    assertThat(SHOP.task(Shop::echo)).isEqualTo(TaskRef.of("Shop.echo", Order.class));
+    assertThatThrownBy(() -> SHOP.task((Shop shop, Long count) -> shop.ship(count, "far")))
+        .hasMessageContaining("a method with one parameter");
   }
 
   @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.mockito.Mockito.mock;
 
+import dev.warren.TaskCall;
 import dev.warren.WarrenException.ConfigurationException;
 import dev.warren.wire.WireFormat;
 import dev.warren.worker.TaskContext;
@@ -29,6 +30,8 @@ class KotlinTasksTest {
 
   private static final String SOURCE =
       """
+      import dev.warren.*
+
       data class Order(val item: String, val count: Int = 1)
 
       @JvmInline value class Cents(val amount: Long) {
@@ -45,6 +48,47 @@ class KotlinTasksTest {
         fun nothing() {}
 
         suspend fun waits(): Int = 1
+      }
+
+      interface Sink<T> { fun drop(what: String): T }
+      enum class Size { SMALL, LARGE }
+      sealed interface Answer { data class Yes(val why: String) : Answer }
+
+      @TaskApi(queue = "shop") interface Shop : Sink<Unit> {
+        fun order(item: String, count: Int = 2): Order
+        fun ship(order: Order, to: String = "home"): String
+        fun tell(text: String)
+        fun sum(orders: List<Order>): Int
+        fun size(count: Int): Size
+        fun pack(size: Size): Answer
+        fun file(answer: Answer)
+        fun cup(): Order = order("cup")
+      }
+
+      class ShopTasks : Shop {
+        override fun order(item: String, count: Int) = Order(item, count)
+        override fun ship(order: Order, to: String) = order.item + " to " + to
+        override fun tell(text: String) {}
+        override fun sum(orders: List<Order>) = orders.size
+        override fun size(count: Int) = Size.SMALL
+        override fun pack(size: Size): Answer = Answer.Yes("fits")
+        override fun file(answer: Answer) {}
+        override fun drop(what: String) {}
+      }
+
+      class Caller {
+        private val shop = Calls.of(Shop::class.java)
+        private val tea = shop.call { it.order("tea") }
+
+        fun lambdas() = listOf(tea, shop.call { it.order(count = 3, item = "tea") }, shop.call(Shop::cup), shop.task(Shop::pack).with())
+        fun units() = listOf(shop.run { it.tell("a") }, shop.call { it.tell("a") }, shop.call { it.drop("a") })
+        fun steps() = Chain.of(tea)
+          .then(shop) { tasks, order -> tasks.ship(order) }
+          .then(shop, Shop::tell)
+          .thenOnly(Chord.of(Group.of(tea), shop) { tasks, orders -> tasks.sum(orders) }.callback())
+          .then(shop, Shop::size).then(shop, Shop::pack).then(shop, Shop::file)
+          .links().drop(1).map { it.call() }
+        fun copied() = Chain.of(tea).then(shop) { tasks, order -> tasks.ship(order.copy(item = "cup")) }
       }
       """;
 
@@ -116,6 +160,62 @@ class KotlinTasksTest {
     assertThatThrownBy(() -> call("waits"))
         .isInstanceOf(ConfigurationException.class)
         .hasMessageContaining("remove suspend");
+  }
+
+  private static Object create(String name) throws ReflectiveOperationException {
+    return tasks.getClass().getClassLoader().loadClass(name).getConstructor().newInstance();
+  }
+
+  /** The calls that a function of the Kotlin caller makes, as {@code Shop.order[tea, 2]}. */
+  private static List<String> recorded(String function) throws ReflectiveOperationException {
+    Object caller = create("Caller");
+    List<?> calls = (List<?>) caller.getClass().getMethod(function).invoke(caller);
+    return calls.stream()
+        .map(TaskCall.class::cast)
+        .map(call -> call.task().name() + call.args())
+        .toList();
+  }
+
+  @Test
+  void aLambdaRecordsACallWithItsDefaultsAndNamedArguments() throws Exception {
+    assertThat(recorded("lambdas"))
+        .containsExactly(
+            "Shop.order[tea, 2]", "Shop.order[tea, 3]", "Shop.order[cup, 2]", "Shop.pack[]");
+  }
+
+  @Test
+  void aFunctionThatReturnsUnitIsRecordedByCallAndByRun() throws Exception {
+    assertThat(recorded("units")).containsExactly("Shop.tell[a]", "Shop.tell[a]", "Shop.drop[a]");
+  }
+
+  @Test
+  void aStepTakesAnEarlierResultOfATypeThatIsNeverNull() throws Exception {
+    assertThat(recorded("steps"))
+        .containsExactly(
+            "Shop.ship[home]",
+            "Shop.tell[]",
+            "Shop.sum[]",
+            "Shop.size[]",
+            "Shop.pack[]",
+            "Shop.file[]");
+    assertThatThrownBy(() -> recorded("copied"))
+        .hasStackTraceContaining("first argument of Shop.ship, unchanged");
+  }
+
+  @Test
+  void aWorkerTakesTheDefaultsOfItsInterfaceForAnOlderMessage() throws Throwable {
+    TaskRegistry registry = new TaskRegistry(MAPPER);
+    PlainTasks.register(create("ShopTasks"), registry);
+    List<JsonNode> args = List.of(MAPPER.readTree("\"tea\""));
+    TaskContext context = mock(TaskContext.class);
+
+    assertThat(registry.call("Shop.order", args, Map.of(), context))
+        .hasToString("Order(item=tea, count=2)");
+    assertThat(registry.call("Shop.tell", args, Map.of(), context)).isNull();
+    assertThat(registry.call("Shop.drop", args, Map.of(), context)).isNull();
+    assertThat(registry.parametersOf("Shop.order"))
+        .extracting(TaskParameter::kind)
+        .containsExactly(TaskParameter.Kind.REQUIRED, TaskParameter.Kind.OPTIONAL);
   }
 
   private static Object call(String name, String... args) throws Throwable {
