@@ -43,6 +43,19 @@ final class SubmittedCalls {
         .toList();
   }
 
+  /** Takes back the latest call with this task and these arguments. */
+  void remove(TaskCall<?> call) {
+    synchronized (calls) {
+      for (int i = calls.size() - 1; i >= 0; i--) {
+        TaskCall<?> known = calls.get(i).get();
+        if (known != null && known.task().equals(call.task()) && known.args().equals(call.args())) {
+          calls.remove(i);
+          return;
+        }
+      }
+    }
+  }
+
   void clear() {
     calls.clear();
   }

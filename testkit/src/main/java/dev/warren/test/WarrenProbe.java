@@ -18,6 +18,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -66,6 +67,8 @@ public final class WarrenProbe implements AutoCloseable {
       Warren warren, SubmittedCalls calls, RealBroker worker, List<String> queues, Runnable end) {
     warren.intercept(
         call -> {
+          // An interceptor has seen the follow-up just before, but that is not submitted yet.
+          Optional.ofNullable(call.followUp()).ifPresent(calls::remove);
           calls.add(call, true);
           return call;
         });

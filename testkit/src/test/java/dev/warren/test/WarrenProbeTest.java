@@ -11,9 +11,13 @@ import dev.warren.TaskRef;
 import dev.warren.WarrenException.BrokerUnavailableException;
 import dev.warren.WarrenException.QueueFullException;
 import dev.warren.worker.TaskContext;
+import dev.warren.worker.TaskInterceptor;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CyclicBarrier;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
@@ -145,6 +149,31 @@ class WarrenProbeTest {
   void aWaitForALaterTaskFailsAndSaysWhy() {
     assertThatThrownBy(() -> probe.perform(to("a").countdown(Duration.ofSeconds(1))))
         .hasMessageContaining("advance the probe");
+  }
+
+  @Test
+  void probesOfTestsThatRunAtOnceShareNoTasksNoTimeAndNoFaults() throws Exception {
+    CyclicBarrier both = new CyclicBarrier(2);
+    TaskInterceptor meet =
+        (context, next) -> {
+          both.await(1, TimeUnit.MINUTES);
+          return next.call();
+        };
+    try (WarrenProbe one = WarrenProbe.builder().register(mails).intercept(meet).start();
+        WarrenProbe other = WarrenProbe.builder().register(mails).intercept(meet).start()) {
+      probe.stopBroker();
+      one.warren().stored().enqueue(to("one").countdown(Duration.ofDays(1)));
+      other.warren().stored().enqueue(to("other"));
+      other.warren().stored().enqueue(to("later").countdown(Duration.ofDays(1)));
+
+      CompletableFuture<?> first =
+          CompletableFuture.runAsync(() -> one.advance(Duration.ofDays(2)));
+      other.drain();
+      first.get(1, TimeUnit.MINUTES);
+
+      assertThat(sent).containsExactlyInAnyOrder("one@1", "other@1");
+      one.assertNotEnqueued(to("other"));
+    }
   }
 
   @Test

@@ -267,6 +267,7 @@ abstract class ProbeContract {
     assertThat(notes)
         .containsEntry("failed" + way, failed.id() + " acme")
         .doesNotContainKey("fine" + way);
+    probe.assertNotEnqueued(SHOP.run(shop -> shop.note("fine" + way)));
   }
 
   @ParameterizedTest

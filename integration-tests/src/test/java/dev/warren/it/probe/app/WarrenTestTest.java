@@ -2,10 +2,12 @@ package dev.warren.it.probe.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.warren.CallInterceptor;
 import dev.warren.Calls;
 import dev.warren.StoredTasks;
 import dev.warren.TaskApi;
 import dev.warren.TaskId;
+import dev.warren.Warren;
 import dev.warren.WorkerPool;
 import dev.warren.it.kit.Ci;
 import dev.warren.test.RunTwice;
@@ -13,6 +15,7 @@ import dev.warren.test.WarrenProbe;
 import dev.warren.test.WarrenTest;
 import dev.warren.worker.Schedule;
 import dev.warren.worker.Task;
+import dev.warren.worker.TaskInterceptor;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -24,15 +27,18 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.core.annotation.Order;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.security.authentication.TestingAuthenticationToken;
 import org.springframework.security.core.Authentication;
 import org.springframework.security.core.context.SecurityContextHolder;
 import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** The kit in a Spring application with a database, as its users write tests. */
@@ -116,6 +122,26 @@ class WarrenTestTest {
     }
 
     @Bean
+    @Order(2)
+    CallInterceptor inner() {
+      return call -> call.header("way", call.headers().get("way") + " inner");
+    }
+
+    @Bean
+    @Order(1)
+    CallInterceptor outer() {
+      return call -> call.header("way", Thread.currentThread().getName() + " outer");
+    }
+
+    @Bean
+    TaskInterceptor outsideTheTransaction() {
+      return (context, next) -> {
+        assertThat(TransactionSynchronizationManager.isActualTransactionActive()).isFalse();
+        return next.call();
+      };
+    }
+
+    @Bean
     Books stub(WorkerPool pool) {
       return pool.stub(Books.class);
     }
@@ -165,6 +191,20 @@ class WarrenTestTest {
     warren.assertEnqueued(BOOKS.run(books -> books.book("waiting"))).drain();
 
     assertThat(bookings("waiting")).isZero();
+  }
+
+  @Test
+  void interceptorsOfCallsRunInTheirOrderOnTheCallersThread(WarrenProbe warren) {
+    tasks.enqueue(BOOKS.call(Books::context));
+
+    assertThat(warren.enqueued().get(0).headers())
+        .containsEntry("way", Thread.currentThread().getName() + " outer inner");
+  }
+
+  @Test
+  void theKitNeedsNoSecondContext(@Autowired ApplicationContext context, WarrenProbe warren) {
+    assertThat(context.getBean(Warren.class)).isSameAs(warren.warren());
+    assertThat(context.getParent()).isNull();
   }
 
   @Test
