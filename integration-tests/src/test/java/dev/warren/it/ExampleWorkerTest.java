@@ -26,9 +26,9 @@ class ExampleWorkerTest {
   record Similarity(String first, String second, double cosine) {}
 
   private static final TaskRef<List<WordCount>> TOP =
-      TaskRef.of("words.top", new TypeReference<>() {});
+      TaskRef.of("Words.top", new TypeReference<>() {});
   private static final TaskRef<Similarity> SIMILARITY =
-      TaskRef.of("words.similarity", Similarity.class);
+      TaskRef.of("Words.similarity", Similarity.class);
 
   @Test
   void aUsersOwnTasksTakeAndReturnRecords() throws InterruptedException {

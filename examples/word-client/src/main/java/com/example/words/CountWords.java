@@ -2,6 +2,7 @@ package com.example.words;
 
 import dev.warren.AsyncResult;
 import dev.warren.Callbacks;
+import dev.warren.Calls;
 import dev.warren.TaskRef;
 import dev.warren.Warren;
 import dev.warren.WarrenException;
@@ -31,7 +32,7 @@ import java.util.TreeMap;
  */
 public final class CountWords {
 
-  private static final TaskRef<Integer> WORD_COUNT = TaskRef.of("text.word_count", Integer.class);
+  private static final TaskRef<Integer> WORD_COUNT = Calls.of(Texts.class).task(Texts::wordCount);
 
   /** As JSON at most six times as many bytes, and so below Warren's limit for a message, 1 MiB. */
   private static final int LONGEST_PIECE = 128 * 1024;

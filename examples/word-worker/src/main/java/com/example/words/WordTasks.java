@@ -1,6 +1,5 @@
 package com.example.words;
 
-import dev.warren.worker.Task;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -10,13 +9,7 @@ import org.springframework.stereotype.Component;
 
 /** Tasks are methods of beans; arguments and results are whatever Jackson can read and write. */
 @Component
-class WordTasks {
-
-  record Document(String title, String text) {}
-
-  record WordCount(String word, int count) {}
-
-  record Similarity(String first, String second, double cosine) {}
+class WordTasks implements Words {
 
   private final Vocabulary vocabulary;
 
@@ -24,8 +17,7 @@ class WordTasks {
     this.vocabulary = vocabulary;
   }
 
-  /** The most frequent words of a text, the most frequent first; ten of them if n is left out. */
-  @Task("words.top")
+  @Override
   public List<WordCount> top(String text, Optional<Integer> n) {
     return counts(text).entrySet().stream()
         .map(entry -> new WordCount(entry.getKey(), entry.getValue()))
@@ -34,8 +26,7 @@ class WordTasks {
         .toList();
   }
 
-  /** How alike two documents are, from 0 (no word in common) to 1 (the same words as often). */
-  @Task("words.similarity")
+  @Override
   public Similarity similarity(Document first, Document second) {
     Map<String, Integer> a = counts(first.text());
     Map<String, Integer> b = counts(second.text());
