@@ -45,6 +45,7 @@ final class LoadClient {
       case "tuned" -> new CallLoad(new RawRelay.Client(broker, RawRelay.Pace.TUNED));
       case "warren-plain" -> new CallLoad(new WarrenCaller(broker, false));
       case "warren-coalesced" -> new CallLoad(new WarrenCaller(broker, true));
+      case "warren-typed" -> new CallLoad(new TypedCaller(new WarrenCaller(broker, true)));
       case "warren-spread" ->
           new CallLoad(
               new SpreadCaller(

@@ -30,6 +30,7 @@ final class ThroughputBenchmark {
     RAW("raw relay", "raw", Workers.Kind.RAW),
     PLAIN("Warren, plain replies", "warren-plain", Workers.Kind.THREAD),
     COALESCED("Warren", "warren-coalesced", Workers.Kind.THREAD),
+    TYPED("Warren, typed calls", "warren-typed", Workers.Kind.THREAD),
     PROCESS("Warren, process mode", "warren-coalesced", Workers.Kind.PROCESS),
     SPRING("AsyncRabbitTemplate", "UNCONFIRMED", Workers.Kind.SPRING),
     SPRING_CONFIRMED("AsyncRabbitTemplate with confirms", "CONFIRMED", Workers.Kind.SPRING),
@@ -90,7 +91,8 @@ final class ThroughputBenchmark {
       System.out.println(side.title + " is left out: it needs --postgres, or a Docker engine");
       return;
     }
-    for (Build build : side.isWarren() ? arguments.builds() : List.of(arguments.build())) {
+    boolean isInEachBuild = side.isWarren() && side != Side.TYPED;
+    for (Build build : isInEachBuild ? arguments.builds() : List.of(arguments.build())) {
       Path log = folder.resolve(build.name("client-" + side) + ".log");
       clients.put(
           new Entrant(side, build),
@@ -116,7 +118,7 @@ final class ThroughputBenchmark {
         type,
         arguments.number("rounds", 5),
         arguments.number("seconds", 5),
-        SideRounds.head("| window ", "tasks/s", RawRelay.TITLE));
+        SideRounds.head("| window ", "tasks/s", limit().side.title));
     for (String window : arguments.list("windows", "1,100,1000,10000")) {
       measure(type, Integer.parseInt(window));
     }
@@ -128,11 +130,17 @@ final class ThroughputBenchmark {
         arguments, sides.values().stream().map(side -> new SideTable.Sized(side, window)).toList());
     workers.mustBeAlive();
     Report.Turns turns = new Report.Turns();
-    SideRounds limit = sides.get(new Entrant(Side.TUNED, arguments.build()));
+    SideRounds limit = sides.get(limit());
     String what = type + ", window " + window;
     for (SideRounds side : sides.values()) {
       side.print(report, turns, what, "tasks/s", "| " + window + " ", limit);
     }
+  }
+
+  /** What all ratios refer to: the tuned relay, or without it the first side. */
+  private Entrant limit() {
+    Entrant relay = new Entrant(Side.TUNED, arguments.build());
+    return clients.containsKey(relay) ? relay : clients.keySet().iterator().next();
   }
 
   /** All sides, without a round. */

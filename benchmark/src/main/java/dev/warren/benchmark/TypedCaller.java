@@ -1,0 +1,32 @@
+package dev.warren.benchmark;
+
+import dev.warren.Calls;
+import dev.warren.TaskApi;
+import dev.warren.TaskName;
+
+/** Sends the messages of a {@link WarrenCaller}, but records each call from an interface. */
+record TypedCaller(WarrenCaller plain) implements Caller {
+
+  @TaskApi
+  interface Nothing {
+    @TaskName("bench.ignore")
+    int ignore(String text);
+  }
+
+  private static final Calls<Nothing> NOTHING = Calls.of(Nothing.class);
+
+  @Override
+  public void call(String queue, Done done) {
+    var unused =
+        plain
+            .pool(queue)
+            .applyAsync(NOTHING.call(nothing -> nothing.ignore(WarrenCaller.ARGUMENT)))
+            .toCompletableFuture()
+            .whenComplete((value, failure) -> done.end(failure));
+  }
+
+  @Override
+  public void close() {
+    plain.close();
+  }
+}
