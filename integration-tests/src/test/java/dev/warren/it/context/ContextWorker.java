@@ -22,6 +22,8 @@ import org.springframework.stereotype.Component;
 public class ContextWorker {
 
   /**
+   * What a task has found on its thread.
+   *
    * @param intercepted the attempt that the interceptor has seen on the task's thread
    */
   public record Seen(String tenant, String locale, int intercepted, long pid) {}
