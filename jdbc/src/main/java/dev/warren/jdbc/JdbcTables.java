@@ -94,7 +94,8 @@ final class JdbcTables {
 
   private static @Nullable SQLException missing(Connection connection) throws SQLException {
     try (Statement statement = connection.createStatement()) {
-      statement.execute("select task_id, nonce, due_at, message from warren_outbox where 1 = 0");
+      statement.execute(
+          "select task_id, nonce, due_at, message, order_key, place from warren_outbox where 1 = 0");
       statement.execute(
           "select task_id, task_name, item, expires_at, result from warren_once where 1 = 0");
       return null;

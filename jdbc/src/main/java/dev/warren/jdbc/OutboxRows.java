@@ -8,9 +8,11 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 
@@ -34,7 +36,7 @@ final class OutboxRows {
     List<RowKey> keys = new ArrayList<>(entries.size());
     try (PreparedStatement insert =
         connection.prepareStatement(
-            "insert into warren_outbox (task_id, nonce, due_at, message) values (?, ?, ?, ?)")) {
+            "insert into warren_outbox (task_id, nonce, due_at, message, order_key) values (?, ?, ?, ?, ?)")) {
       for (Intake.Entry entry : entries) {
         RowKey key =
             new RowKey(entry.id(), ThreadLocalRandom.current().nextLong(), entry.bytes().length);
@@ -42,6 +44,7 @@ final class OutboxRows {
         bind(insert, 1, key);
         insert.setLong(3, dueAt);
         insert.setBytes(4, entry.bytes());
+        insert.setString(5, Objects.toString(entry.order(), null));
         insert.addBatch();
       }
       insert.executeBatch();
@@ -57,6 +60,21 @@ final class OutboxRows {
       select.setString(1, task.toString());
       return keys(select, Long.MAX_VALUE);
     }
+  }
+
+  /** The earliest row of each {@link Intake.Entry#order} that has one. */
+  static Map<UUID, RowKey> firsts(Connection connection, Collection<UUID> orders)
+      throws SQLException {
+    Map<UUID, RowKey> firsts = new HashMap<>();
+    try (PreparedStatement select =
+        connection.prepareStatement(
+            "select task_id, nonce, octet_length(message) from warren_outbox where order_key = ? order by order_key, place limit 1")) {
+      for (UUID order : orders) {
+        select.setString(1, order.toString());
+        keys(select, Long.MAX_VALUE).forEach(row -> firsts.put(order, row));
+      }
+    }
+    return firsts;
   }
 
   /** The messages of those rows that exist, in the order of the keys. */

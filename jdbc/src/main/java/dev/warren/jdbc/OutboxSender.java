@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -38,6 +39,8 @@ import org.slf4j.LoggerFactory;
  *   <li>It holds no connection and no lock while a row is under way. A sweep keeps no cursor.
  *   <li>Hints, rows and bytes under way are bounded, whatever the backlog is.
  *   <li>While its own sends fail or hang, it leaves due rows to other instances first.
+ *   <li>Of the rows of an ordered key it sends only the earliest, and the next when that one is
+ *       deleted. So neither a failure nor another instance changes their order.
  * </ol>
  */
 final class OutboxSender implements AutoCloseable {
@@ -70,6 +73,9 @@ final class OutboxSender implements AutoCloseable {
   /** Sorted, so that two instances which delete the same rows cannot deadlock. */
   private final Set<RowKey> confirmed =
       new TreeSet<>(Comparator.comparing(RowKey::task).thenComparingLong(RowKey::nonce));
+
+  /** The ordered keys that may have rows, and the row of each that was sent last. */
+  private final Map<UUID, @Nullable RowKey> orders = new LinkedHashMap<>();
 
   private long bytesUnderWay;
   private boolean isFailing;
@@ -114,7 +120,11 @@ final class OutboxSender implements AutoCloseable {
     while (!end.hasPassed()) {
       try {
         boolean hasMore = step();
-        if (isClosing() && hints.isEmpty() && underWay.isEmpty() && confirmed.isEmpty()) {
+        if (isClosing()
+            && hints.isEmpty()
+            && underWay.isEmpty()
+            && confirmed.isEmpty()
+            && orders.isEmpty()) {
           return;
         }
         if (!hasMore) {
@@ -144,7 +154,8 @@ final class OutboxSender implements AutoCloseable {
   /** Returns whether there is more to do at once. */
   private boolean step() throws SQLException {
     takeAnswers();
-    if (confirmed.size() >= BATCH || (!confirmed.isEmpty() && nextDelete.hasPassed())) {
+    if (confirmed.size() >= BATCH
+        || (!confirmed.isEmpty() && (nextDelete.hasPassed() || !orders.isEmpty()))) {
       SqlWork.apart(source, connection -> OutboxRows.delete(connection, confirmed));
       confirmed.clear();
       nextDelete = Deadline.in(DELETES);
@@ -156,11 +167,47 @@ final class OutboxSender implements AutoCloseable {
     if (hasRoom() && isSweepDue()) {
       sweep();
     }
-    return hasRoom() && (!hints.isEmpty() || isSweepDue());
+    boolean hasOrdered = bytesUnderWay < MOST_BYTES && sendOrdered();
+    return hasOrdered || (hasRoom() && (!hints.isEmpty() || isSweepDue()));
+  }
+
+  /** Returns whether it has looked at any key. */
+  private boolean sendOrdered() throws SQLException {
+    List<UUID> free =
+        orders.entrySet().stream()
+            .filter(
+                one ->
+                    one.getValue() == null
+                        || !(underWay.containsKey(one.getValue())
+                            || confirmed.contains(one.getValue())))
+            .limit(BATCH)
+            .map(Map.Entry::getKey)
+            .toList();
+    if (free.isEmpty()) {
+      return false;
+    }
+    Map<UUID, RowKey> firsts =
+        SqlWork.apart(source, connection -> OutboxRows.firsts(connection, free));
+    List<RowKey> rows = new ArrayList<>();
+    long bytes = bytesUnderWay;
+    for (UUID order : free) {
+      RowKey first = firsts.get(order);
+      if (first == null
+          || first.equals(orders.get(order))) { // it has failed, and waits for a sweep
+        orders.remove(order);
+      } else if (bytes < MOST_BYTES) {
+        orders.put(order, first);
+        rows.add(first);
+        bytes += first.size();
+      }
+    }
+    SqlWork.apart(source, connection -> OutboxRows.read(connection, rows)).forEach(this::send);
+    return true;
   }
 
   private boolean hasRoom() {
-    return underWay.size() + BATCH <= MOST_ROWS && bytesUnderWay < MOST_BYTES;
+    return Math.max(underWay.size(), orders.size()) + BATCH <= MOST_ROWS
+        && bytesUnderWay < MOST_BYTES;
   }
 
   private boolean isSweepDue() {
@@ -205,18 +252,27 @@ final class OutboxSender implements AutoCloseable {
   private void send(Map<RowKey, byte[]> rows) {
     rows.forEach(
         (row, message) -> {
-          if (!confirmed.contains(row) && underWay.putIfAbsent(row, Deadline.in(lease)) == null) {
-            bytesUnderWay += row.size();
-            var unused =
-                CompletableFuture.completedFuture(new Intake.Entry(row.task(), message))
-                    .thenCompose(intake)
-                    .whenComplete(
-                        (nothing, failure) -> {
-                          answers.add(new Answer(row, failure));
-                          LockSupport.unpark(thread);
-                        });
+          UUID order = new Intake.Entry(row.task(), message).order();
+          if (order == null) {
+            send(row, message);
+          } else {
+            orders.putIfAbsent(order, null);
           }
         });
+  }
+
+  private void send(RowKey row, byte[] message) {
+    if (!confirmed.contains(row) && underWay.putIfAbsent(row, Deadline.in(lease)) == null) {
+      bytesUnderWay += row.size();
+      var unused =
+          CompletableFuture.completedFuture(new Intake.Entry(row.task(), message))
+              .thenCompose(intake)
+              .whenComplete(
+                  (nothing, failure) -> {
+                    answers.add(new Answer(row, failure));
+                    LockSupport.unpark(thread);
+                  });
+    }
   }
 
   private void takeAnswers() {

@@ -8,8 +8,12 @@ create table if not exists warren_outbox (
   nonce bigint not null,
   due_at bigint not null,
   message longblob not null,
+  order_key varchar(36),
+  place bigint not null auto_increment,
   primary key (task_id, nonce),
-  index warren_outbox_due (due_at)
+  index warren_outbox_due (due_at),
+  index warren_outbox_place (place),
+  index warren_outbox_order (order_key, place)
 ) engine = InnoDB character set utf8mb4 collate utf8mb4_bin;
 
 -- Tasks with once that have committed.

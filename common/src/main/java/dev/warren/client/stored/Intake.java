@@ -3,9 +3,14 @@ package dev.warren.client.stored;
 import dev.warren.StoredTasks;
 import dev.warren.TaskCall;
 import dev.warren.WarrenException;
+import dev.warren.schedule.Hash;
 import dev.warren.wire.IntakeFormat;
+import java.nio.charset.StandardCharsets;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** The two halves of {@link StoredTasks#enqueue}, for an outbox that keeps a task between them. */
 public interface Intake {
@@ -16,7 +21,19 @@ public interface Intake {
    * @param bytes a line of JSON, see {@link IntakeFormat}; not copied
    */
   @SuppressWarnings("ArrayRecordComponent") // never compared
-  record Entry(UUID id, byte[] bytes) {}
+  record Entry(UUID id, byte[] bytes) {
+
+    /** Stands for the queue and key within which this entry keeps its order; null for none. */
+    public @Nullable UUID order() {
+      if (!new String(bytes, StandardCharsets.ISO_8859_1).contains("\"inOrder\"")) {
+        return null;
+      }
+      JsonNode call = JsonMapper.shared().readTree(bytes);
+      return call.path("options").has("inOrder")
+          ? Hash.uuid(call.path("queue") + " " + call.at("/options/key"))
+          : null;
+    }
+  }
 
   /** Returns the intake behind the stored tasks of a {@link dev.warren.Warren}. */
   static Intake of(StoredTasks tasks) {

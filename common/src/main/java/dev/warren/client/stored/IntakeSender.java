@@ -36,6 +36,8 @@ import tools.jackson.databind.node.MissingNode;
  *       share the next message, and no entry waits for another one to arrive.
  *   <li><b>I3</b> A task that was sent is never refused for want of room, because its caller may
  *       have returned. So a caller asks for room first, unless a recent answer has told.
+ *   <li><b>I4</b> A message with ordered entries is not sent while another one is open, which may
+ *       have to be sent again.
  * </ol>
  */
 final class IntakeSender {
@@ -48,14 +50,16 @@ final class IntakeSender {
 
   private static final Logger log = LoggerFactory.getLogger(IntakeSender.class);
 
-  private record Waiting(Intake.Entry entry, Deadline deadline, CompletableFuture<Void> sent) {}
+  private record Waiting(
+      Intake.Entry entry, boolean isOrdered, Deadline deadline, CompletableFuture<Void> sent) {}
 
   private final EngineLine line;
   private final WarrenSettings settings;
   private final OncePerMinute logLimit = new OncePerMinute();
   private final Deque<Waiting> waiting =
-      new ArrayDeque<>(); // guarded by this, as are the next four
+      new ArrayDeque<>(); // guarded by this, as are the next five
   private int inFlight;
+  private boolean isOrderOpen;
   private boolean isFull;
   private Deadline roomKnown = Deadline.in(Duration.ZERO);
   private @Nullable CompletableFuture<?> roomQuestion;
@@ -107,7 +111,11 @@ final class IntakeSender {
   /** Never blocks. The future fails with a {@link TaskRefusedException} if the engine refuses. */
   CompletableFuture<Void> send(Intake.Entry entry) {
     Waiting one =
-        new Waiting(entry, Deadline.in(settings.publishTimeout()), new CompletableFuture<>());
+        new Waiting(
+            entry,
+            entry.order() != null,
+            Deadline.in(settings.publishTimeout()),
+            new CompletableFuture<>());
     synchronized (this) {
       if (waiting.size() >= settings.maxPending()) {
         return CompletableFuture.failedFuture(
@@ -128,7 +136,9 @@ final class IntakeSender {
   }
 
   private synchronized List<Waiting> nextBatch() {
-    if (waiting.isEmpty() || inFlight == MOST_IN_FLIGHT) {
+    if (waiting.isEmpty()
+        || inFlight == MOST_IN_FLIGHT
+        || (isOrderOpen && waiting.element().isOrdered)) {
       return List.of();
     }
     inFlight++;
@@ -136,11 +146,12 @@ final class IntakeSender {
     long bytes = batch.get(0).entry.bytes().length;
     while (!waiting.isEmpty() && batch.size() < MOST_ENTRIES) {
       bytes += waiting.element().entry.bytes().length;
-      if (bytes > MOST_BYTES) {
+      if (bytes > MOST_BYTES || (isOrderOpen && waiting.element().isOrdered)) {
         break;
       }
       batch.add(waiting.remove());
     }
+    isOrderOpen |= batch.stream().anyMatch(Waiting::isOrdered);
     return batch;
   }
 
@@ -209,6 +220,7 @@ final class IntakeSender {
   private void settle(List<Waiting> batch, @Nullable JsonNode answer, @Nullable Throwable failure) {
     synchronized (this) {
       inFlight--;
+      isOrderOpen &= batch.stream().noneMatch(Waiting::isOrdered);
     }
     for (int place = 0; place < batch.size(); place++) {
       Waiting one = batch.get(place);

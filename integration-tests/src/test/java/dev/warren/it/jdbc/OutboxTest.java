@@ -27,6 +27,8 @@ import java.sql.Connection;
 import java.sql.Savepoint;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -39,6 +41,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import liquibase.integration.spring.SpringLiquibase;
@@ -475,6 +478,44 @@ class OutboxTest {
     assertThat(refused.path("error").toString()).contains("queue");
   }
 
+  @ParameterizedTest
+  @EnumSource
+  void tasksOfAnOrderedKeyArriveInTheOrderOfTheirCommitsThroughFailuresAndTwoInstances(
+      UserDatabase database) throws Exception {
+    Set<UUID> arrived = Collections.synchronizedSet(new LinkedHashSet<>());
+    AtomicInteger sends = new AtomicInteger();
+    StoredTasks intake =
+        new StandInIntake(
+            site.on(database).tasks(),
+            sent -> {
+              if (sends.incrementAndGet() <= 3) {
+                return CompletableFuture.failedFuture(new IllegalStateException("away"));
+              }
+              arrived.add(sent.id());
+              return CompletableFuture.completedFuture(null);
+            });
+    JdbcSettings settings =
+        JdbcSettings.defaults().withCreateTables(true).withTakeOverAfter(Duration.ofSeconds(1));
+    List<UUID> committed = new ArrayList<>();
+    try (HikariDataSource pool = database.newPool();
+        Outbox one = Outbox.start(intake, pool, settings);
+        Outbox other = Outbox.start(intake, pool, settings);
+        Connection connection = pool.getConnection()) {
+      connection.setAutoCommit(false);
+      for (int i = 0; i < 20; i++) {
+        committed.add(
+            (i % 2 == 0 ? one : other)
+                .on(connection)
+                .enqueue(Ledger.NOTE.with(entry).key("a").inOrder())
+                .uuid());
+        connection.commit();
+      }
+
+      Deadline.await("all have arrived", Deadline.TASK, () -> arrived.size() == committed.size());
+    }
+    assertThat(arrived).containsExactlyElementsOf(committed);
+  }
+
   @Test
   void aTaskThatIsStillInTheOutboxCanBeCancelled() throws Exception {
     LedgerContext app = site.on(UserDatabase.H2);
@@ -482,7 +523,7 @@ class OutboxTest {
         Intake.of(app.tasks()).write(Ledger.NOTE.with(entry).countdown(Duration.ofHours(1)));
     app.jdbc()
         .update(
-            "insert into warren_outbox values (?, 1, ?, ?)",
+            "insert into warren_outbox (task_id, nonce, due_at, message) values (?, 1, ?, ?)",
             left.id().toString(),
             Long.MAX_VALUE,
             left.bytes());
