@@ -19,7 +19,10 @@ public final class Unique {
 
   /** When a task gives up its key. */
   public enum Until {
-    /** When its first attempt starts. So a change that this attempt may miss gets another run. */
+    /**
+     * Just before its first attempt starts, when it goes to its queue. So a change that this
+     * attempt may miss gets another run.
+     */
     STARTED,
     /** When it has succeeded, has failed for good, was cancelled or has expired. */
     FINISHED

@@ -58,7 +58,10 @@ public record Flow(
 
   /** Whether the task reaches the outbox only through the admission. */
   public boolean takesTurns() {
-    return !key.isEmpty() || !limits.isEmpty() || debounce != null;
+    return !key.isEmpty()
+        || !limits.isEmpty()
+        || debounce != null
+        || (unique != null && unique.untilStarted());
   }
 
   /** Whether another task can make this one a duplicate. */

@@ -38,6 +38,9 @@ final class UniqueKeys {
   private static final JsonMapper CANONICAL =
       JsonMapper.builder().enable(JsonNodeFeature.WRITE_PROPERTIES_SORTED).build();
 
+  private static final String UNADMITTED =
+      "attempts = 0 and finished_at is null and " + TaskRows.PARKED;
+
   private final Database database;
   private final TaskReads reads;
 
@@ -166,8 +169,16 @@ final class UniqueKeys {
       return holder.until.isAfter(call.task().submittedAt());
     }
     Flow.Uniqueness unique = task.options().flow().unique();
-    return !task.state().isFinished()
-        && (task.attempts() == 0 || unique == null || !unique.untilStarted());
+    if (unique == null || !unique.untilStarted()) {
+      return !task.state().isFinished();
+    }
+    // The store hears of a start too late. The lock keeps the admission behind this call.
+    return database
+        .sql("select id from task where id = ? and " + UNADMITTED + " for update")
+        .param(task.id())
+        .query(UUID.class)
+        .optional()
+        .isPresent();
   }
 
   private boolean joins(StoredTask task, NewRow call) {
@@ -183,8 +194,7 @@ final class UniqueKeys {
     boolean isOpen =
         !database
             .changed(
-                "update task set due_at = ?, content_bytes = ? where id = ? and attempts = 0 and finished_at is null and "
-                    + TaskRows.PARKED,
+                "update task set due_at = ?, content_bytes = ? where id = ? and " + UNADMITTED,
                 List.of(task.id()),
                 (to, id) ->
                     to.timestamp(next).number(TaskRows.bytes(call.args(), call.kwargs())).id(id))

@@ -93,13 +93,13 @@ public abstract class UniquenessContract extends FlowFixture {
     String options = "'unique':{'key':'k','until':'started'}";
     UUID first = submit(options);
     assertThat(submit(options)).isEqualTo(first);
-    start(List.of(first));
+    admit();
     UUID second = submit(options);
 
     fail(first, Duration.ZERO, null);
 
     assertThat(submit(options)).isEqualTo(second);
-    assertThat(store.claimDue(clock.instant(), clock.instant(), 9, Set.of())).hasSize(2);
+    assertThat(admit()).containsExactlyInAnyOrder(first, second);
   }
 
   @Test
