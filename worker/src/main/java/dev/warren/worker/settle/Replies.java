@@ -50,6 +50,7 @@ public final class Replies {
   private final Set<String> tasksOwnQueues = ConcurrentHashMap.newKeySet();
   private final Clock clock;
   private final ScheduledExecutorService timer;
+  private final StartNotices starts;
 
   public Replies(
       Broker broker,
@@ -73,6 +74,7 @@ public final class Replies {
     queues.forEach(this::forbid);
     this.clock = clock;
     this.timer = timer;
+    this.starts = new StartNotices(timer);
   }
 
   /** Marks reply queues as unavailable while their publisher confirms are overdue. */
@@ -120,6 +122,9 @@ public final class Replies {
    * wants no reply.
    */
   CompletableFuture<Void> end(Delivery delivery, TaskMessage task, TaskReport report) {
+    if (report.status() == TaskStatus.SUCCESS && report.startedAt() != null && isOfStore(task)) {
+      starts.ended(delivery, task, Duration.between(report.startedAt(), clock.instant()));
+    }
     String replyTo = replyTo(task);
     return replyTo == null
         ? CompletableFuture.completedFuture(null)
@@ -190,9 +195,21 @@ public final class Replies {
     String replyTo = listener(task);
     if (replyTo != null && !parts.unavailable().contains(replyTo)) {
       // A later reply may overtake it. Only producers track starts, and they accept any order.
-      boolean withOthers = task.bundledReplies() && task.trackStarted();
-      parts.coalescer().publish(replyTo, message(delivery, task, report, null), withOthers);
+      Runnable send =
+          () ->
+              parts
+                  .coalescer()
+                  .publish(replyTo, message(delivery, task, report, null), isOfStore(task));
+      if (report.status() == TaskStatus.STARTED && isOfStore(task)) {
+        starts.started(delivery, task, send);
+      } else {
+        send.run();
+      }
     }
+  }
+
+  private static boolean isOfStore(TaskMessage task) {
+    return task.bundledReplies() && task.trackStarted();
   }
 
   /** Creates the receiver of a task's progress, which sends the progress to the caller. */

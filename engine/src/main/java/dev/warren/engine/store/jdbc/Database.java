@@ -57,7 +57,7 @@ final class Database {
   private static final int MOST_RETRIES = 3;
   private static final int LONGEST_PAUSE_MILLIS = 50;
 
-  private final boolean isPostgres;
+  private final @Nullable PostgresConnections postgres;
   private final JdbcTemplate jdbc;
   private final JdbcClient client;
   private final TransactionTemplate transactions;
@@ -74,7 +74,8 @@ final class Database {
   Database(DataSource source, TaskCounts counts) {
     this.counts = counts;
     HikariDataSource pool = DataSourceUnwrapper.unwrap(source, HikariDataSource.class);
-    this.isPostgres = pool != null && pool.getDataSource() instanceof PostgresConnections;
+    this.postgres =
+        pool != null && pool.getDataSource() instanceof PostgresConnections its ? its : null;
     this.jdbc = new JdbcTemplate(source);
     jdbc.setQueryTimeout(STATEMENT_SECONDS);
     this.client = JdbcClient.create(jdbc);
@@ -167,7 +168,7 @@ final class Database {
     try {
       return transactions.execute(
           status -> {
-            if (isPostgres) {
+            if (postgres != null && !postgres.areSessionsLimited()) {
               client.sql(PostgresConnections.LIMIT_TRANSACTION).query(row -> {});
             }
             T done = work.get();

@@ -66,7 +66,7 @@ final class DatabaseSettings {
           new PostgresConnections(
               driver(pool, pool.getDataSourceProperties()),
               pool.getConnectionInitSql() == null
-                  ? List.of(PostgresConnections.ALWAYS_BY_INDEX)
+                  ? List.of(PostgresConnections.ALWAYS_BY_INDEX, PostgresConnections.LIMIT_SESSION)
                   : List.of()));
     }
   }

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -188,7 +189,27 @@ final class OutboxClaims {
     return change("update task set publish_at = ? where id = ? and publish_at = ?", leases, until);
   }
 
-  void sent(Collection<Lease> leases, Instant now) {
+  /** A short task has replied by now, and so costs no update. */
+  void sent(Collection<Lease> all, Instant now) {
+    Set<UUID> open =
+        database.read(
+            () ->
+                database
+                    .sql("select id, publish_at is not null as open from task where id = any(:ids)")
+                    .param("ids", SqlValues.ids(all.stream().map(Lease::id).toList()))
+                    .query(
+                        (row, index) ->
+                            row.getBoolean("open")
+                                ? List.of(TaskRows.uuid(row, "id"))
+                                : List.<UUID>of())
+                    .list()
+                    .stream()
+                    .flatMap(List::stream)
+                    .collect(Collectors.toSet()));
+    List<Lease> leases = all.stream().filter(lease -> open.contains(lease.id())).toList();
+    if (leases.isEmpty()) {
+      return;
+    }
     change(
         """
         update task set publish_at = null, heard_at = ?, due_at = null, accepted = true,

@@ -33,6 +33,9 @@ final class PostgresConnections extends DelegatingDataSource {
           then set_config('transaction_timeout', '12s', true) end
       """;
 
+  /** The same for a session that is the store's own, whose transactions then need none. */
+  static final String LIMIT_SESSION = LIMIT_TRANSACTION.replace("s', true)", "s', false)");
+
   /**
    * PostgreSQL keeps a plan that it made for an empty table, which reads all of it, until the table
    * is analyzed a minute later. There is an index for every query of the store.
@@ -52,6 +55,7 @@ final class PostgresConnections extends DelegatingDataSource {
   private static final String PATH_OF_TRANSACTION = "SELECT set_config('search_path', ?, true)";
 
   private final List<String> sessionSettings;
+  private volatile boolean isPooled; // written by the threads that connect
 
   /**
    * @param sessionSettings statements for a connection whose session is its own
@@ -71,6 +75,11 @@ final class PostgresConnections extends DelegatingDataSource {
     return prepared(super.getConnection(user, password));
   }
 
+  /** Whether all connections so far have {@link #LIMIT_SESSION}. */
+  boolean areSessionsLimited() {
+    return !isPooled && sessionSettings.contains(LIMIT_SESSION);
+  }
+
   private Connection prepared(Connection connection) throws SQLException {
     try (Statement statement = connection.createStatement()) {
       // The driver's classes are on the class path at run time only.
@@ -83,6 +92,7 @@ final class PostgresConnections extends DelegatingDataSource {
         }
         return connection;
       }
+      isPooled = true;
       driver.setPropertyValue("prepareThreshold", 0); // no statement is kept, and so no plan
       return withLocalSettings(connection);
     } catch (SQLException | RuntimeException e) {
