@@ -5,6 +5,7 @@ import dev.warren.cli.command.CompletionCommand;
 import dev.warren.cli.command.DeadLetterCommands;
 import dev.warren.cli.command.DoctorCommand;
 import dev.warren.cli.command.GroupCommands;
+import dev.warren.cli.command.LimitCommands;
 import dev.warren.cli.command.QueueCommands;
 import dev.warren.cli.command.ScheduleCommands;
 import dev.warren.cli.command.TaskCommands;
@@ -66,6 +67,7 @@ public final class Main {
     COMMANDS.put("group", GroupCommands.class);
     COMMANDS.put("bulk", BulkCommands.class);
     COMMANDS.put("queue", QueueCommands.class);
+    COMMANDS.put("limit", LimitCommands.class);
     COMMANDS.put("worker", WorkerCommands.class);
     COMMANDS.put("schedule", ScheduleCommands.class);
     COMMANDS.put("dead-letter", DeadLetterCommands.class);

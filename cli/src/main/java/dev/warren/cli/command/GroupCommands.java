@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -56,6 +57,7 @@ public final class GroupCommands {
     @Parameters(paramLabel = "FILE")
     private Path file;
 
+    @Mixin private FlowFlags flow;
     @Mixin private EncodingOption encoding;
 
     @Option(
@@ -68,10 +70,11 @@ public final class GroupCommands {
 
     @Override
     public Integer call() {
+      Map<String, String> added = flow.fields();
       Answer group;
       try (TextInput lines = encoding.open(file);
           GroupFile copy = new GroupFile()) {
-        group = api().submit("groups", copy.fill(lines), Duration.ZERO);
+        group = api().submit("groups", copy.fill(lines, added), Duration.ZERO);
       } catch (IOException e) {
         throw new CliException(
             ExitCode.FAILED,

@@ -98,10 +98,19 @@ final class LineSubmission {
 
   private String request(String line, int number) {
     try {
-      return merged("", line, shared);
+      return merged(line, shared);
     } catch (CliException e) {
       throw new CliException(e.exitCode(), "line " + number + ": " + e.getMessage());
     }
+  }
+
+  /**
+   * Returns a request with the fields that options add.
+   *
+   * @throws CliException if it is no object, or gives one of them another value
+   */
+  static String merged(String request, Map<String, String> added) {
+    return merged("", request, added);
   }
 
   private static String merged(String path, String object, Map<String, String> added) {

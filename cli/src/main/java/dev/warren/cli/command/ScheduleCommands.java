@@ -145,6 +145,7 @@ public final class ScheduleCommands {
     @Parameters(index = "1", paramLabel = "FILE")
     private Path file;
 
+    @Mixin private FlowFlags flow;
     @Mixin private EncodingOption encoding;
 
     @Override
@@ -155,7 +156,15 @@ public final class ScheduleCommands {
       }
       JsonNode given = JsonText.isJson(text) ? JsonText.parse(text) : MissingNode.getInstance();
       boolean isView = given.has("createdAt") && given.has("status");
-      Answer schedule = api().send("PUT", path(""), Body.json(isView ? definitionIn(text) : text));
+      String definition = isView ? definitionIn(text) : text;
+      Map<String, String> added = flow.fields();
+      Answer schedule =
+          api()
+              .send(
+                  "PUT",
+                  path(""),
+                  Body.json(
+                      added.isEmpty() ? definition : LineSubmission.merged(definition, added)));
       String status = schedule.json().path("status").asString("");
       if (isView && !given.path("status").asString("").equals(status)) {
         note("the schedule is " + status + ": only pause and resume change its status");

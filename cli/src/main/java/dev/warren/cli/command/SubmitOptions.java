@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The options of a new task. */
@@ -56,6 +57,8 @@ final class SubmitOptions {
       description = "A label to find the task by. You can repeat this option")
   private List<String> labels = List.of();
 
+  @Mixin private FlowFlags flow;
+
   /** Adds the fields of the request; the values are JSON texts. */
   void addTo(Map<String, String> request) {
     if (queue != null) {
@@ -71,6 +74,7 @@ final class SubmitOptions {
     if (!labels.isEmpty()) {
       options.put("labels", JsonText.object(NamedValues.of("--label", labels, JsonText::quoted)));
     }
+    options.putAll(flow.options());
     if (!options.isEmpty()) {
       request.put("options", JsonText.object(options));
     }

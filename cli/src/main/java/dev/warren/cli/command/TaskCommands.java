@@ -30,7 +30,8 @@ import picocli.CommandLine.Parameters;
       TaskCommands.Attempts.class,
       TaskCommands.Why.class,
       TaskCommands.Cancel.class,
-      TaskCommands.Retry.class
+      TaskCommands.Retry.class,
+      TaskCommands.Skip.class
     })
 public final class TaskCommands {
 
@@ -180,6 +181,16 @@ public final class TaskCommands {
     @Override
     public Integer call() {
       return ids.each(this, task -> api().submit(task + "/retry", Body.json(""), Duration.ZERO));
+    }
+  }
+
+  @Command(name = "skip", description = "Lets the keys go on that these failed tasks have stopped.")
+  static final class Skip extends ApiCommand {
+    @Mixin private GivenIds ids;
+
+    @Override
+    public Integer call() {
+      return ids.each(this, task -> api().send("POST", task + "/skip"));
     }
   }
 }

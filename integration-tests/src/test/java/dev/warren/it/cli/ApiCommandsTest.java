@@ -197,6 +197,116 @@ class ApiCommandsTest {
     assertThat(away.err()).contains("./warren up").hasLineCount(1);
   }
 
+  @Test
+  void aLimitIsChangedValueByValueAndHoldsBackTasksUntilItIsDeleted() {
+    run("limit", "set", "crm", "--rate", "5/m", "--burst", "2", "--key-concurrent", "2");
+    JsonNode paused = run("limit", "set", "crm", "--concurrent", "0").json();
+    String id =
+        run(
+                "task",
+                "submit",
+                "text.word_count",
+                "a",
+                "--key",
+                "7",
+                "--weight",
+                "3",
+                "--limits",
+                "crm")
+            .json()
+            .path("id")
+            .asString();
+
+    assertThat(paused.toString())
+        .contains("\"concurrent\":0,\"rate\":\"5/m\",\"burst\":2,\"perKey\":{\"concurrent\":2}");
+    Deadline.await(
+        "the key waits",
+        Deadline.TASK,
+        () -> run("limit", "keys", "crm", "-o", "id").out().strip().equals("7"));
+    assertThat(run("task", "get", id).json().at("/options/weight").asInt()).isEqualTo(3);
+    assertThat(run("limit", "set", "crm", "--rate", "none").out()).doesNotContain("rate", "burst");
+    assertThat(run("limit", "list", "-o", "csv").out()).contains("crm,0,1,0,,,");
+    assertThat(run("limit", "set", "crm", "--rate", "fast").err()).contains("/rate must be");
+    assertThat(run("limit", "delete", "crm").exitCode()).as("without --yes").isEqualTo(2);
+    assertThat(run("limit", "delete", "crm", "--yes").exitCode()).isZero();
+    assertThat(run("task", "wait", id, "--for", "30s").exitCode()).isZero();
+    assertThat(run("limit", "get", "crm").exitCode()).isEqualTo(3);
+    assertThat(run("task", "submit", "a.task", "--limits", "crm").err()).contains("no limit 'crm'");
+  }
+
+  @Test
+  void aStoppedKeyGoesOnWhenItsFailedTaskIsSkipped() {
+    String failed =
+        run("task", "submit", "demo.fail", "no", "--key", "strict", "--strictly-in-order")
+            .json()
+            .path("id")
+            .asString();
+    String next =
+        run("task", "submit", "text.word_count", "a", "--key", "strict", "--in-order")
+            .json()
+            .path("id")
+            .asString();
+    Deadline.await(
+        "the key has stopped",
+        Deadline.TASK,
+        () -> run("limit", "keys", "--stopped").out().contains(failed));
+
+    assertThat(run("task", "skip", failed).exitCode()).isZero();
+
+    assertThat(run("task", "wait", next, "--for", "30s").exitCode()).isZero();
+    assertThat(run("task", "skip", failed).exitCode()).isEqualTo(5);
+  }
+
+  @Test
+  void duplicatesAndDebouncedCallsLeadToOneTask() {
+    for (String options :
+        List.of(
+            "--unique=k --unique-within=1h",
+            "--unique-args --unique-until=started --in=1h",
+            "--debounce=k --debounce-quiet=1h --debounce-longest=2h")) {
+      String[] words = ("task submit text.word_count once -o id " + options).split(" ", -1);
+      Result first = run(words);
+
+      assertThat(first.err()).isEmpty();
+      assertThat(run(words).out()).as(options).isEqualTo(first.out());
+    }
+    assertThat(run("task", "submit", "a.task", "--debounce", "k").err())
+        .contains("needs --debounce-quiet");
+    assertThat(run("task", "submit", "a.task", "--unique-within", "1h").exitCode()).isEqualTo(2);
+  }
+
+  @Test
+  void theOptionsOfFlowControlAreAddedToTheFileOfAGroupOrASchedule(@TempDir Path folder)
+      throws IOException {
+    Path file = folder.resolve("given.json");
+    for (String group :
+        List.of(
+            "{\"task\": \"text.word_count\"}\n\"größer als\"\n",
+            "{\"options\": {\"labels\": {\"a\": \"ä€\"}},\n \"task\": \"text.word_count\", \"chunkSize\": 1,\n \"items\": [\"größer als\"]}")) {
+      Files.writeString(file, group);
+      Result done = run("group", "submit", file.toString(), "--key", "big", "--wait", "30s");
+
+      assertThat(done.err()).isEmpty();
+      String id = done.json().path("id").asString();
+      assertThat(run("group", "results", id).json().path("result").asInt()).isEqualTo(2);
+      assertThat(run("task", "list", "--group", id).json().at("/options/key").asString())
+          .isEqualTo("big");
+    }
+
+    Files.writeString(
+        file,
+        "{\"when\": [{\"cron\": \"0 2 1 1 *\"}], \"task\": \"text.word_count\", \"options\": {\"weight\": 2}}");
+    assertThat(
+            run("schedule", "put", "keyed", file.toString(), "--key", "big")
+                .json()
+                .path("options")
+                .toString())
+        .contains("\"key\":\"big\"", "\"weight\":2");
+    assertThat(run("schedule", "put", "keyed", file.toString(), "--weight", "3").err())
+        .contains("options.weight is 2, but an option makes it 3");
+    run("schedule", "delete", "keyed", "--yes");
+  }
+
   private static Result run(String... words) {
     List<String> all = new ArrayList<>(List.of(words));
     all.add("--url=" + producer.address());

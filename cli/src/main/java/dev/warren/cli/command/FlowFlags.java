@@ -1,0 +1,147 @@
+package dev.warren.cli.command;
+
+import dev.warren.cli.api.JsonText;
+import dev.warren.cli.exit.CliException;
+import dev.warren.cli.exit.ExitCode;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/**
+ * The options of flow control for a task, a group or a schedule. The producer checks the values.
+ */
+final class FlowFlags {
+
+  @Option(
+      names = "--key",
+      paramLabel = "KEY",
+      description = "Keys take turns: a tenant, an account")
+  private @Nullable String key;
+
+  @Option(
+      names = "--weight",
+      paramLabel = "N",
+      description = "The key's share of the turns. Default: 1")
+  private @Nullable Integer weight;
+
+  @Option(names = "--in-order", description = "One task of the key at a time, in order")
+  private boolean inOrder;
+
+  @Option(
+      names = "--strictly-in-order",
+      description = "As --in-order, and a final failure stops the key")
+  private boolean strictlyInOrder;
+
+  @Option(
+      names = "--limits",
+      split = ",",
+      paramLabel = "NAME",
+      description = "The limits to wait for")
+  private List<String> limits = List.of();
+
+  @Option(
+      names = "--unique",
+      paramLabel = "KEY",
+      description = "Add no task while another one holds this key")
+  private @Nullable String unique;
+
+  @Option(names = "--unique-args", description = "As --unique, with the arguments as the key")
+  private boolean uniqueArguments;
+
+  @Option(
+      names = "--unique-until",
+      paramLabel = "STATE",
+      description = "started or finished. Default: finished")
+  private @Nullable String until;
+
+  @Option(
+      names = "--unique-within",
+      paramLabel = "DURATION",
+      description = "Hold the key for this time instead")
+  private @Nullable Duration within;
+
+  @Option(
+      names = "--debounce",
+      paramLabel = "KEY",
+      description = "Calls with this key run once, with the newest arguments")
+  private @Nullable String debounce;
+
+  @Option(
+      names = "--debounce-quiet",
+      paramLabel = "DURATION",
+      description = "Run when no call has come for this time")
+  private @Nullable Duration quiet;
+
+  @Option(
+      names = "--debounce-longest",
+      paramLabel = "DURATION",
+      description =
+          "Run at the latest this long after the first call. Default: ten times the quiet time")
+  private @Nullable Duration longest;
+
+  /** Returns the members of {@code options}; the values are JSON texts. */
+  Map<String, String> options() {
+    boolean isUnique = unique != null || uniqueArguments;
+    refuse(unique != null && uniqueArguments, "give --unique or --unique-args, not both");
+    refuse(
+        !isUnique && (until != null || within != null),
+        "--unique-until and --unique-within need --unique or --unique-args");
+    refuse(
+        debounce == null && (quiet != null || longest != null),
+        "--debounce-quiet and --debounce-longest need --debounce");
+    refuse(debounce != null && quiet == null, "--debounce needs --debounce-quiet, such as 2s");
+    Map<String, String> options = new LinkedHashMap<>();
+    put(options, "key", key);
+    if (weight != null) {
+      options.put("weight", weight.toString());
+    }
+    if (inOrder || strictlyInOrder) {
+      options.put("inOrder", strictlyInOrder ? JsonText.quoted("strict") : "true");
+    }
+    if (!limits.isEmpty()) {
+      options.put("limits", JsonText.array(limits.stream().map(JsonText::quoted).toList()));
+    }
+    if (isUnique) {
+      Map<String, String> members = new LinkedHashMap<>();
+      put(members, "key", unique);
+      put(members, "until", until);
+      put(members, "within", within);
+      options.put("unique", JsonText.object(members));
+    }
+    if (debounce != null) {
+      Map<String, String> members = new LinkedHashMap<>();
+      put(members, "key", debounce);
+      put(members, "quiet", quiet);
+      put(members, "longest", longest);
+      options.put("debounce", JsonText.object(members));
+    }
+    return options;
+  }
+
+  /** Returns the fields to add to a request: none, or {@code options}. */
+  Map<String, String> fields() {
+    Map<String, String> options = options();
+    return options.isEmpty() ? Map.of() : Map.of("options", JsonText.object(options));
+  }
+
+  private static void put(Map<String, String> object, String name, @Nullable String text) {
+    if (text != null) {
+      object.put(name, JsonText.quoted(text));
+    }
+  }
+
+  private static void put(Map<String, String> object, String name, @Nullable Duration time) {
+    if (time != null) {
+      object.put(name, String.valueOf(time.toMillis() / 1000.0));
+    }
+  }
+
+  private static void refuse(boolean isWrong, String message) {
+    if (isWrong) {
+      throw new CliException(ExitCode.USAGE, message);
+    }
+  }
+}

@@ -1,0 +1,188 @@
+package dev.warren.cli.command;
+
+import dev.warren.cli.api.Answer;
+import dev.warren.cli.api.Api;
+import dev.warren.cli.api.Body;
+import dev.warren.cli.api.JsonText;
+import dev.warren.cli.exit.CliException;
+import dev.warren.cli.exit.ExitCode;
+import dev.warren.cli.output.Column;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code warren limit}: shows and changes limits, and lists the keys whose tasks wait. */
+@Command(
+    name = "limit",
+    description = "Shows and changes limits over all workers, and lists the keys whose tasks wait.",
+    mixinStandardHelpOptions = true,
+    subcommands = {
+      LimitCommands.ListLimits.class,
+      LimitCommands.Get.class,
+      LimitCommands.Change.class,
+      LimitCommands.Delete.class,
+      LimitCommands.ListKeys.class
+    })
+public final class LimitCommands {
+
+  private LimitCommands() {}
+
+  /** A command for one limit. */
+  abstract static class OfOne extends ApiCommand {
+    @Parameters(paramLabel = "NAME")
+    String name;
+
+    final String path() {
+      return "limits/" + Api.encoded(name);
+    }
+  }
+
+  @Command(name = "list", description = "Lists the limits with their use.")
+  static final class ListLimits extends ApiCommand {
+    @Override
+    public Integer call() {
+      Answer answer = api().get("limits");
+      output()
+          .list(
+              List.copyOf(answer.json().path("limits").values()),
+              answer.text(),
+              Column.of("name", "admitted", "waiting", "concurrent", "rate", "burst", "perKey"),
+              "name");
+      return ExitCode.DONE;
+    }
+  }
+
+  @Command(name = "get", description = "Shows a limit.")
+  static final class Get extends OfOne {
+    @Override
+    public Integer call() {
+      write(api().get(path()), "name");
+      return ExitCode.DONE;
+    }
+  }
+
+  @Command(
+      name = "set",
+      description = "Creates a limit, or changes the given values while its tasks flow.",
+      footer = {
+        "",
+        "The value none removes a value.",
+        "",
+        "  warren limit set crm --concurrent 50 --rate 100/s --key-concurrent 2",
+        "  warren limit set crm --concurrent 0     (pauses it, and keeps the other values)"
+      })
+  static final class Change extends OfOne {
+    private static final String NONE = "none";
+
+    @Option(names = "--concurrent", paramLabel = "N", description = "Tasks at a time; 0 pauses")
+    private @Nullable String concurrent;
+
+    @Option(names = "--rate", paramLabel = "RATE", description = "Starts in a time: 100/s, 5/m")
+    private @Nullable String rate;
+
+    @Option(
+        names = "--burst",
+        paramLabel = "N",
+        description = "Starts at once. Default: those of one second")
+    private @Nullable String burst;
+
+    @Option(names = "--key-concurrent", paramLabel = "N", description = "--concurrent for each key")
+    private @Nullable String keyConcurrent;
+
+    @Option(names = "--key-rate", paramLabel = "RATE", description = "--rate for each key")
+    private @Nullable String keyRate;
+
+    @Option(names = "--key-burst", paramLabel = "N", description = "--burst for each key")
+    private @Nullable String keyBurst;
+
+    @Override
+    public Integer call() {
+      Map<String, String> limit = present();
+      Map<String, String> perKey = JsonText.fields(limit.getOrDefault("perKey", "{}"));
+      change(limit, concurrent, rate, burst);
+      change(perKey, keyConcurrent, keyRate, keyBurst);
+      limit.put("perKey", JsonText.object(perKey));
+      write(api().send("PUT", path(), Body.json(JsonText.object(limit))), "name");
+      return ExitCode.DONE;
+    }
+
+    /** Returns the definition without the limit's use; nothing if the limit is new. */
+    private Map<String, String> present() {
+      try {
+        Map<String, String> fields = JsonText.fields(api().get(path()).text());
+        fields.keySet().retainAll(Set.of("concurrent", "rate", "burst", "perKey"));
+        return fields;
+      } catch (CliException e) {
+        if (e.exitCode() != ExitCode.NOT_FOUND) {
+          throw e;
+        }
+        return new LinkedHashMap<>();
+      }
+    }
+
+    private static void change(
+        Map<String, String> rule,
+        @Nullable String concurrent,
+        @Nullable String rate,
+        @Nullable String burst) {
+      if (NONE.equals(rate)) {
+        rule.remove("burst"); // it needs a rate
+      }
+      change(rule, "concurrent", concurrent);
+      change(rule, "rate", rate);
+      change(rule, "burst", burst);
+    }
+
+    private static void change(Map<String, String> rule, String field, @Nullable String value) {
+      if (NONE.equals(value)) {
+        rule.remove(field);
+      } else if (value != null) {
+        rule.put(field, JsonText.valueOf(value));
+      }
+    }
+  }
+
+  @Command(name = "delete", description = "Deletes a limit. Its waiting tasks run without it.")
+  static final class Delete extends OfOne {
+    @Mixin private Confirmation confirmation;
+
+    @Override
+    public Integer call() {
+      confirmation.require(this, "Delete limit " + name + ", and let its waiting tasks run?");
+      api().send("DELETE", path());
+      return ExitCode.DONE;
+    }
+  }
+
+  @Command(name = "keys", description = "Lists the 50 keys with the most waiting tasks.")
+  static final class ListKeys extends ApiCommand {
+    @Parameters(paramLabel = "NAME", arity = "0..1", description = "Only keys under this limit")
+    private @Nullable String limit;
+
+    @Option(names = "--stopped", description = "Only keys that a failed task has stopped")
+    private boolean stopped;
+
+    @Override
+    public Integer call() {
+      Answer answer =
+          api()
+              .get(
+                  "keys?stopped="
+                      + stopped
+                      + (limit == null ? "" : "&under=" + Api.encoded(limit)));
+      output()
+          .list(
+              List.copyOf(answer.json().path("keys").values()),
+              answer.text(),
+              Column.of("key", "queue", "waiting", "limits", "inOrder", "stoppedBy", "stoppedAt"),
+              "key");
+      return ExitCode.DONE;
+    }
+  }
+}
