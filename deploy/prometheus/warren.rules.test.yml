@@ -205,3 +205,21 @@ tests:
               summary: Schedule nightly missed ticks, because no producer fired them in time
               action: ./warren schedule runs nightly, and submit what is still needed with backfill
       - { eval_time: 30m, alertname: WarrenScheduleMissed, exp_alerts: [] }
+
+  - name: keys stop, and go on later
+    interval: 1m
+    input_series:
+      - series: warren_keys_stopped{instance="a"}
+        values: 0x2 2x10 0x5
+      - series: warren_keys_stopped{instance="b"}
+        values: 0x2 2x10 0x5
+    alert_rule_test:
+      - { eval_time: 6m, alertname: WarrenKeyStopped, exp_alerts: [] }
+      - eval_time: 10m
+        alertname: WarrenKeyStopped
+        exp_alerts:
+          - exp_labels: { severity: warning }
+            exp_annotations:
+              summary: "Keys that have stopped at a failed task: 2"
+              action: ./warren limit keys --stopped, and retry or skip each failed task
+      - { eval_time: 16m, alertname: WarrenKeyStopped, exp_alerts: [] }

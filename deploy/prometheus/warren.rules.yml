@@ -83,6 +83,14 @@ groups:
           summary: Due tasks have waited in the producers' database for more than 30 seconds
           action: Look for a full queue, or at the producers' connection to the broker.
 
+      - alert: WarrenKeyStopped
+        expr: max(warren_keys_stopped) > 0
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "Keys that have stopped at a failed task: {{ $value }}"
+          action: ./warren limit keys --stopped, and retry or skip each failed task
+
       - alert: WarrenScheduleMissed
         # A restarted producer begins its counter with the ticks that were missed before.
         expr: |

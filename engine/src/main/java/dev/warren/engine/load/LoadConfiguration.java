@@ -3,6 +3,7 @@ package dev.warren.engine.load;
 import dev.warren.control.RemoteControl;
 import dev.warren.engine.pause.PausedQueues;
 import dev.warren.engine.store.jdbc.Backlogs;
+import dev.warren.engine.store.jdbc.FlowReads;
 import dev.warren.engine.worker.CeleryWorkers;
 import dev.warren.engine.worker.Throughput;
 import dev.warren.engine.worker.WorkerRegistry;
@@ -27,6 +28,11 @@ class LoadConfiguration {
       PausedQueues paused,
       Clock clock) {
     return new QueueLoads(broker, backlogs, workers, celery, commands, throughput, paused, clock);
+  }
+
+  @Bean(initMethod = "start", destroyMethod = "close")
+  FlowMeters flowMeters(MeterRegistry registry, FlowReads reads, Clock clock) {
+    return new FlowMeters(registry, reads, clock);
   }
 
   @Bean(initMethod = "start", destroyMethod = "close")

@@ -26,6 +26,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
@@ -46,6 +47,7 @@ class FlowControlTest {
   private static String uri;
   private static Rest rest;
   private static Rest other;
+  private static Rest management;
   private static StoredTasks tasks;
   private static Warren warren;
 
@@ -80,6 +82,7 @@ class FlowControlTest {
             .set("warren.limits.crm.per-key.concurrent", 2)
             .startEmbedded();
     STARTED.add(engine);
+    management = engine.management();
     return engine.rest();
   }
 
@@ -171,6 +174,63 @@ class FlowControlTest {
     assertThat(journal.mostAtOnce).hasValue(3);
   }
 
+  private static void awaitMetrics(Consumer<String> check) {
+    Deadline.awaitAsserted(
+        "the gauges are read",
+        Deadline.HEALED,
+        () -> check.accept(management.get("/actuator/prometheus").body()));
+  }
+
+  @Test
+  void gaugesShowALimitAndALongBacklogForAsLongAsTheyExist() throws Exception {
+    limit("{'concurrent':2}");
+    List<TaskId<Integer>> ids = new ArrayList<>(notes(102, call -> call.key(tag).limits(tag)));
+    awaitRunning(2);
+    ids.addAll(notes(3, call -> call.key("short" + tag).limits(tag)));
+    String limit = "{component=\"producer\",limit=\"" + tag + "\"} ";
+
+    awaitMetrics(
+        text ->
+            assertThat(text)
+                .contains(
+                    "warren_limit_admitted" + limit + "2.0",
+                    "warren_limit_waiting" + limit + "103.0",
+                    "warren_limit_concurrent" + limit + "2.0",
+                    "warren_key_waiting{component=\"producer\",key=\""
+                        + tag
+                        + "\",queue=\"tasks\"} 100.0")
+                .doesNotContain("short" + tag));
+
+    rest.delete("/api/v1/limits/" + tag);
+    finish(ids);
+    awaitMetrics(text -> assertThat(text).doesNotContain(tag));
+  }
+
+  @Test
+  void aBulkRetrySkipsATaskWhoseKeyAnotherOneHolds() throws Exception {
+    finish(
+        List.of(
+            tasks.enqueue(NOTE.with(tag, 1).unique(tag).label("bulk", tag)),
+            tasks.enqueue(NOTE.with(tag, 2).unique("free" + tag).label("bulk", tag))));
+    notes(1, call -> call.unique(tag).countdown(Duration.ofHours(1)));
+    String order = "{'action':'retry','filter':'state:succeeded label.bulk:TAG',%s}";
+    String token =
+        post(rest, "bulk", order.formatted("'dryRun':true")).json().path("token").asString();
+
+    String path =
+        "/api/v1/bulk/"
+            + TaskApi.id(post(rest, "bulk", order.formatted("'token':'" + token + "'")));
+
+    Deadline.awaitAsserted(
+        "the operation is done",
+        Deadline.TASK,
+        () ->
+            assertThat(rest.get(path).body())
+                .contains("DONE", "\"done\":1", "\"skipped\":{\"duplicate\":1}"));
+    Deadline.await("the other one has run again", Deadline.TASK, () -> journal.order.size() == 3);
+    assertThat(journal.order).containsExactlyInAnyOrder(1, 2, 2);
+  }
+
   @Test
   void aSmallTenantDoesNotWaitBehindALargeOne() throws Exception {
     List<TaskId<Integer>> ids = new ArrayList<>(notes(200, call -> call.key(tag)));
@@ -216,6 +276,12 @@ class FlowControlTest {
     awaitReason(next.get(0), "key-stopped", failed.toString());
     assertThat(rest.get("/api/v1/keys?stopped=true").body()).contains(failed.toString());
 
+    Deadline.awaitAsserted(
+        "the overview has the problem",
+        Deadline.TASK,
+        () -> assertThat(rest.get("/api/v1/overview").body()).contains("key-stopped", tag));
+    awaitMetrics(
+        text -> assertThat(text).contains("warren_keys_stopped{component=\"producer\"} 1.0"));
     assertThat(post(other, "tasks/" + failed + "/skip", "").status()).isEqualTo(200);
 
     finish(next);

@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -91,6 +92,15 @@ class MetricsTest {
         .put(
             "/api/v1/schedules/metered",
             "{\"when\":[{\"every\":\"1s\"}],\"limit\":1,\"task\":\"metered.tick\"}");
+    producer.rest().put("/api/v1/limits/closed", "{\"concurrent\":0}");
+    TaskApi.id(
+        producer
+            .rest()
+            .post(
+                "/api/v1/groups",
+                "application/json",
+                "{\"task\":\"metered.echo\",\"options\":{\"key\":\"big\",\"limits\":\"closed\"},\"items\":%s}"
+                    .formatted(Collections.nCopies(100, 1))));
     ofWorker =
         Deadline.awaitValue(
             "the task of the lost worker has run again",
@@ -105,7 +115,9 @@ class MetricsTest {
             Deadline.HEALED,
             () -> {
               String text = producer.management().get("/actuator/prometheus").body();
-              return text.contains("warren_queue_limit{") && text.contains("warren_schedule_lag")
+              return text.contains("warren_queue_limit{")
+                      && text.contains("warren_key_waiting{")
+                      && text.contains("warren_schedule_lag")
                   ? text
                   : null;
             });

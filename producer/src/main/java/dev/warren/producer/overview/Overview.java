@@ -7,6 +7,7 @@ import dev.warren.engine.schedule.WorkerDeclarations;
 import dev.warren.engine.store.Backlog;
 import dev.warren.engine.store.ScheduleStore;
 import dev.warren.engine.store.StoreUnavailableException;
+import dev.warren.engine.store.jdbc.FlowReads;
 import dev.warren.engine.store.jdbc.TaskSeries;
 import dev.warren.engine.worker.KnownWorker;
 import dev.warren.producer.overview.OverviewView.ProblemView;
@@ -17,6 +18,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -32,6 +34,7 @@ final class Overview implements AutoCloseable {
   private static final int PERIOD_SECONDS = 5;
   private static final int REPORT_SECONDS = 10;
   private static final int MOST_SCHEDULES = 20;
+  private static final int MOST_KEYS = 20;
   private static final Duration HOUR = Duration.ofHours(1);
 
   private final SituationReader situations;
@@ -39,6 +42,7 @@ final class Overview implements AutoCloseable {
   private final TaskSeries series;
   private final ScheduleStore schedules;
   private final WorkerDeclarations declarations;
+  private final FlowReads flow;
   private final ProblemWatch problems = new ProblemWatch();
   private final ScheduledExecutorService thread = Threads.scheduler("warren-overview");
   private final RefreshedValue<OverviewView> latest =
@@ -51,7 +55,9 @@ final class Overview implements AutoCloseable {
       Producers producers,
       TaskSeries series,
       ScheduleStore schedules,
-      WorkerDeclarations declarations) {
+      WorkerDeclarations declarations,
+      FlowReads flow) {
+    this.flow = flow;
     this.situations = situations;
     this.producers = producers;
     this.series = series;
@@ -102,6 +108,14 @@ final class Overview implements AutoCloseable {
                 all.add(
                     new ProblemView(
                         "schedule-missed", "schedule", schedule, "It missed a tick", since)));
+    for (FlowReads.KeyBacklog key : flow.longest(null, true, MOST_KEYS)) {
+      String detail =
+          "It has stopped at a failed task; %d tasks of queue %s wait"
+              .formatted(key.waiting(), key.queue());
+      all.add(
+          new ProblemView(
+              "key-stopped", "key", key.key(), detail, Objects.requireNonNull(key.stoppedAt())));
+    }
     return new OverviewView(tiles(situation, series.failures(hourAgo)), all);
   }
 

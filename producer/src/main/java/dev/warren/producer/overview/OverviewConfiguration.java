@@ -6,6 +6,7 @@ import dev.warren.engine.load.QueueLoads;
 import dev.warren.engine.pause.PausedQueues;
 import dev.warren.engine.schedule.WorkerDeclarations;
 import dev.warren.engine.store.ScheduleStore;
+import dev.warren.engine.store.jdbc.FlowReads;
 import dev.warren.engine.store.jdbc.ProducerInstances;
 import dev.warren.engine.store.jdbc.StoreHealth;
 import dev.warren.engine.store.jdbc.TaskSeries;
@@ -45,7 +46,8 @@ class OverviewConfiguration {
       Producers producers,
       TaskSeries series,
       ScheduleStore schedules,
-      WorkerDeclarations declarations) {
-    return new Overview(situations, producers, series, schedules, declarations);
+      WorkerDeclarations declarations,
+      FlowReads flow) {
+    return new Overview(situations, producers, series, schedules, declarations, flow);
   }
 }

@@ -49,6 +49,17 @@ public final class Backlogs {
       """
           .formatted(SqlValues.IS_SET);
 
+  /**
+   * The request of a task that was cancelled stays until it is due. Such tasks have no queue here.
+   */
+  private static final String DELAYED_TURNS =
+      """
+      select queue, count(case when due_at <= :soon then 1 end) as soon, count(*) as later
+      from (select (select queue from task where task.id = r.task_id and finished_at is null) as queue, due_at
+        from turn_request r where due_at > :now and kind = 'TURN') delayed
+      group by queue
+      """;
+
   private static final String EARLIER =
       "select count(*) from (select 1 from task where queue = :queue and publish_at < :than"
           + " limit :most) earlier";
@@ -88,8 +99,25 @@ public final class Backlogs {
     return backlogs;
   }
 
-  /** A task that a limit holds back needs no slot, so it is no load. */
+  /**
+   * A task that a limit holds back needs no slot, so it is no load. The others add no age: they are
+   * no lag of the outbox, and those before them have it in {@link #oldestPublished}.
+   */
   private void addTurns(Map<String, Backlog> backlogs, Instant now) {
+    database
+        .sql(DELAYED_TURNS)
+        .param("now", SqlValues.time(now))
+        .param("soon", SqlValues.time(now.plus(SOON)))
+        .query(
+            row -> {
+              String queue = row.getString("queue");
+              if (queue != null) {
+                backlogs.merge(
+                    queue,
+                    new Backlog(0, row.getLong("soon"), row.getLong("later"), null),
+                    Backlog::plus);
+              }
+            });
     new FlowReads(database)
         .admissible(now)
         .forEach(

@@ -30,6 +30,15 @@ public final class FlowReads {
   /** How many tasks are counted, where each costs a row. */
   private static final int MOST_COUNTED = 10_000;
 
+  /** Of a lane. Any ordered lane keeps its failed holder until the next round. */
+  private static final String STOPPED_AT =
+      """
+      (select finished_at from task where task.id = holder and state = 'FAILED'
+        and (select ordering from turn where turn.task_id = task.id) = 'STRICT')
+      """;
+
+  private static final String IS_STOPPED = "holder is not null and " + STOPPED_AT + " is not null";
+
   private final Database database;
   private final TurnRows turns;
   private final LimitRows limits;
@@ -54,6 +63,7 @@ public final class FlowReads {
    * The waiting tasks of a key.
    *
    * @param stoppedBy the failed task that has stopped it, or null
+   * @param stoppedAt when that task has failed, or null
    */
   public record KeyBacklog(
       String queue,
@@ -61,7 +71,8 @@ public final class FlowReads {
       List<String> limits,
       boolean inOrder,
       long waiting,
-      @Nullable UUID stoppedBy) {}
+      @Nullable UUID stoppedBy,
+      @Nullable Instant stoppedAt) {}
 
   public FlowReads(DataSource source) {
     this(new Database(source));
@@ -156,32 +167,42 @@ public final class FlowReads {
   public List<KeyBacklog> longest(@Nullable String limit, boolean onlyStopped, int most) {
     String condition =
         (limit == null ? "true" : "position(:name in ',' || limits || ',') > 0")
-            + (onlyStopped
-                ? " and (select state from task where task.id = holder) = 'FAILED'"
-                : "");
+            + (onlyStopped ? " and " + IS_STOPPED : "");
     return database.read(
         () ->
             database
                 .sql(
                     """
-                    select l.*, (select state from task where task.id = l.holder) as state
+                    select l.*, %s as stopped_at
                     from (select * from lane where %s order by waiting desc, id limit :most) l
                     order by waiting desc, id
                     """
-                        .formatted(condition))
+                        .formatted(STOPPED_AT, condition))
                 .param("name", "," + limit + ",")
                 .param("most", most)
                 .query(
                     (row, index) -> {
                       Lane lane = LaneRows.lane(row, index);
+                      Instant stoppedAt = TaskRows.timestamp(row, "stopped_at");
                       return new KeyBacklog(
                           lane.queue,
                           lane.key,
                           lane.limits,
                           lane.isOrdered,
                           lane.waiting,
-                          "FAILED".equals(row.getString("state")) ? lane.holder : null);
+                          stoppedAt == null ? null : lane.holder,
+                          stoppedAt);
                     })
                 .list());
+  }
+
+  /** How many keys a failed task has stopped. Reads all lanes. */
+  public long stoppedKeys() {
+    return database.read(
+        () ->
+            database
+                .sql("select count(*) from lane where " + IS_STOPPED)
+                .query(Long.class)
+                .single());
   }
 }

@@ -3,6 +3,7 @@ package dev.warren.engine.store.jdbc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import dev.warren.engine.store.Backlog;
 import dev.warren.engine.store.NewRow;
 import dev.warren.engine.store.TaskState;
 import dev.warren.engine.store.flow.Gate;
@@ -449,5 +450,31 @@ public abstract class AdmissionContract extends FlowFixture {
 
     assertThat(journal.stream().collect(Collectors.groupingBy(keys::get)))
         .isEqualTo(keys.keySet().stream().collect(Collectors.groupingBy(keys::get)));
+  }
+
+  @Test
+  void delayedTasksThatTakeTurnsCountAsLaterUnlessTheyHaveEnded() {
+    submit("'key':'a','countdown':30");
+    submit("'key':'a','countdown':3600,'expires':7200");
+    succeed(List.of(submit("'key':'a','countdown':30")));
+    submit("'key':'b','expires':7200");
+    admit();
+
+    assertThat(new Backlogs(source).byQueue(clock.instant()))
+        .isEqualTo(Map.of("tasks", new Backlog(0, 1, 2, null)));
+  }
+
+  @Test
+  void onlyAStrictKeyCountsAsStoppedAlsoBeforeTheNextRound() {
+    UUID strict = submit("'key':'a','inOrder':'strict'");
+    submit("'key':'b','inOrder':true");
+
+    admit().forEach(id -> fail(id, null, null));
+
+    assertThat(reads.stoppedKeys()).isEqualTo(1);
+    assertThat(reads.longest(null, true, 9))
+        .containsExactly(
+            new FlowReads.KeyBacklog(
+                "tasks", "a", List.of(), true, 0, strict, task(strict).finishedAt()));
   }
 }
