@@ -7,10 +7,12 @@ import java.lang.reflect.Array;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.lang.reflect.Parameter;
 import java.lang.reflect.Proxy;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -77,6 +79,7 @@ public final class Calls<T> {
 
   private final Class<T> api;
   private final Map<Method, Declared> methods = new LinkedHashMap<>();
+  private final Map<Method, BitSet> secrets = new HashMap<>(); // of the methods that have any
 
   private Calls(Class<T> api) {
     if (!api.isInterface() || !api.isAnnotationPresent(TaskApi.class)) {
@@ -93,6 +96,12 @@ public final class Calls<T> {
         Stream.concat(Stream.of(declared.task.name()), declared.aliases.stream())
             .forEach(name -> requireUnique(name, method, names.put(name, method)));
         methods.put(method, declared);
+        Parameter[] parameters = method.getParameters();
+        for (int i = 0; i < parameters.length; i++) {
+          if (parameters[i].isAnnotationPresent(Secret.class)) {
+            secrets.computeIfAbsent(method, first -> new BitSet()).set(i);
+          }
+        }
       }
     }
   }
@@ -170,7 +179,7 @@ public final class Calls<T> {
           return null;
         },
         (declared, args) -> {
-          recorded.add(call(TaskRef.of(declared.task.name(), Void.class), declared, args));
+          recorded.add(call(TaskRef.of(declared.task.name(), Void.class), declared, args, 0));
           return standIn(declared.task.resultType());
         });
     return only(recorded);
@@ -225,8 +234,7 @@ public final class Calls<T> {
                         + declared.task
                         + ", unchanged");
               }
-              recorded.add(
-                  call((TaskRef<R>) declared.task, declared, args.subList(leftOut, args.size())));
+              recorded.add(call((TaskRef<R>) declared.task, declared, args, leftOut));
               return standIn(declared.task.resultType());
             });
     TaskCall<R> call = only(recorded);
@@ -275,9 +283,16 @@ public final class Calls<T> {
     }
   }
 
-  private static <R> TaskCall<R> call(
-      TaskRef<R> task, Declared declared, List<@Nullable Object> args) {
-    TaskCall<R> call = task.with(args.toArray());
+  private <R> TaskCall<R> call(
+      TaskRef<R> task, Declared declared, List<@Nullable Object> args, int leftOut) {
+    @Nullable Object[] values = args.subList(leftOut, args.size()).toArray();
+    BitSet secret = secrets.get(declared.method);
+    for (int i = 0; secret != null && i < values.length; i++) {
+      if (secret.get(Math.min(leftOut + i, declared.method.getParameterCount() - 1))) {
+        values[i] = new Secret.Value(values[i]);
+      }
+    }
+    TaskCall<R> call = task.with(values);
     return declared.queue == null ? call : call.onQueue(declared.queue);
   }
 
@@ -296,7 +311,7 @@ public final class Calls<T> {
     return proxy(
         (declared, args) -> {
           try {
-            return pool.apply(call(declared.task, declared, args));
+            return pool.apply(call(declared.task, declared, args, 0));
           } catch (InterruptedException e) {
             if (Arrays.stream(declared.method.getExceptionTypes())
                 .anyMatch(type -> type.isInstance(e))) {

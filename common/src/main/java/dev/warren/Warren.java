@@ -69,6 +69,16 @@ public interface Warren extends AutoCloseable {
     throw new UnsupportedOperationException(getClass().getName() + " has no interceptors");
   }
 
+  /**
+   * Adds a codec for the arguments and results of all later calls, behind those that were added
+   * before. Returns this.
+   *
+   * @throws WarrenException.ConfigurationException if another codec has its name
+   */
+  default Warren codec(PayloadCodec codec) {
+    throw new UnsupportedOperationException(getClass().getName() + " has no payload codecs");
+  }
+
   /** Returns the tasks that an engine stores. Never blocks, and needs no running engine. */
   default StoredTasks stored() {
     throw new UnsupportedOperationException(getClass().getName() + " has no stored tasks");

@@ -30,6 +30,7 @@ async function submit(group) {
     for (const { index, state } of results) if (!["SUCCEEDED", "REMOVED"].includes(state)) items.push(args[index - first]);
   }
   if (items.length !== group.failed) throw new Error(`The producer still has ${items.length} of the ${group.failed} failed items. Submit them anew.`);
+  if (JSON.stringify(items).includes('"[secret]"')) throw new Error("The items have secrets, which this page does not get. Submit them anew.");
   const options = { ...parts[0].options, eta: undefined, expires: undefined };
   const { task, queue, chunkSize } = group;
   // With the key, a second click finds the first one's group.

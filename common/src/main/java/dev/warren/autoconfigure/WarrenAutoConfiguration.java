@@ -42,7 +42,7 @@ import tools.jackson.databind.JacksonModule;
  */
 @AutoConfiguration
 @ConditionalOnClass(CachingConnectionFactory.class)
-@EnableConfigurationProperties({WarrenSettings.class, ContextSettings.class})
+@EnableConfigurationProperties({WarrenSettings.class, ContextSettings.class, PayloadSettings.class})
 public class WarrenAutoConfiguration {
 
   @Bean
@@ -68,8 +68,14 @@ public class WarrenAutoConfiguration {
    */
   @Bean
   @ConditionalOnMissingBean
-  WireFormat warrenWireFormat(WarrenSettings settings, ObjectProvider<JacksonModule> modules) {
-    return new WireFormat(settings.maxMessageBytes(), modules.orderedStream().toList());
+  WireFormat warrenWireFormat(
+      WarrenSettings settings,
+      ObjectProvider<JacksonModule> modules,
+      PayloadSettings payloads,
+      ListableBeanFactory beans) {
+    WireFormat wire = new WireFormat(settings.maxMessageBytes(), modules.orderedStream().toList());
+    PayloadCodecs.addTo(wire.payloads(), payloads, beans);
+    return wire;
   }
 
   @Bean

@@ -5,6 +5,7 @@ import com.rabbitmq.client.ConnectionFactory;
 import dev.warren.BoundedQueue;
 import dev.warren.CallInterceptor;
 import dev.warren.JoinableQueue;
+import dev.warren.PayloadCodec;
 import dev.warren.ProcessPoolSettings;
 import dev.warren.QueueSettings;
 import dev.warren.QueueType;
@@ -18,6 +19,7 @@ import dev.warren.WarrenSettings;
 import dev.warren.WorkerPool;
 import dev.warren.client.result.CallbackRunner;
 import dev.warren.client.result.PendingResults;
+import dev.warren.client.result.ResultReader;
 import dev.warren.client.result.Revoker;
 import dev.warren.client.stored.RabbitStoredTasks;
 import dev.warren.client.submit.Acceptances;
@@ -62,6 +64,7 @@ public final class RabbitWarren implements Warren, ClientContext {
   private final boolean ownsBroker;
   private final WireFormat wire;
   private final PendingResults pending;
+  private final ResultReader results;
   private final ControlSender control;
   private final CallbackRunner callbacks = new CallbackRunner(CallbackRunner.LIMIT);
   private final InputFeeders feeders;
@@ -93,6 +96,7 @@ public final class RabbitWarren implements Warren, ClientContext {
     this.owned = new OwnedPools(broker, timer);
     this.wire = wire;
     this.ownsBroker = ownsBroker;
+    this.results = new ResultReader(wire);
     this.pending = new PendingResults(broker.settings().maxPending());
     this.control = new ControlSender(broker, wire);
     this.events = new SentEvents(broker, wire);
@@ -155,6 +159,17 @@ public final class RabbitWarren implements Warren, ClientContext {
   public Warren intercept(CallInterceptor interceptor) {
     interceptors.add(interceptor);
     return this;
+  }
+
+  @Override
+  public Warren codec(PayloadCodec codec) {
+    wire.payloads().add(codec);
+    return this;
+  }
+
+  @Override
+  public ResultReader results() {
+    return results;
   }
 
   @Override
@@ -324,6 +339,7 @@ public final class RabbitWarren implements Warren, ClientContext {
     feeders.close();
     owned.endAll();
     callbacks.close();
+    results.close();
     control.close();
     events.close();
     if (listener != null) {

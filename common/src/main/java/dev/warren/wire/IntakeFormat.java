@@ -63,7 +63,9 @@ public final class IntakeFormat {
     /** Cancels the task {@code id}: whether it was {@code unfinished}. */
     CANCEL,
     /** Stores the call of task {@code id} again, {@code as} another id. */
-    RETRY
+    RETRY,
+    /** The tasks of {@code ids} whose blobs the store does not need: {@code unneeded}. */
+    BLOBS
   }
 
   /** How long the engine reports changes after a WATCH, and so how often a client repeats it. */

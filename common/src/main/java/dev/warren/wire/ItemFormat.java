@@ -3,6 +3,7 @@ package dev.warren.wire;
 import dev.warren.wire.codec.Decoded;
 import dev.warren.wire.codec.Decoded.Reason;
 import dev.warren.wire.codec.Json;
+import dev.warren.wire.codec.Secrets;
 import dev.warren.wire.codec.WireMessage;
 import java.util.Map;
 import java.util.Optional;
@@ -37,7 +38,8 @@ final class ItemFormat {
 
   private <T> Decoded<Optional<T>> bind(JsonNode tree, JavaType type) {
     try {
-      return Decoded.of(Optional.<T>ofNullable(json.mapper().treeToValue(tree, type)));
+      return Decoded.of(
+          Optional.<T>ofNullable(json.mapper().treeToValue(Secrets.reveal(tree), type)));
     } catch (JacksonException e) {
       return unfit(type, e.getOriginalMessage());
     } catch (RuntimeException | Error e) { // the type's own code may throw anything

@@ -17,6 +17,9 @@ public record TaskError(
   /** The type of the error of a task that a worker does not know; the name is Celery's. */
   public static final String NOT_REGISTERED = "NotRegistered";
 
+  /** The type of the error of a task whose arguments a payload codec cannot decode. */
+  public static final String NOT_DECODABLE = "PayloadNotDecodable";
+
   /** Creates an error with the same name in Python. */
   public TaskError(String type, String message, @Nullable String trace) {
     this(type, message, trace, null);

@@ -2,6 +2,8 @@ package dev.warren.wire;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.warren.wire.codec.Envelope;
+import dev.warren.wire.codec.Secrets;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -33,12 +35,30 @@ public record TurnRule(String parameter, int position, List<String> limits) {
         : null;
   }
 
-  /** The turn of a call whose arguments are JSON nodes. */
-  public Turn of(
+  /**
+   * Whether the argument that is the key is encoded or secret, so that the caller must name a key.
+   */
+  public boolean hidesKey(List<JsonNode> args, Map<String, JsonNode> kwargs) {
+    JsonNode value = argument(args, kwargs);
+    return value != null && isHidden(value);
+  }
+
+  private static boolean isHidden(JsonNode value) {
+    return Secrets.isMark(value) || Envelope.isIn(value);
+  }
+
+  private @Nullable JsonNode argument(
       List<? extends @Nullable Object> args, Map<String, ? extends @Nullable Object> kwargs) {
     Object given =
         position >= 0 && position < args.size() ? args.get(position) : kwargs.get(parameter);
-    if (parameter.isEmpty() || !(given instanceof JsonNode value) || value.isNull()) {
+    return !parameter.isEmpty() && given instanceof JsonNode value ? value : null;
+  }
+
+  /** The turn of a call whose arguments are JSON nodes. */
+  public Turn of(
+      List<? extends @Nullable Object> args, Map<String, ? extends @Nullable Object> kwargs) {
+    JsonNode value = argument(args, kwargs);
+    if (value == null || value.isNull() || isHidden(value)) {
       return new Turn("", limits);
     }
     String key = value.isString() ? value.asString() : value.toString();

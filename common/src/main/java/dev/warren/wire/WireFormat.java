@@ -29,7 +29,7 @@ import tools.jackson.databind.node.MissingNode;
  *
  * <p>The read methods never throw: they return a value or the reason why there is none. The write
  * methods throw {@link EncodingException} for content that cannot be written as JSON or is too
- * large. Immutable and thread-safe.
+ * large. Thread-safe, and immutable but for its {@link #payloads()}.
  *
  * @see <a href="https://docs.celeryq.dev/en/stable/internals/protocol.html">Celery's protocol</a>
  */
@@ -66,6 +66,7 @@ public final class WireFormat {
   private final ZoneId zone;
   private final ItemFormat items;
   private final PlainValues plainValues;
+  private final Payloads payloads;
 
   /**
    * @param maxBytes the largest body to write or read
@@ -79,10 +80,15 @@ public final class WireFormat {
    * @param modules additional modules of Jackson, for the types of arguments and results
    */
   public WireFormat(int maxBytes, List<? extends JacksonModule> modules) {
-    this(new Json(maxBytes, modules), new ControlFormat(), ZoneOffset.UTC);
+    this(new Json(maxBytes, modules));
   }
 
-  private WireFormat(Json json, ControlFormat control, ZoneId zone) {
+  private WireFormat(Json json) {
+    this(json, new ControlFormat(), ZoneOffset.UTC, new Payloads(json));
+  }
+
+  private WireFormat(Json json, ControlFormat control, ZoneId zone, Payloads payloads) {
+    this.payloads = payloads;
     this.json = json;
     this.control = control;
     this.zone = zone;
@@ -97,19 +103,24 @@ public final class WireFormat {
    * limit.
    */
   public WireFormat ofAnySize() {
-    return new WireFormat(json.ofAnySize(), control, zone);
+    return new WireFormat(json.ofAnySize(), control, zone, payloads);
   }
 
   /**
    * Returns the same format with another time zone for the timestamps of tasks that have no offset.
    */
   public WireFormat inZone(ZoneId newZone) {
-    return new WireFormat(json, control, newZone);
+    return new WireFormat(json, control, newZone, payloads);
   }
 
   /** Returns the mapper that binds arguments and results to Java types. */
   public JsonMapper mapper() {
     return json.mapper();
+  }
+
+  /** Returns the codecs for arguments and results. No other method here applies them. */
+  public Payloads payloads() {
+    return payloads;
   }
 
   /** Returns the format of the messages between a client and an engine. */

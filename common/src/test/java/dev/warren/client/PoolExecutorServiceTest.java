@@ -14,8 +14,9 @@ import dev.warren.WarrenException.TaskRevokedException;
 import dev.warren.WorkerPool;
 import dev.warren.client.result.CallbackRunner;
 import dev.warren.client.result.PendingResult;
+import dev.warren.client.result.ResultReader;
 import dev.warren.client.submit.PoolLifecycle;
-import dev.warren.wire.codec.PlainValues;
+import dev.warren.wire.WireFormat;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
@@ -30,7 +31,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import tools.jackson.databind.json.JsonMapper;
 
 class PoolExecutorServiceTest {
 
@@ -182,14 +182,12 @@ class PoolExecutorServiceTest {
 
   private AsyncResult<String> applyAsync(TaskCall<?> call) {
     life.begin();
-    JsonMapper mapper = JsonMapper.shared();
     PendingResult<String> handle =
         new PendingResult<>(
             "id",
             call.task().name(),
             TASK.resultType(),
-            mapper,
-            new PlainValues(mapper),
+            new ResultReader(new WireFormat(10_000)),
             Callbacks.none(),
             runner,
             ids -> {});

@@ -80,7 +80,10 @@ final class OutboxTasks extends ForwardingTasks {
   public <R> Optional<TaskStatus<R>> find(TaskId<R> id) {
     Optional<TaskStatus<R>> waiting =
         message(id)
-            .map(message -> new ReportedStatus<>(id, status(id, message), JsonMapper.shared()));
+            .map(
+                message ->
+                    new ReportedStatus<>(
+                        id, status(id, message), JsonMapper.shared(), result -> result));
     try {
       return super.find(id).or(() -> waiting);
     } catch (EngineUnavailableException | BrokerUnavailableException e) {

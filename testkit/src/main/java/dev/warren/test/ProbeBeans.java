@@ -109,8 +109,7 @@ record ProbeBeans(WarrenProbe.Mode mode) implements ContextCustomizer {
                           beans
                               .getBeanProvider(WorkerTasks.class)
                               .getIfAvailable(
-                                  () ->
-                                      new WorkerTasks(new TaskRegistry(wire.mapper()), List.of())))
+                                  () -> new WorkerTasks(new TaskRegistry(wire), List.of())))
                   ::obtain;
           MemoryWarren warren =
               new MemoryWarren(

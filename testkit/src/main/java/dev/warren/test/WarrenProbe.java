@@ -1,5 +1,6 @@
 package dev.warren.test;
 
+import dev.warren.PayloadCodec;
 import dev.warren.TaskCall;
 import dev.warren.Warren;
 import dev.warren.WarrenException;
@@ -217,6 +218,7 @@ public final class WarrenProbe implements AutoCloseable {
 
     private final List<Object> objects = new ArrayList<>();
     private final List<TaskInterceptor> interceptors = new ArrayList<>();
+    private final List<PayloadCodec> codecs = new ArrayList<>();
     private WarrenSettings settings = WarrenSettings.defaults();
     private boolean isInline;
     private @Nullable String uri;
@@ -232,6 +234,12 @@ public final class WarrenProbe implements AutoCloseable {
     /** Adds an interceptor of tasks. Those of calls go to {@link Warren#intercept}. */
     public Builder intercept(TaskInterceptor interceptor) {
       interceptors.add(interceptor);
+      return this;
+    }
+
+    /** Adds a codec for arguments and results, to the caller and to the worker. */
+    public Builder codec(PayloadCodec codec) {
+      codecs.add(codec);
       return this;
     }
 
@@ -256,7 +264,8 @@ public final class WarrenProbe implements AutoCloseable {
     /** Returns the probe. Close it. */
     public WarrenProbe start() {
       WireFormat wire = new WireFormat(settings.maxMessageBytes());
-      TaskRegistry registry = new TaskRegistry(wire.mapper());
+      codecs.forEach(wire.payloads()::add);
+      TaskRegistry registry = new TaskRegistry(wire);
       List<DeclaredTask> declared =
           objects.stream()
               .flatMap(object -> PlainTasks.register(object, registry).stream())
@@ -290,8 +299,10 @@ public final class WarrenProbe implements AutoCloseable {
       Worker.Builder builder = Worker.builder(brokerUri).settings(settings).intercept(watch);
       objects.forEach(builder::register);
       interceptors.forEach(builder::intercept);
+      codecs.forEach(builder::codec);
       Warren warren = Warren.connect(brokerUri, settings);
       try {
+        codecs.forEach(warren::codec);
         Worker worker = builder.start();
         return WarrenProbe.onBroker(
             warren,

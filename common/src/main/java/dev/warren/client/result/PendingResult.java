@@ -10,18 +10,20 @@ import dev.warren.WarrenException.TaskRevokedException;
 import dev.warren.WarrenException.WorkerLostException;
 import dev.warren.rabbit.connection.Nanos;
 import dev.warren.wire.IntakeFormat;
+import dev.warren.wire.Payloads;
 import dev.warren.wire.ReplyMessage;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.TaskStatus;
-import dev.warren.wire.codec.PlainValues;
+import dev.warren.wire.codec.Secrets;
+import dev.warren.wire.codec.WireMessage;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The handle of one task, or of one chunk of a map. The first terminal reply or the first failure
@@ -34,8 +36,7 @@ public final class PendingResult<R> extends FutureResult<R> {
 
   private final String task;
   private final JavaType resultType;
-  private final JsonMapper mapper;
-  private final PlainValues plain;
+  private final ResultReader reader;
   private final Revoker revoker;
   private volatile @Nullable ReplyMessage latest; // written by the reply thread
   private volatile Progress progress = Progress.UNKNOWN; // written by the reply thread
@@ -43,22 +44,59 @@ public final class PendingResult<R> extends FutureResult<R> {
   private volatile @Nullable Long quietUntil; // written by the reply thread and at submission
   private volatile @Nullable String queue; // written once, after lastSign
   private volatile @Nullable String replyQueue; // written before the task is sent
+  private volatile @Nullable PendingResult<?> whole; // written before the task is sent
+  private volatile boolean keepsBlobs; // written before a task of the whole is sent
+  private volatile boolean isDecoding; // written by the reply thread
 
   public PendingResult(
       String id,
       String task,
       JavaType resultType,
-      JsonMapper mapper,
-      PlainValues plain,
+      ResultReader reader,
       Callbacks<? super R> callbacks,
       CallbackRunner runner,
       Revoker revoker) {
     super(id, callbacks, runner);
     this.task = task;
     this.resultType = resultType;
-    this.mapper = mapper;
-    this.plain = plain;
+    this.reader = reader;
     this.revoker = revoker;
+  }
+
+  // --- blobs -----------------------------------------------------------------------------------
+
+  /** Makes this a task of a chain or a chord, whose blobs stay until that has succeeded. */
+  public void isPartOf(PendingResult<?> last) {
+    whole = last;
+  }
+
+  /**
+   * Records the task's message, so that its blobs go after the success. They stay if a task follows
+   * a failure: a second delivery would miss them, fail, and start that task.
+   */
+  public void isSentAs(WireMessage message) {
+    Payloads payloads = reader.payloads();
+    if (payloads.blobs() != null) {
+      if (Secrets.contains(message.body(), "\"errbacks\":[")
+          || Secrets.contains(message.body(), "\"link_error\":[")) {
+        Objects.requireNonNullElse(whole, this).keepsBlobs = true;
+      }
+      release(payloads.blobsIn(message.body()));
+    }
+  }
+
+  private void release(List<String> blobs) {
+    if (!blobs.isEmpty()) {
+      PendingResult<?> last = Objects.requireNonNullElse(whole, this);
+      var unused =
+          last.future()
+              .thenRun(
+                  () -> {
+                    if (!last.keepsBlobs) {
+                      reader.discard(blobs);
+                    }
+                  });
+    }
   }
 
   // --- replies ---------------------------------------------------------------------------------
@@ -99,6 +137,9 @@ public final class PendingResult<R> extends FutureResult<R> {
     lastSign = System.nanoTime();
     quietUntil = null;
     silentUntil(eta);
+    if (isDecoding) { // its reply has overtaken the result of the previous step
+      silentUntil(Instant.MAX);
+    }
   }
 
   /** Returns the queue that accepted the task, or null if none has yet. */
@@ -127,6 +168,9 @@ public final class PendingResult<R> extends FutureResult<R> {
 
   /** Records a reply. A terminal reply ends the handle. */
   void onReply(ReplyMessage reply) {
+    if (isDecoding) {
+      return; // the reply of a second run
+    }
     lastSign = System.nanoTime();
     latest = reply;
     silentUntil(reply.dueAt());
@@ -134,7 +178,15 @@ public final class PendingResult<R> extends FutureResult<R> {
       accepted(); // the task has run, so the broker accepted it, even if the confirm was lost
     }
     switch (reply.status()) {
-      case SUCCESS -> succeedWith(reply.result());
+      case SUCCESS -> {
+        if (reply.result() instanceof JsonNode json && reader.payloads().mayBlock(json)) {
+          isDecoding = true;
+          silentUntil(Instant.MAX);
+          reader.later(() -> succeedWith(json));
+        } else {
+          succeedWith(reply.result());
+        }
+      }
       case FAILURE, REVOKED ->
           fail(failure(id(), reply.status() == TaskStatus.REVOKED, reply.error()));
       case PROGRESS -> progress = read(reply.result());
@@ -146,6 +198,12 @@ public final class PendingResult<R> extends FutureResult<R> {
     R bound;
     try {
       bound = value instanceof JsonNode json ? bind(json) : null;
+    } catch (EncodingException e) {
+      fail(
+          new EncodingException(
+              "the result of task %s (%s) cannot be read: %s".formatted(id(), task, e.getMessage()),
+              e));
+      return;
     } catch (JacksonException e) {
       fail(unfit(e.getOriginalMessage(), e));
       return;
@@ -153,13 +211,15 @@ public final class PendingResult<R> extends FutureResult<R> {
       fail(unfit(e.toString(), e));
       return;
     }
+    if (value instanceof JsonNode json) {
+      release(reader.payloads().blobsIn(json));
+    }
     succeed(bound);
   }
 
-  @SuppressWarnings("unchecked") // a plain value is one of the result type
+  @SuppressWarnings("unchecked") // bound to the result type
   private @Nullable R bind(JsonNode json) {
-    Object value = plain.read(json, resultType);
-    return value == null ? mapper.treeToValue(json, resultType) : (R) value;
+    return (R) reader.bind(json, resultType);
   }
 
   private EncodingException unfit(String why, Throwable cause) {

@@ -116,7 +116,7 @@ final class AwaitedResults {
           repeat();
           List<Handle<?>> all = all();
           all.stream()
-              .filter(handle -> handle.patience.hasPassed())
+              .filter(handle -> !handle.isDecoding && handle.patience.hasPassed())
               .forEach(handle -> handle.fail(line.silent()));
           watch(all.stream().map(Handle::id).distinct().toList());
         });
@@ -150,9 +150,10 @@ final class AwaitedResults {
 
     private final TaskId<R> task;
     private volatile Deadline patience =
-        patience(); // these three are written by the thread of answers
+        patience(); // these four are written by the thread of answers
     private volatile @Nullable Deadline mayStillArrive;
     private volatile @Nullable TaskStatus<R> latest;
+    private volatile boolean isDecoding;
 
     Handle(TaskId<R> task) {
       super(task.toString(), Callbacks.none(), warren.callbacks());
@@ -179,8 +180,17 @@ final class AwaitedResults {
     }
 
     void report(JsonNode json) {
-      TaskStatus<R> status = new ReportedStatus<>(task, json, warren.wire().mapper());
+      TaskStatus<R> status = new ReportedStatus<>(task, json, warren.wire());
       latest = status;
+      if (!warren.wire().payloads().mayBlock(json.path("result"))) {
+        end(status);
+      } else if (!isDecoding) {
+        isDecoding = true;
+        warren.results().later(() -> end(status));
+      }
+    }
+
+    private void end(TaskStatus<R> status) {
       try {
         if (status.state() == TaskStatus.State.SUCCEEDED) {
           succeed(status.result());

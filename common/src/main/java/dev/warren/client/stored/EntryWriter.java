@@ -3,7 +3,9 @@ package dev.warren.client.stored;
 import dev.warren.TaskCall;
 import dev.warren.client.submit.Messages;
 import dev.warren.schedule.Hash;
+import dev.warren.wire.CallEncoder;
 import dev.warren.wire.IntakeFormat;
+import dev.warren.wire.Payloads;
 import dev.warren.wire.TaskIds;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.TraceHeaders;
@@ -21,10 +23,12 @@ public final class EntryWriter {
   private static final UUID KEYS = UUID.fromString("8a7d3c52-0f1e-4b6a-9d44-5e2c71b0a9f3");
 
   private final IntakeFormat format;
+  private final Payloads payloads;
   private final String defaultQueue;
 
   public EntryWriter(WireFormat wire, String defaultQueue) {
     this.format = wire.intake();
+    this.payloads = wire.payloads();
     this.defaultQueue = defaultQueue;
   }
 
@@ -51,14 +55,14 @@ public final class EntryWriter {
     return new Intake.Entry(id, format.entry(id, message(id, call, traceParent), queue, options));
   }
 
-  private static TaskMessage message(UUID id, TaskCall<?> call, @Nullable String traceParent) {
+  private TaskMessage message(UUID id, TaskCall<?> call, @Nullable String traceParent) {
     Map<String, @Nullable Object> headers = Messages.headers(call);
     if (traceParent != null) {
       headers.putIfAbsent(TraceHeaders.PARENT, traceParent);
     }
-    return Messages.timed(
-            TaskMessage.of(id.toString(), call.task().name(), call.args(), call.kwargs()), call)
-        .withHeaders(headers);
+    TaskMessage plain =
+        TaskMessage.of(id.toString(), call.task().name(), call.args(), call.kwargs());
+    return Messages.timed(CallEncoder.encode(plain, payloads, true), call).withHeaders(headers);
   }
 
   private static UUID id(TaskCall<?> call) {

@@ -8,9 +8,11 @@ import dev.warren.WarrenException.EncodingException;
 import dev.warren.WarrenException.ResultLostException;
 import dev.warren.client.result.PendingResult;
 import dev.warren.wire.TaskError;
+import dev.warren.wire.WireFormat;
 import java.time.Instant;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -19,9 +21,16 @@ import tools.jackson.databind.json.JsonMapper;
  * A task as an engine has reported it.
  *
  * @param json has the names of the REST API's view of a task
+ * @param decoder undoes the payload codecs
  */
-public record ReportedStatus<R>(TaskId<R> id, JsonNode json, JsonMapper mapper)
+public record ReportedStatus<R>(
+    TaskId<R> id, JsonNode json, JsonMapper mapper, UnaryOperator<JsonNode> decoder)
     implements TaskStatus<R> {
+
+  /** Creates the status of a task whose result, if it has one, a client's codecs decode. */
+  public ReportedStatus(TaskId<R> id, JsonNode json, WireFormat wire) {
+    this(id, json, wire.mapper(), wire.payloads()::decode);
+  }
 
   @Override
   public String task() {
@@ -91,7 +100,10 @@ public record ReportedStatus<R>(TaskId<R> id, JsonNode json, JsonMapper mapper)
               .formatted(id));
     }
     try {
-      return mapper.treeToValue(json.get("result"), id.resultType());
+      return mapper.treeToValue(decoder.apply(json.get("result")), id.resultType());
+    } catch (EncodingException e) {
+      throw new EncodingException(
+          "the result of task %s (%s) cannot be read: %s".formatted(id, task(), e.getMessage()), e);
     } catch (RuntimeException e) { // the result type's own code may throw anything
       throw new EncodingException(
           "the result of task %s (%s) is not a %s: %s"

@@ -40,6 +40,7 @@ public final class ChainSender {
       handles.add(handle(i, links.get(i).call()));
     }
     PendingResult<R> result = handle(last, chain.last());
+    handles.forEach(step -> step.isPartOf(result));
     handles.add(result);
     tasks.begin(result);
     tasks.follow(handles.get(0), true);

@@ -147,6 +147,7 @@ public final class ChordSender<R> {
     tasks.requireSending();
     unaccepted.acquire();
     PendingResult<?> part = handle(id, call);
+    part.isPartOf(handle);
     onTheirWay.add(part);
     part.acceptance()
         .whenComplete(

@@ -3,6 +3,7 @@ package dev.warren.client.submit;
 import dev.warren.WarrenException.PoolClosedException;
 import dev.warren.client.result.CallbackRunner;
 import dev.warren.client.result.PendingResults;
+import dev.warren.client.result.ResultReader;
 import dev.warren.client.result.Revoker;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.event.SentEvents;
@@ -21,6 +22,8 @@ public interface ClientContext {
   PendingResults pending();
 
   CallbackRunner callbacks();
+
+  ResultReader results();
 
   Revoker revoker();
 

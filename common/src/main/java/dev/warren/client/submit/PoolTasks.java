@@ -10,6 +10,7 @@ import dev.warren.client.result.Revoker;
 import dev.warren.process.WorkerProcessPool;
 import dev.warren.rabbit.TaskSender;
 import dev.warren.rabbit.connection.ErrorText;
+import dev.warren.wire.CallEncoder;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.codec.WireMessage;
 import java.util.ArrayList;
@@ -173,8 +174,7 @@ public final class PoolTasks {
         task.id(),
         task.task(),
         resultType,
-        mapper(),
-        warren.wire().plainValues(),
+        warren.results(),
         callbacks,
         warren.callbacks(),
         revoker);
@@ -188,7 +188,8 @@ public final class PoolTasks {
    *     large
    */
   public WireMessage encode(TaskMessage task) {
-    TaskMessage described = warren.events().describe(task);
+    TaskMessage described =
+        warren.events().describe(CallEncoder.encode(task, warren.wire().payloads(), false));
     if (task.replyTo() != null) {
       return warren.wire().writeTask(described);
     }
@@ -235,6 +236,7 @@ public final class PoolTasks {
       WireMessage message,
       @Nullable String otherQueue,
       boolean waitForRoom) {
+    handle.isSentAs(message);
     String target = otherQueue == null ? queue : otherQueue;
     warren
         .telemetry()

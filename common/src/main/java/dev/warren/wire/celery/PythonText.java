@@ -1,12 +1,17 @@
 package dev.warren.wire.celery;
 
+import dev.warren.wire.codec.Envelope;
+import dev.warren.wire.codec.Json;
+import dev.warren.wire.codec.Secrets;
 import dev.warren.wire.codec.WrittenValue;
+import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
 import tools.jackson.core.json.JsonReadFeature;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -17,6 +22,9 @@ import tools.jackson.databind.util.RawValue;
  * Python tasks in the same format. Never throws, whatever a value's own methods do.
  */
 public final class PythonText {
+
+  /** What stands for a value that a payload codec has changed. */
+  public static final String ENCODED = "[encoded]";
 
   private static final int DEEPEST = 20;
   private static final JsonMapper JSON =
@@ -81,6 +89,25 @@ public final class PythonText {
       writeEntries(map.entrySet().iterator(), depth);
     } else if (value instanceof Collection<?> values) {
       writeItems(values.iterator(), depth);
+    } else if (value instanceof Number || value instanceof byte[]) {
+      out.append(value);
+    } else {
+      writeObject(value, depth);
+    }
+  }
+
+  /** The {@code toString} of a record would show its secrets. */
+  private void writeObject(Object value, int depth) {
+    StringWriter json = new StringWriter();
+    try {
+      Json.forTrees().writeValue(json, value);
+    } catch (JacksonException e) { // it may need a module of the application
+      if (json.toString().contains(Secrets.MARK) || Secrets.areDeclaredIn(value.getClass())) {
+        throw e;
+      }
+    }
+    if (json.toString().contains(Secrets.MARK)) {
+      writeNode(JSON.readTree(json.toString()), depth);
     } else {
       out.append(value);
     }
@@ -89,6 +116,10 @@ public final class PythonText {
   private void writeNode(JsonNode node, int depth) {
     if (node.isNull() || node.isMissingNode()) {
       out.append("None");
+    } else if (Secrets.isMark(node)) {
+      quote(Secrets.HIDDEN);
+    } else if (Envelope.read(node) != null) {
+      quote(ENCODED);
     } else if (node.isBoolean()) {
       out.append(node.asBoolean() ? "True" : "False");
     } else if (node.isString()) {

@@ -74,6 +74,7 @@ public final class Json {
             .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
             .findAndAddModules()
             .addModules(modules)
+            .addModule(new SecretModule())
             .addModule(
                 new SimpleModule("warren")
                     .setSerializerModifier(new CodeIsNoData())
@@ -88,6 +89,16 @@ public final class Json {
     this.maxBytes = maxBytes;
     this.mapper = other.mapper;
     this.values = other.values;
+  }
+
+  /** Returns a mapper without an application's modules, which reads and writes trees exactly. */
+  public static JsonMapper forTrees() {
+    return ForTrees.MAPPER;
+  }
+
+  /** Its creation takes a while, and most programs never need it. */
+  private static final class ForTrees {
+    static final JsonMapper MAPPER = new Json(0, List.of()).mapper;
   }
 
   /** Returns the same format without a size limit. */

@@ -12,7 +12,6 @@ import dev.warren.wire.ReplyMessage;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.TaskStatus;
 import dev.warren.wire.WireFormat;
-import dev.warren.wire.codec.PlainValues;
 import java.time.Duration;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
@@ -121,8 +120,7 @@ class PendingResultTest {
         "id",
         "task",
         mapper.constructType(type),
-        mapper,
-        new PlainValues(mapper),
+        new ResultReader(new WireFormat(10_000)),
         Callbacks.none(),
         runner,
         ids -> {});

@@ -43,8 +43,7 @@ public final class SentChunks implements ItemSender<Integer> {
         isList
             ? types.constructCollectionType(List.class, Integer.class)
             : types.constructType(Integer.class),
-        mapper,
-        new WireFormat(10_000).plainValues(),
+        new ResultReader(new WireFormat(10_000)),
         Callbacks.none(),
         runner,
         ids -> {});

@@ -16,6 +16,7 @@ import dev.warren.WarrenException.PoolClosedException;
 import dev.warren.WarrenSettings;
 import dev.warren.client.result.CallbackRunner;
 import dev.warren.client.result.PendingResult;
+import dev.warren.client.result.ResultReader;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.TaskSender;
 import dev.warren.rabbit.event.SentEvents;
@@ -71,8 +72,7 @@ class SubmissionTest {
             "id",
             "task",
             wire.mapper().constructType(Object.class),
-            wire.mapper(),
-            wire.plainValues(),
+            new ResultReader(wire),
             Callbacks.none(),
             runner,
             ids -> {});

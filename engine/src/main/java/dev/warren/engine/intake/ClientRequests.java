@@ -14,6 +14,7 @@ import dev.warren.engine.store.StoreUnavailableException;
 import dev.warren.engine.store.StoredTask;
 import dev.warren.engine.store.SubmissionStore.Content;
 import dev.warren.engine.store.TaskStore;
+import dev.warren.engine.store.jdbc.BlobOwners;
 import dev.warren.engine.store.jdbc.IntakeRows;
 import dev.warren.engine.submit.Resubmission;
 import dev.warren.rabbit.connection.Deadline;
@@ -73,12 +74,14 @@ final class ClientRequests {
       BooleanSupplier hasBacklog) {}
 
   private final Parts parts;
+  private final BlobOwners blobs;
   private final Answers answers;
   private final WireFormat wire;
   private final Clock clock;
 
-  ClientRequests(Parts parts, Answers answers, WireFormat wire, Clock clock) {
+  ClientRequests(Parts parts, BlobOwners blobs, Answers answers, WireFormat wire, Clock clock) {
     this.parts = parts;
+    this.blobs = blobs;
     this.answers = answers;
     this.wire = wire;
     this.clock = clock;
@@ -135,6 +138,7 @@ final class ClientRequests {
       case ROOM -> answers.answer(to, Map.of("room", parts.capacity.room()));
       case WATCH ->
           watch(to, request.body.path("ids").valueStream().map(ClientRequests::id).toList());
+      case BLOBS -> answers.answer(to, Map.of("unneeded", unneeded(request.body.path("ids"))));
       case FIND -> answerIfKnown(to, find(id(request.body.path("id"))).map(StatusReport::of));
       case CANCEL ->
           answerIfKnown(
@@ -161,6 +165,16 @@ final class ClientRequests {
             () ->
                 Optional.ofNullable(parts.store.aliases(List.of(id)).get(id))
                     .flatMap(parts.store::find));
+  }
+
+  /** A task that the store does not have may wait in the intake. */
+  private Set<UUID> unneeded(JsonNode owners) {
+    if (parts.hasBacklog.getAsBoolean()) {
+      return Set.of();
+    }
+    Set<UUID> ids = new HashSet<>(owners.valueStream().map(ClientRequests::id).toList());
+    ids.removeAll(blobs.needed(ids));
+    return ids;
   }
 
   private static UUID id(JsonNode text) {

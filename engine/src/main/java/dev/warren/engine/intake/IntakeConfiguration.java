@@ -7,6 +7,7 @@ import dev.warren.engine.result.Cancellations;
 import dev.warren.engine.result.ResultQueue;
 import dev.warren.engine.result.TaskWatch;
 import dev.warren.engine.store.TaskStore;
+import dev.warren.engine.store.jdbc.BlobOwners;
 import dev.warren.engine.store.jdbc.IntakeRows;
 import dev.warren.engine.store.jdbc.Recipients;
 import dev.warren.engine.submit.TaskReader;
@@ -68,8 +69,8 @@ public class IntakeConfiguration {
 
   @Bean
   ClientRequests clientRequests(
-      ClientRequests.Parts parts, Answers answers, WireFormat wire, Clock clock) {
-    return new ClientRequests(parts, answers, wire, clock);
+      ClientRequests.Parts parts, BlobOwners blobs, Answers answers, WireFormat wire, Clock clock) {
+    return new ClientRequests(parts, blobs, answers, wire, clock);
   }
 
   @Bean(initMethod = "start", destroyMethod = "close")

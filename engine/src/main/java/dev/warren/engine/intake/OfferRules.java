@@ -21,6 +21,7 @@ import dev.warren.rabbit.KnownQueues;
 import dev.warren.rabbit.connection.QueueCounts;
 import dev.warren.rabbit.connection.QueueState;
 import dev.warren.rabbit.connection.Topology;
+import dev.warren.wire.codec.Envelope;
 import dev.warren.wire.codec.Json;
 import dev.warren.wire.codec.OneLine;
 import java.time.Instant;
@@ -184,7 +185,8 @@ final class OfferRules {
     Content content = known.content();
     return known.task().equals(row.task().task())
         && (content == null
-            || (json.readTree(content.args()).equals(json.readTree(row.args()))
-                && json.readTree(content.kwargs()).equals(json.readTree(row.kwargs()))));
+            || (Envelope.mayBeEqual(json.readTree(content.args()), json.readTree(row.args()))
+                && Envelope.mayBeEqual(
+                    json.readTree(content.kwargs()), json.readTree(row.kwargs()))));
   }
 }

@@ -11,6 +11,8 @@ import dev.warren.rabbit.publish.PublishOutcome;
 import dev.warren.wire.ReplyMessage;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.TaskStatus;
+import dev.warren.wire.codec.Json;
+import dev.warren.wire.codec.Secrets;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -25,6 +27,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.util.RawValue;
@@ -100,6 +103,13 @@ final class ReplyForwarder implements AutoCloseable {
     return done;
   }
 
+  /** A Celery client knows no marks of secrets. */
+  private static Object forCelery(@Nullable String result) {
+    return result != null && result.contains(Secrets.MARK)
+        ? Secrets.reveal(Json.forTrees().readTree(result))
+        : new RawValue(result);
+  }
+
   private static ReplyMessage reply(Recipients.Due due) {
     StoredTask task = due.task();
     boolean hasValue = task.state() == TaskState.SUCCEEDED && task.result() != null;
@@ -115,7 +125,7 @@ final class ReplyForwarder implements AutoCloseable {
     return new ReplyMessage(
         due.recipient().correlationId(),
         status,
-        hasValue ? new RawValue(task.result()) : null,
+        hasValue ? forCelery(task.result()) : null,
         hasValue ? null : new TaskError(error.type(), error.message(), error.trace(), due.python()),
         task.worker(),
         task.attempts(),

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.SortedMap;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
@@ -44,6 +45,11 @@ public record FollowUp(
     return JSON.writeValueAsString(this);
   }
 
+  /** Returns the id that the follow-up of a task gets. */
+  public static UUID idAfter(UUID failed) {
+    return Hash.uuid(failed, "onFailure");
+  }
+
   /** The task that follows a failed one. Its id depends on nothing else, so there is one. */
   public NewRow after(StoredTask failed, Instant now) {
     ObjectNode all =
@@ -63,7 +69,7 @@ public record FollowUp(
                 TaskOrigin.CALL)
             .tracedBy(failed.options().origin().traceParent());
     return new NewRow(
-        StoredTask.submitted(Hash.uuid(failed.id(), "onFailure"), task, queue, options, now, null),
+        StoredTask.submitted(idAfter(failed.id()), task, queue, options, now, null),
         args,
         kwargs,
         now,

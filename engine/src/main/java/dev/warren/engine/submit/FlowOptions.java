@@ -5,6 +5,8 @@ import dev.warren.engine.store.TaskOptions;
 import dev.warren.engine.store.flow.Flow;
 import dev.warren.schedule.DurationText;
 import dev.warren.wire.Turn;
+import dev.warren.wire.TurnRule;
+import dev.warren.wire.codec.Envelope;
 import dev.warren.wire.codec.OneLine;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -12,6 +14,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -62,6 +65,24 @@ final class FlowOptions {
       errors.add(AT + "inOrder", "needs /options/key, within which the order holds");
     }
     return declared == null ? options : options.withFlow(flow);
+  }
+
+  /** Equal values have different envelopes, so an encoded argument cannot serve as a key. */
+  static void requireKeys(NewTask task, @Nullable TurnRule rule, FieldErrors errors) {
+    Flow flow = task.options().flow();
+    if (rule != null && flow.key().isEmpty() && rule.hidesKey(task.args(), task.kwargs())) {
+      errors.add(
+          AT + "key",
+          "is required, because the task's key '%s' is an encoded or secret argument"
+              .formatted(OneLine.of(rule.parameter())));
+    }
+    Flow.Uniqueness unique = flow.unique();
+    if (unique != null
+        && unique.key() == null
+        && Stream.concat(task.args().stream(), task.kwargs().values().stream())
+            .anyMatch(Envelope::isIn)) {
+      errors.add(AT + "unique", "needs a key, because encoded arguments cannot be compared");
+    }
   }
 
   private String key(JsonNode key, String member) {

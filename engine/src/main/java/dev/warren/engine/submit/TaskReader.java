@@ -145,6 +145,7 @@ public final class TaskReader {
                 rule == null ? null : rule.of(args, kwargs),
                 flows,
                 errors));
+    FlowOptions.requireKeys(task, rule, errors);
     requireNoChunkOfChunks(task, errors);
     JsonNode onFailure = call.options() == null ? null : call.options().onFailure();
     return onFailure == null ? task : followed(task, onFailure, errors);

@@ -4,9 +4,12 @@ import dev.warren.control.ControlSender;
 import dev.warren.control.RemoteControl;
 import dev.warren.engine.ObserveProperties;
 import dev.warren.engine.ObserveProperties.Observe;
+import dev.warren.engine.store.StoreUnavailableException;
+import dev.warren.engine.store.jdbc.KnownSecrets;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.KnownQueues;
 import dev.warren.rabbit.WorkerEventListener;
+import dev.warren.wire.SecretPlaces;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.celery.ControlRequest;
 import java.time.Clock;
@@ -52,13 +55,14 @@ class WorkersConfiguration {
       WireFormat wire,
       ControlSender control,
       WorkerRegistry registry,
+      KnownSecrets secrets,
       Clock clock,
       ObserveProperties properties) {
     WorkerEventListener listener =
         new WorkerEventListener(
             broker,
             () -> control.send(ControlRequest.toAll("heartbeat", Map.of(), null)),
-            body -> add(registry, broker.knownQueues(), wire.mapper(), body, clock));
+            body -> add(registry, secrets, broker.knownQueues(), wire.mapper(), body, clock));
     if (properties.observe() != Observe.OFF) {
       listener.start();
     }
@@ -67,13 +71,21 @@ class WorkersConfiguration {
 
   /** Anyone who may publish on the virtual host can send such a message. */
   private static void add(
-      WorkerRegistry registry, KnownQueues queues, JsonMapper json, byte[] body, Clock clock) {
+      WorkerRegistry registry,
+      KnownSecrets secrets,
+      KnownQueues queues,
+      JsonMapper json,
+      byte[] body,
+      Clock clock) {
     try {
       WorkerEvent event = WorkerEvent.read(json.readTree(body), clock.instant());
       if (event != null) {
         event.queues().keySet().forEach(queues::learn);
         registry.add(event);
+        secrets.announce(event.warren(SecretPlaces.ANNOUNCED));
       }
+    } catch (StoreUnavailableException e) {
+      log.debug("the places of a worker's secrets are saved with its next heartbeat", e);
     } catch (JacksonException e) {
       log.debug("the event of a worker is not JSON", e);
     }

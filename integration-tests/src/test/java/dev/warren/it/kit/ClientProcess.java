@@ -21,6 +21,15 @@ public final class ClientProcess extends AppProcess {
     return start(classPath -> classPath, main, args);
   }
 
+  /** Starts a program with a heap such as {@code 768m}. */
+  public static ClientProcess startWithHeap(String heap, Class<?> main, String... args) {
+    List<String> program =
+        new ArrayList<>(
+            List.of("-Xmx" + heap, "-cp", System.getProperty("java.class.path"), main.getName()));
+    program.addAll(List.of(args));
+    return new ClientProcess(main.getSimpleName(), program);
+  }
+
   /** Starts a program that needs only the libraries of the packaged worker, which is faster. */
   public static ClientProcess startPackaged(Class<?> main, String... args) {
     List<String> program = new ArrayList<>(AppProcess.main(main));

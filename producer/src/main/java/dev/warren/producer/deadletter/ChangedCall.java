@@ -4,9 +4,12 @@ import dev.warren.engine.request.FieldErrors;
 import dev.warren.engine.request.RequestBinder;
 import dev.warren.engine.submit.NewTask;
 import dev.warren.engine.submit.TaskReader;
+import dev.warren.producer.task.EditedCall;
+import dev.warren.wire.SecretCalls;
 import dev.warren.wire.TaskIds;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.WireFormat;
+import dev.warren.wire.codec.Secrets;
 import dev.warren.wire.codec.WireMessage;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -45,7 +48,7 @@ final class ChangedCall {
    *     is missing because the message is not a task
    * @throws dev.warren.WarrenException.EncodingException if the new body is too large
    */
-  WireMessage of(WireMessage letter, JsonNode change) {
+  WireMessage of(WireMessage letter, JsonNode change, SecretCalls secrets) {
     TaskMessage task = wire.readTask(letter).value();
     ObjectNode call = wire.mapper().createObjectNode();
     if (task != null) {
@@ -53,6 +56,8 @@ final class ChangedCall {
       call.set("args", wire.mapper().valueToTree(task.args()));
       call.set("kwargs", wire.mapper().valueToTree(task.kwargs()));
     }
+    JsonNode earlier = secrets.mark(call.deepCopy());
+    call.setAll((ObjectNode) Secrets.hide(earlier)); // else another task might show them
     FieldErrors errors = new FieldErrors();
     change.properties().forEach(field -> call.set(field.getKey(), field.getValue()));
     RequestBinder.names(CallBody.class).stream()
@@ -60,7 +65,7 @@ final class ChangedCall {
         .filter(field -> !call.has(field))
         .forEach(field -> errors.add("/" + field, "is required: the message is not a task"));
     errors.raise();
-    NewTask changed = reader.read(call, errors);
+    NewTask changed = reader.read(EditedCall.withSecrets(call, earlier), errors);
     errors.raise();
     return message(letter, task, changed);
   }

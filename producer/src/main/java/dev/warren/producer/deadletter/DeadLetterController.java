@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import dev.warren.WarrenException.BrokerUnavailableException;
 import dev.warren.WarrenException.NoSuchQueueException;
+import dev.warren.engine.store.jdbc.KnownSecrets;
 import dev.warren.producer.audit.AuditNote;
 import dev.warren.producer.audit.Audited;
 import dev.warren.producer.deadletter.ChangedCall.CallBody;
@@ -65,11 +66,14 @@ public final class DeadLetterController {
   private final DeadLetters deadLetters;
   private final ObjectBody body;
   private final ChangedCall changedCall;
+  private final KnownSecrets secrets;
 
-  DeadLetterController(Broker broker, ObjectBody body, ChangedCall changedCall) {
+  DeadLetterController(
+      Broker broker, ObjectBody body, ChangedCall changedCall, KnownSecrets secrets) {
     this.broker = broker;
     this.body = body;
     this.changedCall = changedCall;
+    this.secrets = secrets;
     this.deadLetters = new DeadLetters(broker);
   }
 
@@ -118,7 +122,8 @@ public final class DeadLetterController {
               .forEach(
                   one ->
                       found.add(
-                          new FoundLetterView(name, DeadLetterView.brief(one).shownTo(caller))));
+                          new FoundLetterView(
+                              name, DeadLetterView.brief(one, secrets.calls()).shownTo(caller))));
         } catch (DeadLetters.BusyException e) {
           busy.add(name);
         } catch (NoSuchQueueException e) {
@@ -146,7 +151,9 @@ public final class DeadLetterController {
     return ResponseEntity.ok(
         new DeadLetterListView(
             queue,
-            letters.stream().map(one -> DeadLetterView.brief(one).shownTo(caller)).toList()));
+            letters.stream()
+                .map(one -> DeadLetterView.brief(one, secrets.calls()).shownTo(caller))
+                .toList()));
   }
 
   /** One message, with its headers and its body. */
@@ -154,7 +161,8 @@ public final class DeadLetterController {
   @Operation(summary = "Get a dead letter")
   ResponseEntity<DeadLetterView> one(
       @PathVariable String queue, @PathVariable String key, Principal caller) {
-    return ResponseEntity.ok(DeadLetterView.whole(find(queue, key, WHOLE)).shownTo(caller));
+    return ResponseEntity.ok(
+        DeadLetterView.whole(find(queue, key, WHOLE), secrets.calls()).shownTo(caller));
   }
 
   private DeadLetter find(String queue, String key, int bodyBytes) {
@@ -193,7 +201,8 @@ public final class DeadLetterController {
     WireMessage changed =
         change.isEmpty()
             ? null
-            : changedCall.of(find(queue, key, Integer.MAX_VALUE).message(), change);
+            : changedCall.of(
+                find(queue, key, Integer.MAX_VALUE).message(), change, secrets.calls());
     if (!isKey(key) || !change(request, queue, () -> deadLetters.requeue(queue, key, changed))) {
       throw missing(key);
     }

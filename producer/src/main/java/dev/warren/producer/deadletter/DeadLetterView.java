@@ -6,7 +6,9 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.warren.producer.security.Scope;
 import dev.warren.rabbit.connection.AmqpMessages;
 import dev.warren.rabbit.deadletter.DeadLetter;
+import dev.warren.wire.SecretCalls;
 import dev.warren.wire.WireFormat;
+import dev.warren.wire.codec.Secrets;
 import dev.warren.wire.codec.WireMessage;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
@@ -52,13 +54,13 @@ public record DeadLetterView(
     @JsonInclude(Include.NON_NULL) @Nullable Map<String, @Nullable Object> headers) {
 
   /** The view in a list. */
-  static DeadLetterView brief(DeadLetter letter) {
-    return of(letter, null);
+  static DeadLetterView brief(DeadLetter letter, SecretCalls secrets) {
+    return of(letter, null, secrets);
   }
 
   /** The view of a single message. */
-  static DeadLetterView whole(DeadLetter letter) {
-    return of(letter, letter.message().headers());
+  static DeadLetterView whole(DeadLetter letter, SecretCalls secrets) {
+    return of(letter, letter.message().headers(), secrets);
   }
 
   /**
@@ -102,9 +104,12 @@ public record DeadLetterView(
   }
 
   private static DeadLetterView of(
-      DeadLetter letter, @Nullable Map<String, @Nullable Object> headers) {
+      DeadLetter letter, @Nullable Map<String, @Nullable Object> headers, SecretCalls calls) {
     WireMessage message = letter.message();
-    String text = text(message.body(), letter.isCut());
+    LetterSecrets secrets = new LetterSecrets(calls, task(message));
+    String plain = text(message.body(), letter.isCut());
+    String text =
+        plain != null ? secrets.body(plain) : secrets.mayBeInBytes() ? Secrets.HIDDEN : null;
     String time = text(message, "x-warren-time");
     return new DeadLetterView(
         letter.key(),
@@ -120,7 +125,7 @@ public record DeadLetterView(
         letter.isCut(),
         text,
         text == null ? Base64.getEncoder().encodeToString(message.body()) : null,
-        headers);
+        headers == null ? null : secrets.headers(headers));
   }
 
   private static @Nullable String text(WireMessage message, String header) {

@@ -5,6 +5,7 @@ import dev.warren.engine.store.ItemOutcomes;
 import dev.warren.engine.store.StoredTask;
 import dev.warren.producer.task.TaskView;
 import dev.warren.wire.TaskError;
+import dev.warren.wire.codec.Secrets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -46,7 +47,7 @@ public record GroupItem(int index, boolean isDone, String json) {
   }
 
   private static String done(int index, String outcome) {
-    String content = outcome.substring(VALUE.length(), outcome.length() - 1);
+    String content = Secrets.hide(outcome.substring(VALUE.length(), outcome.length() - 1));
     return outcome.startsWith(VALUE)
         ? "{\"index\":%d,\"state\":\"SUCCEEDED\",\"result\":%s}".formatted(index, content)
         : "{\"index\":%d,\"state\":\"FAILED\",\"error\":%s}".formatted(index, content);

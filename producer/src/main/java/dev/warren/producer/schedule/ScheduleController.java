@@ -5,18 +5,14 @@ import com.fasterxml.jackson.annotation.Nulls;
 import dev.warren.engine.request.ErrorDetail;
 import dev.warren.engine.request.StrictJson;
 import dev.warren.engine.schedule.EntityTag;
-import dev.warren.engine.schedule.ScheduleHealth;
 import dev.warren.engine.schedule.Schedules;
 import dev.warren.engine.schedule.Schedules.Put;
 import dev.warren.engine.schedule.WorkerDeclarations;
 import dev.warren.engine.store.ScheduleStore;
-import dev.warren.engine.store.ScheduleStore.RunOfTask;
-import dev.warren.engine.store.ScheduleStore.Standing;
 import dev.warren.engine.store.StoredSchedule;
 import dev.warren.engine.store.StoredSchedule.Status;
 import dev.warren.producer.audit.AuditNote;
 import dev.warren.producer.audit.Audited;
-import dev.warren.producer.security.Scope;
 import dev.warren.producer.web.BasePath;
 import dev.warren.producer.web.Cursor;
 import dev.warren.producer.web.InflightBytes;
@@ -36,11 +32,7 @@ import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.Size;
 import java.net.URI;
-import java.security.Principal;
-import java.time.Clock;
-import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
@@ -74,7 +66,7 @@ public final class ScheduleController {
   private final RequestBody body;
   private final ObjectBody objectBody;
   private final InflightBytes inflight;
-  private final Clock clock;
+  private final ScheduleViews views;
 
   ScheduleController(
       Schedules schedules,
@@ -84,7 +76,7 @@ public final class ScheduleController {
       RequestBody body,
       ObjectBody objectBody,
       InflightBytes inflight,
-      Clock clock) {
+      ScheduleViews views) {
     this.schedules = schedules;
     this.store = store;
     this.declarations = declarations;
@@ -92,7 +84,7 @@ public final class ScheduleController {
     this.body = body;
     this.objectBody = objectBody;
     this.inflight = inflight;
-    this.clock = clock;
+    this.views = views;
   }
 
   /**
@@ -143,7 +135,7 @@ public final class ScheduleController {
     List<StoredSchedule> found = readLimiter.call(() -> store.list(text, chosen, after, size + 1));
     Cursor.Page<StoredSchedule> page = Cursor.pageByText(found, size, last -> Cursor.of(last.id()));
     return new ScheduleListView(
-        readLimiter.call(() -> views(page.entries(), request.getUserPrincipal())), page.next());
+        readLimiter.call(() -> views.of(page.entries(), request.getUserPrincipal())), page.next());
   }
 
   @GetMapping("/{id}")
@@ -174,7 +166,7 @@ public final class ScheduleController {
       definition = StrictJson.read(body.read(request, memory));
     }
     String match = request.getHeader(HttpHeaders.IF_MATCH);
-    Put put = readLimiter.call(() -> schedules.put(id, definition, match));
+    Put put = readLimiter.call(() -> schedules.put(id, views.withSecrets(id, definition), match));
     AuditNote.add(request, put.isNew() ? "new" : "");
     return answer(put.isNew() ? HttpStatus.CREATED : HttpStatus.OK, put.schedule(), request);
   }
@@ -244,24 +236,6 @@ public final class ScheduleController {
     if (status == HttpStatus.CREATED) {
       answer.location(URI.create(BasePath.of(request) + PATH + "/" + schedule.id()));
     }
-    return answer.body(views(List.of(schedule), request.getUserPrincipal()).get(0));
-  }
-
-  private List<JsonNode> views(List<StoredSchedule> all, @Nullable Principal caller) {
-    List<String> ids = all.stream().map(StoredSchedule::id).toList();
-    Map<String, RunOfTask> runs = store.latestRuns(ids);
-    Map<String, Standing> standings = store.standings(ids);
-    Instant now = clock.instant();
-    boolean showsArguments = Scope.READ_ARGS.isGrantedTo(caller);
-    return all.stream()
-        .<JsonNode>map(
-            one ->
-                ScheduleView.of(
-                    one,
-                    runs.get(one.id()),
-                    ScheduleHealth.of(standings.get(one.id()), now),
-                    showsArguments,
-                    now))
-        .toList();
+    return answer.body(views.of(List.of(schedule), request.getUserPrincipal()).get(0));
   }
 }

@@ -2,6 +2,7 @@ package dev.warren.producer.task;
 
 import dev.warren.engine.store.ObservedTask;
 import dev.warren.engine.store.StoredTask;
+import dev.warren.engine.store.jdbc.KnownSecrets;
 import dev.warren.engine.store.jdbc.ObservedTasks;
 import dev.warren.producer.web.Parameters;
 import dev.warren.producer.web.ProblemException;
@@ -19,11 +20,14 @@ public final class ObservedLookup {
   private final ObservedTasks store;
   private final ReadLimiter readLimiter;
   private final JsonMapper json;
+  private final KnownSecrets secrets;
 
-  ObservedLookup(ObservedTasks store, ReadLimiter readLimiter, JsonMapper json) {
+  ObservedLookup(
+      ObservedTasks store, ReadLimiter readLimiter, JsonMapper json, KnownSecrets secrets) {
     this.store = store;
     this.readLimiter = readLimiter;
     this.json = json;
+    this.secrets = secrets;
   }
 
   /**
@@ -57,12 +61,14 @@ public final class ObservedLookup {
 
   /** The arguments of the task as Python writes them, each as a JSON string. */
   ArgumentsView arguments(UUID id) {
+    String task = find(id).task();
     return readLimiter
         .call(() -> store.arguments(id))
         .map(
             call ->
                 new ArgumentsView(
-                    json.writeValueAsString(call.args()), json.writeValueAsString(call.kwargs())))
+                    json.writeValueAsString(secrets.hideObserved(task, call.args())),
+                    json.writeValueAsString(secrets.hideObserved(task, call.kwargs()))))
         .orElseThrow(() -> TaskLookup.unknown(id));
   }
 

@@ -7,6 +7,7 @@ import dev.warren.engine.store.SubmissionStore;
 import dev.warren.engine.store.SubmissionStore.Content;
 import dev.warren.engine.store.TaskOptions;
 import dev.warren.engine.store.TaskOrigin;
+import dev.warren.engine.store.jdbc.KnownSecrets;
 import dev.warren.engine.submit.NewTask;
 import dev.warren.engine.submit.OptionsBody;
 import dev.warren.engine.submit.Resubmission;
@@ -30,13 +31,19 @@ final class RetryBodyReader {
   private final SubmissionStore store;
   private final ReadLimiter readLimiter;
   private final JsonMapper json;
+  private final KnownSecrets secrets;
 
   RetryBodyReader(
-      TaskReader reader, SubmissionStore store, ReadLimiter readLimiter, JsonMapper json) {
+      TaskReader reader,
+      SubmissionStore store,
+      ReadLimiter readLimiter,
+      JsonMapper json,
+      KnownSecrets secrets) {
     this.reader = reader;
     this.store = store;
     this.readLimiter = readLimiter;
     this.json = json;
+    this.secrets = secrets;
   }
 
   /** The members that replace those of the earlier call. The result is bound as a task. */
@@ -63,16 +70,18 @@ final class RetryBodyReader {
     errors.raise();
     ObjectNode call = json.createObjectNode().put("task", earlier.task());
     call.put("queue", earlier.queue());
-    if (!change.has("args") || !change.has("kwargs")) {
+    if (!change.has("args") || !change.has("kwargs") || EditedCall.hasHidden(change)) {
       Content content =
           readLimiter
               .call(() -> store.content(earlier.id()))
+              .map(stored -> secrets.mark(earlier, stored))
               .orElseThrow(() -> RetryController.argumentsRemoved(earlier.id()));
       call.set("args", json.readTree(content.args()));
       call.set("kwargs", json.readTree(content.kwargs()));
     }
-    change.properties().forEach(field -> call.set(field.getKey(), field.getValue()));
-    NewTask task = reader.read(call);
+    ObjectNode edited = json.createObjectNode().setAll(call);
+    change.forEachEntry(edited::set);
+    NewTask task = reader.read(EditedCall.withSecrets(edited, call));
     TaskOptions options =
         change.has("options")
             ? task.options().withOrigin(new TaskOrigin(null, null, earlier.id()))

@@ -5,6 +5,7 @@ import dev.warren.engine.result.TaskWatch;
 import dev.warren.engine.store.QueryStore;
 import dev.warren.engine.store.StoredTask;
 import dev.warren.engine.store.SubmissionStore;
+import dev.warren.engine.store.jdbc.KnownSecrets;
 import dev.warren.producer.web.LongPolls;
 import dev.warren.producer.web.Parameters;
 import dev.warren.producer.web.ProblemException;
@@ -35,6 +36,7 @@ final class TaskController {
   private final ReadLimiter readLimiter;
   private final TaskLookup tasks;
   private final ObservedLookup observed;
+  private final KnownSecrets secrets;
   private final LongPolls<StoredTask, TaskView> polls;
   private final Duration maxWait;
 
@@ -44,6 +46,7 @@ final class TaskController {
       ReadLimiter readLimiter,
       TaskLookup tasks,
       ObservedLookup observed,
+      KnownSecrets secrets,
       TaskWatch taskWatch,
       ProducerProperties properties) {
     this.store = store;
@@ -51,6 +54,7 @@ final class TaskController {
     this.readLimiter = readLimiter;
     this.tasks = tasks;
     this.observed = observed;
+    this.secrets = secrets;
     this.polls = new LongPolls<>(taskWatch, tasks::find, TaskView::of);
     this.maxWait = properties.maxWait();
   }
@@ -93,6 +97,7 @@ final class TaskController {
     }
     return readLimiter
         .call(() -> submissions.content(known.id()))
+        .map(content -> secrets.hide(known, content))
         .map(content -> new ArgumentsView(content.args(), content.kwargs()))
         .orElseThrow(() -> RetryController.argumentsRemoved(task));
   }

@@ -14,6 +14,7 @@ import dev.warren.engine.store.TaskState;
 import dev.warren.engine.store.flow.Flow;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.TraceHeaders;
+import dev.warren.wire.codec.Secrets;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -226,7 +227,7 @@ public record TaskView(
         task.queue(),
         task.state(),
         argsBrief,
-        task.part() == null ? task.result() : null,
+        task.part() == null ? Secrets.hideIfThere(task.result()) : null,
         resultRemoved,
         error == null ? null : new ErrorView(error.type(), error.message(), error.trace()),
         OptionsView.of(task.options()),

@@ -8,6 +8,7 @@ import dev.warren.WarrenSettings;
 import dev.warren.engine.TickingClock;
 import dev.warren.engine.request.RefusalException;
 import dev.warren.engine.submit.RequestFixture;
+import dev.warren.wire.SecretCalls;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.codec.WireMessage;
@@ -27,7 +28,8 @@ class ChangedCallTest {
       new ChangedCall(wire, RequestFixture.tasks(WarrenSettings.defaults(), new TickingClock()));
 
   private WireMessage changed(WireMessage letter, String json) {
-    return changedCall.of(letter, wire.mapper().readTree(json.replace('\'', '"')));
+    return changedCall.of(
+        letter, wire.mapper().readTree(json.replace('\'', '"')), new SecretCalls(Map.of()));
   }
 
   private static WireMessage noTask() {

@@ -20,6 +20,7 @@ import dev.warren.client.PoolExecutorService;
 import dev.warren.client.result.PendingResult;
 import dev.warren.client.submit.Messages;
 import dev.warren.client.submit.PoolLifecycle;
+import dev.warren.wire.CallEncoder;
 import dev.warren.wire.ReplyMessage;
 import dev.warren.wire.TaskIds;
 import dev.warren.wire.TaskMessage;
@@ -72,14 +73,13 @@ final class MemoryPool implements WorkerPool {
       String target = Objects.requireNonNullElse(call.queue(), queue);
       TaskMessage alone = Messages.of(ids.isEmpty() ? id : TaskIds.next(), call);
       ids.add(alone.id());
-      List<@Nullable Object> args = new ArrayList<>(leading);
-      args.addAll(call.args());
-      TaskMessage task =
-          alone
-              .calling(alone.task(), args, call.kwargs())
-              .in(new Canvas(parent, parent, null, null, List.of(), List.of(), List.of()))
-              .replyingTo("warren.reply.test");
       try {
+        Canvas place = new Canvas(parent, parent, null, null, List.of(), List.of(), List.of());
+        TaskMessage encoded = CallEncoder.encode(alone.in(place), warren.wire().payloads(), false);
+        List<@Nullable Object> args = new ArrayList<>(leading);
+        args.addAll(encoded.args());
+        TaskMessage task =
+            encoded.calling(alone.task(), args, encoded.kwargs()).replyingTo("warren.reply.test");
         if (parent == null) {
           warren.requireRoom(target, target.equals(queue));
         }
@@ -125,7 +125,8 @@ final class MemoryPool implements WorkerPool {
       return json.thenApply(
           value -> {
             try {
-              return warren.wire().mapper().treeToValue(value, task.resultType());
+              JsonNode plain = warren.wire().payloads().decode(value);
+              return warren.wire().mapper().treeToValue(plain, task.resultType());
             } catch (JacksonException e) {
               throw new EncodingException(
                   "the result of task %s (%s) is not a %s: %s"

@@ -34,6 +34,7 @@ import dev.warren.engine.submit.Resubmission;
 import dev.warren.engine.submit.TaskReader;
 import dev.warren.wire.ReplyMessage;
 import dev.warren.wire.TaskIds;
+import dev.warren.wire.codec.Envelope;
 import dev.warren.worker.execute.DeclaredSchedules;
 import jakarta.validation.Validation;
 import java.time.Duration;
@@ -192,8 +193,8 @@ final class MemoryStore implements StoredTasks, Intake {
               true,
               null);
       NewRow first = add(row).added;
-      if (!json.readTree(first.args()).equals(json.readTree(row.args()))
-          || !json.readTree(first.kwargs()).equals(json.readTree(row.kwargs()))) {
+      if (!Envelope.mayBeEqual(json.readTree(first.args()), json.readTree(row.args()))
+          || !Envelope.mayBeEqual(json.readTree(first.kwargs()), json.readTree(row.kwargs()))) {
         throw new TaskRefusedException(
             entry.id().toString(), "its id, or its idempotency key, is that of another call");
       }
@@ -305,7 +306,7 @@ final class MemoryStore implements StoredTasks, Intake {
 
   private <R> TaskStatus<R> status(TaskId<R> id, StoredTask task) {
     return new ReportedStatus<>(
-        id, json.readTree(json.writeValueAsString(StatusReport.of(task))), json);
+        id, json.readTree(json.writeValueAsString(StatusReport.of(task))), warren.wire());
   }
 
   @Override

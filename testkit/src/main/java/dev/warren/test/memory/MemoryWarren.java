@@ -3,6 +3,7 @@ package dev.warren.test.memory;
 import dev.warren.BoundedQueue;
 import dev.warren.CallInterceptor;
 import dev.warren.JoinableQueue;
+import dev.warren.PayloadCodec;
 import dev.warren.ProcessPoolSettings;
 import dev.warren.QueueSettings;
 import dev.warren.StoredTasks;
@@ -169,6 +170,13 @@ public final class MemoryWarren implements Warren {
   @Override
   public Warren intercept(CallInterceptor interceptor) {
     interceptors.add(interceptor);
+    return this;
+  }
+
+  /** The worker in memory shares the codecs of its client. */
+  @Override
+  public Warren codec(PayloadCodec codec) {
+    wire.payloads().add(codec);
     return this;
   }
 

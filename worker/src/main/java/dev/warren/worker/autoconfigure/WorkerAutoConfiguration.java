@@ -66,8 +66,7 @@ public class WorkerAutoConfiguration {
 
   @Bean
   TaskRegistry warrenTaskRegistry(WireFormat wire, WorkerProperties properties) {
-    return new TaskRegistry(
-        wire.mapper(), properties.celery().exceptions(), properties.celery().results());
+    return new TaskRegistry(wire, properties.celery().exceptions(), properties.celery().results());
   }
 
   @Bean

@@ -1,5 +1,6 @@
 package dev.warren.worker.control;
 
+import dev.warren.wire.SecretCalls;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.codec.WireMessage;
@@ -22,9 +23,11 @@ public final class RequestInfo {
   private static final double MILLIS = 1_000;
 
   private final WireFormat wire;
+  private final SecretCalls secrets;
   private final String worker;
 
-  public RequestInfo(WireFormat wire, String worker) {
+  public RequestInfo(WireFormat wire, SecretCalls secrets, String worker) {
+    this.secrets = secrets;
     this.wire = wire;
     this.worker = worker;
   }
@@ -44,7 +47,8 @@ public final class RequestInfo {
 
   private Map<String, @Nullable Object> of(
       WireMessage message, @Nullable String queue, boolean redelivered, @Nullable Instant begun) {
-    TaskMessage task = message.body().length <= LARGEST ? wire.readTask(message).value() : null;
+    TaskMessage read = message.body().length <= LARGEST ? wire.readTask(message).value() : null;
+    TaskMessage task = read == null ? null : secrets.hide(read);
     Map<String, @Nullable Object> info = new LinkedHashMap<>();
     String type = task == null ? text(message.headers().get("task")) : task.task();
     Object shadow = message.headers().get("shadow");

@@ -75,6 +75,10 @@ public final class TaskEvents {
     return isChange;
   }
 
+  public boolean isEnabled() {
+    return enabled;
+  }
+
   /** How many tasks of each name have begun. */
   public Map<String, Long> begun() {
     Map<String, Long> counts = new TreeMap<>();

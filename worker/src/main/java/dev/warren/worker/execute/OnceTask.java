@@ -1,5 +1,6 @@
 package dev.warren.worker.execute;
 
+import dev.warren.WarrenException.EncodingException;
 import dev.warren.wire.ItemPlace;
 import dev.warren.wire.WireFormat;
 import dev.warren.worker.TaskContext;
@@ -30,15 +31,25 @@ record OnceTask(TaskHandler method, OnceTransactions.OfTask transactions, WireFo
         place == null
             ? transactions.run(id, running.item(), work)
             : transactions.run(place.part(), place.first() + running.item(), work);
-    JsonNode value = wire.mapper().readTree(result).get(0);
+    JsonNode value = stored(wire.mapper().readTree(result).get(0));
     return value.isNull() ? null : value;
+  }
+
+  private JsonNode stored(JsonNode encoded) {
+    try {
+      return wire.payloads().unwrap(encoded);
+    } catch (EncodingException e) {
+      throw new UndecodableException(e);
+    }
   }
 
   private byte[] written(List<JsonNode> args, Map<String, JsonNode> kwargs, TaskContext context)
       throws Exception {
     try {
       Object value = InterceptedTask.call(method, args, kwargs, context);
-      return wire.writeItem(Collections.singletonList(value)).body();
+      Object encoded =
+          wire.payloads().encode(value, EncodedTask.owner(((RunningTask) context).message()));
+      return wire.writeItem(Collections.singletonList(encoded)).body();
     } catch (ReplacedException e) {
       throw new IllegalStateException(
           "a task with once = true cannot be replaced, and has committed nothing; enqueue the task"

@@ -2,6 +2,7 @@ package dev.warren.worker.execute;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
 import dev.warren.rabbit.connection.OncePerMinute;
+import dev.warren.wire.codec.SecretModule;
 import dev.warren.wire.codec.WrittenValue;
 import dev.warren.worker.CeleryProperties.Results;
 import java.math.BigDecimal;
@@ -66,13 +67,14 @@ final class PythonValues {
   PythonValues(JsonMapper mapper, Results results) {
     this.results = results;
     this.writer =
-        results == Results.TYPED
-            ? mapper
-                .rebuild()
-                .addModule(new SimpleModule("warren-typed").setSerializerModifier(new Types()))
-                .build()
-                .writer()
-            : mapper.writer();
+        SecretModule.withoutMarks(
+            results == Results.TYPED
+                ? mapper
+                    .rebuild()
+                    .addModule(new SimpleModule("warren-typed").setSerializerModifier(new Types()))
+                    .build()
+                    .writer()
+                : mapper.writer());
   }
 
   private static DateTimeFormatter pattern(String pattern) {

@@ -85,6 +85,10 @@ final class RunningTask implements TaskContext {
     return new RunningTask(message, null, progress -> {}, () -> false, true);
   }
 
+  TaskMessage message() {
+    return task;
+  }
+
   /** False for an initializer. */
   boolean hasCaller() {
     return !isPart || ChunkMessage.is(task.task());

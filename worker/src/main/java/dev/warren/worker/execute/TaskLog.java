@@ -16,6 +16,7 @@ final class TaskLog {
   private static final int LONGEST_NAME = 200;
 
   private final Deque<LogLine> lines = new ArrayDeque<>(0); // most tasks log nothing
+  private final SecretTexts secrets = SecretTexts.ofThisThread(); // the task's thread creates this
   private long last;
   private int bytes;
 
@@ -27,7 +28,7 @@ final class TaskLog {
             at,
             level,
             Outcome.text(logger, LONGEST_NAME),
-            Outcome.text(text, LONGEST_TEXT));
+            Outcome.text(secrets.hideIn(text), LONGEST_TEXT));
     lines.add(line);
     bytes += bytes(line);
     while (lines.size() > MOST_LINES || bytes > MOST_BYTES) {

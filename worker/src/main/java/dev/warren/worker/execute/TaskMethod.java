@@ -1,6 +1,7 @@
 package dev.warren.worker.execute;
 
 import dev.warren.WarrenException.ConfigurationException;
+import dev.warren.wire.SecretPlaces;
 import dev.warren.wire.codec.PlainValues;
 import dev.warren.worker.Kwargs;
 import dev.warren.worker.TaskContext;
@@ -57,6 +58,7 @@ final class TaskMethod implements TaskHandler {
   private final @Nullable Slot otherKeywords;
   private final int[] places; // of each slot, among the parameters
   private final boolean varargs;
+  private final SecretPlaces secrets;
 
   /**
    * One parameter.
@@ -101,6 +103,26 @@ final class TaskMethod implements TaskHandler {
             .filter(i -> i != contextIndex && i != kwargsIndex)
             .toArray();
     this.slots = Arrays.stream(places).mapToObj(i -> slot(parameters[i], i, variables)).toList();
+    this.secrets = findSecrets(of.beanClass());
+  }
+
+  private SecretPlaces findSecrets(Class<?> beanClass) {
+    SecretParameters found = new SecretParameters(mapper, beanClass, method);
+    for (int i = 0; i < slots.size(); i++) {
+      if (varargs && i == slots.size() - 1) {
+        found.addRest(places[i], slots.get(i).type());
+      } else {
+        found.add(places[i], slots.get(i).name(), slots.get(i).type());
+      }
+    }
+    if (otherKeywords != null) {
+      found.addKeywords(kwargsIndex, otherKeywords.type());
+    }
+    return found.places();
+  }
+
+  SecretPlaces secrets() {
+    return secrets;
   }
 
   /** Whether a value of this type stands for work that is not done yet. */

@@ -2,6 +2,9 @@ package dev.warren.worker.execute;
 
 import dev.warren.ContextCarrier;
 import dev.warren.WarrenException.ConfigurationException;
+import dev.warren.wire.Payloads;
+import dev.warren.wire.SecretCalls;
+import dev.warren.wire.SecretPlaces;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.WireFormat;
 import dev.warren.worker.CeleryProperties;
@@ -9,6 +12,7 @@ import dev.warren.worker.TaskContext;
 import dev.warren.worker.TaskInterceptor;
 import java.lang.reflect.Method;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +33,8 @@ import tools.jackson.databind.json.JsonMapper;
 public final class TaskRegistry {
 
   private final JsonMapper mapper;
+  private final Payloads payloads;
+  private final Map<String, SecretPlaces> secrets = new ConcurrentHashMap<>();
   private final PythonNames pythonNames;
   private final PythonValues pythonValues;
   private final Map<String, TaskHandler> handlers = new LinkedHashMap<>();
@@ -37,27 +43,33 @@ public final class TaskRegistry {
   private volatile DeclaredSchedules schedules = DeclaredSchedules.NONE;
 
   /** Creates a registry with the tasks that every Celery worker knows. */
+  public TaskRegistry(WireFormat wire) {
+    this(wire, Map.of(), CeleryProperties.Results.JSON);
+  }
+
+  /** As above, without any payload codec. */
   public TaskRegistry(JsonMapper mapper) {
-    this(mapper, Map.of());
+    this(mapper, Payloads.none(), Map.of(), CeleryProperties.Results.JSON);
   }
 
   /**
-   * As above.
+   * As the first.
    *
    * @param exceptions Python exception classes by Java exception class
-   */
-  public TaskRegistry(JsonMapper mapper, Map<String, String> exceptions) {
-    this(mapper, exceptions, CeleryProperties.Results.JSON);
-  }
-
-  /**
-   * As above.
-   *
    * @param results how results are written for Celery's callers
    */
   public TaskRegistry(
-      JsonMapper mapper, Map<String, String> exceptions, CeleryProperties.Results results) {
+      WireFormat wire, Map<String, String> exceptions, CeleryProperties.Results results) {
+    this(wire.mapper(), wire.payloads(), exceptions, results);
+  }
+
+  private TaskRegistry(
+      JsonMapper mapper,
+      Payloads payloads,
+      Map<String, String> exceptions,
+      CeleryProperties.Results results) {
     this.mapper = mapper;
+    this.payloads = payloads;
     this.pythonNames = new PythonNames(exceptions);
     this.pythonValues = new PythonValues(mapper, results);
     handlers.put(MapTask.MAP, new MapTask(this, false));
@@ -96,6 +108,9 @@ public final class TaskRegistry {
     }
     handlers.put(name, task);
     rules.put(name, itsRules);
+    if (!task.secrets().isEmpty()) {
+      secrets.put(name, task.secrets());
+    }
   }
 
   /** Lets a registered method run in the transactions of {@code once}. */
@@ -197,6 +212,11 @@ public final class TaskRegistry {
     return method == null ? null : method.parameters();
   }
 
+  /** The secrets of the registered methods, also of those that are registered later. */
+  public SecretCalls secrets() {
+    return new SecretCalls(Collections.unmodifiableMap(secrets));
+  }
+
   /** Sets the schedules of the registered tasks. */
   public void declare(DeclaredSchedules declared) {
     schedules = declared;
@@ -242,6 +262,7 @@ public final class TaskRegistry {
     if (handler == null) {
       throw new UnknownTaskException(unknown(name));
     }
-    return handler;
+    TaskMethod method = methods.get(name);
+    return method == null ? handler : new EncodedTask(handler, method.secrets(), payloads);
   }
 }

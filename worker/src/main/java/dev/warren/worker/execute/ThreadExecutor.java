@@ -120,7 +120,12 @@ public final class ThreadExecutor implements TaskExecutor {
       return e.isRolledBack()
           ? Outcome.failed(new IllegalStateException(ROLLED_BACK), null)
           : Outcome.replaced(e.steps());
+    } catch (UndecodableException e) {
+      return e.outcome();
     } catch (ChunkFailedException e) {
+      if (e.failure() instanceof UndecodableException item) {
+        return item.outcome();
+      }
       return ended(task, e.failure(), task.wantsPartial() ? e.values() : null, limits, revoked)
           .retried(registry.rules(task).retries(), e.failure(), task);
     } catch (Throwable thrown) {
@@ -128,6 +133,7 @@ public final class ThreadExecutor implements TaskExecutor {
     } finally {
       limits.end();
       context.end();
+      SecretTexts.ofThisThread().clear();
       CurrentTask.set(null);
       before.restore();
       Thread.interrupted(); // a late interrupt must not hit the next task
@@ -171,14 +177,17 @@ public final class ThreadExecutor implements TaskExecutor {
   }
 
   private @Nullable Object forCaller(TaskMessage task, @Nullable Object value) {
+    return hasCeleryCaller(task) ? registry.pythonValues().of(task.task(), value) : value;
+  }
+
+  /** Whether the result goes to a program that is not Warren. */
+  static boolean hasCeleryCaller(TaskMessage task) {
     String queue = task.replyTo();
     List<Signature> chain = task.canvas().chain();
     if (queue == null && !chain.isEmpty()) {
       queue = Step.of(chain.get(0)).replyTo(); // of the last step
     }
-    return queue == null || queue.startsWith("warren.")
-        ? value
-        : registry.pythonValues().of(task.task(), value);
+    return queue != null && !queue.startsWith("warren.");
   }
 
   /** Whether the reply goes to a client or a producer of Warren, in whatever version. */

@@ -26,7 +26,8 @@ final class ThrownError {
 
   private static @Nullable String described(Supplier<@Nullable String> text) {
     try {
-      return text.get();
+      String quoted = text.get();
+      return quoted == null ? null : SecretTexts.ofThisThread().hideIn(quoted);
     } catch (Throwable broken) { // also a StackOverflowError of a long chain of causes
       return null;
     }

@@ -1,6 +1,7 @@
 package dev.warren.worker.plain;
 
 import dev.warren.ContextCarrier;
+import dev.warren.PayloadCodec;
 import dev.warren.WarrenException.AccessRefusedException;
 import dev.warren.WarrenException.ConfigurationException;
 import dev.warren.WarrenSettings;
@@ -80,6 +81,7 @@ public final class Worker implements AutoCloseable {
     private final List<String> queues = new ArrayList<>();
     private final List<TaskInterceptor> interceptors = new ArrayList<>();
     private final List<ContextCarrier> carriers = new ArrayList<>();
+    private final List<PayloadCodec> codecs = new ArrayList<>();
     private WarrenSettings settings = WarrenSettings.defaults();
     private WorkerProperties properties = WorkerProperties.defaults();
 
@@ -116,6 +118,12 @@ public final class Worker implements AutoCloseable {
       return this;
     }
 
+    /** Adds a codec for arguments and results, behind those that were added before. */
+    public Builder codec(PayloadCodec codec) {
+      codecs.add(Objects.requireNonNull(codec));
+      return this;
+    }
+
     /** Sets the settings that clients and workers share, such as the bounds of queues. */
     public Builder settings(WarrenSettings shared) {
       settings = shared;
@@ -136,9 +144,9 @@ public final class Worker implements AutoCloseable {
      */
     public Worker start() {
       WireFormat wire = new WireFormat(settings.maxMessageBytes());
+      codecs.forEach(wire.payloads()::add);
       TaskRegistry registry =
-          new TaskRegistry(
-              wire.mapper(), properties.celery().exceptions(), properties.celery().results());
+          new TaskRegistry(wire, properties.celery().exceptions(), properties.celery().results());
       List<DeclaredTask> tasks =
           objects.stream()
               .flatMap(object -> PlainTasks.register(object, registry).stream())

@@ -86,7 +86,8 @@ record ControlParts(ControlConsumer consumer, List<CommandLog> logs, ControlAnsw
             subjects.executor(),
             taskEvents,
             context.lamport());
-    RequestInfo info = new RequestInfo(context.wire(), context.worker());
+    RequestInfo info =
+        new RequestInfo(context.wire(), subjects.registry().secrets(), context.worker());
     return new InspectCommands(
         subjects, info, stats, context.worker(), events, context.lamport(), allowed);
   }

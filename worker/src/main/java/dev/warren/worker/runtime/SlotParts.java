@@ -49,7 +49,8 @@ record SlotParts(
             revocations,
             settle.chords(),
             settle.settlement(),
-            new TaskReporter(settle.replies(), events, executor, context.telemetry()),
+            new TaskReporter(
+                settle.replies(), events, executor, registry.secrets(), context.telemetry()),
             new MaxTasks(context.properties().maxTasks(), beforeLast),
             threads,
             context.clock());

@@ -4,6 +4,8 @@ import dev.warren.QueueSettings;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.connection.Threads;
 import dev.warren.telemetry.WarrenTelemetry;
+import dev.warren.wire.SecretCalls;
+import dev.warren.wire.SecretPlaces;
 import dev.warren.wire.WireFormat;
 import dev.warren.worker.WorkerProperties;
 import dev.warren.worker.consume.CeleryDelays;
@@ -15,6 +17,8 @@ import dev.warren.worker.execute.TaskRegistry;
 import dev.warren.worker.telemetry.WorkerTelemetry;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ScheduledExecutorService;
@@ -22,6 +26,7 @@ import java.util.concurrent.ThreadFactory;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A running worker: consumes task queues with a number of slots, from {@link #start} to {@link
@@ -40,6 +45,7 @@ public final class WorkerRuntime {
   private final SlotParts slot;
   private final ConsumeParts consume;
   private final Upkeep upkeep;
+  private final BlobSweeper sweeper;
   private final HeartbeatFields heartbeat;
   private final WorkerHealth health;
   private final ControlParts control;
@@ -84,6 +90,7 @@ public final class WorkerRuntime {
     this.consume = ConsumeParts.assemble(context, settle, slot);
     this.health = new WorkerHealth(broker, slot, consume.consumers(), timer);
     this.upkeep = new Upkeep(context, slot, consume);
+    this.sweeper = new BlobSweeper(broker, sharedWire);
     this.heartbeat = new HeartbeatFields(slot, consume, events, taskEvents);
     this.control =
         ControlParts.assemble(
@@ -122,10 +129,17 @@ public final class WorkerRuntime {
     context.queueNames().forEach(broker::declare);
     settle.shared().inspect(context.queueNames());
     consume.celeryDelays().ifPresent(CeleryDelays::start);
+    SecretCalls secrets = slot.registry().secrets();
+    if (!secrets.byTask().isEmpty()) {
+      Map<String, JsonNode> places = new TreeMap<>();
+      secrets.byTask().forEach((task, its) -> places.put(task, its.json()));
+      heartbeat.add(SecretPlaces.ANNOUNCED, () -> places);
+    }
     control.start();
     slot.threads().start();
     new Thread(this::keepAlive, "warren-worker").start();
     upkeep.start();
+    sweeper.start();
     consume.mover().start();
     consume.consumers().start();
     settle.replies().start();
@@ -209,6 +223,7 @@ public final class WorkerRuntime {
   public void stop() {
     health.drains();
     heartbeat.drains();
+    sweeper.close();
     try {
       gracefulStop.run(context.queueNames(), consume.consumers()::stop, consume.mover()::close);
     } catch (InterruptedException e) {

@@ -12,6 +12,7 @@ import dev.warren.wire.TaskMessage;
 import dev.warren.wire.TaskStatus;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.celery.Canvas;
+import dev.warren.wire.celery.Signature;
 import dev.warren.wire.codec.Decoded;
 import dev.warren.worker.execute.Outcome;
 import java.io.IOException;
@@ -222,6 +223,7 @@ public final class Chords {
         () -> {
           if (!delivery.comesAgain()) {
             delete(chord.queue());
+            discardBlobs(chord, results);
           }
           found.close();
         });
@@ -231,6 +233,17 @@ public final class Chords {
     TaskMessage header = header(chord, task);
     settlement.endChord(delivery, reported, header, chord.arranged(results.values()));
     return null;
+  }
+
+  /**
+   * Deletes the blobs of results that only the callback has got. A task of Celery's own passes them
+   * on as they are.
+   */
+  private void discardBlobs(ChordMessage chord, ChordResults results) {
+    Signature callback = chord.callback();
+    if (callback != null && chord.listener() == null && !callback.task().startsWith("celery.")) {
+      results.values().forEach(value -> wire.payloads().discard(wire.payloads().blobsIn(value)));
+    }
   }
 
   /** The task that precedes a callback that has no call of its own. */

@@ -1,6 +1,7 @@
 package dev.warren.worker.settle;
 
 import dev.warren.rabbit.connection.OncePerMinute;
+import dev.warren.wire.TaskError;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.TaskStatus;
 import dev.warren.wire.WireFormat;
@@ -105,7 +106,14 @@ public final class Settlement {
       case RETRY -> retries.schedule(delivery, task, outcome, startedAt);
       case GAVE_UP -> {
         failures.failed(task, outcome.error());
-        deadLetters.failed(delivery, task, "retries-exhausted", outcome, startedAt);
+        TaskError error = outcome.error();
+        boolean isUndecodable = error != null && error.type().equals(TaskError.NOT_DECODABLE);
+        deadLetters.failed(
+            delivery,
+            task,
+            isUndecodable ? "undecodable-payload" : "retries-exhausted",
+            outcome,
+            startedAt);
       }
       case NOT_STARTED -> {
         log.warn(

@@ -2,6 +2,7 @@ package dev.warren.worker.slot;
 
 import dev.warren.telemetry.ProcessedTask;
 import dev.warren.telemetry.WarrenTelemetry;
+import dev.warren.wire.SecretCalls;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.TaskStatus;
@@ -16,7 +17,11 @@ import dev.warren.worker.settle.TaskReport;
 import dev.warren.worker.telemetry.OutcomeWord;
 import dev.warren.worker.telemetry.WaitTime;
 import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reports the progress of tasks: to callers by replies, to monitors by events, to tracing systems
@@ -27,13 +32,19 @@ public final class TaskReporter {
   private final Replies replies;
   private final TaskEvents events;
   private final TaskExecutor executor;
+  private final SecretCalls secrets;
   private final WarrenTelemetry telemetry;
 
   public TaskReporter(
-      Replies replies, TaskEvents events, TaskExecutor executor, WarrenTelemetry telemetry) {
+      Replies replies,
+      TaskEvents events,
+      TaskExecutor executor,
+      SecretCalls secrets,
+      WarrenTelemetry telemetry) {
     this.replies = replies;
     this.events = events;
     this.executor = executor;
+    this.secrets = secrets;
     this.telemetry = telemetry;
   }
 
@@ -60,7 +71,14 @@ public final class TaskReporter {
   /** Reports that the worker has read the task's message. */
   void received(Delivery delivery, TaskMessage task) {
     if (executor.knows(task)) { // Celery sends no event of an unknown task
-      events.received(delivery.queue(), task, delivery.message().headers());
+      Map<String, @Nullable Object> headers = delivery.message().headers();
+      if (secrets.mayHaveSecrets(task.task()) && events.isEnabled()) {
+        headers = new HashMap<>(headers);
+        headers.keySet().removeAll(List.of("argsrepr", "kwargsrepr")); // the caller's own texts
+        events.received(delivery.queue(), secrets.hide(task), headers);
+      } else {
+        events.received(delivery.queue(), task, headers);
+      }
     }
   }
 

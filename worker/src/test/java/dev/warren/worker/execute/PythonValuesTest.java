@@ -95,7 +95,7 @@ class PythonValuesTest {
   }
 
   private static String echo(Results results, String caller, String task, String value) {
-    TaskRegistry registry = new TaskRegistry(WIRE.mapper(), Map.of(), results);
+    TaskRegistry registry = new TaskRegistry(WIRE, Map.of(), results);
     for (Method method : Echoes.class.getDeclaredMethods()) {
       registry.register(method.getName(), new Echoes(), method);
     }

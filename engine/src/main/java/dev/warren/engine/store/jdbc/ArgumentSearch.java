@@ -6,10 +6,13 @@ import dev.warren.engine.store.TaskFilter;
 import dev.warren.engine.store.TaskFilter.Argument;
 import dev.warren.engine.store.TaskFilter.Condition;
 import dev.warren.engine.store.TaskFilter.Field;
+import dev.warren.wire.SecretCalls;
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
@@ -49,17 +52,23 @@ final class ArgumentSearch {
   /** Returns the first tasks whose arguments match, in the same order. */
   List<StoredTask> matching(List<StoredTask> tasks, int limit) {
     List<StoredTask> matching = new ArrayList<>();
+    // A search for a secret would tell it, digit by digit.
+    SecretCalls secrets = KnownSecrets.read(database);
     for (int from = 0; from < tasks.size() && matching.size() < limit; from += MOST_AT_ONCE) {
       List<StoredTask> some = tasks.subList(from, Math.min(tasks.size(), from + MOST_AT_ONCE));
       Set<UUID> found = new HashSet<>();
+      Map<UUID, StoredTask> byId = new HashMap<>();
+      some.forEach(task -> byId.put(task.id(), task));
       database
           .sql("select task_id, args, kwargs from task_content where task_id = any(:ids)")
           .param("ids", SqlValues.ids(some.stream().map(StoredTask::id).toList()))
           .query(
               row -> {
-                if (matches(
-                    new Content(TaskRows.text(row, "args"), TaskRows.text(row, "kwargs")))) {
-                  found.add(TaskRows.uuid(row, "task_id"));
+                StoredTask task = Objects.requireNonNull(byId.get(TaskRows.uuid(row, "task_id")));
+                Content content =
+                    new Content(TaskRows.text(row, "args"), TaskRows.text(row, "kwargs"));
+                if (matches(KnownSecrets.hide(secrets, task, content))) {
+                  found.add(task.id());
                 }
               });
       some.stream().filter(task -> found.contains(task.id())).forEach(matching::add);

@@ -1,11 +1,18 @@
 package dev.warren.engine.store.jdbc;
 
+import dev.warren.engine.store.SubmissionStore.Content;
+import dev.warren.wire.SecretCalls;
+import dev.warren.wire.codec.Secrets;
 import dev.warren.wire.codec.ShortText;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
-import java.util.stream.Collectors;
 import javax.sql.DataSource;
+import tools.jackson.core.JacksonException;
 
 /**
  * Reads the beginning of the arguments of tasks, for lists. Thread-safe; blocks for the database,
@@ -15,16 +22,18 @@ public final class BriefArguments {
 
   private static final int LONGEST = 100;
 
-  /** One character more shows that the text is cut. */
-  private static final String BRIEF =
-      "concat_ws(' ', substr(args, 1, 101), nullif(substr(kwargs, 1, 101), '{}')) as brief";
+  /** More is read than shown, because a secret is longer than what stands for it. */
+  private static final String BEGINNING =
+      "substr(c.args, 1, 2000) as args, substr(c.kwargs, 1, 2000) as kwargs";
 
   private static final String BEGINNINGS =
       """
-      select task_id as id, %1$s from task_content where task_id = any(:ids)
-      union all select id, %1$s from observed_task where id = any(:ids)
+      select t.id, t.task, t.group_id is not null and t.star as star,
+        t.group_id is not null as part, false as observed, %1$s
+      from task_content c join task t on t.id = c.task_id where c.task_id = any(:ids)
+      union all select c.id, c.task, false, false, true, %1$s from observed_task c where c.id = any(:ids)
       """
-          .formatted(BRIEF);
+          .formatted(BEGINNING);
 
   private final Database database;
 
@@ -35,21 +44,40 @@ public final class BriefArguments {
 
   /** Up to 100 characters for each task that has its arguments, also for observed tasks. */
   public Map<UUID, String> of(Collection<UUID> tasks) {
-    return database
-        .read(
-            () ->
-                database
-                    .sql(BEGINNINGS)
-                    .param("ids", SqlValues.ids(tasks))
-                    .query(
-                        (row, index) ->
-                            Map.entry(TaskRows.uuid(row, "id"), TaskRows.text(row, "brief")))
-                    .list())
-        .stream()
-        .collect(
-            Collectors.toMap(
-                Map.Entry::getKey,
-                one -> ShortText.of(one.getValue(), LONGEST),
-                (rest, observed) -> rest));
+    return database.read(
+        () -> {
+          SecretCalls secrets = KnownSecrets.read(database);
+          Map<UUID, String> briefs = new HashMap<>();
+          database
+              .sql(BEGINNINGS)
+              .param("ids", SqlValues.ids(tasks))
+              .query(
+                  row -> {
+                    briefs.put(TaskRows.uuid(row, "id"), ShortText.of(text(row, secrets), LONGEST));
+                  });
+          return briefs;
+        });
+  }
+
+  private static String text(ResultSet row, SecretCalls secrets) throws SQLException {
+    String task = Objects.toString(row.getString("task"), "");
+    Content shown =
+        new Content(
+            Objects.toString(row.getString("args"), ""),
+            Objects.toString(row.getString("kwargs"), ""));
+    if (row.getBoolean("observed")) {
+      return KnownSecrets.hideObserved(secrets, task, text(shown));
+    }
+    Boolean star = row.getBoolean("part") ? Boolean.valueOf(row.getBoolean("star")) : null;
+    try {
+      return text(KnownSecrets.hide(KnownSecrets.mark(secrets, task, star, shown)));
+    } catch (JacksonException cutOff) {
+      return Secrets.HIDDEN;
+    }
+  }
+
+  private static String text(Content content) {
+    boolean hasKeywords = !content.kwargs().isEmpty() && !content.kwargs().equals("{}");
+    return hasKeywords ? (content.args() + " " + content.kwargs()).stripLeading() : content.args();
   }
 }

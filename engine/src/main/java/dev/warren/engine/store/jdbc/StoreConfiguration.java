@@ -75,6 +75,18 @@ class StoreConfiguration {
 
   @Bean
   @DependsOnDatabaseInitialization
+  KnownSecrets knownSecrets(DataSource source) {
+    return new KnownSecrets(source);
+  }
+
+  @Bean
+  @DependsOnDatabaseInitialization
+  BlobOwners blobOwners(DataSource source) {
+    return new BlobOwners(source);
+  }
+
+  @Bean
+  @DependsOnDatabaseInitialization
   BriefArguments briefArguments(DataSource source) {
     return new BriefArguments(source);
   }

@@ -1,0 +1,77 @@
+package dev.warren.client.result;
+
+import dev.warren.rabbit.connection.Threads;
+import dev.warren.wire.Payloads;
+import dev.warren.wire.WireFormat;
+import dev.warren.wire.codec.PlainValues;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JavaType;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Turns the results in a client's replies into values. What needs a blob store runs on threads of
+ * this class, so that it holds up no other reply. The client's bound on its handles also bounds the
+ * work that waits here. Thread-safe.
+ */
+public final class ResultReader implements AutoCloseable {
+
+  private static final int THREADS = 4;
+  private static final Duration IDLE = Duration.ofSeconds(30);
+  private static final Duration LAST_DELETIONS = Duration.ofSeconds(5);
+
+  private final JsonMapper mapper;
+  private final PlainValues plain;
+  private final Payloads payloads;
+  private final ThreadPoolExecutor threads =
+      new ThreadPoolExecutor(
+          THREADS,
+          THREADS,
+          IDLE.toSeconds(),
+          TimeUnit.SECONDS,
+          new LinkedBlockingQueue<>(),
+          Threads.named("warren-payloads"));
+
+  public ResultReader(WireFormat wire) {
+    this.mapper = wire.mapper();
+    this.plain = wire.plainValues();
+    this.payloads = wire.payloads();
+    threads.allowCoreThreadTimeOut(true);
+  }
+
+  Payloads payloads() {
+    return payloads;
+  }
+
+  /** Throws what the codecs, Jackson or the type's own code throw. */
+  @Nullable Object bind(JsonNode result, JavaType type) {
+    JsonNode json = payloads.decode(result);
+    Object value = plain.read(json, type);
+    return value == null ? mapper.treeToValue(json, type) : value;
+  }
+
+  /** Runs a job that may block. After {@link #close} it does not run: all handles have ended. */
+  public void later(Runnable job) {
+    try {
+      threads.execute(Threads.guarded("warren-payloads", job));
+    } catch (RejectedExecutionException closed) {
+      // A blob that is left expires.
+    }
+  }
+
+  /** Deletes blobs in the background. */
+  void discard(List<String> blobs) {
+    later(() -> payloads.discard(blobs));
+  }
+
+  @Override
+  public void close() {
+    Threads.finish(threads, LAST_DELETIONS);
+  }
+}

@@ -1,0 +1,120 @@
+package dev.warren.payload;
+
+import dev.warren.WarrenException.ConfigurationException;
+import java.io.ByteArrayInputStream;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import software.amazon.awssdk.core.ResponseInputStream;
+import software.amazon.awssdk.core.exception.SdkException;
+import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.model.GetObjectResponse;
+import software.amazon.awssdk.services.s3.model.NoSuchKeyException;
+import software.amazon.awssdk.services.s3.model.S3Exception;
+
+/**
+ * Keeps each blob as an object in a bucket of S3, or of a server with its API. Needs {@code
+ * software.amazon.awssdk:s3}, and the permissions to get, put, delete and list. Thread-safe.
+ */
+public final class S3BlobStore implements BlobStore {
+
+  private static final Logger log = LoggerFactory.getLogger(S3BlobStore.class);
+  private static final int FORBIDDEN = 403;
+  private static final int NOT_FOUND = 404;
+
+  private final S3Client client;
+  private final String bucket;
+  private final String prefix;
+
+  /**
+   * Uses a bucket, and checks it with one request. If the server does not answer, this only logs a
+   * warning, so that the application starts.
+   *
+   * @param client with its endpoint, region, credentials and timeouts; the caller closes it
+   * @param prefix goes before each name, such as {@code "warren/"}; may be empty
+   * @throws ConfigurationException if the bucket does not exist, or the server refuses access
+   */
+  public S3BlobStore(S3Client client, String bucket, String prefix) {
+    this.client = client;
+    this.bucket = bucket;
+    this.prefix = prefix;
+    try {
+      client.listObjectsV2(request -> request.bucket(bucket).prefix(prefix).maxKeys(1));
+    } catch (SdkException e) {
+      int status = e instanceof S3Exception answer ? answer.statusCode() : 0;
+      if (status == NOT_FOUND || status == FORBIDDEN) {
+        throw new ConfigurationException(
+            status == NOT_FOUND
+                ? "the blobs' bucket '%s' does not exist; create it".formatted(bucket)
+                : "the server refuses to list the blobs' %s; check the credentials and their permissions: %s"
+                    .formatted(this, e.getMessage()),
+            e);
+      }
+      log.warn(
+          "The blobs' {} is unavailable; large values wait or fail until it is back: {}",
+          this,
+          e.toString());
+    }
+  }
+
+  @Override
+  public void put(String name, byte[] content) throws IOException {
+    try {
+      // RequestBody.fromBytes would copy the content.
+      client.putObject(
+          request -> request.bucket(bucket).key(prefix + name),
+          RequestBody.fromContentProvider(
+              () -> new ByteArrayInputStream(content), content.length, "application/octet-stream"));
+    } catch (SdkException e) {
+      throw new IOException(e.getMessage(), e);
+    }
+  }
+
+  @Override
+  public byte @Nullable [] get(String name) throws IOException {
+    try (ResponseInputStream<GetObjectResponse> object =
+        client.getObject(request -> request.bucket(bucket).key(prefix + name))) {
+      Long length = object.response().contentLength();
+      if (length == null) {
+        return object.readAllBytes();
+      }
+      byte[] content = new byte[Math.toIntExact(length)];
+      new DataInputStream(object).readFully(content);
+      return content;
+    } catch (NoSuchKeyException e) {
+      return null;
+    } catch (SdkException e) {
+      throw new IOException(e.getMessage(), e);
+    }
+  }
+
+  @Override
+  public void delete(String name) throws IOException {
+    try {
+      client.deleteObject(request -> request.bucket(bucket).key(prefix + name));
+    } catch (SdkException e) {
+      throw new IOException(e.getMessage(), e);
+    }
+  }
+
+  @Override
+  public void list(Consumer<String> names) throws IOException {
+    try {
+      client
+          .listObjectsV2Paginator(request -> request.bucket(bucket).prefix(prefix))
+          .contents()
+          .forEach(object -> names.accept(object.key().substring(prefix.length())));
+    } catch (SdkException e) {
+      throw new IOException(e.getMessage(), e);
+    }
+  }
+
+  @Override
+  public String toString() {
+    return "bucket s3://" + bucket + "/" + prefix;
+  }
+}

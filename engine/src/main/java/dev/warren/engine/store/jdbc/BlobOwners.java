@@ -1,0 +1,73 @@
+package dev.warren.engine.store.jdbc;
+
+import dev.warren.engine.store.FollowUp;
+import dev.warren.wire.codec.BlobName;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import javax.sql.DataSource;
+
+/**
+ * Tells workers whose blobs the store still needs. Thread-safe; blocks for the database, and throws
+ * {@link dev.warren.engine.store.StoreUnavailableException} if that fails.
+ */
+public final class BlobOwners {
+
+  /** A retry has the values of the first task, however many retries lie between them. */
+  private static final String IN_RETRIES =
+      """
+      select c.args, c.kwargs, t.on_failure from task t join task_content c on c.task_id = t.id
+      where t.retry_of is not null
+        and (c.args like :name or c.kwargs like :name or t.on_failure like :name)
+      """;
+
+  private final Database database;
+
+  /** Uses a database that has its tables. */
+  public BlobOwners(DataSource source) {
+    this.database = new Database(source);
+  }
+
+  /** Returns those of some tasks that are stored, or whose values a retry or a follow-up has. */
+  public Set<UUID> needed(Collection<UUID> owners) {
+    return database.read(
+        () -> {
+          Set<UUID> kept = stored(owners);
+          Set<UUID> followUps = stored(owners.stream().map(FollowUp::idAfter).toList());
+          owners.stream()
+              .filter(owner -> followUps.contains(FollowUp.idAfter(owner)))
+              .forEach(kept::add);
+          if (!kept.containsAll(owners)) {
+            addMentioned(kept);
+          }
+          return owners.stream().filter(kept::contains).collect(Collectors.toSet());
+        });
+  }
+
+  private Set<UUID> stored(Collection<UUID> ids) {
+    return new HashSet<>(
+        database
+            .sql("select id from task where id = any(:ids)")
+            .param("ids", SqlValues.ids(ids))
+            .query(UUID.class)
+            .list());
+  }
+
+  private void addMentioned(Set<UUID> owners) {
+    database
+        .sql(IN_RETRIES)
+        .param("name", "%" + BlobName.PREFIX + "%")
+        .query(
+            row -> {
+              String all =
+                  row.getString("args") + row.getString("kwargs") + row.getString("on_failure");
+              for (BlobName blob : BlobName.mentionedIn(all)) {
+                if (blob.storedTask() != null) {
+                  owners.add(blob.storedTask());
+                }
+              }
+            });
+  }
+}

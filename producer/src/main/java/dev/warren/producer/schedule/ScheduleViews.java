@@ -1,0 +1,70 @@
+package dev.warren.producer.schedule;
+
+import dev.warren.engine.schedule.ScheduleHealth;
+import dev.warren.engine.schedule.Schedules;
+import dev.warren.engine.store.ScheduleStore;
+import dev.warren.engine.store.ScheduleStore.RunOfTask;
+import dev.warren.engine.store.ScheduleStore.Standing;
+import dev.warren.engine.store.StoredSchedule;
+import dev.warren.engine.store.jdbc.KnownSecrets;
+import dev.warren.producer.security.Scope;
+import dev.warren.producer.task.EditedCall;
+import dev.warren.wire.codec.Secrets;
+import java.security.Principal;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Shows schedules to callers, without their secrets. Thread-safe; blocks for the database. */
+@Component
+final class ScheduleViews {
+
+  private final ScheduleStore store;
+  private final KnownSecrets secrets;
+  private final Clock clock;
+
+  ScheduleViews(ScheduleStore store, KnownSecrets secrets, Clock clock) {
+    this.store = store;
+    this.secrets = secrets;
+    this.clock = clock;
+  }
+
+  List<JsonNode> of(List<StoredSchedule> all, @Nullable Principal caller) {
+    List<String> ids = all.stream().map(StoredSchedule::id).toList();
+    Map<String, RunOfTask> runs = store.latestRuns(ids);
+    Map<String, Standing> standings = store.standings(ids);
+    Instant now = clock.instant();
+    boolean showsArguments = Scope.READ_ARGS.isGrantedTo(caller);
+    return all.stream()
+        .map(
+            one ->
+                ScheduleView.of(
+                    one,
+                    runs.get(one.id()),
+                    ScheduleHealth.of(standings.get(one.id()), now),
+                    showsArguments,
+                    now))
+        .map(view -> Secrets.hide(secrets.calls().mark(view)))
+        .toList();
+  }
+
+  /**
+   * Returns a definition that a caller has made from a view, with the secrets that the view hid.
+   * They get no marks, because a tick fills in placeholders.
+   */
+  JsonNode withSecrets(String id, JsonNode definition) {
+    if (!(definition instanceof ObjectNode edited) || !EditedCall.hasHidden(edited)) {
+      return definition;
+    }
+    return store
+        .find(id)
+        .map(earlier -> secrets.calls().mark(Schedules.json(earlier.definition().json())))
+        .map(earlier -> Secrets.reveal(EditedCall.withSecrets(edited, earlier)))
+        .orElse(definition);
+  }
+}

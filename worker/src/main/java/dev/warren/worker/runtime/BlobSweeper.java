@@ -1,0 +1,118 @@
+package dev.warren.worker.runtime;
+
+import dev.warren.Warren;
+import dev.warren.WarrenException;
+import dev.warren.client.RabbitWarren;
+import dev.warren.client.stored.RabbitStoredTasks;
+import dev.warren.payload.BlobCodec;
+import dev.warren.rabbit.Broker;
+import dev.warren.rabbit.connection.Threads;
+import dev.warren.telemetry.WarrenTelemetry;
+import dev.warren.wire.WireFormat;
+import dev.warren.wire.codec.BlobName;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Deletes the blobs that are older than {@link BlobCodec#keep()}, unless a stored task needs them.
+ * Workers do this because they have the blob store, and an engine has not. A blob of a stored task
+ * goes only after an engine has said so. Any number of workers may sweep at once.
+ */
+final class BlobSweeper implements AutoCloseable {
+
+  private static final Logger log = LoggerFactory.getLogger(BlobSweeper.class);
+  private static final Duration LONGEST_PAUSE = Duration.ofHours(1);
+  private static final int TASKS_OF_A_REQUEST = 5_000;
+
+  private final Broker broker;
+  private final WireFormat wire;
+  private final ScheduledExecutorService thread = Threads.scheduler("warren-blobs");
+
+  BlobSweeper(Broker broker, WireFormat wire) {
+    this.broker = broker;
+    this.wire = wire;
+  }
+
+  void start() {
+    BlobCodec blobs = wire.payloads().blobs();
+    if (blobs != null) {
+      long pause = 1_000 * Math.min(LONGEST_PAUSE.toSeconds(), blobs.keep().toSeconds());
+      var unused =
+          thread.scheduleWithFixedDelay(
+              () -> new Sweep().run(blobs),
+              ThreadLocalRandom.current().nextLong(pause),
+              pause,
+              TimeUnit.MILLISECONDS);
+    }
+  }
+
+  private final class Sweep {
+    private final Map<UUID, List<String>> ofStoredTasks = new HashMap<>();
+    private boolean isEngineSilent;
+
+    void run(BlobCodec blobs) {
+      // A name has whole seconds only.
+      long before = Instant.now().getEpochSecond() - blobs.keep().toSeconds();
+      try {
+        blobs.store().list(name -> take(name, before));
+        askAndDelete();
+      } catch (IOException e) {
+        log.warn(
+            "Failed to list the blobs in {}; the next sweep tries again: {}",
+            blobs.store(),
+            e.toString());
+      }
+    }
+
+    private void take(String name, long before) {
+      BlobName blob = BlobName.parse(name);
+      if (blob == null || blob.since().getEpochSecond() >= before || thread.isShutdown()) {
+        return;
+      }
+      UUID task = blob.storedTask();
+      if (task == null) {
+        wire.payloads().discard(List.of(name));
+      } else if (!isEngineSilent) {
+        ofStoredTasks.computeIfAbsent(task, first -> new ArrayList<>()).add(name);
+        if (ofStoredTasks.size() == TASKS_OF_A_REQUEST) {
+          askAndDelete();
+        }
+      }
+    }
+
+    private void askAndDelete() {
+      if (ofStoredTasks.isEmpty()) {
+        return;
+      }
+      try (Warren client = RabbitWarren.on(broker, wire, WarrenTelemetry.NONE)) {
+        Set<UUID> gone = ((RabbitStoredTasks) client.stored()).unneeded(ofStoredTasks.keySet());
+        gone.forEach(task -> wire.payloads().discard(ofStoredTasks.getOrDefault(task, List.of())));
+      } catch (WarrenException e) {
+        isEngineSilent = true;
+        if (!thread.isShutdown()) {
+          log.warn(
+              "Old blobs of stored tasks stay until an engine tells which it needs: {}",
+              e.getMessage());
+        }
+      }
+      ofStoredTasks.clear();
+    }
+  }
+
+  @Override
+  public void close() {
+    thread.shutdownNow();
+  }
+}
