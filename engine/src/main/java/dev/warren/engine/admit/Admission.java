@@ -48,6 +48,8 @@ final class Admission implements AdmissionRound.Queues, AutoCloseable {
   private final Semaphore wake = new Semaphore(0);
   private final BackgroundLoop loop = new BackgroundLoop("warren-admission", this::round);
 
+  private volatile boolean awaitsStarts = true; // written by the thread
+
   // The thread's.
   private final Map<String, Double> recent = new HashMap<>();
   private final Map<String, Integer> slots = new HashMap<>();
@@ -80,8 +82,10 @@ final class Admission implements AdmissionRound.Queues, AutoCloseable {
   }
 
   /** Never blocks. */
-  void wake() {
-    wake.release();
+  void wake(boolean onlyStarts) {
+    if (!onlyStarts || awaitsStarts) {
+      wake.release();
+    }
   }
 
   private void round() throws InterruptedException {
@@ -111,6 +115,7 @@ final class Admission implements AdmissionRound.Queues, AutoCloseable {
       FailPoint.ADMISSION_COMMITTED.hit();
     }
     next = admitted.next();
+    awaitsStarts = admitted.awaitsStarts();
     relay.publishNew(admitted.claims());
     if (admitted.hasDue()) {
       relay.wake();
@@ -147,7 +152,7 @@ final class Admission implements AdmissionRound.Queues, AutoCloseable {
   @Override
   public void close() {
     loop.stop();
-    wake();
+    wake(false);
     loop.join(CLOSE_LIMIT);
   }
 }

@@ -123,6 +123,12 @@ public final class Choice {
     return next;
   }
 
+  /** Whether a window is full, or a rate keeps places for tasks that have not started. */
+  public boolean awaitsStarts() {
+    return rooms.values().stream().anyMatch(room -> room <= 0)
+        || gates.all().stream().anyMatch(Gate::hasUnstarted);
+  }
+
   /** Whether another choice may find more tasks at once. */
   public boolean hasMore() {
     return hasMore;

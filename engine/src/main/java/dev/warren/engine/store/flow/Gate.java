@@ -105,6 +105,10 @@ public final class Gate {
     }
   }
 
+  boolean hasUnstarted() {
+    return unstarted > 0;
+  }
+
   /** Returns null if the gate admits a task now. */
   public @Nullable Block block() {
     if (isPaused) {

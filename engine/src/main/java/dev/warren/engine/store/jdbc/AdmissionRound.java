@@ -51,6 +51,13 @@ public final class AdmissionRound {
       """
           .formatted(SqlValues.IS_SET);
 
+  /**
+   * Most rows of these tables are dead. Only a plain index scan marks their entries, so that the
+   * next one skips them.
+   */
+  private static final String PLAIN_INDEX_SCANS =
+      "set_config('enable_bitmapscan', 'off', true), set_config('enable_seqscan', 'off', true), set_config('jit', 'off', true)";
+
   private static final Duration NEVER = Duration.ofDays(1);
 
   private final Database database;
@@ -75,9 +82,14 @@ public final class AdmissionRound {
    * @param hasDue whether there are others, for the relay
    * @param freed how many permits were freed, by queue
    * @param next when another round has work, unless tasks change before
+   * @param awaitsStarts whether the start of a task may admit another one
    */
   public record Admitted(
-      List<Claim> claims, boolean hasDue, Map<String, Integer> freed, Instant next) {}
+      List<Claim> claims,
+      boolean hasDue,
+      Map<String, Integer> freed,
+      Instant next,
+      boolean awaitsStarts) {}
 
   private record Parked(UUID id, String queue, long bytes) {}
 
@@ -89,7 +101,11 @@ public final class AdmissionRound {
   }
 
   static void lock(Database database) {
-    database.sql("select one from admission_lock where one = 1 for update").query(row -> {});
+    database
+        .sql(
+            "select %s from admission_lock where one = 1 for update"
+                .formatted(database.isPostgres() ? PLAIN_INDEX_SCANS : "one"))
+        .query(row -> {});
   }
 
   /** When a round may have work. Takes no lock. */
@@ -147,7 +163,8 @@ public final class AdmissionRound {
               claims,
               hasDue || claims.size() < parked.size(),
               changes.freed(),
-              choice.next() != null && choice.next().isBefore(next) ? choice.next() : next);
+              choice.next() != null && choice.next().isBefore(next) ? choice.next() : next,
+              choice.awaitsStarts());
         });
   }
 

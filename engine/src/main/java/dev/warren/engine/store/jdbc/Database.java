@@ -84,6 +84,10 @@ final class Database {
 
   // --- transactions ----------------------------------------------------------------------------
 
+  boolean isPostgres() {
+    return postgres != null;
+  }
+
   /** Runs a transaction. */
   <T extends @Nullable Object> T write(Supplier<T> work) {
     long begin = System.nanoTime();
@@ -130,7 +134,12 @@ final class Database {
 
   /** Wakes this engine's admission as soon as the current transaction has committed. */
   void wakeAdmission() {
-    onCommit(counts::turnsChanged);
+    onCommit(() -> counts.turnsChanged(false));
+  }
+
+  /** As {@link #wakeAdmission}, for tasks that have only started. */
+  void tellAdmissionOfStarts() {
+    onCommit(() -> counts.turnsChanged(true));
   }
 
   private static void onCommit(Runnable action) {

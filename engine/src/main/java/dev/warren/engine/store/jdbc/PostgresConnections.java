@@ -38,9 +38,10 @@ final class PostgresConnections extends DelegatingDataSource {
 
   /**
    * PostgreSQL keeps a plan that it made for an empty table, which reads all of it, until the table
-   * is analyzed a minute later. There is an index for every query of the store.
+   * is analyzed a minute later. There is an index for every query of the store. A small table that
+   * is read whole then looks so costly that the server would compile the query each time.
    */
-  static final String ALWAYS_BY_INDEX = "set enable_seqscan = off";
+  static final String ALWAYS_BY_INDEX = "set enable_seqscan = off; set jit = off";
 
   /** Lets the server notice a machine that is gone, whatever its session was doing. */
   private static final String KEEP_ALIVE =

@@ -142,8 +142,10 @@ final class ResultUpdates {
         inTurn.stream().filter(task -> batch.returned.contains(task.id())).toList(),
         (to, task) -> to.text(task.options().flow().text()).id(task.id()));
     TurnRequests.insert(database, requests);
-    if (!inTurn.isEmpty()) {
+    if (inTurn.stream().anyMatch(task -> task.state() != TaskState.STARTED)) {
       database.wakeAdmission();
+    } else if (!inTurn.isEmpty()) {
+      database.tellAdmissionOfStarts();
     }
   }
 

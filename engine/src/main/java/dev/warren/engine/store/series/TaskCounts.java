@@ -3,6 +3,7 @@ package dev.warren.engine.store.series;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /**
  * Counts tasks in memory, until {@link #take} empties it. Thread-safe; never blocks for long.
@@ -19,7 +20,7 @@ public final class TaskCounts {
 
   private Map<Key, Times> counts = new HashMap<>(); // guarded by this
 
-  private volatile Runnable admission = () -> {};
+  private volatile Consumer<Boolean> admission = onlyStarts -> {};
 
   private record Key(String queue, String task, String worker, TaskOutcome outcome) {}
 
@@ -45,13 +46,13 @@ public final class TaskCounts {
       String waitTimes) {}
 
   /** Sets who is told, after its commit, that a transaction has work for the admission. */
-  public void onTurns(Runnable listener) {
+  public void onTurns(Consumer<Boolean> listener) {
     admission = listener;
   }
 
-  /** Tells the listener of {@link #onTurns}. */
-  public void turnsChanged() {
-    admission.run();
+  /** Tells the listener of {@link #onTurns}, and whether tasks have only started. */
+  public void turnsChanged(boolean onlyStarts) {
+    admission.accept(onlyStarts);
   }
 
   /** Counts a task. */
