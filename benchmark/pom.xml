@@ -19,6 +19,7 @@
     <maven.install.skip>true</maven.install.skip>
     <jobrunr.version>9.0.1</jobrunr.version>
     <db-scheduler.version>16.7.1</db-scheduler.version>
+    <dbos.version>1.1.0-m6</dbos.version>
   </properties>
 
   <dependencies>
@@ -53,6 +54,11 @@
       <groupId>com.github.kagkarlsson</groupId>
       <artifactId>db-scheduler</artifactId>
       <version>${db-scheduler.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.dbos</groupId>
+      <artifactId>transact</artifactId>
+      <version>${dbos.version}</version>
     </dependency>
     <dependency>
       <groupId>com.zaxxer</groupId>

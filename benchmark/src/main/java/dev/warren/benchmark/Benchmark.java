@@ -85,6 +85,7 @@ public final class Benchmark {
               RawRelay.Pace.valueOf(arguments.text("pace", "TUNED")));
       case DatabaseJobs.ROLE -> DatabaseJobs.work(arguments);
       case "throughput" -> new ThroughputBenchmark(arguments).run();
+      case "flow" -> FlowBenchmark.run(arguments);
       case "stored" -> new StoredBenchmark(arguments).run();
       case "items" -> new ItemsBenchmark(arguments).run();
       case "map" -> new MapBenchmark(arguments).run();

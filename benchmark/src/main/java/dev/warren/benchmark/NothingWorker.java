@@ -49,6 +49,16 @@ public class NothingWorker {
     return nanosSince1970();
   }
 
+  /** When it began and ended, after so many milliseconds. */
+  @Task("bench.span")
+  public long[] span(int millis) throws InterruptedException {
+    long began = nanosSince1970();
+    if (millis > 0) {
+      Thread.sleep(millis);
+    }
+    return new long[] {began, nanosSince1970()};
+  }
+
   static long nanosSince1970() {
     return ChronoUnit.NANOS.between(Instant.EPOCH, Instant.now());
   }
