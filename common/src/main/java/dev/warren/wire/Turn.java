@@ -46,6 +46,13 @@ public record Turn(String key, List<String> limits) {
     return String.join(",", limits) + " " + key;
   }
 
+  /** Whether a store can hold it, with the limits of a caller and those of the task's code. */
+  public boolean fits() {
+    return limits.size() <= 2 * MOST_LIMITS
+        && limits.stream().allMatch(NAME.asMatchPredicate())
+        && key.codePointCount(0, key.length()) <= LONGEST_KEY;
+  }
+
   /** Whether a task with this turn may run where another one is demanded. */
   public boolean covers(Turn demanded) {
     return limits.containsAll(demanded.limits)

@@ -1,6 +1,7 @@
 package dev.warren.worker;
 
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A task throws this exception to run again after a time of its choice, for instance because a
@@ -13,10 +14,19 @@ public final class RetryLater extends RuntimeException {
   private static final Duration LONGEST = Duration.ofDays(36_525);
 
   private final transient Duration after;
+  private final @Nullable String closedLimit;
+  private final boolean keyOnly;
 
   /** Creates the exception with a wait and a reason. The wait is limited to 0 to 100 years. */
   public RetryLater(Duration after, String message) {
+    this(after, message, null, false);
+  }
+
+  private RetryLater(
+      Duration after, String message, @Nullable String closedLimit, boolean keyOnly) {
     super(message);
+    this.closedLimit = closedLimit;
+    this.keyOnly = keyOnly;
     this.after =
         after.isNegative() ? Duration.ZERO : after.compareTo(LONGEST) > 0 ? LONGEST : after;
   }
@@ -29,5 +39,33 @@ public final class RetryLater extends RuntimeException {
   /** The wait before the task runs again. */
   public Duration after() {
     return after;
+  }
+
+  /** As the constructor, for {@code throw RetryLater.after(wait).closing("crm")}. */
+  public static RetryLater after(Duration wait) {
+    return new RetryLater(wait);
+  }
+
+  /**
+   * Returns this exception as one that also closes a limit of the task for the wait, so that no
+   * other task under it starts. That holds even if no retry is left.
+   */
+  public RetryLater closing(String limit) {
+    return new RetryLater(after, String.valueOf(getMessage()), limit, false);
+  }
+
+  /** As {@link #closing}, for the task's own key only. */
+  public RetryLater closingKey(String limit) {
+    return new RetryLater(after, String.valueOf(getMessage()), limit, true);
+  }
+
+  /** The limit that it closes, or null. */
+  public @Nullable String closedLimit() {
+    return closedLimit;
+  }
+
+  /** Whether it closes that limit only for the task's key. */
+  public boolean closesKeyOnly() {
+    return keyOnly;
   }
 }

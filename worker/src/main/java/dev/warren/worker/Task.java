@@ -108,4 +108,17 @@ public @interface Task {
    * dependency {@code warren-jdbc-spring-boot-starter}.
    */
   boolean once() default false;
+
+  /**
+   * The name of the parameter whose value is the task's key, such as its tenant. The keys of a
+   * queue take turns, and a limit may have a part per key. Empty to leave the key to callers.
+   */
+  String key() default "";
+
+  /**
+   * Up to five limits of the engine, which hold over all workers and for all callers. A worker
+   * hands a direct task to the engine first. It refuses one that the engine could not continue: the
+   * chunk of a map, a task with followers, or a replacement.
+   */
+  String[] limits() default {};
 }

@@ -30,7 +30,7 @@ create table turn (
   lane_id   uuid         not null,
   queue     varchar(300) not null,
   lane_key  varchar(500) not null,
-  limits    varchar(600) not null,
+  limits    varchar(700) not null,
   ordering  varchar(10)  not null,
   turn_rank integer      not null,
   seq       bigint       not null,
@@ -46,7 +46,7 @@ create table lane (
   id         uuid primary key,
   queue      varchar(300) not null,
   lane_key   varchar(500) not null,
-  limits     varchar(600) not null,
+  limits     varchar(700) not null,
   ordered    boolean      not null,
   weight     integer      not null,
   waiting    bigint       not null,
@@ -54,7 +54,7 @@ create table lane (
   holder     uuid,
   not_before timestamp(6) with time zone,
   -- its lane_set, while it has a task to offer
-  ready_in   varchar(1000),
+  ready_in   varchar(1100),
   pass       double precision not null
 );
 
@@ -63,7 +63,7 @@ create index lane_not_before on lane (not_before);
 
 -- The ready lanes of one queue that have the same limits.
 create table lane_set (
-  name   varchar(1000) primary key,
+  name   varchar(1100) primary key,
   pass   double precision not null,
   served bigint           not null
 );

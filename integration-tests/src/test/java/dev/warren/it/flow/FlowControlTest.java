@@ -35,6 +35,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Flow control with two engines on one PostgreSQL, and two workers with four slots each. */
 class FlowControlTest {
@@ -42,6 +43,9 @@ class FlowControlTest {
   private static final TaskRef<Integer> NOTE = TaskRef.of("f.note", Integer.class);
   private static final TaskRef<Integer> FLAKY = TaskRef.of("f.flaky", Integer.class);
   private static final TaskRef<Object> BROKEN = TaskRef.of("f.broken", Object.class);
+
+  private static final TaskRef<Integer> DECLARED = TaskRef.of("f.declared", Integer.class);
+  private static final TaskRef<Object> CLOSING = TaskRef.of("f.closing", Object.class);
 
   private static final List<AutoCloseable> STARTED = new ArrayList<>();
   private static String uri;
@@ -79,6 +83,7 @@ class FlowControlTest {
             .queue("tasks", 20)
             .database(url, TestPostgres.USER, TestPostgres.PASSWORD)
             .set("warren.limits.crm.concurrent", 3)
+            .set("warren.limits.declared.per-key.concurrent", 1)
             .set("warren.limits.crm.per-key.concurrent", 2)
             .startEmbedded();
     STARTED.add(engine);
@@ -229,6 +234,56 @@ class FlowControlTest {
                 .contains("DONE", "\"done\":1", "\"skipped\":{\"duplicate\":1}"));
     Deadline.await("the other one has run again", Deadline.TASK, () -> journal.order.size() == 3);
     assertThat(journal.order).containsExactlyInAnyOrder(1, 2, 2);
+  }
+
+  @Test
+  void noCallerBypassesADeclaredLimit() throws Exception {
+    AsyncResult<Integer> direct = warren.pool().applyAsync(DECLARED.with(tag, 1));
+    AsyncResult<Integer> named =
+        warren.pool().applyAsync(DECLARED.with().kwarg("tag", tag).kwarg("number", 2));
+    List<TaskId<Integer>> stored = List.of(tasks.enqueue(DECLARED.with(tag, 3).key("another")));
+    String group =
+        TaskApi.id(
+            post(
+                rest,
+                "groups",
+                "{'task':'f.declared','star':true,'chunkSize':1,'items':[['TAG',4],['TAG',5]]}"));
+    Deadline.await(
+        "four wait",
+        Deadline.TASK,
+        () -> rest.get("/api/v1/keys?under=declared").json().at("/keys/0/waiting").asInt(0) == 4);
+
+    finish(stored);
+
+    assertThat(List.of(direct.get(Deadline.TASK), named.get(Deadline.TASK))).containsExactly(1, 2);
+    assertThat(rest.get("/api/v1/groups/" + group + "?wait=30").body()).contains("SUCCEEDED");
+    assertThat(journal.order).containsExactlyInAnyOrder(1, 2, 3, 4, 5);
+    assertThat(journal.mostAtOnce).hasValue(1);
+  }
+
+  @Test
+  void aMapUnderADeclaredLimitIsRefusedWithTheReason() {
+    assertThatThrownBy(
+            () -> warren.pool().starmap(DECLARED, List.of(List.of(tag, 1), List.of(tag, 2)), 2))
+        .hasMessageContaining("declares the limits [declared], but a chunk of a map");
+    assertThat(journal.order).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aTaskClosesItsLimitOrItsKeyEvenWithoutARetry(boolean keyOnly) throws Exception {
+    limit("{'perKey':{'concurrent':1}}");
+    tasks.enqueue(CLOSING.with(tag, keyOnly).key("a").limits(tag));
+    awaitReason(notes(1, call -> call.key("a").limits(tag)).get(0), "limit-rate", "until");
+
+    List<TaskId<Integer>> ofAnotherKey = notes(1, call -> call.key("b").limits(tag));
+
+    if (keyOnly) {
+      finish(ofAnotherKey);
+    } else {
+      awaitReason(ofAnotherKey.get(0), "limit-rate");
+    }
+    assertThat(journal.order).hasSize(keyOnly ? 1 : 0);
   }
 
   @Test

@@ -2,7 +2,10 @@ package dev.warren.it.flow;
 
 import dev.warren.it.kit.Deadline;
 import dev.warren.worker.DoNotRetry;
+import dev.warren.worker.RetryLater;
 import dev.warren.worker.Task;
+import dev.warren.worker.TaskContext;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -61,5 +64,18 @@ public class FlowWork {
   @Task("f.broken")
   public void broken(String tag) {
     throw new DoNotRetry(tag);
+  }
+
+  /** As {@link #note}, under a limit that its callers do not name. */
+  @Task(value = "f.declared", key = "tag", limits = "declared")
+  public int declared(TaskContext context, String tag, int number) throws InterruptedException {
+    return note(tag, number);
+  }
+
+  /** Closes its limit for an hour, for all keys or for its own. */
+  @Task("f.closing")
+  public void closing(String limit, boolean keyOnly) {
+    RetryLater later = RetryLater.after(Duration.ofHours(1));
+    throw keyOnly ? later.closingKey(limit) : later.closing(limit);
   }
 }

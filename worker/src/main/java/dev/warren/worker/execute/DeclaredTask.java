@@ -3,6 +3,8 @@ package dev.warren.worker.execute;
 import dev.warren.Calls;
 import dev.warren.TaskApi;
 import dev.warren.WarrenException.ConfigurationException;
+import dev.warren.wire.Turn;
+import dev.warren.wire.TurnRule;
 import dev.warren.worker.Task;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
@@ -157,6 +159,10 @@ public record DeclaredTask(
                 retries(annotation),
                 quota(annotation));
     names.forEach(name -> registry.register(name, callable, rules));
+    if (annotation != null && (annotation.limits().length > 0 || !annotation.key().isEmpty())) {
+      TurnRule turn = turnRule(annotation, Objects.requireNonNull(registry.parametersOf(name())));
+      names.forEach(name -> registry.turnRules().put(name, turn));
+    }
   }
 
   /** Returns the queues for these tasks, if an interface names one; else none. */
@@ -168,6 +174,24 @@ public record DeclaredTask(
             .distinct()
             .sorted()
             .toList();
+  }
+
+  private TurnRule turnRule(Task task, List<TaskParameter> parameters) {
+    List<String> known = parameters.stream().map(TaskParameter::name).toList();
+    if (!task.key().isEmpty() && !known.contains(task.key())) {
+      throw new ConfigurationException(
+          "@Task(\"%s\", key = \"%s\"): the key is the name of a parameter, one of %s"
+              .formatted(name(), task.key(), known),
+          null);
+    }
+    if (task.limits().length > Turn.MOST_LIMITS
+        || !Arrays.stream(task.limits()).allMatch(Turn.NAME.asMatchPredicate())) {
+      throw new ConfigurationException(
+          "@Task(\"%s\"): limits are up to %d names of %s"
+              .formatted(name(), Turn.MOST_LIMITS, Turn.NAME_RULE),
+          null);
+    }
+    return new TurnRule(task.key(), known.indexOf(task.key()), List.of(task.limits()));
   }
 
   private @Nullable TaskRateLimit quota(Task task) {

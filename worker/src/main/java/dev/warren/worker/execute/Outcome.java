@@ -5,7 +5,10 @@ import dev.warren.wire.PythonError;
 import dev.warren.wire.RetryBudget;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.TaskMessage;
+import dev.warren.wire.Turn;
+import dev.warren.wire.TurnNote;
 import dev.warren.wire.celery.Signature;
+import dev.warren.worker.RetryLater;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -63,9 +66,30 @@ public record Outcome(
     boolean isNewItem = value instanceof List<?> before && !before.isEmpty();
     int retries = budget == null ? task.retries() : isNewItem ? 0 : budget.used();
     Duration wait = rules.before(isTimeLimitExceeded() ? new TimeoutException() : thrown, retries);
+    Object note = budget == null || value != null ? null : closing(thrown);
+    Object partial = note == null ? value : note;
     return wait != null
-        ? new Outcome(Kind.RETRY, value, error, wait, log)
-        : retries > 0 && own.exist() ? new Outcome(Kind.GAVE_UP, null, error, null, log) : this;
+        ? new Outcome(Kind.RETRY, partial, error, wait, log)
+        : retries > 0 && own.exist()
+            ? new Outcome(Kind.GAVE_UP, note, error, null, log)
+            : new Outcome(kind, partial, error, null, log);
+  }
+
+  private static @Nullable Object closing(Throwable thrown) {
+    return thrown instanceof RetryLater later && later.closedLimit() != null
+        ? new TurnNote(null, later.closedLimit(), later.closesKeyOnly(), later.after().toMillis())
+            .json()
+        : null;
+  }
+
+  /**
+   * The task has not run, because it lacks the limits that its code declares.
+   *
+   * @param note for a store that can give it these limits, or null
+   */
+  public static Outcome limitNotHeld(String why, @Nullable TurnNote note) {
+    return new Outcome(
+        Kind.FAILED, note == null ? null : note.json(), new TaskError(Turn.NEEDED, why, null));
   }
 
   /**

@@ -6,6 +6,7 @@ import dev.warren.wire.Payloads;
 import dev.warren.wire.SecretCalls;
 import dev.warren.wire.SecretPlaces;
 import dev.warren.wire.TaskMessage;
+import dev.warren.wire.TurnRule;
 import dev.warren.wire.WireFormat;
 import dev.warren.worker.CeleryProperties;
 import dev.warren.worker.TaskContext;
@@ -40,6 +41,7 @@ public final class TaskRegistry {
   private final Map<String, TaskHandler> handlers = new LinkedHashMap<>();
   private final Map<String, TaskMethod> methods = new LinkedHashMap<>();
   private final Map<String, TaskRules> rules = new ConcurrentHashMap<>();
+  private final Map<String, TurnRule> turnRules = new ConcurrentHashMap<>();
   private volatile DeclaredSchedules schedules = DeclaredSchedules.NONE;
 
   /** Creates a registry with the tasks that every Celery worker knows. */
@@ -264,5 +266,15 @@ public final class TaskRegistry {
     }
     TaskMethod method = methods.get(name);
     return method == null ? handler : new EncodedTask(handler, method.secrets(), payloads);
+  }
+
+  /** The keys and limits that tasks declare, by their names. */
+  public Map<String, TurnRule> turnRules() {
+    return turnRules;
+  }
+
+  /** What the task of a message, or of its items, declares; null if nothing. */
+  public @Nullable TurnRule turnRule(TaskMessage task) {
+    return turnRules.isEmpty() ? null : turnRules.get(MapTask.called(task));
   }
 }

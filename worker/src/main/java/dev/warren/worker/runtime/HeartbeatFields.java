@@ -1,5 +1,6 @@
 package dev.warren.worker.runtime;
 
+import dev.warren.wire.TurnRule;
 import dev.warren.worker.ConsumedQueue;
 import dev.warren.worker.event.Events;
 import dev.warren.worker.event.HostFacts;
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * What a worker reports about itself in each of its events, every 2 s. Celery's monitors read the
@@ -77,6 +79,9 @@ public final class HeartbeatFields {
     // Workers with the same value know the same tasks, so a producer asks only one about them.
     fields.put("tasks", Integer.toHexString(slot.registry().names().hashCode()));
     fields.put("queues", queues());
+    if (!slot.registry().turnRules().isEmpty()) {
+      fields.put(TurnRule.MEMBER, JsonMapper.shared().valueToTree(slot.registry().turnRules()));
+    }
     more.forEach((member, value) -> fields.put(member, value.get()));
     return fields;
   }

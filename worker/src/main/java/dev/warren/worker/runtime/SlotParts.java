@@ -3,6 +3,7 @@ package dev.warren.worker.runtime;
 import dev.warren.worker.event.TaskEvents;
 import dev.warren.worker.execute.TaskExecutor;
 import dev.warren.worker.execute.TaskRegistry;
+import dev.warren.worker.settle.DeclaredLimits;
 import dev.warren.worker.slot.AdmissionPolicy;
 import dev.warren.worker.slot.LostAttempts;
 import dev.warren.worker.slot.MaxTasks;
@@ -54,6 +55,14 @@ record SlotParts(
             new MaxTasks(context.properties().maxTasks(), beforeLast),
             threads,
             context.clock());
+    DeclaredLimits limits =
+        new DeclaredLimits(
+            context.broker(),
+            settle.replies(),
+            settle.republisher(),
+            settle.settlement(),
+            context.clock());
+    runner.guard((delivery, task) -> limits.areHeld(delivery, task, registry.turnRule(task)));
     SlotPool slots =
         new SlotPool(
             threads,

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +46,7 @@ public final class TaskRunner {
   private final Clock clock;
   private final Map<Thread, Delivery> running = new ConcurrentHashMap<>();
   private volatile LongConsumer listener = nanos -> {};
+  private volatile BiPredicate<Delivery, TaskMessage> guard = (delivery, task) -> true;
 
   public TaskRunner(
       TaskExecutor executor,
@@ -71,6 +73,13 @@ public final class TaskRunner {
    */
   public void onRun(LongConsumer nanos) {
     listener = nanos;
+  }
+
+  /**
+   * Sets what decides whether a task may run, and takes care of the delivery of one that may not.
+   */
+  public void guard(BiPredicate<Delivery, TaskMessage> mayRun) {
+    guard = mayRun;
   }
 
   /** The deliveries of the running tasks. */
@@ -119,6 +128,9 @@ public final class TaskRunner {
     }
     if (ChordMessage.is(task)) {
       reports.received(delivery, called);
+    }
+    if (!guard.test(delivery, called)) {
+      return;
     }
     Duration wait = executor.acquirePermit(called);
     if (wait != null) {

@@ -241,7 +241,9 @@ final class ResultUpdates {
         unknown++;
       } else if (before.state().isFinished()) {
         late.put(id, before);
-      } else if (note != null && note.demand() != null) {
+      } else if (note != null
+          && note.demand() != null
+          && before.options().flow().with(Turn.read(note.demand())).turn().fits()) {
         giveTurn(before, Turn.read(note.demand()));
       } else {
         boolean mayRunAgain = !cancelled.contains(id);

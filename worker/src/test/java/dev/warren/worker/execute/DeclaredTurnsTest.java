@@ -1,0 +1,41 @@
+package dev.warren.worker.execute;
+
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.warren.WarrenException.ConfigurationException;
+import dev.warren.wire.WireFormat;
+import dev.warren.worker.Task;
+import java.lang.reflect.Method;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class DeclaredTurnsTest {
+
+  /** Declarations that cannot work. */
+  public static class Wrong {
+    @Task(value = "key", key = "customer")
+    public void key(String tenant) {}
+
+    @Task(value = "limit", limits = "a b")
+    public void limit(String tenant) {}
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "key, 'the key is the name of a parameter, one of [tenant]'",
+    "limit, limits are up to 5 names"
+  })
+  void aWrongKeyOrLimitStopsTheStart(String name, String cause) throws Exception {
+    Method method = Wrong.class.getMethod(name, String.class);
+    DeclaredTask task =
+        new DeclaredTask(method, List.of(name), method.getAnnotation(Task.class), null);
+
+    assertThatThrownBy(
+            () ->
+                task.register(
+                    new TaskRegistry(new WireFormat(1024)), BeanMethod.of(new Wrong(), method)))
+        .isInstanceOf(ConfigurationException.class)
+        .hasMessageContaining(cause);
+  }
+}
