@@ -9,6 +9,7 @@ export const title = () => "Bulk operations";
 export const load = (page) => get("bulk", { limit: 50, cursor: page.query.get("cursor") });
 
 const REASONS = {
+  duplicate: "whose unique key another task holds",
   finished: "had finished",
   "part-of-group": "parts of groups",
   "arguments-removed": "without arguments",

@@ -19,11 +19,11 @@ export async function load(page) {
   return { ...summary, ...(summary.overview ?? (await get("overview"))), charts, queues, direct };
 }
 
-const PLACES = { queue: ["Queue", "queues"], worker: ["Worker", "workers"], schedule: ["Schedule", "schedules"] };
+const PLACES = { queue: ["Queue", "queues"], worker: ["Worker", "workers"], schedule: ["Schedule", "schedules"], key: ["Key"] };
 
 function problem({ kind, name, detail, since }) {
   const [label, page] = PLACES[kind] ?? [];
-  const place = name ? html`${label} <a href=${`#/${page}/${encodeURIComponent(name)}`}>${name}</a>: ` : nothing;
+  const place = name ? html`${label} <a href=${kind === "key" ? "#/limits" : `#/${page}/${encodeURIComponent(name)}`}>${name}</a>: ` : nothing;
   return html`<li class="notice"><span>${place}${detail}.</span> <span class="since">${time(since)}</span></li>`;
 }
 

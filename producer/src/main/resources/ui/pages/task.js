@@ -5,12 +5,13 @@ import { attemptsCard } from "../parts/attempts.js";
 import { showCode } from "../parts/copy.js";
 import { ask, attempt } from "../parts/dialogs.js";
 import { counted, tasksOf } from "../parts/failures.js";
-import { caller, FINAL, card, chip, code, duration, exactTime, facts, json, named, number, time } from "../parts/format.js";
+import { caller, FINAL, card, chip, code, count, duration, exactTime, facts, json, named, number, time } from "../parts/format.js";
 import { logs, watchLog } from "../parts/log.js";
 import { byName, describe, signature } from "../parts/parameters.js";
 import { stackTrace } from "../parts/stack-trace.js";
 import { table } from "../parts/table.js";
 import { columns, labels, progressOf, ranFor } from "../parts/task-columns.js";
+import { TURN_REASONS, retry, skip, turnFacts } from "../parts/turns.js";
 
 export const title = (page) => `Task ${page.path[1]}`;
 
@@ -53,14 +54,15 @@ export async function load(page) {
   const isFinal = FINAL.has(task.state);
   if (isOwn && page.path[1] === id) watchLog(page, task);
   if (call && task.task && !task.group && page.path[1] === id) askForNames(page, task.task);
-  const [all, why, errors, related] = await Promise.all([
+  const [all, why, errors, related, stopped] = await Promise.all([
     isOwn ? optional(get(["tasks", id, "attempts"])) : null,
     isFinal ? null : optional(get(["tasks", id, "why"])),
     isOwn && task.state === "FAILED" ? optional(get("errors", { of: id })) : null,
     optional(get(["tasks", id, "related"])),
+    task.state === "FAILED" && task.options?.inOrder === "strict" ? optional(get("keys", { stopped: true })) : null,
   ]);
   if (isOwn && !isFinal) follow(page, id);
-  return { task: { ...task, ...call }, attempts: all?.attempts ?? [], why, same: errors?.errors[0], related };
+  return { task: { ...task, ...call }, attempts: all?.attempts ?? [], why, same: errors?.errors[0], related, stops: stopped?.keys.find((one) => one.stoppedBy === task.id) };
 }
 
 async function runAgain(page, task) {
@@ -78,7 +80,7 @@ async function runAgain(page, task) {
     action: ({ args, kwargs }) => {
       const isSame = !hasArguments || (args === json(task.args) && kwargs === json(task.kwargs ?? {}));
       // As text, so that large numbers keep their digits.
-      return post(["tasks", task.id, "retry"], isSame ? undefined : `{"args":${args},"kwargs":${kwargs}}`);
+      return retry(task.id, isSame ? undefined : `{"args":${args},"kwargs":${kwargs}}`);
     },
   });
   if (next?.id) location.hash = `#/tasks/${next.id}`;
@@ -105,6 +107,7 @@ const stack = ({ worker, runs }) =>
     html`<p><b>${one.thread || "virtual thread"}</b> <span class="muted">${one.state} · ${worker} · ${time(one.at)}</span></p>${code(one.frames.join("\n") || "no frames")}`)}</div>`);
 
 const REASONS = {
+  ...TURN_REASONS,
   running: (one) => `It runs on ${one.worker ?? "a worker"}${one.runningFor ? `, for ${duration(one.runningFor)}` : ""}.`,
   scheduled: (one) => html`It is scheduled: due ${time(one.dueAt)}.`,
   "retry-wait": (one) => html`It waits for its next attempt, ${time(one.dueAt)}.`,
@@ -174,7 +177,7 @@ function trace(page, id) {
   return place ? html`<a href=${place.replaceAll("{traceId}", id)}><code>${id}</code></a>` : html`<code>${id}</code>`;
 }
 
-export function view(page, { task, attempts, why, same, related }) {
+export function view(page, { task, attempts, why, same, related, stops }) {
   const isFinal = FINAL.has(task.state);
   const isObserved = task.source === "observed";
   const { progress } = task;
@@ -186,9 +189,11 @@ export function view(page, { task, attempts, why, same, related }) {
         ${isObserved || task.group || !task.args ? nothing : html`<button @click=${() => showCode(task, page.isSignedIn())}>Copy as code</button>`}
         ${task.state === "STARTED" && !isObserved && page.may("operate") ? html`<button @click=${() => showStack(page, task)}>Show stack</button>` : nothing}
         ${isFinal || !page.may("cancel") ? nothing : html`<button aria-keyshortcuts="c" @click=${() => cancel(page, task)}>Cancel</button>`}
+        ${stops && page.may("operate") ? html`<button @click=${async () => (await skip(task.id, stops.key)) && page.refresh()}>Skip</button>` : nothing}
         ${isFinal && !task.group && !isObserved && page.may("submit") ? html`<button class="primary" aria-keyshortcuts="r" @click=${() => runAgain(page, task)}>Run again</button>` : nothing}
       </div>
     </div>
+    ${stops ? html`<div class="notice"><span class="anywhere">It has stopped key <a href="#/limits">${stops.key}</a>, with ${count(stops.waiting, "waiting task")}. Run it again, or skip it.</span></div>` : nothing}
     ${task.error ? failure(task, same) : nothing}
     ${progress ? html`<div>${progressOf(progress)}</div>` : nothing}
     ${why?.state === task.state ? reasons(why) : nothing}
@@ -209,6 +214,7 @@ export function view(page, { task, attempts, why, same, related }) {
         ["Worker", named("workers", task.worker)],
         ["Trace", task.traceId ? trace(page, task.traceId) : null],
         ["Labels", task.options?.labels ? labels(task.options.labels) : null],
+        ...turnFacts(task.options ?? {}),
         ["Options", task.options ? html`<code>${JSON.stringify(task.options)}</code>` : null],
       ])}</div>`)}
       ${card("Arguments", html`<div class="body grid">${call(page, task)}</div>`)}

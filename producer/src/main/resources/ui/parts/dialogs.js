@@ -30,7 +30,7 @@ export function ask({ title, text = "", fields = [], confirm, danger = false, ac
         close((await action(values)) ?? true);
       } catch (e) {
         if (isClosed) return say(e.message, true);
-        fault = e.message;
+        fault = e.words ?? e.message;
         isBusy = false;
         draw();
       }
@@ -44,7 +44,8 @@ export function ask({ title, text = "", fields = [], confirm, danger = false, ac
     >`;
     const draw = () =>
       render(
-        html`<dialog aria-labelledby="question" @cancel=${(e) => { e.preventDefault(); close(null); }}>
+        html`<dialog aria-labelledby="question" @cancel=${(e) => { e.preventDefault(); close(null); }}
+          @click=${(e) => { if (e.target.matches("a[href^='#']")) setTimeout(() => close(null)); }}>
           <form class="form" @submit=${submit}>
             <h2 id="question">${title}</h2>
             ${text ? html`<div class="anywhere">${text}</div>` : nothing} ${fields.map(field)}

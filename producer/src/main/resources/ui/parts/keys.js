@@ -3,7 +3,7 @@ import { html } from "../lib/lit-html.js";
 import { ask, isOpen } from "./dialogs.js";
 import { facts } from "./format.js";
 
-const PAGES = { o: "", t: "tasks", n: "names", e: "errors", g: "groups", q: "queues", w: "workers", s: "schedules", d: "dead-letters", b: "bulk", r: "try" };
+const PAGES = { o: "", t: "tasks", n: "names", e: "errors", g: "groups", q: "queues", l: "limits", w: "workers", s: "schedules", d: "dead-letters", b: "bulk", r: "try" };
 const MEANINGS = {
   g: html`then a page: ${Object.entries(PAGES).map(([key, name]) => html`<span class="nowrap"><kbd>${key}</kbd> ${name || "overview"}</span> `)}`,
   "/": "search",

@@ -241,7 +241,16 @@ class ShopTest {
   void eachResourceThatTheConsoleReadsAnswers() throws Exception {
     for (String resource :
         List.of(
-            "overview", "queues", "workers", "schedules", "errors", "groups", "series", "bulk")) {
+            "overview",
+            "queues",
+            "workers",
+            "schedules",
+            "errors",
+            "groups",
+            "series",
+            "bulk",
+            "limits",
+            "keys")) {
       HttpResponse<String> answer = admin("GET", API + "/" + resource, "");
       assertThat(answer.statusCode()).as("%s: %s", resource, answer.body()).isEqualTo(200);
     }

@@ -82,7 +82,16 @@ abstract class ConsolePages {
     UUID observed = UUID.randomUUID();
     publishMarkup(observed);
     post("queues/" + encoded(MARKED_QUEUE) + "/pause", Map.of("reason", MARKUP));
+    Map<String, String> strict = Map.of("key", MARKUP, "inOrder", "strict");
+    post("tasks", Map.of("task", "demo.fail", "args", List.of(MARKUP), "options", strict));
+    String held = post("tasks", Map.of("task", "demo.fail", "options", strict));
     signInWith(Keys.ALL);
+    browser.open("limits");
+    browser.click("New limit");
+    browser.fill("name", "mail");
+    browser.fill("concurrent", "5");
+    browser.click("Save");
+    browser.awaitText("5 at a time");
     browser.open("schedules");
     browser.click("New schedule");
     browser.fill("id", "nightly");
@@ -93,6 +102,8 @@ abstract class ConsolePages {
             "tasks?q=demo.fail,img",
             "tasks/" + observed,
             "tasks/" + failed,
+            "tasks/" + held,
+            "limits",
             "errors",
             "names/demo.fail",
             "groups/" + group,

@@ -351,4 +351,77 @@ class ConsoleTest extends ConsolePages {
       browser.inject("localStorage.removeItem('warren.every')");
     }
   }
+
+  @Test
+  void aLimitIsCreatedPausedAndDeletedAndItsTaskSaysWhyItWaits() {
+    browser.open("limits");
+    browser.click("New limit");
+    browser.fill("name", "crm"); // the first of the list
+    browser.fill("rate", "fast");
+    browser.click("Save");
+    browser.awaitText("/rate must be");
+    browser.fill("rate", "7/m");
+    browser.fill("keyConcurrent", "2");
+    browser.photograph("limit-form");
+    browser.click("Save");
+    browser.awaitText("2 at a time");
+    browser.click("Pause");
+    browser.click("Pause it");
+    browser.awaitText("0 at a time, 7/m");
+    Map<String, Object> options = Map.of("key", "tenant-7", "limits", "crm");
+    String id =
+        post("tasks", Map.of("task", "text.word_count", "args", List.of("a"), "options", options));
+
+    browser.open("tasks/" + id);
+    browser.awaitText("Limit crm is paused");
+    browser.click("crm");
+    browser.awaitText("Longest backlogs under crm");
+    browser.awaitText("tenant-7");
+    browser.photograph("limit-paused");
+    browser.click("Delete");
+    browser.click("Delete it");
+
+    browser.open("tasks/" + id);
+    browser.awaitText("succeeded");
+  }
+
+  @Test
+  void aStoppedKeyLeadsToItsFailedTaskAndGoesOnWhenThatIsSkipped() {
+    Map<String, String> strict = Map.of("key", "account-9", "inOrder", "strict");
+    post("tasks", Map.of("task", "demo.fail", "args", List.of(MARKUP), "options", strict));
+    String next =
+        post("tasks", Map.of("task", "text.word_count", "args", List.of("a"), "options", strict));
+    browser.open("");
+    browser.awaitText("Key account-9: It has stopped at a failed task");
+
+    browser.open("tasks/" + next);
+    browser.click("a failed task");
+    browser.awaitText("It has stopped key account-9, with 1 waiting task");
+    browser.photograph("key-stopped");
+    browser.click("Skip");
+    browser.click("Skip it");
+
+    Deadline.await(
+        "the key goes on", Deadline.TASK, () -> !browser.text().contains("has stopped key"));
+    browser.open("tasks/" + next);
+    browser.awaitText("Result");
+  }
+
+  @Test
+  void aRetryAgainstALiveDuplicateLeadsToThatTask() {
+    Map<String, Object> call =
+        Map.of("task", "by.key", "options", Map.of("unique", "doc-7", "countdown", 3_600));
+    String first = post("tasks", call);
+    post("tasks/" + first + "/cancel", Map.of());
+    String live = post("tasks", call);
+    browser.open("tasks/" + first);
+    browser.awaitText("by doc-7, until it has finished");
+
+    browser.click("Run again");
+    browser.click("Run again");
+    browser.click("another task");
+
+    Deadline.await("the dialog has closed", Deadline.TASK, () -> browser.count("dialog") == 0);
+    assertThat(browser.page()).isEqualTo("tasks/" + live);
+  }
 }

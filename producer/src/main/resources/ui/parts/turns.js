@@ -1,0 +1,78 @@
+// Flow control of one task: its options, why it waits for its turn, and what lets its key go on.
+import { html, nothing } from "../lib/lit-html.js";
+import { Problem, post } from "../api.js";
+import { ask } from "./dialogs.js";
+import { count, number, time, word } from "./format.js";
+
+/**
+ * @typedef {object} Options
+ * @property {string} [key]
+ * @property {number} [weight]
+ * @property {boolean | "strict"} [inOrder]
+ * @property {string[]} [limits]
+ * @property {{key?: string, until?: string, within?: string}} [unique]
+ * @property {{key: string, quiet: string, longest: string}} [debounce]
+ *
+ * @typedef {{limit: string, key?: string, admitted: number, until?: string, task: string, state: string, ahead: number}} Reason
+ */
+
+/** @param {string} name */
+export const limitLink = (name) => html`<a href=${`#/limits?under=${encodeURIComponent(name)}`}>${name}</a>`;
+
+/** @param {string[]} names */
+export const limitLinks = (names) => names.map((name, index) => html`${index ? ", " : ""}${limitLink(name)}`);
+
+/** @param {Options} options */
+export const turnFacts = ({ key, weight, inOrder, limits, unique, debounce }) => [
+  ["Key", key ? html`<code>${key}</code>${weight ? `, weight ${weight}` : ""}` : null],
+  ["Order", inOrder === "strict" ? "strict: a final failure stops the key" : inOrder ? "one task of the key at a time" : null],
+  ["Limits", limits ? limitLinks(limits) : null],
+  ["Unique", unique && html`by ${unique.key ? html`<code>${unique.key}</code>` : "its arguments"}, ${unique.within ? `for ${unique.within}` : `until it has ${unique.until}`}`],
+  ["Debounce", debounce && html`by <code>${debounce.key}</code>, after ${debounce.quiet} without a call, at the latest after ${debounce.longest}`],
+];
+
+/** @param {Reason} reason */
+const gate = ({ limit, key }) => html`Limit ${limitLink(limit)}${key ? html`, for key <code>${key}</code>,` : nothing}`;
+
+/** @type {Record<string, (reason: Reason) => unknown>} */
+export const TURN_REASONS = {
+  "limit-full": (one) => html`${gate(one)} has no free permit: ${count(one.admitted, "task holds one", "tasks hold one")}.`,
+  "limit-paused": (one) => html`${gate(one)} is paused.`,
+  "limit-rate": (one) => (one.until
+    ? html`${gate(one)} waits for its rate, or a task has closed it. It opens ${time(one.until)}.`
+    : html`${gate(one)} waits until the tasks of its burst have started.`),
+  "key-order": (one) => html`<a href=${`#/tasks/${one.task}`}>An earlier task</a> of key <code>${one.key}</code> is ${word(one.state)}.`,
+  "key-stopped": (one) => html`Key <code>${one.key}</code> has stopped at <a href=${`#/tasks/${one.task}`}>a failed task</a>. Run that task again, or skip it.`,
+  turn: (one) => `It waits in the database for its turn${one.ahead ? `, behind ${number(one.ahead)} of its ${one.key ? "key" : "kind"}` : ""}.`,
+};
+
+/**
+ * @param {string} id of the failed task
+ * @param {string} key
+ */
+export const skip = (id, key) =>
+  ask({
+    title: "Skip the failed task?",
+    text: `It stays failed, and the next task of key ${key} runs without it.`,
+    confirm: "Skip it",
+    danger: true,
+    action: () => post(["tasks", id, "skip"]),
+  });
+
+/**
+ * Runs a task again. The refusal of a duplicate has `words`, which link to the task that exists.
+ *
+ * @param {string} id
+ * @param {string} [body] other arguments
+ */
+export async function retry(id, body) {
+  try {
+    return await post(["tasks", id, "retry"], body);
+  } catch (e) {
+    const holder = e instanceof Problem && e.type === "duplicate" && /[0-9a-f-]{36}/.exec(e.message)?.[0];
+    if (!holder) throw e;
+    throw Object.assign(e, {
+      words: html`It does not run again, because <a href=${`#/tasks/${holder}`}>another task</a> holds its unique key. Wait for that task, or cancel it.`,
+    });
+  }
+}
