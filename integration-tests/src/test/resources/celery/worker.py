@@ -127,3 +127,50 @@ def flaky(self):
     if self.request.retries == 0:
         raise self.retry(countdown=1, exc=RuntimeError("once more"))
     return self.request.retries
+
+
+def write(file, line):
+    """Adds a line to a journal, and returns all its lines."""
+    with open(file, "a+") as journal:
+        journal.write(line)
+        journal.seek(0)
+        return journal.read().splitlines()
+
+
+def take_turn(file, number, together):
+    """Ends when so many tasks of its journal have begun."""
+    write(file, f"+{number}\n")
+    end = time.monotonic() + 45
+    while sum(line.startswith("+") for line in write(file, "")) < together:
+        if time.monotonic() > end:
+            raise TimeoutError(f"fewer than {together} tasks have begun")
+        time.sleep(0.02)
+    time.sleep(0.05)
+    write(file, f"-{number}\n")
+    return number
+
+
+@app.task(name="p.turn")
+def turn(*args):
+    return take_turn(*args)
+
+
+@app.task(name="p.turn_tracked", track_started=True)
+def turn_tracked(*args):
+    return take_turn(*args)
+
+
+@app.task(name="p.turn_again", bind=True)
+def turn_again(self, file, number):
+    take_turn(file, number, 1)
+    if not self.request.retries:
+        raise self.retry(countdown=0.5)
+    return number
+
+
+@app.task(name="p.turn_fails")
+def turn_fails(file, number):
+    take_turn(file, number, 1)
+    if write(file, "").count(f"+{number}") == 1:
+        raise ValueError("the first attempt")
+    return number
