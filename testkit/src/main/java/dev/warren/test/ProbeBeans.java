@@ -120,6 +120,7 @@ record ProbeBeans(WarrenProbe.Mode mode) implements ContextCustomizer {
                   mode == WarrenProbe.Mode.INLINE,
                   stored -> new TransactionalTasks(stored, beans));
           beans.getBeanProvider(CallInterceptor.class).orderedStream().forEach(warren::intercept);
+          warren.declareLimits(beans.getEnvironment());
           return warren;
         });
     beans.registerBean(

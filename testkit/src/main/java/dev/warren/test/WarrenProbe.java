@@ -19,6 +19,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -158,6 +159,23 @@ public final class WarrenProbe implements AutoCloseable {
       Thread.currentThread().interrupt();
       throw new AssertionError("interrupted while waiting for " + call.task(), e);
     }
+  }
+
+  /**
+   * Creates or replaces a limit, until the end of the test. The definition has the members of
+   * {@code PUT /api/v1/limits/{name}}: {@code Map.of("rate", "5/m", "perKey", Map.of("concurrent",
+   * 1))}.
+   *
+   * @throws IllegalArgumentException if the name or a member is wrong
+   * @throws UnsupportedOperationException in the mode BROKER, where the engine has the limits
+   */
+  public WarrenProbe limit(String name, Map<String, ?> definition) {
+    if (!(warren instanceof MemoryWarren memory)) {
+      throw new UnsupportedOperationException(
+          "on a real broker, set warren.limits." + name + " in the engine");
+    }
+    memory.limit(name, definition);
+    return this;
   }
 
   /** From now on each task is delivered twice, as after a lost acknowledgement. */

@@ -29,13 +29,21 @@ class BrokerProbeTest extends ProbeContract {
 
   private final String uri = TestBroker.shared().newVirtualHost();
 
-  @SuppressWarnings("UnusedVariable")
-  @AutoClose
-  private final EmbeddedProducer producer = ProducerProcess.on(uri).startEmbedded();
+  @AutoClose private final EmbeddedProducer producer = ProducerProcess.on(uri).startEmbedded();
 
   @Override
   WarrenProbe.Builder choose(WarrenProbe.Builder builder) {
     return builder.onBroker(uri);
+  }
+
+  @Override
+  void limit(String name, int concurrent) {
+    assertThat(
+            producer
+                .rest()
+                .put("/api/v1/limits/" + name, "{\"concurrent\":" + concurrent + "}")
+                .status())
+        .isIn(200, 201);
   }
 
   /** Its program ends once a task has run through it. */

@@ -2,6 +2,7 @@ package dev.warren.it.probe;
 
 import dev.warren.it.kit.Ci;
 import dev.warren.test.WarrenProbe;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 
 @Tag(Ci.MAIN_JOB)
@@ -10,5 +11,10 @@ class MemoryProbeTest extends ProbeContract {
   @Override
   WarrenProbe.Builder choose(WarrenProbe.Builder builder) {
     return builder;
+  }
+
+  @Override
+  void limit(String name, int concurrent) {
+    probe.limit(name, Map.of("concurrent", concurrent));
   }
 }

@@ -15,6 +15,7 @@ import dev.warren.TaskCall;
 import dev.warren.TaskId;
 import dev.warren.TaskName;
 import dev.warren.TaskRef;
+import dev.warren.Unique;
 import dev.warren.WarrenException.EncodingException;
 import dev.warren.WarrenException.NoSuchQueueException;
 import dev.warren.WarrenException.TaskFailedException;
@@ -27,11 +28,15 @@ import dev.warren.worker.DoNotRetry;
 import dev.warren.worker.Task;
 import dev.warren.worker.TaskContext;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -70,11 +75,15 @@ abstract class ProbeContract {
     String tenant(Object ignored);
 
     String handOver(boolean toGroup);
+
+    String step(String journal, String name, int failures);
   }
 
   static final Calls<Shop> SHOP = Calls.of(Shop.class);
 
   private final Map<String, String> notes = new ConcurrentHashMap<>();
+
+  private final Map<String, List<String>> journals = new ConcurrentHashMap<>();
 
   abstract static class Base<T> implements Repository<T> {
     @Override
@@ -131,6 +140,16 @@ abstract class ProbeContract {
     }
 
     @Override
+    @Task(maxRetries = 1, backoff = "100ms")
+    public String step(String journal, String name, int failures) {
+      journal(journal).add(name);
+      if (Collections.frequency(journal(journal), name) <= failures) {
+        throw new IllegalStateException(name);
+      }
+      return name;
+    }
+
+    @Override
     public String handOver(boolean toGroup) {
       TaskCall<String> next = SHOP.call(shop -> shop.tenant(0));
       return toGroup
@@ -146,6 +165,8 @@ abstract class ProbeContract {
   private StoredTasks tasks;
 
   abstract WarrenProbe.Builder choose(WarrenProbe.Builder builder);
+
+  abstract void limit(String name, int concurrent);
 
   @BeforeAll
   void start() {
@@ -339,5 +360,123 @@ abstract class ProbeContract {
                     SHOP.call(shop -> shop.flaky(0))
                         .onFailure(SHOP.run(shop -> shop.note("x")).onQueue("nowhere"))))
         .hasMessageContaining("/options/onFailure/queue must be");
+  }
+
+  private List<String> journal(String name) {
+    return journals.computeIfAbsent(name, first -> new CopyOnWriteArrayList<>());
+  }
+
+  private static TaskCall<String> step(String journal, String name, int failures) {
+    return SHOP.call(shop -> shop.step(journal, name, failures));
+  }
+
+  /** Lets the tasks of a paused limit run, and returns their results. */
+  private List<String> open(String limit, List<TaskId<String>> ids) throws Exception {
+    limit(limit, 1);
+    List<String> results = new ArrayList<>();
+    for (TaskId<String> id : ids) {
+      results.add(tasks.result(id).get(Deadline.TASK));
+    }
+    return results;
+  }
+
+  @Test
+  void aLimitMustExistAndZeroPausesItAndThenItsKeysTakeTurns() throws Exception {
+    assertThatThrownBy(() -> tasks.enqueue(step("fair", "none", 0).limits("fair")))
+        .isInstanceOf(TaskRefusedException.class)
+        .hasMessageContaining("there is no limit 'fair'");
+    limit("fair", 0);
+    List<TaskId<String>> ids =
+        Stream.of("a1", "a2", "a3", "a4", "b1")
+            .map(
+                name ->
+                    tasks.enqueue(step("fair", name, 0).key(name.substring(0, 1)).limits("fair")))
+            .toList();
+
+    probe.drain();
+    assertThat(journal("fair")).isEmpty();
+
+    open("fair", ids);
+    assertThat(journal("fair"))
+        .containsSubsequence("a1", "a2", "a3", "a4")
+        .containsSubsequence("b1", "a3");
+  }
+
+  @Test
+  void anOrderedTaskKeepsItsKeyInItsBackoffAndTheKeyGoesOnAfterAFinalFailure() throws Exception {
+    tasks.enqueue(step("order", "once", 1).key("order").inOrder());
+    tasks.enqueue(step("order", "always", 2).key("order").inOrder());
+    AsyncResult<String> last = submit(Way.STORED, step("order", "last", 0).key("order").inOrder());
+
+    probe.advance(Duration.ofMillis(500));
+
+    assertThat(last.get(Deadline.TASK)).isEqualTo("last");
+    assertThat(journal("order")).containsExactly("once", "once", "always", "always", "last");
+  }
+
+  @Test
+  void aStrictKeyStopsAtAFinalFailureUntilThatTaskRunsAgain() throws Exception {
+    TaskId<String> first =
+        tasks.enqueue(step("strict", "first", 2).key("strict").strictlyInOrder());
+    AsyncResult<String> next =
+        submit(Way.STORED, step("strict", "next", 0).key("strict").inOrder());
+    probe.advance(Duration.ofMillis(300));
+    assertThatThrownBy(() -> tasks.result(first).get(Deadline.TASK))
+        .isInstanceOf(TaskFailedException.class);
+    assertThat(journal("strict")).containsExactly("first", "first");
+
+    tasks.retry(first);
+
+    assertThat(next.get(Deadline.TASK)).isEqualTo("next");
+    assertThat(journal("strict")).containsExactly("first", "first", "first", "next");
+  }
+
+  @Test
+  void aDuplicateLeadsToTheTaskThatExistsForAsLongAsThatHoldsItsKey() throws Exception {
+    limit("unique", 0);
+    Unique hour = Unique.of("hour").within(Duration.ofHours(1));
+    List<TaskId<String>> ids =
+        Stream.of(
+                step("unique", "a", 0).unique("doc"),
+                step("unique", "b", 0).unique("doc"),
+                step("unique", "c", 0).unique(),
+                step("unique", "c", 0).unique(),
+                step("unique", "d", 0).unique(),
+                step("unique", "e", 0).unique(hour))
+            .map(call -> tasks.enqueue(call.limits("unique")))
+            .toList();
+
+    assertThat(open("unique", ids)).containsExactly("a", "a", "c", "c", "d", "e");
+    assertThat(run(Way.STORED, step("unique", "f", 0).unique("doc"))).isEqualTo("f");
+    assertThat(run(Way.STORED, step("unique", "g", 0).unique(hour))).isEqualTo("e");
+    assertThat(journal("unique")).containsExactly("a", "c", "d", "e", "f");
+
+    TaskId<String> live =
+        tasks.enqueue(step("unique", "h", 0).unique("doc").countdown(Duration.ofDays(99)));
+    assertThatThrownBy(() -> tasks.retry(ids.get(0)))
+        .isInstanceOf(TaskRefusedException.class)
+        .hasMessageContaining(live + " holds its unique key");
+    assertThat(tasks.cancel(tasks.enqueue(step("unique", "i", 0).unique("doc")))).isTrue();
+    assertThatThrownBy(() -> tasks.result(live).get(Deadline.TASK))
+        .isInstanceOf(TaskRevokedException.class);
+  }
+
+  @Test
+  void aDebouncedSeriesRunsOnceWithItsNewestArguments() throws Exception {
+    limit("series", 0);
+    List<TaskId<String>> ids =
+        Stream.of("a", "b", "c")
+            .map(
+                name ->
+                    tasks.enqueue(
+                        step("series", name, 0)
+                            .limits("series")
+                            .debounce("doc", Duration.ofMillis(20), Duration.ofSeconds(1))))
+            .toList();
+
+    probe.advance(Duration.ofMillis(20));
+
+    assertThat(open("series", ids)).containsExactly("c", "c", "c");
+    assertThat(journal("series")).containsExactly("c");
   }
 }

@@ -74,6 +74,19 @@ public final class MemoryBroker {
             work));
   }
 
+  /**
+   * Returns work for another job, whose tasks count as submitted by the present one. So many tasks
+   * that let each other go are no loop.
+   */
+  Runnable asFromHere(Runnable work) {
+    Job here = running.get();
+    Instant time = now();
+    return () -> {
+      running.set(here != null && time.equals(now()) ? here : new Job(now(), 0, 0, 0, "", work));
+      work.run();
+    };
+  }
+
   boolean isInsideAJob() {
     return running.get() != null;
   }

@@ -28,12 +28,16 @@ import dev.warren.engine.store.NewRow;
 import dev.warren.engine.store.StoredTask;
 import dev.warren.engine.store.SubmissionStore;
 import dev.warren.engine.store.TaskState;
+import dev.warren.engine.store.TaskUpdate;
 import dev.warren.engine.store.state.TaskStateMachine;
+import dev.warren.engine.submit.FlowRules;
 import dev.warren.engine.submit.NewTask;
 import dev.warren.engine.submit.Resubmission;
 import dev.warren.engine.submit.TaskReader;
 import dev.warren.wire.ReplyMessage;
 import dev.warren.wire.TaskIds;
+import dev.warren.wire.TurnNote;
+import dev.warren.wire.TurnRule;
 import dev.warren.wire.codec.Envelope;
 import dev.warren.worker.execute.DeclaredSchedules;
 import jakarta.validation.Validation;
@@ -56,13 +60,13 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Stored tasks in memory, by the engine's own rules and state machine. Thread-safe. */
-final class MemoryStore implements StoredTasks, Intake {
+final class MemoryStore implements StoredTasks, Intake, FlowRules {
 
   /** How long a drain waits for an outbox to send a task whose transaction is over. */
   private static final Duration OUTBOX_TIMEOUT = Duration.ofSeconds(5);
 
   /** The validator takes half a second to start, so all tests share one. */
-  private static final Supplier<RequestBinder> BINDER =
+  static final Supplier<RequestBinder> BINDER =
       SingletonSupplier.of(
               () ->
                   new RequestBinder(
@@ -73,10 +77,12 @@ final class MemoryStore implements StoredTasks, Intake {
                           .getValidator()))
           ::obtain;
 
-  private static final class Row {
-    private final NewRow added;
+  /** A task. Its writers hold its lock. */
+  static final class Row {
     private final CompletableFuture<StoredTask> finished = new CompletableFuture<>();
-    private volatile StoredTask task;
+    volatile NewRow added;
+    volatile StoredTask task;
+    volatile boolean isPublished;
 
     Row(NewRow added) {
       this.added = added;
@@ -91,10 +97,16 @@ final class MemoryStore implements StoredTasks, Intake {
   private final TaskMessages messages;
   private final UpdateReader updates;
   private final JsonMapper json;
+  private final MemoryAdmission admission;
+  private final MemoryKeys keys = new MemoryKeys();
+
+  /** The id of a duplicate has the row of the task that exists. */
   private final Map<UUID, Row> rows = new ConcurrentHashMap<>();
+
   private final Map<UUID, CompletableFuture<Void>> inOutbox = new ConcurrentHashMap<>();
 
-  MemoryStore(MemoryWarren warren, MemoryBroker broker, Faults faults) {
+  MemoryStore(MemoryWarren warren, MemoryBroker broker, Faults faults, MemoryAdmission admission) {
+    this.admission = admission;
     this.warren = warren;
     this.broker = broker;
     this.faults = faults;
@@ -108,11 +120,23 @@ final class MemoryStore implements StoredTasks, Intake {
 
   void reset() {
     rows.clear();
+    keys.reset();
+    admission.reset();
     inOutbox.clear();
   }
 
   private TaskReader reader() {
-    return new TaskReader(warren.settings(), warren.queues(), BINDER.get(), broker.clock());
+    return new TaskReader(warren.settings(), warren.queues(), BINDER.get(), broker.clock(), this);
+  }
+
+  @Override
+  public boolean hasLimit(String name) {
+    return admission.hasLimit(name);
+  }
+
+  @Override
+  public @Nullable TurnRule declared(String task) {
+    return null; // TURNRULES
   }
 
   /** Only an outbox calls this. */
@@ -193,8 +217,12 @@ final class MemoryStore implements StoredTasks, Intake {
               true,
               null);
       NewRow first = add(row).added;
-      if (!Envelope.mayBeEqual(json.readTree(first.args()), json.readTree(row.args()))
-          || !Envelope.mayBeEqual(json.readTree(first.kwargs()), json.readTree(row.kwargs()))) {
+      boolean hasOwnArguments =
+          first.task().id().equals(entry.id()) && task.options().flow().debounce() == null;
+      if (hasOwnArguments
+          && (!Envelope.mayBeEqual(json.readTree(first.args()), json.readTree(row.args()))
+              || !Envelope.mayBeEqual(
+                  json.readTree(first.kwargs()), json.readTree(row.kwargs())))) {
         throw new TaskRefusedException(
             entry.id().toString(), "its id, or its idempotency key, is that of another call");
       }
@@ -203,22 +231,37 @@ final class MemoryStore implements StoredTasks, Intake {
     }
   }
 
+  /** Returns the task that a call leads to. */
   private Row add(NewRow added) {
-    Row row = new Row(added);
-    Row earlier = rows.putIfAbsent(added.task().id(), row);
-    if (earlier == null) {
+    Row own = new Row(added);
+    Row row = rows.computeIfAbsent(added.task().id(), id -> keys.take(own));
+    if (row == own) {
       publishWhenDue(row);
     }
-    return earlier == null ? row : earlier;
+    return row;
   }
 
   private void publishWhenDue(Row row) {
-    broker.add(row.task.dueAt(), null, "", () -> publish(row));
+    broker.add(row.task.dueAt(), null, "", () -> becomeDue(row));
+  }
+
+  private void becomeDue(Row row) {
+    StoredTask task = row.task;
+    if (task.dueAt() != null && task.dueAt().isAfter(broker.now())) { // debounced meanwhile
+      publishWhenDue(row);
+    } else if (task.takesTurns() && !task.state().isFinished()) {
+      admission.enter(task, () -> publish(row));
+    } else {
+      publish(row);
+    }
   }
 
   private void publish(Row row) {
+    synchronized (row) {
+      row.isPublished = true;
+    }
     if (faults.isFull(row.task.queue())) {
-      faults.holdUntilHealed(() -> publishWhenDue(row));
+      faults.holdUntilHealed(() -> broker.add(null, null, "", () -> publish(row)));
     } else if (!row.task.state().isFinished()) {
       warren
           .worker()
@@ -232,12 +275,18 @@ final class MemoryStore implements StoredTasks, Intake {
   private void apply(Row row, ReplyMessage reply) {
     StoredTask before;
     StoredTask after;
+    TaskUpdate update = Objects.requireNonNull(updates.read(reply));
     synchronized (row) {
       before = row.task;
-      after =
-          TaskStateMachine.after(
-              before, Objects.requireNonNull(updates.read(reply)), broker.now(), () -> 0.5);
+      after = TaskStateMachine.after(before, update, broker.now(), () -> 0.5);
       row.task = after;
+    }
+    if (after.takesTurns() && (after.state().isFinished() || after.retries() > before.retries())) {
+      admission.leave(
+          after,
+          update.status() == dev.warren.wire.TaskStatus.FAILURE
+              ? TurnNote.read(update.result())
+              : null);
     }
     FollowUp followUp = after.options().onFailure();
     if (after.state() == TaskState.FAILED && followUp != null) {
@@ -337,11 +386,12 @@ final class MemoryStore implements StoredTasks, Intake {
   public boolean cancel(TaskId<?> id) {
     Row row = row(id);
     boolean isUnfinished = !row.task.state().isFinished();
-    warren.worker().revoke(id.toString());
+    String own = row.task.id().toString();
+    warren.worker().revoke(own);
     apply(
         row,
         new ReplyMessage(
-            id.toString(),
+            own,
             dev.warren.wire.TaskStatus.REVOKED,
             null,
             TaskStateMachine.CANCELLED,
@@ -361,12 +411,17 @@ final class MemoryStore implements StoredTasks, Intake {
           "only a task that has finished can be run again; it is " + row.task.state());
     }
     UUID next = UUID.fromString(TaskIds.next());
-    add(
-        Resubmission.row(
-            next,
-            row.task,
-            new SubmissionStore.Content(row.added.args(), row.added.kwargs()),
-            broker.now()));
+    UUID taken =
+        add(Resubmission.row(
+                next,
+                row.task,
+                new SubmissionStore.Content(row.added.args(), row.added.kwargs()),
+                broker.now()))
+            .task
+            .id();
+    if (!taken.equals(next)) {
+      throw new TaskRefusedException(id.toString(), Resubmission.duplicateOf(taken));
+    }
     warren.submitted();
     return id.withUuid(next);
   }

@@ -14,17 +14,22 @@ import dev.warren.WarrenException.QueueFullException;
 import dev.warren.WarrenSettings;
 import dev.warren.WorkerPool;
 import dev.warren.client.submit.Interceptors;
+import dev.warren.engine.admit.LimitSettings;
+import dev.warren.engine.request.RefusalException;
 import dev.warren.rabbit.KnownQueues;
 import dev.warren.wire.WireFormat;
+import dev.warren.worker.execute.TaskRegistry;
 import dev.warren.worker.execute.WorkerTasks;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import org.springframework.core.env.Environment;
 import tools.jackson.core.type.TypeReference;
 
 /** A client, a broker, a worker and a store in memory. Thread-safe. */
@@ -38,6 +43,7 @@ public final class MemoryWarren implements Warren {
   private final Interceptors interceptors = new Interceptors();
   private final MemoryBroker broker = new MemoryBroker();
   private final Faults faults = new Faults();
+  private final MemoryAdmission admission = new MemoryAdmission(broker);
   private final KnownQueues queues;
   private final MemoryWorker worker;
   private final MemoryStore store;
@@ -66,7 +72,7 @@ public final class MemoryWarren implements Warren {
     this.isInline = isInline;
     this.queues = new KnownQueues(settings);
     this.worker = new MemoryWorker(broker, wire, faults, tasks);
-    this.store = new MemoryStore(this, broker, faults);
+    this.store = new MemoryStore(this, broker, faults, admission);
     this.storedForCallers = around.apply(store);
   }
 
@@ -76,6 +82,21 @@ public final class MemoryWarren implements Warren {
 
   public Faults faults() {
     return faults;
+  }
+
+  /** Takes the limits of the settings, with which each test begins. */
+  public void declareLimits(Environment environment) {
+    admission.declare(LimitSettings.read(environment, MemoryStore.BINDER));
+  }
+
+  /** Creates or replaces a limit. */
+  public void limit(String name, Map<String, ?> definition) {
+    try {
+      admission.put(name, LimitSettings.read(name, definition, MemoryStore.BINDER.get()));
+    } catch (RefusalException e) {
+      throw new IllegalArgumentException("limit " + name + ": " + e.getMessage(), e);
+    }
+    submitted();
   }
 
   /** Moves the time, and runs all that is due on the way. */
@@ -133,6 +154,10 @@ public final class MemoryWarren implements Warren {
     consumed().forEach(queues::learn);
     queues.found(queues.learned());
     return queues;
+  }
+
+  TaskRegistry registry() {
+    return tasks.get().registry();
   }
 
   List<String> consumed() {

@@ -2,6 +2,8 @@ package dev.warren.engine.store.flow;
 
 import dev.warren.wire.Turn;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -42,7 +44,15 @@ public record Flow(
   public record Uniqueness(@Nullable String key, boolean untilStarted, @Nullable Duration within) {}
 
   /** A series of calls that runs once. */
-  public record Debounce(String key, Duration quiet, Duration longest) {}
+  public record Debounce(String key, Duration quiet, Duration longest) {
+
+    /** When a series that began at a time is due after another call. One that is due stays so. */
+    public @Nullable Instant dueAfterCall(@Nullable Instant dueAt, Instant began, Instant now) {
+      return dueAt != null && dueAt.isAfter(now)
+          ? Collections.min(List.of(now.plus(quiet), began.plus(longest)))
+          : dueAt;
+    }
+  }
 
   public Flow {
     limits = limits.stream().distinct().sorted().toList();

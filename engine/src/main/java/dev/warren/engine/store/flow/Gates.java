@@ -1,6 +1,7 @@
 package dev.warren.engine.store.flow;
 
 import dev.warren.wire.Turn;
+import dev.warren.wire.TurnNote;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -101,6 +102,17 @@ public final class Gates {
   /** Counts a task that an earlier round has admitted. */
   public void hold(Turn turn, boolean hasStarted) {
     of(turn.limits(), turn.key()).forEach(gate -> gate.hold(hasStarted));
+  }
+
+  /** Closes what the failure of a task asks for. A task closes only limits of its own. */
+  public void close(Turn turn, @Nullable TurnNote note) {
+    if (note != null && note.closes() != null && turn.limits().contains(note.closes())) {
+      for (Gate gate : of(List.of(note.closes()), turn.key())) {
+        if (note.keyOnly() == (gate.id().key() != null)) {
+          gate.close(now.plusMillis(note.millis()));
+        }
+      }
+    }
   }
 
   /** The gates that this round has looked at. */

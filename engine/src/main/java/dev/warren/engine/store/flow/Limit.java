@@ -49,6 +49,12 @@ public record Limit(Rule total, Rule perKey) {
     }
   }
 
+  /** Whether the buckets of this limit are still right for another one. */
+  public boolean hasRatesOf(Limit other) {
+    return total.perSecond() == other.total.perSecond()
+        && perKey.perSecond() == other.perKey.perSecond();
+  }
+
   public static Limit read(String text) {
     return JsonMapper.shared().readValue(text, Limit.class);
   }

@@ -71,14 +71,9 @@ public final class LimitRows implements OldRows {
                   : "update flow_limit set definition = ? where name = ?")
           .params(limit.text(), name)
           .update();
-      changed(name, before == null || !hasSameRates(before, limit));
+      changed(name, before == null || !before.hasRatesOf(limit));
     }
     return before == null;
-  }
-
-  private static boolean hasSameRates(Limit one, Limit other) {
-    return one.total().perSecond() == other.total().perSecond()
-        && one.perKey().perSecond() == other.perKey().perSecond();
   }
 
   /** The times in buckets and lanes belong to the rate that has set them. */

@@ -3,7 +3,6 @@ package dev.warren.engine.store.jdbc;
 import dev.warren.engine.store.StoredTask;
 import dev.warren.engine.store.TaskState;
 import dev.warren.engine.store.flow.Flow;
-import dev.warren.engine.store.flow.Gate;
 import dev.warren.engine.store.flow.Gates;
 import dev.warren.engine.store.flow.Lane;
 import dev.warren.engine.store.jdbc.TurnRequests.Kind;
@@ -27,7 +26,6 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The first half of a round of the admission: frees the permits of tasks that have finished or are
@@ -177,7 +175,7 @@ final class TurnChanges {
         review(turn, place);
       }
       if (task != null) {
-        close(task, TurnNote.read(request.closing()));
+        gates.close(task.options().flow().turn(), TurnNote.read(request.closing()));
         if (place.isParked && !place.state.isFinished()) {
           takeParked(request, task);
         }
@@ -200,18 +198,6 @@ final class TurnChanges {
                     .map(turn -> turn.place().lane()),
                 tasks.stream().map(task -> Lane.id(task.queue(), task.options().flow())))
             .toList());
-  }
-
-  /** A task closes only limits of its own. */
-  private void close(StoredTask task, @Nullable TurnNote note) {
-    Flow flow = task.options().flow();
-    if (note != null && note.closes() != null && flow.limits().contains(note.closes())) {
-      for (Gate gate : gates.of(List.of(note.closes()), flow.key())) {
-        if (note.keyOnly() == (gate.id().key() != null)) {
-          gate.close(now.plusMillis(note.millis()));
-        }
-      }
-    }
   }
 
   private void takeParked(Request request, StoredTask task) {

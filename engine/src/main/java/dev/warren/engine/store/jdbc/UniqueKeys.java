@@ -9,7 +9,6 @@ import dev.warren.schedule.Hash;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,7 +31,7 @@ import tools.jackson.databind.json.JsonMapper;
  *   <li><b>I3</b> A debounced task changes only while it is parked and has not run.
  * </ol>
  */
-final class UniqueKeys {
+public final class UniqueKeys {
 
   private static final UUID KEYS = UUID.fromString("e3a9415d-6c08-47b2-b1f7-90d52c7a8e64");
   private static final JsonMapper CANONICAL =
@@ -101,7 +100,8 @@ final class UniqueKeys {
     return new Sifted(List.copyOf(kept.values()), duplicates);
   }
 
-  private static UUID hash(NewRow row) {
+  /** The same for two unique or debounced calls if one may be the duplicate of the other. */
+  public static UUID hash(NewRow row) {
     Flow flow = row.task().options().flow();
     String task = row.task().task();
     if (flow.debounce() != null) {
@@ -183,14 +183,8 @@ final class UniqueKeys {
 
   private boolean joins(StoredTask task, NewRow call) {
     Flow.Debounce debounce = Objects.requireNonNull(call.task().options().flow().debounce());
-    Instant now = call.task().submittedAt();
-    Instant dueAt = task.dueAt();
-    if (dueAt != null && dueAt.isAfter(now)) {
-      dueAt =
-          Collections.min(
-              List.of(now.plus(debounce.quiet()), task.submittedAt().plus(debounce.longest())));
-    }
-    Instant next = dueAt;
+    Instant next =
+        debounce.dueAfterCall(task.dueAt(), task.submittedAt(), call.task().submittedAt());
     boolean isOpen =
         !database
             .changed(
