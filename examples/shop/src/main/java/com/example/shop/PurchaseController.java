@@ -1,6 +1,7 @@
 package com.example.shop;
 
 import static com.example.shop.Bills.BILLS;
+import static com.example.shop.Supplier.SUPPLIER;
 
 import com.example.shop.Bills.Receipt;
 import dev.warren.StoredTasks;
@@ -33,11 +34,11 @@ class PurchaseController {
     this.tasks = tasks;
   }
 
-  /** The purchase and its task commit together, or neither does. */
+  /** The purchase and its tasks commit together, or none does. */
   @PostMapping("/purchases")
   @Transactional
   Placed place(@RequestBody Wish wish) {
-    if (wish.item() == null || wish.item().length() > 100 || wish.quantity() < 1) {
+    if (wish.item() == null || !wish.item().matches("\\P{Cntrl}{1,100}") || wish.quantity() < 1) {
       throw new ResponseStatusException(HttpStatus.BAD_REQUEST, "name an item and a quantity");
     }
     Purchase purchase = new Purchase();
@@ -50,6 +51,12 @@ class PurchaseController {
     if (wish.quantity() > IN_STOCK) {
       throw new ResponseStatusException(HttpStatus.CONFLICT, "out of stock");
     }
+    // A rush on one item becomes one report.
+    tasks.enqueue(
+        SUPPLIER
+            .run(supplier -> supplier.report(wish.item()))
+            .debounce(wish.item(), Duration.ofSeconds(5), Duration.ofMinutes(1))
+            .limits("supplier"));
     return new Placed(purchase.id);
   }
 

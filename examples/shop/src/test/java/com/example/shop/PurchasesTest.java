@@ -7,6 +7,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.warren.test.RunTwice;
 import dev.warren.test.WarrenProbe;
 import dev.warren.test.WarrenTest;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -17,6 +20,7 @@ import org.springframework.test.context.TestPropertySource;
 class PurchasesTest {
 
   @Autowired private PurchaseController shop;
+  @Autowired private SupplierReports supplier;
   @Autowired private JdbcTemplate database;
 
   @RunTwice
@@ -38,5 +42,20 @@ class PurchasesTest {
         .hasMessageContaining("out of stock");
 
     warren.assertNothingEnqueued();
+  }
+
+  @Test
+  void aRushOnAnItemIsOneReportAndTheSupplierGetsSixAMinute(WarrenProbe warren) {
+    for (String item : List.of("mate", "mate", "mate", "cocoa")) {
+      shop.place(new PurchaseController.Wish(item, 2));
+      warren.advance(Duration.ofSeconds(1));
+    }
+    assertThat(supplier.reported).isEmpty();
+
+    warren.advance(Duration.ofSeconds(12));
+    assertThat(supplier.reported).isEqualTo(Map.of("mate", 6L));
+
+    warren.advance(Duration.ofSeconds(1));
+    assertThat(supplier.reported).isEqualTo(Map.of("mate", 6L, "cocoa", 2L));
   }
 }

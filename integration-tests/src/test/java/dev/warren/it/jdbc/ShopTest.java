@@ -201,6 +201,19 @@ class ShopTest {
   }
 
   @Test
+  void itsEngineHasItsLimitAndRunsTheReportOfAPurchase() throws Exception {
+    purchase("mate");
+
+    assertThat(admin("GET", API + "/limits/supplier", "").body()).contains("6/m");
+    Deadline.awaitAsserted(
+        "a report has succeeded",
+        Deadline.TASK,
+        () ->
+            assertThat(admin("GET", API + "/tasks?task=shop.report&state=SUCCEEDED", "").body())
+                .contains("shop.report"));
+  }
+
+  @Test
   void itsScheduleFires() {
     Deadline.awaitAsserted(
         "a run has succeeded",
