@@ -68,6 +68,20 @@ class ConfigurationPageTest {
       | `warren.queues.<name>.max-priority` | integer | the highest priority, 1 to 255; classic queues only |
       """;
 
+  private static final String LIMITS =
+      """
+
+      Each [limit](../how-to/flow-control.md#limits) of `warren.limits` has these settings, in a producer or an embedded engine. Each
+      may be left out.
+
+      | property | type | |
+      | --- | --- | --- |
+      | `warren.limits.<name>.concurrent` | integer | how many tasks may be admitted at a time; 0 pauses |
+      | `warren.limits.<name>.rate` | text | how many may start in a time, as `100/s`, `5/m` or `10/30s` |
+      | `warren.limits.<name>.burst` | integer | how many may start at once; by default those of one second |
+      | `warren.limits.<name>.per-key.concurrent`, `.rate`, `.burst` | | the same for each key |
+      """;
+
   /** The modules with settings, in the order of the page. */
   private enum Module {
     COMMON("Clients, workers and producers", "warren", QUEUES, WarrenSettings.class),
@@ -75,7 +89,8 @@ class ConfigurationPageTest {
     PRODUCER(
         "Producers",
         "warren.producer",
-        "| `warren.producer.data` | path | ./warren-data | the folder of the embedded database; unused if spring.datasource.url is set. |\n",
+        "| `warren.producer.data` | path | ./warren-data | the folder of the embedded database; unused if spring.datasource.url is set. |\n"
+            + LIMITS,
         ProducerProperties.class,
         GroupProperties.class,
         ObserveProperties.class,

@@ -33,7 +33,7 @@ class CeleryFlowTest {
   static void runTheClient() {
     String uri = TestBroker.shared().newVirtualHost();
     try (CeleryWorker worker = CeleryWorker.startReady(uri, "python", "tasks", "one@flow", 6);
-EmbeddedProducer engine =
+        EmbeddedProducer engine =
             ProducerProcess.on(uri)
                 .set("warren.queues.python.default-max-length", 100)
                 .set("warren.limits.one.concurrent", 1)
