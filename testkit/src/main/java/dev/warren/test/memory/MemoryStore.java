@@ -136,7 +136,7 @@ final class MemoryStore implements StoredTasks, Intake, FlowRules {
 
   @Override
   public @Nullable TurnRule declared(String task) {
-    return null; // TURNRULES
+    return warren.registry().turnRules().get(task);
   }
 
   /** Only an outbox calls this. */

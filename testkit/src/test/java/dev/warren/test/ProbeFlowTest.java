@@ -1,0 +1,162 @@
+package dev.warren.test;
+
+import static java.time.Duration.ofMinutes;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.warren.StoredTasks;
+import dev.warren.TaskId;
+import dev.warren.TaskRef;
+import dev.warren.Unique;
+import dev.warren.WarrenException.TaskRefusedException;
+import dev.warren.WarrenException.TaskRevokedException;
+import dev.warren.worker.RetryLater;
+import dev.warren.worker.Task;
+import dev.warren.worker.TaskContext;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+
+/** Flow control follows the kit's clock. */
+class ProbeFlowTest {
+
+  private static final TaskRef<Object> NOTE = TaskRef.of("note", Object.class);
+  private static final TaskRef<Object> SYNC = TaskRef.of("sync", Object.class);
+  private static final TaskRef<Object> LOOP = TaskRef.of("loop", Object.class);
+
+  /** Each run, with its second. */
+  private final List<String> journal = new CopyOnWriteArrayList<>();
+
+  @AutoClose private final WarrenProbe probe = WarrenProbe.of(new Work());
+  private final StoredTasks tasks = probe.warren().stored();
+  private final Instant start = probe.clock().instant();
+
+  final class Work {
+    @Task("note")
+    public void note(String name) {
+      journal.add(name + "@" + Duration.between(start, probe.clock().instant()).toSeconds());
+    }
+
+    @Task(value = "sync", key = "tenant", limits = "crm", maxRetries = 1)
+    public void sync(String tenant, boolean isRefused) {
+      note(tenant);
+      if (isRefused && TaskContext.current().attempt() == 1) {
+        throw RetryLater.after(ofSeconds(30)).closingKey("crm");
+      }
+    }
+
+    @Task("loop")
+    public void loop() {
+      tasks.enqueue(LOOP.with().key("a").inOrder());
+    }
+  }
+
+  @Test
+  void aRateLetsItsBurstStartAndThenOneTaskForEachToken() {
+    probe.limit("crm", Map.of("rate", "6/m", "burst", 2));
+    List.of("a", "b", "c", "d").forEach(name -> tasks.enqueue(NOTE.with(name).limits("crm")));
+
+    probe.advance(ofMinutes(1));
+
+    assertThat(journal).containsExactly("a@0", "b@0", "c@10", "d@20");
+  }
+
+  @Test
+  void theKeyAndTheLimitThatATaskDeclaresHoldWithoutTheCallersHelp() {
+    assertThatThrownBy(() -> tasks.enqueue(SYNC.with("a", false)))
+        .isInstanceOf(TaskRefusedException.class);
+    probe.limit("crm", Map.of("perKey", Map.of("rate", "1/m")));
+    List.of("a", "a", "b").forEach(tenant -> tasks.enqueue(SYNC.with(tenant, false)));
+
+    probe.advance(ofMinutes(5));
+
+    assertThat(journal).containsExactly("a@0", "b@0", "a@60");
+  }
+
+  @Test
+  void aTaskClosesItsKeyForATime() {
+    probe.limit("crm", Map.of());
+    tasks.enqueueAll(List.of(SYNC.with("a", true), SYNC.with("a", false), SYNC.with("b", false)));
+
+    probe.advance(ofMinutes(1));
+
+    assertThat(journal).containsExactly("a@0", "b@0", "a@30", "a@30");
+  }
+
+  @Test
+  void aDebouncedTaskRunsAfterItsQuietTimeOrItsLongestWait() {
+    for (String name : List.of("a", "b", "c", "d", "e")) {
+      tasks.enqueue(NOTE.with(name).debounce("doc", ofSeconds(4), ofSeconds(8)));
+      probe.advance(ofSeconds(3));
+    }
+
+    probe.advance(ofMinutes(1));
+
+    assertThat(journal).containsExactly("c@8", "e@16");
+  }
+
+  @Test
+  void theWindowOfAUniqueKeyEndsOnTime() {
+    for (String name : List.of("a", "b", "c")) {
+      tasks.enqueue(NOTE.with(name).unique(Unique.of("doc").within(ofMinutes(1))));
+      probe.advance(ofSeconds(30));
+    }
+
+    assertThat(journal).containsExactly("a@0", "c@60");
+  }
+
+  @Test
+  void aKeyThatIsHeldUntilTheStartIsFreeDuringTheBackoff() {
+    probe.limit("crm", Map.of());
+    Unique key = Unique.of("doc").until(Unique.Until.STARTED);
+    tasks.enqueueAll(List.of(SYNC.with("a", true).unique(key), SYNC.with("b", false).unique(key)));
+    probe.drain();
+    tasks.enqueue(SYNC.with("c", false).unique(key));
+
+    probe.advance(ofMinutes(1));
+
+    assertThat(journal).containsExactly("a@0", "c@0", "a@30");
+  }
+
+  @Test
+  void aTaskThatIsCancelledOrExpiresWhileItWaitsLeavesItsKeyToTheNext() {
+    probe.limit("crm", Map.of("concurrent", 0));
+    TaskId<Object> expires =
+        tasks.enqueue(
+            NOTE.with("a").key("k").inOrder().limits("crm").expiresAt(start.plusSeconds(5)));
+    TaskId<Object> cancelled = tasks.enqueue(NOTE.with("b").key("k").inOrder().limits("crm"));
+    tasks.enqueue(NOTE.with("c").key("k").inOrder());
+    probe.drain();
+    tasks.cancel(cancelled);
+
+    probe.advance(ofMinutes(1));
+
+    assertThat(journal).containsExactly("c@5");
+    assertThatThrownBy(() -> tasks.result(expires).get(ofSeconds(30)))
+        .isInstanceOf(TaskRevokedException.class);
+  }
+
+  @Test
+  void aLongLineIsNoLoopButATaskThatSubmitsItselfIs() {
+    for (int i = 0; i < 250; i++) {
+      tasks.enqueue(NOTE.with("a").key("a").inOrder());
+    }
+    probe.drain();
+    assertThat(journal).hasSize(250);
+
+    tasks.enqueue(LOOP.with());
+    assertThatThrownBy(probe::drain).hasMessageContaining("task loop submits itself");
+  }
+
+  @Test
+  void aWrongLimitIsRefusedWithTheCause() {
+    assertThatThrownBy(() -> probe.limit("crm", Map.of("rate", "fast")))
+        .isInstanceOf(IllegalArgumentException.class)
+        .hasMessageContaining("limit crm: /rate must be");
+  }
+}
