@@ -40,6 +40,21 @@ public interface StoredTasks {
    */
   <R> TaskId<R> enqueue(TaskCall<R> call);
 
+  /** Stores a chain as one task with a child for each link; see {@link Workflows}. */
+  default <R> TaskId<R> enqueue(Chain<R> chain) {
+    return enqueue(Workflows.call(chain));
+  }
+
+  /** As above, for a group. */
+  default <R> TaskId<List<R>> enqueue(Group<R> group) {
+    return enqueue(Workflows.call(group));
+  }
+
+  /** As above, for a chord. */
+  default <R> TaskId<R> enqueue(Chord<R> chord) {
+    return enqueue(Workflows.call(chord));
+  }
+
   /**
    * Stores many tasks, much faster than one by one, and returns their ids in the same order. This
    * is no transaction: after an exception, some of them may be stored. Calls with an {@link
@@ -78,6 +93,21 @@ public interface StoredTasks {
    * @throws WarrenException.TaskRefusedException if it has not finished, or its arguments are gone
    */
   <R> TaskId<R> retry(TaskId<R> id);
+
+  /**
+   * Gives a signal to a durable task. Blocks until the engine has committed it, and is no part of
+   * the caller's transaction. The task's next wait for this signal takes it, also a wait that
+   * begins later. Each signal ends one wait.
+   *
+   * @param value not null, and at most 256 KiB as JSON
+   * @throws WarrenException.NoSuchTaskException if no task has this id
+   * @throws WarrenException.TaskRefusedException if the task has finished, or has got 10,000
+   *     signals
+   * @throws WarrenException.OutcomeUnknownException if no engine has answered
+   */
+  default <T> void signal(TaskId<?> id, Signal<T> signal, T value) {
+    throw new UnsupportedOperationException(getClass().getName() + " sends no signals");
+  }
 
   /**
    * Returns these tasks with an {@code enqueue} that ignores the caller's Spring transaction. The

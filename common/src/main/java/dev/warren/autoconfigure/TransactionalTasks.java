@@ -1,6 +1,7 @@
 package dev.warren.autoconfigure;
 
 import dev.warren.AsyncResult;
+import dev.warren.Signal;
 import dev.warren.StoredTasks;
 import dev.warren.TaskCall;
 import dev.warren.TaskId;
@@ -144,6 +145,11 @@ public final class TransactionalTasks extends ForwardingTasks {
   @Override
   public <R> TaskId<R> retry(TaskId<R> id) {
     return super.retry(committed(id));
+  }
+
+  @Override
+  public <T> void signal(TaskId<?> id, Signal<T> signal, T value) {
+    super.signal(committed(id), signal, value);
   }
 
   @Override

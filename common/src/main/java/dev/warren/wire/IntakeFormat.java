@@ -64,6 +64,13 @@ public final class IntakeFormat {
     CANCEL,
     /** Stores the call of task {@code id} again, {@code as} another id. */
     RETRY,
+    /**
+     * Gives task {@code id} the signal {@code name} with a {@code value}, once for each {@code
+     * key}.
+     */
+    SIGNAL,
+    /** A {@code request} of a durable task's run. */
+    STEP,
     /** The tasks of {@code ids} whose blobs the store does not need: {@code unneeded}. */
     BLOBS
   }

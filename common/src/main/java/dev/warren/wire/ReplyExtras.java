@@ -12,8 +12,10 @@ import org.jspecify.annotations.Nullable;
  * @param log the latest lines that the attempt has logged; empty unless the caller wants them
  * @param isDecided whether the worker has applied a {@link RetryBudget} to a FAILURE, which is
  *     final unless it is due again
+ * @param ticket the number of the ticket of a durable task's message, or null
  */
-public record ReplyExtras(@Nullable Instant dueAt, List<LogLine> log, boolean isDecided) {
+public record ReplyExtras(
+    @Nullable Instant dueAt, List<LogLine> log, boolean isDecided, @Nullable Long ticket) {
 
   /** No extras. */
   public static final ReplyExtras NONE = new ReplyExtras(null, List.of());
@@ -21,5 +23,15 @@ public record ReplyExtras(@Nullable Instant dueAt, List<LogLine> log, boolean is
   /** Creates the extras of a reply that decides nothing. */
   public ReplyExtras(@Nullable Instant dueAt, List<LogLine> log) {
     this(dueAt, log, false);
+  }
+
+  /** Creates the extras of a reply without a ticket. */
+  public ReplyExtras(@Nullable Instant dueAt, List<LogLine> log, boolean isDecided) {
+    this(dueAt, log, isDecided, null);
+  }
+
+  /** Returns these extras with a ticket, unless that is null. */
+  public ReplyExtras withTicket(@Nullable Long number) {
+    return number == null ? this : new ReplyExtras(dueAt, log, isDecided, number);
   }
 }

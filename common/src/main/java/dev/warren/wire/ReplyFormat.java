@@ -40,6 +40,8 @@ final class ReplyFormat {
   /** See {@link ReplyExtras#isDecided}. */
   private static final String DECIDED = "warren_decided";
 
+  private static final String TICKET = "warren_ticket";
+
   /** The Java name of a failure that has another name in Python. */
   private static final String JAVA_TYPE = "warren_type";
 
@@ -83,6 +85,9 @@ final class ReplyFormat {
     }
     if (reply.extras().isDecided()) {
       json.writeBooleanProperty(DECIDED, true);
+    }
+    if (reply.extras().ticket() != null) {
+      json.writeNumberProperty(TICKET, reply.extras().ticket());
     }
     if (!reply.extras().log().isEmpty()) {
       json.writeName(LOG);
@@ -158,7 +163,10 @@ final class ReplyFormat {
             new ReplyExtras(
                 timestamp(body.path(DUE)),
                 LogLine.list(body.path(LOG)),
-                body.path(DECIDED).asBoolean(false))));
+                body.path(DECIDED).asBoolean(false),
+                body.path(TICKET).isIntegralNumber()
+                    ? Long.valueOf(body.path(TICKET).asLong(0))
+                    : null)));
   }
 
   private static @Nullable TaskStatus status(String name) {

@@ -50,7 +50,7 @@ public record ReplyMessage(
 
   /** Returns this reply without the log. */
   ReplyMessage withoutLog() {
-    ReplyExtras rest = new ReplyExtras(dueAt(), List.of(), extras.isDecided());
+    ReplyExtras rest = new ReplyExtras(dueAt(), List.of(), extras.isDecided(), extras.ticket());
     return new ReplyMessage(
         taskId, status, result, error, worker, attempt, startedAt, doneAt, rest);
   }
@@ -62,6 +62,14 @@ public record ReplyMessage(
   ReplyMessage failed(String why) {
     TaskError failure = error != null ? error : new TaskError("ResultNotEncodable", why, null);
     return new ReplyMessage(
-        taskId, TaskStatus.FAILURE, null, failure, worker, attempt, startedAt, doneAt);
+        taskId,
+        TaskStatus.FAILURE,
+        null,
+        failure,
+        worker,
+        attempt,
+        startedAt,
+        doneAt,
+        ReplyExtras.NONE.withTicket(extras.ticket()));
   }
 }

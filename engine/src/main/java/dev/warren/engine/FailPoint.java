@@ -34,6 +34,10 @@ public enum FailPoint {
 
   /** Tasks are admitted, and not published. */
   ADMISSION_COMMITTED,
+  /** Claims, steps, waits or signals of durable tasks are written but not committed. */
+  STEP_BEFORE_COMMIT,
+  /** They are committed; nothing is answered or published. */
+  STEP_COMMITTED,
   /** A request was read; nothing is stored. */
   S1_RECEIVED,
   /** Rows are written but not committed. */

@@ -2,6 +2,7 @@ package dev.warren.engine;
 
 import dev.warren.Progress;
 import dev.warren.engine.store.GroupPart;
+import dev.warren.engine.store.StepState;
 import dev.warren.engine.store.StoreIds;
 import dev.warren.engine.store.StoredTask;
 import dev.warren.engine.store.TaskOptions;
@@ -71,6 +72,7 @@ public final class Tasks {
         progress,
         result,
         error,
-        task.part());
+        task.part(),
+        StepState.NONE);
   }
 }

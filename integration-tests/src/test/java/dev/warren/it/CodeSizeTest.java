@@ -38,7 +38,7 @@ class CodeSizeTest {
           Map.entry("OptionsBody", 16),
           Map.entry("ReplyMessage", 9),
           Map.entry("Step", 17),
-          Map.entry("StoredTask", 16),
+          Map.entry("StoredTask", 17),
           Map.entry("TaskGroup", 10),
           Map.entry("TaskMessage", 21),
           Map.entry("TaskMessage#new", 21),

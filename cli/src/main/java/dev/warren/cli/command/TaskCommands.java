@@ -14,6 +14,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 /** {@code warren task}: submits, shows, waits for, cancels and retries tasks. */
 @Command(
@@ -29,6 +31,8 @@ import picocli.CommandLine.Parameters;
       TaskCommands.Names.class,
       TaskCommands.Attempts.class,
       TaskCommands.Why.class,
+      TaskCommands.ListSteps.class,
+      TaskCommands.SendSignal.class,
       TaskCommands.Cancel.class,
       TaskCommands.Retry.class,
       TaskCommands.Skip.class
@@ -164,6 +168,54 @@ public final class TaskCommands {
     }
   }
 
+  @Command(name = "steps", description = "Lists the steps of a durable task.")
+  static final class ListSteps extends ApiCommand {
+    @Parameters(paramLabel = "ID")
+    private String id;
+
+    @Override
+    public Integer call() {
+      String path = "tasks/" + Api.encoded(id) + "/steps";
+      Answer first = api().get(path);
+      List<JsonNode> steps = new ArrayList<>(first.json().path("steps").values());
+      for (JsonNode page = first.json(); page.has("next"); ) {
+        page = api().get(path + "?cursor=" + Api.encoded(page.path("next").asString(""))).json();
+        steps.addAll(page.path("steps").values());
+      }
+      output()
+          .list(
+              steps,
+              first.json().has("next") ? null : first.text(),
+              Column.of("name", "kind", "state", "startedAt", "endedAt", "value"),
+              "name");
+      return ExitCode.DONE;
+    }
+  }
+
+  @Command(name = "signal", description = "Gives a signal to a durable task.")
+  static final class SendSignal extends ApiCommand {
+    @Parameters(index = "0", paramLabel = "ID")
+    private String id;
+
+    @Parameters(index = "1", paramLabel = "NAME", description = "The signal's name")
+    private String name;
+
+    @Parameters(
+        index = "2",
+        arity = "0..1",
+        paramLabel = "JSON",
+        description = "Its value. Default: true")
+    private String value = "true";
+
+    @Override
+    public Integer call() {
+      String path =
+          "tasks/" + Api.encoded(id) + "/signals/" + Api.encoded(name).replace("+", "%20");
+      write(api().submit(path, Body.json(value), Duration.ZERO), "id");
+      return ExitCode.DONE;
+    }
+  }
+
   @Command(name = "cancel", description = "Cancels tasks. A running task is interrupted.")
   static final class Cancel extends ApiCommand {
     @Mixin private GivenIds ids;
@@ -178,9 +230,17 @@ public final class TaskCommands {
   static final class Retry extends ApiCommand {
     @Mixin private GivenIds ids;
 
+    @Option(
+        names = "--from",
+        paramLabel = "STEP",
+        description = "Of a durable task: run this step and all later ones again")
+    private @Nullable String from;
+
     @Override
     public Integer call() {
-      return ids.each(this, task -> api().submit(task + "/retry", Body.json(""), Duration.ZERO));
+      String body =
+          from == null ? "" : JsonNodeFactory.instance.objectNode().put("from", from).toString();
+      return ids.each(this, task -> api().submit(task + "/retry", Body.json(body), Duration.ZERO));
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.warren.client.stored;
 
+import dev.warren.QueueType;
 import dev.warren.WarrenException;
 import dev.warren.WarrenException.BrokerUnavailableException;
 import dev.warren.WarrenException.EngineUnavailableException;
@@ -10,6 +11,7 @@ import dev.warren.WarrenException.QueueFullException;
 import dev.warren.WarrenException.StoreFullException;
 import dev.warren.WarrenException.TaskRefusedException;
 import dev.warren.client.submit.ClientContext;
+import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.TaskSender;
 import dev.warren.rabbit.connection.Backoff;
 import dev.warren.rabbit.connection.IntakeTopology;
@@ -21,6 +23,7 @@ import dev.warren.wire.IntakeFormat;
 import dev.warren.wire.IntakeFormat.Operation;
 import dev.warren.wire.ReplyMessage;
 import dev.warren.wire.TaskError;
+import dev.warren.wire.WireFormat;
 import dev.warren.wire.codec.WireMessage;
 import java.time.Duration;
 import java.util.Map;
@@ -29,6 +32,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -43,7 +47,10 @@ final class EngineLine implements ReplyListener.Handler, AutoCloseable {
   private static final Duration FIRST_PAUSE = Duration.ofMillis(20);
   private static final Duration LONGEST_PAUSE = Duration.ofSeconds(1);
 
-  private final ClientContext warren;
+  private final Broker broker;
+  private final WireFormat wire;
+  private final Supplier<ScheduledExecutorService> timer;
+  private final String replyPrefix;
   private final String intake;
   private final TaskSender sender;
   private final Map<String, Consumer<ReplyMessage>> listeners = new ConcurrentHashMap<>();
@@ -54,9 +61,21 @@ final class EngineLine implements ReplyListener.Handler, AutoCloseable {
   private boolean isClosed; // guarded by this
 
   EngineLine(ClientContext warren) {
-    this.warren = warren;
-    this.intake = warren.broker().settings().intake();
-    this.sender = new TaskSender(warren.broker(), warren.wire());
+    this(warren.broker(), warren.wire(), warren::timer, ReplyListener.OF_CLIENTS);
+  }
+
+  /** Creates a line whose answers come through queues with this prefix. */
+  EngineLine(
+      Broker broker,
+      WireFormat wire,
+      Supplier<ScheduledExecutorService> timer,
+      String replyPrefix) {
+    this.broker = broker;
+    this.wire = wire;
+    this.timer = timer;
+    this.replyPrefix = replyPrefix;
+    this.intake = broker.settings().intake();
+    this.sender = new TaskSender(broker, wire);
   }
 
   /** Returns the listener of answers. The first call declares its queue in the background. */
@@ -66,7 +85,7 @@ final class EngineLine implements ReplyListener.Handler, AutoCloseable {
     }
     if (replies == null) {
       // The engine has limited the result in an answer, but not what is around it.
-      replies = new ReplyListener(warren.broker(), warren.wire().ofAnySize(), this);
+      replies = new ReplyListener(broker, wire.ofAnySize(), QueueType.CLASSIC, replyPrefix, this);
     }
     return replies;
   }
@@ -111,7 +130,7 @@ final class EngineLine implements ReplyListener.Handler, AutoCloseable {
       String correlationId,
       CompletableFuture<?> until) {
     WireMessage request =
-        warren.wire().intake().request(operation, members, correlationId, replies().queue());
+        wire.intake().request(operation, members, correlationId, replies().queue());
     publish(
         IntakeTopology.requests(intake),
         request,
@@ -154,7 +173,7 @@ final class EngineLine implements ReplyListener.Handler, AutoCloseable {
   /** Runs an action later, unless a future completes first. */
   void after(Duration time, CompletableFuture<?> unless, Runnable action) {
     try {
-      Future<?> timeout = warren.timer().schedule(action, time.toNanos(), TimeUnit.NANOSECONDS);
+      Future<?> timeout = timer.get().schedule(action, time.toNanos(), TimeUnit.NANOSECONDS);
       var unused = unless.whenComplete((value, failure) -> timeout.cancel(false));
     } catch (RejectedExecutionException e) {
       unless.completeExceptionally(closed());
@@ -170,7 +189,7 @@ final class EngineLine implements ReplyListener.Handler, AutoCloseable {
       Duration timeout,
       CompletableFuture<?> until,
       Runnable confirmed) {
-    new RetryingPublish(warren.timer()) {
+    new RetryingPublish(timer.get()) {
       @Override
       protected boolean isWanted() {
         return !until.isDone();

@@ -1,6 +1,7 @@
 package dev.warren.client.stored;
 
 import dev.warren.TaskCall;
+import dev.warren.Workflows;
 import dev.warren.client.submit.Messages;
 import dev.warren.schedule.Hash;
 import dev.warren.wire.CallEncoder;
@@ -10,7 +11,9 @@ import dev.warren.wire.TaskIds;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.TraceHeaders;
 import dev.warren.wire.WireFormat;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
@@ -34,14 +37,57 @@ public final class EntryWriter {
 
   /** As {@link Intake#write}. */
   public Intake.Entry write(TaskCall<?> call, @Nullable String traceParent) {
+    UUID id = id(call);
+    String queue = queue(call, defaultQueue);
+    return new Intake.Entry(
+        id, format.entry(id, message(id, call, traceParent), queue, options(id, call, queue)));
+  }
+
+  /** A workflow has the queue of its first call, unless it names one: the default may not exist. */
+  private static String queue(TaskCall<?> call, String byDefault) {
+    return call.queue() != null
+        ? call.queue()
+        : stages(call).stream()
+            .flatMap(stage -> stage.calls().stream())
+            .findFirst()
+            .map(first -> queue(first, byDefault))
+            .orElse(byDefault);
+  }
+
+  private static List<Workflows.Stage> stages(TaskCall<?> call) {
+    return call.task().name().equals(Workflows.TASK)
+        ? call.args().stream()
+            .filter(Workflows.Stage.class::isInstance)
+            .map(Workflows.Stage.class::cast)
+            .toList()
+        : List.of();
+  }
+
+  /** Returns a stage as {@link PlanFormat} has it. */
+  private Map<String, Object> stage(UUID id, Workflows.Stage stage, String byDefault) {
+    List<Map<String, Object>> calls = new ArrayList<>();
+    for (TaskCall<?> call : stage.calls()) {
+      if (call.id() != null || call.idempotencyKey() != null) {
+        throw new IllegalArgumentException(
+            "%s gets its id from its workflow; give the id or the idempotency key to Workflows.call(…)"
+                .formatted(call.task()));
+      }
+      String queue = queue(call, byDefault);
+      calls.add(format.call(message(id, call, null), queue, options(id, call, queue)));
+    }
+    Map<String, Object> members = new LinkedHashMap<>();
+    members.put(stage.isGroup() ? "calls" : "call", stage.isGroup() ? calls : calls.get(0));
+    members.put("takes", stage.takesResult());
+    return members;
+  }
+
+  private Map<String, Object> options(UUID id, TaskCall<?> call, String queue) {
     if (!call.callbacks().isEmpty()) {
       throw new IllegalArgumentException(
           "a stored task outlives this process, so the call of %s cannot have callbacks; use result(id)"
               .formatted(call.task()));
     }
 
-    UUID id = id(call);
-    String queue = Objects.requireNonNullElse(call.queue(), defaultQueue);
     Map<String, Object> options = new LinkedHashMap<>(call.storedOptions());
     TaskCall<?> followUp = call.followUp();
     if (followUp != null) {
@@ -52,7 +98,7 @@ public final class EntryWriter {
               Objects.requireNonNullElse(followUp.queue(), queue),
               followUp.storedOptions()));
     }
-    return new Intake.Entry(id, format.entry(id, message(id, call, traceParent), queue, options));
+    return options;
   }
 
   private TaskMessage message(UUID id, TaskCall<?> call, @Nullable String traceParent) {
@@ -62,7 +108,15 @@ public final class EntryWriter {
     }
     TaskMessage plain =
         TaskMessage.of(id.toString(), call.task().name(), call.args(), call.kwargs());
-    return Messages.timed(CallEncoder.encode(plain, payloads, true), call).withHeaders(headers);
+    String byDefault = Objects.requireNonNullElse(call.queue(), defaultQueue);
+    List<Map<String, Object>> plan =
+        stages(call).stream().map(stage -> stage(id, stage, byDefault)).toList();
+    // The engine reads a plan, so only the arguments of its calls are encoded.
+    TaskMessage encoded =
+        plan.isEmpty()
+            ? CallEncoder.encode(plain, payloads, true)
+            : plain.calling(plain.task(), plan, Map.of());
+    return Messages.timed(encoded, call).withHeaders(headers);
   }
 
   private static UUID id(TaskCall<?> call) {

@@ -1,6 +1,7 @@
 package dev.warren.client.stored;
 
 import dev.warren.AsyncResult;
+import dev.warren.Signal;
 import dev.warren.StoredTasks;
 import dev.warren.TaskCall;
 import dev.warren.TaskId;
@@ -37,6 +38,11 @@ public abstract class ForwardingTasks implements StoredTasks {
   @Override
   public <R> TaskId<R> retry(TaskId<R> id) {
     return others().retry(id);
+  }
+
+  @Override
+  public <T> void signal(TaskId<?> id, Signal<T> signal, T value) {
+    others().signal(id, signal, value);
   }
 
   @Override

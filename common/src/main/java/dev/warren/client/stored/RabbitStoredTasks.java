@@ -1,6 +1,7 @@
 package dev.warren.client.stored;
 
 import dev.warren.AsyncResult;
+import dev.warren.Signal;
 import dev.warren.StoredTasks;
 import dev.warren.TaskCall;
 import dev.warren.TaskId;
@@ -13,6 +14,7 @@ import dev.warren.WarrenException.TaskRefusedException;
 import dev.warren.client.submit.ClientContext;
 import dev.warren.wire.IntakeFormat.Operation;
 import dev.warren.wire.TaskIds;
+import dev.warren.wire.step.StepValues;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -130,6 +132,23 @@ public final class RabbitStoredTasks implements StoredTasks, Intake, AutoCloseab
           e);
     }
     return id.withUuid(next);
+  }
+
+  @Override
+  public <T> void signal(TaskId<?> id, Signal<T> signal, T value) {
+    String json =
+        new StepValues(warren.wire())
+            .write("the value of signal '" + signal + "'", value, id.uuid());
+    try {
+      ask(
+          Operation.SIGNAL,
+          Map.of("id", id.toString(), "name", signal.name(), "value", json, "key", TaskIds.next()));
+    } catch (EngineUnavailableException e) {
+      throw new OutcomeUnknownException(
+          "task %s may have got signal '%s' or not: %s".formatted(id, signal, e.getMessage()),
+          id.toString(),
+          e);
+    }
   }
 
   /** Returns those of some tasks whose blobs the store does not need. Blocks for an engine. */

@@ -36,7 +36,7 @@ final class ReplyInbox {
   private final BiConsumer<BasicProperties, byte[]> handler;
   private final BiConsumer<ReplyInbox, String> whenLost;
   private final BiConsumer<ReplyInbox, String> whenUnavailable;
-  private final String queue = "warren.reply." + UUID.randomUUID();
+  private final String queue;
   private final ConsumerLifecycle lifecycle;
   private final CompletableFuture<Void> opened = new CompletableFuture<>();
   private boolean lost; // supervisor only: the queue was gone, and whenLost is still to be called
@@ -49,12 +49,14 @@ final class ReplyInbox {
    */
   ReplyInbox(
       BrokerLink link,
+      String prefix,
       QueueType type,
       Acknowledgements acks,
       BiConsumer<BasicProperties, byte[]> handler,
       BiConsumer<ReplyInbox, String> whenLost,
       BiConsumer<ReplyInbox, String> whenUnavailable) {
     this.link = link;
+    this.queue = prefix + UUID.randomUUID();
     this.lifecycle = new ConsumerLifecycle(link, queue, this::open);
     this.type = type;
     this.acks = acks;

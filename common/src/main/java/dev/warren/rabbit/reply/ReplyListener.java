@@ -73,7 +73,11 @@ public final class ReplyListener implements AutoCloseable {
   /** The largest number of unavailable queues. Beyond it the oldest one is given up. */
   private static final int MOST_UNAVAILABLE = 10;
 
+  /** How the names of a client's queues begin. */
+  public static final String OF_CLIENTS = "warren.reply.";
+
   private final BrokerLink link;
+  private final String prefix;
   private final ReplyReader reader;
   private final Handler handler;
   private final Acknowledgements acks = new Acknowledgements("warren-reply-acks", ACK_DELAY);
@@ -101,6 +105,13 @@ public final class ReplyListener implements AutoCloseable {
    * @param type the type of the queue; a quorum queue outlives the loss of a node
    */
   public ReplyListener(Broker broker, WireFormat wire, QueueType type, Handler handler) {
+    this(broker, wire, type, OF_CLIENTS, handler);
+  }
+
+  /** As above, with queues whose names begin with a prefix. */
+  public ReplyListener(
+      Broker broker, WireFormat wire, QueueType type, String prefix, Handler handler) {
+    this.prefix = prefix;
     this.link = broker.consuming();
     this.reader = new ReplyReader(wire);
     this.handler = handler;
@@ -111,7 +122,7 @@ public final class ReplyListener implements AutoCloseable {
   }
 
   private ReplyInbox inbox(QueueType type) {
-    return new ReplyInbox(link, type, acks, this::handle, this::lost, this::unavailable);
+    return new ReplyInbox(link, prefix, type, acks, this::handle, this::lost, this::unavailable);
   }
 
   /**

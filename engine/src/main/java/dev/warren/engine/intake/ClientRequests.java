@@ -7,6 +7,7 @@ import dev.warren.engine.result.Cancellations;
 import dev.warren.engine.result.TaskWatch;
 import dev.warren.engine.result.Watch;
 import dev.warren.engine.result.WatchListener;
+import dev.warren.engine.step.DurableTasks;
 import dev.warren.engine.store.DatabaseTime;
 import dev.warren.engine.store.NewRow;
 import dev.warren.engine.store.Recipient;
@@ -16,6 +17,7 @@ import dev.warren.engine.store.SubmissionStore.Content;
 import dev.warren.engine.store.TaskStore;
 import dev.warren.engine.store.jdbc.BlobOwners;
 import dev.warren.engine.store.jdbc.IntakeRows;
+import dev.warren.engine.store.state.StepMachine;
 import dev.warren.engine.submit.Resubmission;
 import dev.warren.rabbit.connection.Deadline;
 import dev.warren.rabbit.connection.IntakeTopology;
@@ -49,7 +51,7 @@ import tools.jackson.databind.node.MissingNode;
  */
 final class ClientRequests {
 
-  private static final String UNAVAILABLE = "Unavailable";
+  static final String UNAVAILABLE = "Unavailable";
 
   /** Each may be as large as a message. */
   private static final int RESULTS_AT_ONCE = 50;
@@ -74,13 +76,21 @@ final class ClientRequests {
       BooleanSupplier hasBacklog) {}
 
   private final Parts parts;
+  private final DurableTasks durable;
   private final BlobOwners blobs;
   private final Answers answers;
   private final WireFormat wire;
   private final Clock clock;
 
-  ClientRequests(Parts parts, BlobOwners blobs, Answers answers, WireFormat wire, Clock clock) {
+  ClientRequests(
+      Parts parts,
+      DurableTasks durable,
+      BlobOwners blobs,
+      Answers answers,
+      WireFormat wire,
+      Clock clock) {
     this.parts = parts;
+    this.durable = durable;
     this.blobs = blobs;
     this.answers = answers;
     this.wire = wire;
@@ -101,9 +111,11 @@ final class ClientRequests {
 
   void answer(List<Request> requests) {
     Deadline wanted = Deadline.in(IntakeTopology.REQUEST_TIMEOUT);
+    new StepRequests(durable, answers).answer(requests.stream().filter(StepRequests::is).toList());
     for (Request request : requests) {
       try {
-        if (!wanted.hasPassed()) { // else its caller has been told that it failed
+        if (!StepRequests.is(request)
+            && !wanted.hasPassed()) { // else its caller has been told that it failed
           answer(request);
         }
       } catch (StoreUnavailableException e) {
@@ -136,6 +148,8 @@ final class ClientRequests {
                             .formatted(OneLine.of(name))));
     switch (operation) {
       case ROOM -> answers.answer(to, Map.of("room", parts.capacity.room()));
+      case STEP -> throw new IllegalStateException("steps are answered together");
+      case SIGNAL -> answerIfKnown(to, signal(request.body));
       case WATCH ->
           watch(to, request.body.path("ids").valueStream().map(ClientRequests::id).toList());
       case BLOBS -> answers.answer(to, Map.of("unneeded", unneeded(request.body.path("ids"))));
@@ -196,6 +210,23 @@ final class ClientRequests {
     } else {
       answers.fail(to, IntakeFormat.NO_SUCH_TASK, "");
     }
+  }
+
+  private Optional<Object> signal(JsonNode request) {
+    StepMachine.Signalled outcome =
+        durable.signal(
+            id(request.path("id")),
+            id(request.path("key")),
+            request.path("name").asString(""),
+            request.path("value").asString(""));
+    if (outcome == StepMachine.Signalled.NO_SUCH_TASK) {
+      return Optional.empty();
+    }
+    String refusal = StepMachine.refusal(outcome);
+    if (refusal != null) {
+      throw new IllegalArgumentException(refusal);
+    }
+    return Optional.of(Map.of());
   }
 
   private Object retry(StoredTask task, UUID as) {

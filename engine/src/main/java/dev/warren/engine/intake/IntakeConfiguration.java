@@ -6,16 +6,19 @@ import dev.warren.engine.outbox.OutboxRelay;
 import dev.warren.engine.result.Cancellations;
 import dev.warren.engine.result.ResultQueue;
 import dev.warren.engine.result.TaskWatch;
+import dev.warren.engine.step.DurableTasks;
 import dev.warren.engine.store.TaskStore;
 import dev.warren.engine.store.jdbc.BlobOwners;
 import dev.warren.engine.store.jdbc.IntakeRows;
 import dev.warren.engine.store.jdbc.Recipients;
+import dev.warren.engine.store.state.StepMachine;
 import dev.warren.engine.submit.TaskReader;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.connection.IntakeTopology;
 import dev.warren.rabbit.reply.IntakeQueues;
 import dev.warren.wire.WireFormat;
 import java.time.Clock;
+import java.util.HashSet;
 import java.util.List;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -41,6 +44,20 @@ public class IntakeConfiguration {
       Clock clock) {
     return new IntakeWriter(
         new OfferRules(reader, broker, wire.mapper()), rows, capacity, relay, answers, clock);
+  }
+
+  /** A child passes the same rules as a task from the intake. */
+  @Bean
+  StepMachine.CallRules childRules(TaskReader reader, Broker broker, WireFormat wire) {
+    OfferRules rules = new OfferRules(reader, broker, wire.mapper());
+    return (id, entry, now) -> {
+      Offer offer = new Offer(id, wire.mapper().writeValueAsBytes(entry), null, null, null);
+      IntakeRows.Arrival arrival = rules.judge(offer, now, new HashSet<>());
+      if (arrival.refusal() != null) {
+        throw new IllegalArgumentException(arrival.refusal());
+      }
+      return arrival.row();
+    };
   }
 
   @Bean
@@ -69,8 +86,13 @@ public class IntakeConfiguration {
 
   @Bean
   ClientRequests clientRequests(
-      ClientRequests.Parts parts, BlobOwners blobs, Answers answers, WireFormat wire, Clock clock) {
-    return new ClientRequests(parts, blobs, answers, wire, clock);
+      ClientRequests.Parts parts,
+      DurableTasks durable,
+      BlobOwners blobs,
+      Answers answers,
+      WireFormat wire,
+      Clock clock) {
+    return new ClientRequests(parts, durable, blobs, answers, wire, clock);
   }
 
   @Bean(initMethod = "start", destroyMethod = "close")

@@ -4,6 +4,7 @@ import dev.warren.engine.store.Claim;
 import dev.warren.engine.store.FollowUp;
 import dev.warren.engine.store.GroupPart;
 import dev.warren.engine.store.ScheduledTick;
+import dev.warren.engine.store.StepState;
 import dev.warren.engine.store.StoredTask;
 import dev.warren.engine.store.TaskOptions;
 import dev.warren.wire.ItemPlace;
@@ -15,6 +16,7 @@ import dev.warren.wire.WireFormat;
 import dev.warren.wire.celery.Canvas;
 import dev.warren.wire.celery.CustomHeaders;
 import dev.warren.wire.codec.WireMessage;
+import dev.warren.wire.step.Ticket;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -70,6 +72,11 @@ public final class TaskMessages {
     if (headers.remove(FollowUp.PARENT) instanceof String failed) {
       message = message.in(new Canvas(failed, failed, null, null, List.of(), List.of(), List.of()));
     }
+    StepState.ParentStep parent = task.steps().parent();
+    if (parent != null && task.part() == null) {
+      String id = parent.task().toString();
+      message = message.in(new Canvas(id, id, null, null, List.of(), List.of(), List.of()));
+    }
     WireMessage written =
         wire.writeTask(
             message
@@ -89,6 +96,9 @@ public final class TaskMessages {
     }
     if (task.takesTurns()) {
       more.put(Turn.HEADER, options.flow().turn().text());
+    }
+    if (task.steps().current() > 0) {
+      more.put(Ticket.DISPATCH, task.steps().current());
     }
     ScheduledTick scheduled = options.origin().scheduled();
     if (scheduled != null) {

@@ -3,6 +3,7 @@ package dev.warren.engine.result;
 import dev.warren.engine.FailPoint;
 import dev.warren.engine.store.ResultStore;
 import dev.warren.engine.store.ResultStore.Applied;
+import dev.warren.engine.store.StepEffects;
 import dev.warren.engine.store.StoreIds;
 import dev.warren.engine.store.StoreUnavailableException;
 import dev.warren.engine.store.StoredTask;
@@ -22,6 +23,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -52,6 +54,7 @@ public final class ReplyRecorder implements ReplyBatches.Handler {
   private final Counter late;
   private final Counter unknown;
   private final OncePerMinute logLimit = new OncePerMinute();
+  private volatile Consumer<StepEffects> further = effects -> {};
 
   public ReplyRecorder(
       ResultStore store,
@@ -67,6 +70,11 @@ public final class ReplyRecorder implements ReplyBatches.Handler {
     this.clock = clock;
     this.late = metrics.counter("warren.results.late");
     this.unknown = metrics.counter("warren.results.unknown");
+  }
+
+  /** Sets what receives the effects of replies on parents and children, after the commit. */
+  public void onStepEffects(Consumer<StepEffects> listener) {
+    further = listener;
   }
 
   @Override
@@ -91,6 +99,9 @@ public final class ReplyRecorder implements ReplyBatches.Handler {
     }
     for (StoredTask task : applied.tasks()) {
       taskWatch.changed(task);
+    }
+    if (!applied.further().equals(StepEffects.NONE)) {
+      further.accept(applied.further());
     }
     if (!applied.locked().isEmpty()) {
       postpone(replies, applied.locked());

@@ -2,6 +2,7 @@ package dev.warren.engine.result;
 
 import dev.warren.engine.store.ResultStore;
 import dev.warren.engine.store.ResultStore.Cancelled;
+import dev.warren.engine.store.StepEffects;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
@@ -51,13 +52,16 @@ public final class StoredCancellations implements Cancellations {
 
   /** Notifies callers that wait for tasks, after the cancellation is committed. */
   public void notifyCallers(List<Cancelled> cancelled) {
-    cancelled.stream().filter(Cancelled::ended).map(Cancelled::task).forEach(taskWatch::changed);
+    StepEffects.withDescendants(cancelled).stream()
+        .filter(Cancelled::ended)
+        .map(Cancelled::task)
+        .forEach(taskWatch::changed);
   }
 
   /** Asks the workers to skip or stop tasks. Never blocks. */
   public void revoke(List<Cancelled> cancelled) {
     revocations.revokeAll(
-        cancelled.stream()
+        StepEffects.withDescendants(cancelled).stream()
             .filter(one -> one.ended() || one.requested())
             .map(Cancelled::task)
             .toList());

@@ -47,7 +47,8 @@ public final class UpdateReader {
         reply.attempt(),
         reply.startedAt(),
         reply.doneAt(),
-        new TaskUpdate.Extras(reply.dueAt(), log(reply), reply.extras().isDecided()));
+        new TaskUpdate.Extras(
+            reply.dueAt(), log(reply), reply.extras().isDecided(), reply.extras().ticket()));
   }
 
   /**

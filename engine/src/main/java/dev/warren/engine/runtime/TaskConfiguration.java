@@ -20,6 +20,8 @@ import dev.warren.engine.result.StoredCancellations;
 import dev.warren.engine.result.TaskRevoker;
 import dev.warren.engine.result.TaskTerminator;
 import dev.warren.engine.result.TaskWatch;
+import dev.warren.engine.step.DurableTasks;
+import dev.warren.engine.step.PlanSender;
 import dev.warren.engine.store.OutboxStore;
 import dev.warren.engine.store.ResultStore;
 import dev.warren.engine.store.SubmissionStore;
@@ -87,7 +89,9 @@ class TaskConfiguration {
       OutboxStore store,
       ResultQueue results,
       Clock clock,
-      ObjectProvider<WarrenTelemetry> telemetry) {
+      ObjectProvider<WarrenTelemetry> telemetry,
+      ObjectProvider<DurableTasks> plans,
+      ExecutorService blockingExecutor) {
     for (String queue : broker.settings().queues().keySet()) {
       try {
         broker.declare(queue);
@@ -99,7 +103,10 @@ class TaskConfiguration {
     WarrenTelemetry spans =
         telemetry.getIfAvailable(() -> WarrenTelemetry.NONE).on(() -> BrokerNode.address(broker));
     return new TaskPublisher(
-        (queue, message) -> spans.send(queue, message, traced -> sender.send(queue, traced)),
+        new PlanSender(
+            (queue, message) -> spans.send(queue, message, traced -> sender.send(queue, traced)),
+            plans::getObject,
+            blockingExecutor),
         wire,
         results::name,
         store,

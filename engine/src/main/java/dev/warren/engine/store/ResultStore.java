@@ -25,8 +25,18 @@ public interface ResultStore {
    * @param late tasks that were already finished, so that updates were ignored
    * @param unknown how many updates belong to no known task
    * @param locked tasks that another transaction holds; apply their updates again later
+   * @param further what the ends of durable tasks and of children have caused
    */
-  record Applied(List<StoredTask> tasks, List<StoredTask> late, int unknown, Set<UUID> locked) {}
+  record Applied(
+      List<StoredTask> tasks,
+      List<StoredTask> late,
+      int unknown,
+      Set<UUID> locked,
+      StepEffects further) {
+    public Applied(List<StoredTask> tasks, List<StoredTask> late, int unknown, Set<UUID> locked) {
+      this(tasks, late, unknown, locked, StepEffects.NONE);
+    }
+  }
 
   /**
    * Revokes a task that has not started; marks a running one as to be cancelled.
@@ -41,8 +51,13 @@ public interface ResultStore {
    * @param task in its new state
    * @param ended whether this call revoked it
    * @param requested whether it is running, so that its worker has to stop it
+   * @param further what this cancellation, and others of its transaction, have caused
    */
-  record Cancelled(StoredTask task, boolean ended, boolean requested) {}
+  record Cancelled(StoredTask task, boolean ended, boolean requested, StepEffects further) {
+    public Cancelled(StoredTask task, boolean ended, boolean requested) {
+      this(task, ended, requested, StepEffects.NONE);
+    }
+  }
 
   /** Cancels all unfinished parts of a group, as {@link #cancel} does. */
   List<Cancelled> cancelGroup(UUID group, Instant now);

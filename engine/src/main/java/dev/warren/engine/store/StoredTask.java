@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  *     none
  * @param error why the task, or its latest attempt, has no result; null otherwise
  * @param part which part of a group it is; null if it belongs to no group
+ * @param steps what a durable task or a child has more
  */
 public record StoredTask(
     UUID id,
@@ -43,7 +44,13 @@ public record StoredTask(
     @Nullable Progress progress,
     @Nullable String result,
     @Nullable TaskError error,
-    @Nullable GroupPart part) {
+    @Nullable GroupPart part,
+    StepState steps) {
+
+  /** What a durable task waits for now, or null. */
+  public StepState.@Nullable Wait waitsFor() {
+    return state == TaskState.SCHEDULED ? steps.run().waits() : null;
+  }
 
   /** The latest {@link GroupPart#generation} of its messages; 0 if it belongs to no group. */
   public int generation() {
@@ -73,7 +80,8 @@ public record StoredTask(
         progress,
         result,
         error,
-        part);
+        part,
+        steps);
   }
 
   /** A new task: SCHEDULED if its eta is in the future, QUEUED otherwise. */
@@ -103,6 +111,7 @@ public record StoredTask(
         null,
         null,
         null,
-        part);
+        part,
+        StepState.NONE);
   }
 }

@@ -66,8 +66,18 @@ public interface SubmissionStore {
    * @return the earlier group with this key, in which case this group is removed; null if this
    *     group is sealed
    */
+  default @Nullable EarlierGroup sealGroup(
+      UUID id, int items, @Nullable Idempotency idempotency, Instant now) {
+    return sealGroup(id, items, idempotency, null, now);
+  }
+
+  /** As above. The same transaction adds the task that waits for the group, unless that is null. */
   @Nullable EarlierGroup sealGroup(
-      UUID id, int items, @Nullable Idempotency idempotency, Instant now);
+      UUID id,
+      int items,
+      @Nullable Idempotency idempotency,
+      @Nullable NewRow follower,
+      Instant now);
 
   /** An earlier group with the same idempotency key. */
   record EarlierGroup(String fingerprint, UUID id) {}

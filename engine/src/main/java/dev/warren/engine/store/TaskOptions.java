@@ -116,4 +116,20 @@ public record TaskOptions(
         other,
         origin);
   }
+
+  /** Returns the options of a task that the engine runs for this one: its labels and its trace. */
+  public TaskOptions inherited(@Nullable String itsHeaders) {
+    return new TaskOptions(
+        null,
+        null,
+        null,
+        null,
+        null,
+        0,
+        labels,
+        itsHeaders,
+        null,
+        Flow.NONE,
+        new TaskOrigin(origin.traceParent(), null, null));
+  }
 }

@@ -4,20 +4,26 @@ import dev.warren.WarrenException.EncodingException;
 import dev.warren.engine.capacity.NotAcceptedException;
 import dev.warren.engine.capacity.NotAcceptedException.Reason;
 import dev.warren.engine.capacity.TaskCapacity;
+import dev.warren.engine.store.GroupEnd;
 import dev.warren.engine.store.GroupPart;
 import dev.warren.engine.store.Idempotency;
 import dev.warren.engine.store.NewRow;
 import dev.warren.engine.store.QueryStore;
+import dev.warren.engine.store.StepState;
 import dev.warren.engine.store.StoreIds;
 import dev.warren.engine.store.StoreUnavailableException;
 import dev.warren.engine.store.StoredTask;
 import dev.warren.engine.store.SubmissionStore;
 import dev.warren.engine.store.SubmissionStore.EarlierGroup;
 import dev.warren.engine.store.TaskGroup;
+import dev.warren.engine.store.TaskOptions;
 import dev.warren.engine.store.TaskState;
 import dev.warren.engine.store.flow.Flow;
+import dev.warren.engine.store.state.StepEnds;
+import dev.warren.engine.store.state.StepMachine;
 import dev.warren.engine.submit.Groups.Taken;
 import dev.warren.wire.WireFormat;
+import dev.warren.wire.step.PlanFormat;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,6 +34,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A group whose items are arriving. Not thread-safe; blocks for the database.
@@ -114,7 +121,7 @@ public final class GroupUpload implements AutoCloseable {
     flush();
     EarlierGroup earlier;
     try {
-      earlier = store.sealGroup(id, items, idempotency, now);
+      earlier = store.sealGroup(id, items, idempotency, follower(), now);
     } catch (StoreUnavailableException e) {
       return e.isCertain() ? notTaken(e) : taken(e);
     }
@@ -124,7 +131,38 @@ public final class GroupUpload implements AutoCloseable {
       return repeated(earlier, idempotency);
     }
     relay.run();
-    return new Taken(sealed(), false);
+    return new Taken(sealed(), false, group.end() != null);
+  }
+
+  /** The workflow that waits for all parts; null if nothing follows the group. */
+  private @Nullable NewRow follower() {
+    GroupEnd end = group.end();
+    if (end == null) {
+      return null;
+    }
+    String names = json.createObjectNode().put(GroupEnd.GROUP, id.toString()).toString();
+    TaskOptions options = group.options();
+    ObjectNode headers =
+        options.headers() == null
+            ? json.createObjectNode()
+            : (ObjectNode) json.readTree(options.headers());
+    StoredTask task =
+        StoredTask.submitted(
+            GroupEnd.idFor(id),
+            PlanFormat.WORKFLOW,
+            group.queue(),
+            options.inherited(headers.put(GroupEnd.GROUP, id.toString()).toString()),
+            now,
+            null);
+    return parts == 0
+        ? new NewRow(task, end.stages(), names, now, true, null)
+        : new NewRow(
+            StepMachine.waiting(task, new StepState.Wait(null, null, null, parts), null),
+            end.stages(),
+            names,
+            null,
+            true,
+            null);
   }
 
   /** Removes the group if it is not sealed. */
@@ -154,9 +192,10 @@ public final class GroupUpload implements AutoCloseable {
             group.options(),
             now,
             place);
-    batch.add(
+    NewRow row =
         new NewRow(
-            task, part.args(), NO_KWARGS, null, group.options().flow().equals(Flow.NONE), null));
+            task, part.args(), NO_KWARGS, null, group.options().flow().equals(Flow.NONE), null);
+    batch.add(group.end() == null ? row : StepEnds.childOf(GroupEnd.idFor(id), "", row));
     batchBytes += part.bytes();
     if (batch.size() >= BATCH || batchBytes >= BATCH_BYTES) {
       flush();
@@ -196,7 +235,7 @@ public final class GroupUpload implements AutoCloseable {
       finished = true;
       if (isSealed) {
         relay.run();
-        return new Taken(sealed(), false);
+        return new Taken(sealed(), false, group.end() != null);
       }
       capacity.added(-parts);
     } catch (StoreUnavailableException e) {
@@ -221,7 +260,7 @@ public final class GroupUpload implements AutoCloseable {
                     new NotAcceptedException(
                         Reason.IN_PROGRESS,
                         "the group of this Idempotency-Key is being deleted; try again"));
-    return new Taken(group, true);
+    return new Taken(group, true, this.group.end() != null);
   }
 
   /** The group as the store has it now, without a query. */

@@ -51,8 +51,9 @@ public final class Groups {
    * An accepted group.
    *
    * @param repeated whether an earlier request with the same idempotency key had submitted it
+   * @param isFollowed whether a workflow waits for it
    */
-  public record Taken(TaskGroup group, boolean repeated) {}
+  public record Taken(TaskGroup group, boolean repeated, boolean isFollowed) {}
 
   /**
    * Opens a group. Blocks for the database.

@@ -1,5 +1,6 @@
 package dev.warren.engine.submit;
 
+import dev.warren.engine.store.GroupEnd;
 import dev.warren.engine.store.TaskOptions;
 import org.jspecify.annotations.Nullable;
 
@@ -11,12 +12,22 @@ import org.jspecify.annotations.Nullable;
  * @param options how each part is run
  * @param star whether an item is the list of a call's arguments rather than the only one
  * @param chunkSize at most so many items travel in one message
+ * @param end what follows the group, or null
  */
 public record NewGroup(
-    String task, String queue, TaskOptions options, boolean star, int chunkSize) {
+    String task,
+    String queue,
+    TaskOptions options,
+    boolean star,
+    int chunkSize,
+    @Nullable GroupEnd end) {
+  /** A group that nothing follows. */
+  public NewGroup(String task, String queue, TaskOptions options, boolean star, int chunkSize) {
+    this(task, queue, options, star, chunkSize, null);
+  }
 
   /** Returns this group with parts that belong to a trace, or to none. */
   NewGroup tracedBy(@Nullable String parent) {
-    return new NewGroup(task, queue, options.tracedBy(parent), star, chunkSize);
+    return new NewGroup(task, queue, options.tracedBy(parent), star, chunkSize, end);
   }
 }

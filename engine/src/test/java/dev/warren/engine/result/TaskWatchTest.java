@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.warren.Progress;
 import dev.warren.engine.ProducerProperties;
 import dev.warren.engine.store.NewRow;
+import dev.warren.engine.store.StepState;
 import dev.warren.engine.store.StoreIds;
 import dev.warren.engine.store.StoredTask;
 import dev.warren.engine.store.TaskOptions;
@@ -96,6 +97,7 @@ class TaskWatchTest {
         progress,
         null,
         null,
-        null);
+        null,
+        StepState.NONE);
   }
 }

@@ -1,5 +1,6 @@
 package dev.warren.demo;
 
+import dev.warren.Signal;
 import dev.warren.worker.Task;
 import dev.warren.worker.TaskContext;
 import java.time.Duration;
@@ -10,8 +11,8 @@ import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 
 /**
- * Tasks to try Warren with: two that take time, one of them with progress reports, and one that
- * fails.
+ * Tasks to try Warren with: two that take time, one of them with progress reports, one that fails,
+ * and a durable one.
  */
 @Component
 final class DemoTasks {
@@ -60,6 +61,26 @@ final class DemoTasks {
       context.progress(step, steps);
     }
     return steps;
+  }
+
+  /**
+   * {@code demo.approval}: a durable task that takes a step, waits for the signal {@code approval},
+   * and takes another step.
+   *
+   * @param subject what is to be approved, for those who look at the task; may be left out
+   * @return the signal's value
+   */
+  @Task(value = "demo.approval", durable = true)
+  public Object approval(Optional<Object> subject, TaskContext context) {
+    context.step("request", String.class, () -> noted("Asked for an approval"));
+    Object answer = context.awaitSignal("approval", Signal.of("approval", Object.class));
+    context.step("record", String.class, () -> noted("Recorded the answer"));
+    return answer;
+  }
+
+  private static String noted(String text) {
+    log.info("{}", text);
+    return text;
   }
 
   private static void requirePossible(double seconds) {

@@ -33,7 +33,14 @@ record GroupHeadBody(
         @Max(MAX_CHUNK)
         @ErrorDetail("must be an integer from 1 to " + MAX_CHUNK)
         @Schema(description = "items in one message. Default: " + DEFAULT_CHUNK)
-        @Nullable Integer chunkSize) {
+        @Nullable Integer chunkSize,
+    @Schema(
+            description =
+                "a task that runs if all items succeed; the list of their results is its first argument")
+        @Nullable JsonNode then,
+    @Schema(description = "as then, without the results") @Nullable JsonNode thenOnly,
+    @Schema(description = "a task that runs when all items have ended, if one has failed")
+        @Nullable JsonNode onFailure) {
 
   static final int MAX_CHUNK = 1_000;
   static final int DEFAULT_CHUNK = 100;

@@ -6,6 +6,7 @@ import dev.warren.engine.request.FieldErrors;
 import dev.warren.engine.request.RefusalException;
 import dev.warren.engine.request.RequestBinder;
 import dev.warren.engine.request.StrictJson;
+import dev.warren.engine.store.GroupEnd;
 import dev.warren.engine.store.TaskOptions;
 import dev.warren.engine.store.flow.Flow;
 import dev.warren.engine.submit.GroupUpload;
@@ -106,7 +107,40 @@ public final class GroupReader {
     if (isByItem && chunkSize > 1) {
       errors.add("/chunkSize", "must be 1 under a limit or in order, which count single items");
     }
-    return new NewGroup(task, queue, options, head.star(), chunkSize);
+    return new NewGroup(task, queue, options, head.star(), chunkSize, end(head, errors));
+  }
+
+  private @Nullable GroupEnd end(GroupHeadBody head, FieldErrors errors) {
+    if (head.then() != null && head.thenOnly() != null) {
+      errors.add("/thenOnly", "must not stand beside then");
+    }
+    JsonNode then =
+        head.then() != null
+            ? call("/then", head.then(), head, errors)
+            : call("/thenOnly", head.thenOnly(), head, errors);
+    JsonNode onFailure = call("/onFailure", head.onFailure(), head, errors);
+    return then == null && onFailure == null
+        ? null
+        : new GroupEnd(then, head.then() != null, onFailure);
+  }
+
+  /** Checks a call that follows the group. Its queue is the group's, unless it names one. */
+  private @Nullable JsonNode call(
+      String pointer, @Nullable JsonNode call, GroupHeadBody head, FieldErrors errors) {
+    if (call == null) {
+      return null;
+    }
+    if (!(call instanceof ObjectNode body) || call.toString().length() > maxMessageBytes / 4) {
+      errors.add(pointer, "must be a task of at most %d characters".formatted(maxMessageBytes / 4));
+      return null;
+    }
+    if (head.queue() != null) {
+      body.putIfAbsent("queue", head.queue());
+    }
+    FieldErrors its = new FieldErrors();
+    tasks.read(body, its);
+    errors.addAll(pointer, its);
+    return body;
   }
 
   /** Reads one group. */

@@ -1,6 +1,7 @@
 package dev.warren.producer.group;
 
 import dev.warren.engine.GroupProperties;
+import dev.warren.engine.store.GroupEnd;
 import dev.warren.engine.store.Idempotency;
 import dev.warren.engine.submit.GroupUpload;
 import dev.warren.engine.submit.Groups;
@@ -113,6 +114,12 @@ final class GroupSubmitController {
     ResponseEntity.BodyBuilder answer =
         ResponseEntity.accepted()
             .location(URI.create(context + GroupController.PATH + "/" + taken.group().id()));
+    if (taken.isFollowed()) {
+      answer.header(
+          "Link",
+          "<%s/api/v1/tasks/%s>; rel=\"related\""
+              .formatted(context, GroupEnd.idFor(taken.group().id())));
+    }
     if (taken.repeated()) {
       answer.header(IdempotencyKey.REPLAYED, "true");
     }

@@ -49,6 +49,7 @@ public final class AccessRules {
           new Rule(HttpMethod.POST, API + "/bulk/**", Scope.OPERATE),
           new Rule(HttpMethod.POST, API + "/tasks", Scope.SUBMIT),
           new Rule(HttpMethod.POST, API + "/tasks/*/retry", Scope.SUBMIT),
+          new Rule(HttpMethod.POST, API + "/tasks/*/signals/*", Scope.SUBMIT),
           new Rule(HttpMethod.POST, API + "/groups", Scope.SUBMIT),
           new Rule(HttpMethod.POST, API + "/tasks/*/cancel", Scope.CANCEL),
           new Rule(HttpMethod.POST, API + "/groups/*/cancel", Scope.CANCEL),

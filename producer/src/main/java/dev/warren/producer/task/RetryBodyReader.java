@@ -2,6 +2,8 @@ package dev.warren.producer.task;
 
 import dev.warren.engine.request.FieldErrors;
 import dev.warren.engine.request.RequestBinder;
+import dev.warren.engine.step.DurableTasks;
+import dev.warren.engine.store.Idempotency;
 import dev.warren.engine.store.StoredTask;
 import dev.warren.engine.store.SubmissionStore;
 import dev.warren.engine.store.SubmissionStore.Content;
@@ -11,6 +13,7 @@ import dev.warren.engine.store.jdbc.KnownSecrets;
 import dev.warren.engine.submit.NewTask;
 import dev.warren.engine.submit.OptionsBody;
 import dev.warren.engine.submit.Resubmission;
+import dev.warren.engine.submit.Submitted;
 import dev.warren.engine.submit.TaskReader;
 import dev.warren.producer.web.ReadLimiter;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -29,6 +32,7 @@ final class RetryBodyReader {
 
   private final TaskReader reader;
   private final SubmissionStore store;
+  private final DurableTasks durable;
   private final ReadLimiter readLimiter;
   private final JsonMapper json;
   private final KnownSecrets secrets;
@@ -36,11 +40,13 @@ final class RetryBodyReader {
   RetryBodyReader(
       TaskReader reader,
       SubmissionStore store,
+      DurableTasks durable,
       ReadLimiter readLimiter,
       JsonMapper json,
       KnownSecrets secrets) {
     this.reader = reader;
     this.store = store;
+    this.durable = durable;
     this.readLimiter = readLimiter;
     this.json = json;
     this.secrets = secrets;
@@ -52,7 +58,29 @@ final class RetryBodyReader {
       @Schema(description = "positional arguments") @Nullable List<JsonNode> args,
       @Schema(description = "keyword arguments") @Nullable Map<String, JsonNode> kwargs,
       @Nullable JsonNode queue,
-      @Nullable OptionsBody options) {}
+      @Nullable OptionsBody options,
+      @Schema(description = "the step of a durable task that runs again first; stands alone")
+          @Nullable String from) {}
+
+  /** Stores a durable task again, with its steps before the one that the change names. */
+  Submitted fromStep(StoredTask earlier, JsonNode change, @Nullable Idempotency idempotency) {
+    FieldErrors errors = new FieldErrors();
+    if (change.size() > 1 || !change.path("from").isString()) {
+      errors.add("/from", "must be the name of a step, without other members");
+      errors.raise();
+    }
+    Content content =
+        readLimiter
+            .call(() -> store.content(earlier.id()))
+            .orElseThrow(() -> RetryController.argumentsRemoved(earlier.id()));
+    try {
+      return readLimiter.call(
+          () -> durable.retry(earlier, content, change.path("from").asString(), idempotency));
+    } catch (IllegalArgumentException e) {
+      errors.add("/from", String.valueOf(e.getMessage()));
+      throw errors.problem();
+    }
+  }
 
   /**
    * The new task. Blocks for the database if the change does not have all arguments.

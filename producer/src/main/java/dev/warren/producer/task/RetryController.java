@@ -79,9 +79,14 @@ final class RetryController {
       JsonNode change = bytes.length == 0 ? NullNode.getInstance() : StrictJson.read(bytes);
       Idempotency idempotency = IdempotencyKey.of(request, change.isNull() ? new byte[0] : bytes);
       StoredTask earlier = finished(task);
-      NewTask changed = change.isNull() ? null : reader.read(earlier, change);
+      boolean isFromStep = change.has("from");
+      NewTask changed = change.isNull() || isFromStep ? null : reader.read(earlier, change);
       CompletableFuture<Submitted> submitted =
-          changed == null ? again(earlier, idempotency) : submissions.submit(changed, idempotency);
+          isFromStep
+              ? CompletableFuture.completedFuture(reader.fromStep(earlier, change, idempotency))
+              : changed == null
+                  ? again(earlier, idempotency)
+                  : submissions.submit(changed, idempotency);
       submitted.whenComplete((done, failure) -> memory.close());
       String queue = changed == null ? earlier.queue() : changed.queue();
       return answers.to(request, response, queue, submitted, Duration.ZERO, () -> {});

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.warren.Progress;
 import dev.warren.engine.store.GroupPart;
 import dev.warren.engine.store.ScheduledTick;
+import dev.warren.engine.store.StepState;
 import dev.warren.engine.store.StoredTask;
 import dev.warren.engine.store.TaskOptions;
 import dev.warren.engine.store.TaskOrigin;
@@ -71,12 +72,31 @@ public record TaskView(
    * When the task reached its states; these are members of the task.
    *
    * @param dueAt present if the task waits for a timestamp
+   * @param waitingFor present while a durable task waits; its state is SCHEDULED then
    */
   public record TimesView(
       Instant submittedAt,
       @JsonInclude(Include.NON_NULL) @Nullable Instant dueAt,
       @Nullable Instant startedAt,
-      @Nullable Instant finishedAt) {}
+      @Nullable Instant finishedAt,
+      @JsonInclude(Include.NON_NULL) @Nullable WaitView waitingFor) {}
+
+  /**
+   * What a durable task waits for.
+   *
+   * @param reason {@code sleep}, {@code signal} or {@code children}
+   * @param children how many more must end
+   */
+  @JsonInclude(Include.NON_NULL)
+  public record WaitView(
+      String reason, @Nullable String step, @Nullable String signal, @Nullable Integer children) {
+    static @Nullable WaitView of(StepState.@Nullable Wait wait) {
+      return wait == null
+          ? null
+          : new WaitView(
+              wait.reason(), wait.step(), wait.signal(), wait.step() == null ? wait.open() : null);
+    }
+  }
 
   /**
    * Why the task exists; these are members of the task.
@@ -85,22 +105,24 @@ public record TaskView(
    * @param schedule the id of the schedule that submitted the task
    * @param scheduledFor the tick of the schedule
    * @param traceId present if the task belongs to a trace
+   * @param parent the task that waits for this one
    */
   @JsonInclude(Include.NON_NULL)
   public record OriginView(
       @Nullable UUID retryOf,
       @Nullable String schedule,
       @Nullable Instant scheduledFor,
-      @Nullable String traceId) {
-
-    static OriginView of(TaskOrigin origin) {
+      @Nullable String traceId,
+      @Nullable UUID parent) {
+    static OriginView of(TaskOrigin origin, StepState.@Nullable ParentStep parent) {
       ScheduledTick scheduled = origin.scheduled();
       String trace = origin.traceParent();
       return new OriginView(
           origin.retryOf(),
           scheduled == null ? null : scheduled.schedule(),
           scheduled == null ? null : scheduled.tick(),
-          trace == null ? null : TraceHeaders.traceId(trace));
+          trace == null ? null : TraceHeaders.traceId(trace),
+          parent == null ? null : parent.task());
     }
   }
 
@@ -235,8 +257,13 @@ public record TaskView(
         task.attempts(),
         task.retries(),
         task.worker(),
-        new TimesView(task.submittedAt(), task.dueAt(), task.startedAt(), task.finishedAt()),
-        OriginView.of(task.options().origin()),
+        new TimesView(
+            task.submittedAt(),
+            task.dueAt(),
+            task.startedAt(),
+            task.finishedAt(),
+            WaitView.of(task.waitsFor())),
+        OriginView.of(task.options().origin(), task.steps().parent()),
         PartView.of(task.part()));
   }
 }

@@ -45,6 +45,7 @@ public enum Problem {
   COMMAND_REFUSED(409, "command-refused", "The worker refuses the command"),
   NOT_DECLARED(409, "not-declared", "No code declares the schedule"),
   MANAGED_BY_CODE(409, "managed-by-code", "The code of workers declares the schedule"),
+  TOO_MANY_SIGNALS(409, "too-many-signals", "The task has got too many signals"),
   TOKEN_EXPIRED(409, "token-expired", "The dry run is too old"),
   ARGUMENTS_REMOVED(410, "arguments-removed", "The task's arguments are removed"),
   PRECONDITION_FAILED(412, "precondition-failed", "The schedule has changed meanwhile"),

@@ -2,6 +2,7 @@ package dev.warren.producer.why;
 
 import dev.warren.QueueStatus;
 import dev.warren.engine.store.QueuePause;
+import dev.warren.engine.store.StepState;
 import dev.warren.engine.store.StoredTask;
 import dev.warren.engine.store.TaskPlace;
 import dev.warren.engine.store.TaskState;
@@ -42,6 +43,8 @@ final class Reasons {
       add("finished", "the task has finished")
           .with("state", task.state())
           .with("finishedAt", task.finishedAt());
+    } else if (task.waitsFor() != null && (task.dueAt() == null || isDelayed())) {
+      waiting(task.waitsFor());
     } else if (task.state() == TaskState.STARTED) {
       running();
     } else {
@@ -86,6 +89,22 @@ final class Reasons {
         .with("runningFor", startedAt == null ? null : age(startedAt))
         .with("progress", task.progress())
         .with("workerSilentFor", silence == null ? null : seconds(silence));
+  }
+
+  private void waiting(StepState.Wait wait) {
+    if (wait.step() == null) {
+      add("awaits-children", "the task waits for %d more of its children".formatted(wait.open()))
+          .with("children", wait.open());
+    } else if (wait.signal() == null) {
+      add("sleeping", "the task sleeps in step '%s'".formatted(wait.step()))
+          .with("step", wait.step())
+          .with("dueAt", task.dueAt());
+    } else {
+      add("awaits-signal", "the task waits for the signal '%s'".formatted(wait.signal()))
+          .with("step", wait.step())
+          .with("signal", wait.signal())
+          .with("dueAt", task.dueAt());
+    }
   }
 
   private double age(Instant since) {

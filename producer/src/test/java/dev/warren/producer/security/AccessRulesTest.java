@@ -17,6 +17,7 @@ class AccessRulesTest {
     "GET, /api/v1/tasks/1/events, read",
     "GET, /api/v1/tasks/1/arguments, read-args",
     "POST, /api/v1/tasks/1/retry, submit",
+    "POST, /api/v1/tasks/1/signals/go, submit",
     "POST, /api/v1/tasks/1/cancel, cancel",
     "DELETE, /api/v1/tasks/1, cancel",
     "GET, /api/v1/tasks/1/stack, operate",

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.QueueStatus;
 import dev.warren.engine.store.QueuePause;
+import dev.warren.engine.store.StepState;
 import dev.warren.engine.store.StoredTask;
 import dev.warren.engine.store.TaskOptions;
 import dev.warren.engine.store.TaskPlace;
@@ -52,7 +53,8 @@ class ReasonsTest {
         null,
         null,
         state == TaskState.RETRYING ? new TaskError("IOException", "no route", null) : null,
-        null);
+        null,
+        StepState.NONE);
   }
 
   private static QueueStatus queue(long size, int consumers) {

@@ -10,6 +10,7 @@ import dev.warren.worker.WorkerProperties;
 import dev.warren.worker.execute.DeclaredTask;
 import dev.warren.worker.execute.OnceTransactions;
 import dev.warren.worker.execute.TaskRegistry;
+import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
@@ -18,8 +19,12 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Finds and registers the {@link Task} methods of Spring beans. Creates only beans that have such a
@@ -110,9 +115,39 @@ final class TaskBeans {
     task.register(
         registry,
         ProxiedMethods.of(
-            bean, task.method(), declared instanceof ParameterizedType ? declared : Object.class));
+            bean, task.method(), declared instanceof ParameterizedType ? declared : Object.class),
+        SingletonSupplier.ofNullable(() -> onceForSteps(bean, task))::get);
+    if (task.isDurable()) {
+      requireNoTransaction(task, AopUtils.getTargetClass(bean));
+    }
     if (task.isOnce()) {
       task.names().forEach(name -> runOnce(name, AopUtils.getTargetClass(bean), task.method()));
+    }
+  }
+
+  private OnceTransactions.@Nullable OfTask onceForSteps(Object bean, DeclaredTask task) {
+    OnceTransactions transactions = beans.getBeanProvider(OnceTransactions.class).getIfAvailable();
+    return transactions == null
+        ? null
+        : transactions.of(task.name(), AopUtils.getTargetClass(bean), task.method());
+  }
+
+  /** A wait would roll back the writes of steps that are recorded as done. */
+  private static void requireNoTransaction(DeclaredTask task, Class<?> type) {
+    boolean isTransactional =
+        Stream.<AnnotatedElement>of(task.method(), type)
+            .map(
+                where ->
+                    MergedAnnotations.from(where, MergedAnnotations.SearchStrategy.TYPE_HIERARCHY))
+            .anyMatch(
+                found ->
+                    found.isPresent("org.springframework.transaction.annotation.Transactional")
+                        || found.isPresent("jakarta.transaction.Transactional"));
+    if (isTransactional) {
+      throw new ConfigurationException(
+          "%s.%s cannot be a task: it is durable and @Transactional, and a wait would roll back its steps; open a transaction inside each step, or use stepOnce"
+              .formatted(type.getName(), task.method().getName()),
+          null);
     }
   }
 

@@ -180,7 +180,7 @@ public final class TaskEvents {
       }
       case RETRY -> events.ofTask("task-retried", withError(fields, outcome.error()));
       case ABANDONED -> rejected(task.id(), true);
-      case REPLACED -> {} // as in Celery: the next task has the same id
+      case REPLACED, SUSPENDED -> {} // as in Celery: the next task has the same id
       default -> events.ofTask("task-failed", withError(fields, outcome.error()));
     }
   }

@@ -5,6 +5,7 @@ import dev.warren.TaskApi;
 import dev.warren.WarrenException.ConfigurationException;
 import dev.warren.wire.Turn;
 import dev.warren.wire.TurnRule;
+import dev.warren.worker.DoNotRetry;
 import dev.warren.worker.Task;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
@@ -20,6 +21,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -149,6 +151,18 @@ public record DeclaredTask(
    * @throws ConfigurationException if a name is taken, or a rule is wrong
    */
   public void register(TaskRegistry registry, BeanMethod callable) {
+    register(registry, callable, () -> null);
+  }
+
+  /**
+   * As above.
+   *
+   * @param once the transactions for steps of a durable task; null if there is no database
+   */
+  public void register(
+      TaskRegistry registry,
+      BeanMethod callable,
+      Supplier<OnceTransactions.@Nullable OfTask> once) {
     TaskRules rules =
         annotation == null
             ? TaskRules.NONE
@@ -163,6 +177,26 @@ public record DeclaredTask(
       TurnRule turn = turnRule(annotation, Objects.requireNonNull(registry.parametersOf(name())));
       names.forEach(name -> registry.turnRules().put(name, turn));
     }
+    if (isDurable()) {
+      if (isOnce()) {
+        throw new ConfigurationException(
+            "@Task(\"%s\") cannot have both durable and once; use stepOnce in it".formatted(name()),
+            null);
+      }
+      names.forEach(name -> registry.makeDurable(name, () -> required(once.get())));
+    }
+  }
+
+  public boolean isDurable() {
+    return annotation != null && annotation.durable();
+  }
+
+  private static OnceTransactions.OfTask required(OnceTransactions.@Nullable OfTask once) {
+    if (once == null) {
+      throw new DoNotRetry(
+          "stepOnce needs a database: add the dependency dev.warren:warren-jdbc-spring-boot-starter, and configure a data source");
+    }
+    return once;
   }
 
   /** Returns the queues for these tasks, if an interface names one; else none. */

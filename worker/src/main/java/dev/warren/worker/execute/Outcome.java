@@ -122,6 +122,8 @@ public record Outcome(
     GAVE_UP,
     /** Ended early: other tasks run in its place. */
     REPLACED,
+    /** A durable task waits in its store, or another run owns it. Nothing is replied. */
+    SUSPENDED,
     /** The child process was lost while the task ran. */
     LOST,
     /** Did not run: no child process could be started. */

@@ -3,22 +3,30 @@ package dev.warren.worker.execute;
 import dev.warren.Chain;
 import dev.warren.Group;
 import dev.warren.Progress;
+import dev.warren.Signal;
+import dev.warren.TaskCall;
 import dev.warren.client.submit.Messages;
 import dev.warren.wire.ChunkMessage;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.celery.Signature;
+import dev.warren.worker.DoNotRetry;
+import dev.warren.worker.Steps;
+import dev.warren.worker.Subtask;
 import dev.warren.worker.TaskContext;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.type.TypeReference;
 
 /** A task's context, created in the thread that runs the task. Thread-safe. */
 final class RunningTask implements TaskContext {
@@ -28,11 +36,14 @@ final class RunningTask implements TaskContext {
               "/org/springframework/transaction/support/TransactionSynchronization.class")
           != null;
 
+  private static final Steps NO_STEPS = new Steps() {};
+
   private final TaskMessage task;
   private final @Nullable Instant deadline;
   private final Consumer<Progress> reports;
   private final BooleanSupplier askedToEnd;
   private final boolean isPart;
+  private volatile Steps steps = NO_STEPS; // set before a durable method is called
   private volatile int item; // written by the task's thread, before each item of a chunk
   private volatile @Nullable Thread thread = Thread.currentThread(); // null once the task has ended
 
@@ -214,6 +225,9 @@ final class RunningTask implements TaskContext {
     if (thread == null || isPart) {
       throw new IllegalStateException("only a running task can be replaced, and no item of a map");
     }
+    if (this.steps != NO_STEPS) {
+      throw new DoNotRetry("a durable task cannot be replaced; return the result of apply instead");
+    }
     ReplacedException replacement = new ReplacedException(steps);
     if (HAS_TRANSACTIONS) {
       ReplacementAdvice.watchTransaction(replacement);
@@ -232,5 +246,79 @@ final class RunningTask implements TaskContext {
   public boolean isCancelled() {
     Thread running = thread;
     return running != null && running.isInterrupted();
+  }
+
+  // --- the steps of a durable task ---------------------------------------------------------------
+
+  void hasSteps(Steps ofThisRun) {
+    steps = ofThisRun;
+  }
+
+  @Override
+  public <T extends @Nullable Object, E extends Exception> T step(
+      String name, Class<T> type, StepBody<T, E> body) throws E {
+    return steps.step(name, type, body);
+  }
+
+  @Override
+  public <T extends @Nullable Object, E extends Exception> T step(
+      String name, TypeReference<T> type, StepBody<T, E> body) throws E {
+    return steps.step(name, type, body);
+  }
+
+  @Override
+  public <T extends @Nullable Object, E extends Exception> T stepOnce(
+      String name, Class<T> type, StepBody<T, E> body) throws E {
+    return steps.stepOnce(name, type, body);
+  }
+
+  @Override
+  public String idempotencyKey() {
+    return steps.idempotencyKey();
+  }
+
+  @Override
+  public void undoWith(String name, TaskCall<?> call) {
+    steps.undoWith(name, call);
+  }
+
+  @Override
+  public void sleep(String name, Duration time) {
+    steps.sleep(name, time);
+  }
+
+  @Override
+  public void sleepUntil(String name, Instant timestamp) {
+    steps.sleepUntil(name, timestamp);
+  }
+
+  @Override
+  public <T> Optional<T> awaitSignal(String name, Signal<T> signal, Duration timeout) {
+    return steps.awaitSignal(name, signal, timeout);
+  }
+
+  @Override
+  public <T> T awaitSignal(String name, Signal<T> signal) {
+    return steps.awaitSignal(name, signal);
+  }
+
+  @Override
+  public <R> Subtask<R> start(String name, TaskCall<R> call) {
+    return steps.start(name, call);
+  }
+
+  @Override
+  public <R> List<Subtask<R>> start(String name, Group<R> group) {
+    return steps.start(name, group);
+  }
+
+  @Override
+  public void awaitAll(Collection<? extends Subtask<?>> children) {
+    steps.awaitAll(children);
+  }
+
+  @Override
+  public <S extends Subtask<?>> S awaitAny(String name, Collection<S> children) {
+    return steps.awaitAny(name, children);
   }
 }

@@ -14,6 +14,7 @@ import dev.warren.worker.TaskInterceptor;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +22,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -42,6 +44,7 @@ public final class TaskRegistry {
   private final Map<String, TaskMethod> methods = new LinkedHashMap<>();
   private final Map<String, TaskRules> rules = new ConcurrentHashMap<>();
   private final Map<String, TurnRule> turnRules = new ConcurrentHashMap<>();
+  private final Set<String> durable = new HashSet<>();
   private volatile DeclaredSchedules schedules = DeclaredSchedules.NONE;
 
   /** Creates a registry with the tasks that every Celery worker knows. */
@@ -118,6 +121,21 @@ public final class TaskRegistry {
   /** Lets a registered method run in the transactions of {@code once}. */
   public void runOnce(String name, OnceTransactions.OfTask transactions, WireFormat wire) {
     handlers.computeIfPresent(name, (task, method) -> new OnceTask(method, transactions, wire));
+  }
+
+  /**
+   * Gives a registered method its steps.
+   *
+   * @param once the transactions of its steps that take effect once; throws if there are none
+   */
+  void makeDurable(String name, Supplier<OnceTransactions.OfTask> once) {
+    durable.add(name);
+    handlers.computeIfPresent(name, (task, method) -> new DurableMethod(method, once));
+  }
+
+  /** Whether the task of this name has steps. */
+  public boolean isDurable(String name) {
+    return durable.contains(name);
   }
 
   /** As below, inside the context that carriers restore. */

@@ -33,6 +33,7 @@ final class Child {
   private volatile @Nullable ChildAttempt attempt; // set with the monitor held
   private volatile long lastHeard = System.nanoTime();
   private volatile boolean pinged;
+  private volatile boolean isRelaying; // written by the slot's thread
   private int tasks; // used by the thread that has taken this child
 
   /**
@@ -128,7 +129,22 @@ final class Child {
         attempt = null;
         return frame;
       }
-      heard(frame, running);
+      if (frame.type() == Type.STEP) {
+        socket.writeInterruptibly(relay(frame));
+      } else {
+        heard(frame, running);
+      }
+    }
+  }
+
+  /** Asks the store for the child. Nobody reads its signs of life meanwhile. */
+  private Frame relay(Frame request) {
+    isRelaying = true;
+    try {
+      return StepFrames.answer(request);
+    } finally {
+      lastHeard = System.nanoTime();
+      isRelaying = false;
     }
   }
 
@@ -174,7 +190,7 @@ final class Child {
    */
   void check(Duration silence) {
     ChildAttempt running = attempt;
-    if (isOver()) {
+    if (isOver() || isRelaying) {
       return;
     }
     if (running == null) {
@@ -258,6 +274,7 @@ final class Child {
         }
       }
       case PONG -> pinged = false;
+      case STEP -> {} // its task is being interrupted, and the child is killed
       default ->
           log.warn(
               "{} sent frame {}, which is unexpected in this state; ignored", this, frame.type());

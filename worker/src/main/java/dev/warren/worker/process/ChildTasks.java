@@ -7,6 +7,7 @@ import dev.warren.wire.WireFormat;
 import dev.warren.wire.codec.Decoded;
 import dev.warren.worker.execute.Outcome;
 import dev.warren.worker.execute.ProgressReports;
+import dev.warren.worker.execute.StepLine;
 import dev.warren.worker.execute.TaskLogContext;
 import dev.warren.worker.execute.ThreadExecutor;
 import java.util.Map;
@@ -21,6 +22,7 @@ public final class ChildTasks {
   private static final Logger log = LoggerFactory.getLogger(ChildTasks.class);
 
   private final TaskFrames frames;
+  private final WireFormat wire;
   private final ThreadExecutor executor;
   private final Runnable preparation;
   private final ScheduledExecutorService timer;
@@ -40,6 +42,7 @@ public final class ChildTasks {
       WarrenTelemetry telemetry) {
     this.telemetry = telemetry;
     this.frames = new TaskFrames(wire);
+    this.wire = wire;
     this.executor = executor;
     this.preparation = preparation;
     this.timer = timer;
@@ -61,11 +64,12 @@ public final class ChildTasks {
     line.onLog(asked -> frames.lines(executor.lines(TaskFrames.id(asked))));
     while (true) {
       try {
-        Decoded<TaskMessage> task = frames.task(line.nextTask());
+        Frame next = line.nextTask();
+        Decoded<TaskMessage> task = frames.task(next);
         if (task.value() == null) {
           line.say(frames.unread(task));
         } else {
-          run(line, task.value());
+          run(line, task.value(), next.type() == Frame.Type.RESUME);
         }
       } catch (InterruptedException e) { // left behind by a task
         log.debug("Ignored an interrupt that belongs to no task");
@@ -73,7 +77,7 @@ public final class ChildTasks {
     }
   }
 
-  private void run(ParentConnection line, TaskMessage task) {
+  private void run(ParentConnection line, TaskMessage task, boolean isDurable) {
     TaskLogContext.put(task, queue(task));
     descendants.taskBegins();
     Outcome outcome;
@@ -83,7 +87,11 @@ public final class ChildTasks {
             progress -> line.say(TaskFrames.progress(progress)),
             System::nanoTime,
             (pause, action) -> timer.schedule(action, pause.toNanos(), TimeUnit.NANOSECONDS))) {
-      outcome = executor.run(task, () -> false, reports);
+      outcome =
+          isDurable
+              ? StepLine.during(
+                  new StepFrames(line, wire), () -> executor.run(task, () -> false, reports))
+              : executor.run(task, () -> false, reports);
     } finally {
       trace.close();
       TaskLogContext.clear();

@@ -19,6 +19,8 @@ record Frame(Type type, byte[] content) {
     ORDERS,
     /** To the child: run a task. */
     RUN,
+    /** To the child: run a durable task, whose claim is granted. */
+    RESUME,
     /** To the child: answer with PONG, to show that the JVM is responsive. */
     PING,
     /** To the child: answer with STACKS. */
@@ -40,7 +42,11 @@ record Frame(Type type, byte[] content) {
     /** From the child: what its task has logged, as JSON. */
     LINES,
     /** From the child: the answer to PING. */
-    PONG
+    PONG,
+    /** From the child: a request of its durable task to the store, as JSON. */
+    STEP,
+    /** To the child: the store's answer to STEP. */
+    STEPPED
   }
 
   static Frame of(Type type) {

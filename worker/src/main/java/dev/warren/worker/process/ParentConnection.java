@@ -27,6 +27,8 @@ final class ParentConnection {
   private volatile UnaryOperator<Frame> log = asked -> Frame.of(Type.LINES);
   private @Nullable Frame task; // received, but not begun; guarded by the lock
 
+  private @Nullable Frame answer; // received, but not taken; guarded by the lock
+
   ParentConnection(Frames frames) {
     this.frames = frames;
   }
@@ -79,6 +81,32 @@ final class ParentConnection {
     }
   }
 
+  /** Sends the frame STEP, and waits for the answer. An interrupt stays set, and ends nothing. */
+  Frame ask(Frame request) {
+    boolean interrupted = false;
+    reading.lock();
+    try {
+      say(request);
+      while (answer == null) {
+        try {
+          heard(frames.read());
+        } catch (InterruptedException e) {
+          interrupted = true;
+        }
+      }
+      Frame taken = answer;
+      answer = null;
+      return taken;
+    } catch (IOException e) {
+      throw orphaned();
+    } finally {
+      reading.unlock();
+      if (interrupted) {
+        Thread.currentThread().interrupt();
+      }
+    }
+  }
+
   private static Error orphaned() {
     Runtime.getRuntime().halt(ORPHANED);
     return new Error("not reached");
@@ -118,7 +146,8 @@ final class ParentConnection {
 
   private void heard(Frame frame) {
     switch (frame.type()) {
-      case RUN -> task = frame;
+      case RUN, RESUME -> task = frame;
+      case STEPPED -> answer = frame;
       case PING -> say(Frame.of(Type.PONG));
       case DUMP -> say(StackFrames.ofThisProcess(taskThread));
       case LOG -> say(log.apply(frame));

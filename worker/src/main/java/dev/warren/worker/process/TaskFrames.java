@@ -11,6 +11,7 @@ import dev.warren.wire.WireFormat;
 import dev.warren.wire.codec.Decoded;
 import dev.warren.wire.codec.WireMessage;
 import dev.warren.worker.execute.Outcome;
+import dev.warren.worker.execute.StepLine;
 import dev.warren.worker.process.Frame.Type;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -85,7 +86,7 @@ final class TaskFrames {
     ByteBuffer content =
         ByteBuffer.allocate(Integer.BYTES + headers.length + message.body().length);
     content.putInt(headers.length).put(headers).put(message.body());
-    return new Frame(Type.RUN, content.array());
+    return new Frame(StepLine.current() == null ? Type.RUN : Type.RESUME, content.array());
   }
 
   /** Decodes the task in a frame, or returns the reason why that fails. */

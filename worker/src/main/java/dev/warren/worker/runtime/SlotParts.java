@@ -1,10 +1,12 @@
 package dev.warren.worker.runtime;
 
+import dev.warren.client.stored.StepClient;
 import dev.warren.worker.event.TaskEvents;
 import dev.warren.worker.execute.TaskExecutor;
 import dev.warren.worker.execute.TaskRegistry;
 import dev.warren.worker.settle.DeclaredLimits;
 import dev.warren.worker.slot.AdmissionPolicy;
+import dev.warren.worker.slot.DurableRuns;
 import dev.warren.worker.slot.LostAttempts;
 import dev.warren.worker.slot.MaxTasks;
 import dev.warren.worker.slot.Revocations;
@@ -25,7 +27,8 @@ record SlotParts(
     SlotPool slots,
     Revocations revocations,
     TaskRegistry registry,
-    TaskExecutor executor) {
+    TaskExecutor executor,
+    DurableRuns durable) {
 
   /**
    * @param factory creates the slots' threads
@@ -44,15 +47,26 @@ record SlotParts(
     LostAttempts lostAttempts =
         new LostAttempts(
             context.properties().maxLostAttempts(), settle.republisher(), context.timer());
+    lostAttempts.exempt(registry::isDurable);
+    DurableRuns durable =
+        new DurableRuns(
+            registry,
+            new StepClient(context.broker(), context.wire(), context.timer()),
+            context.wire(),
+            settle.settlement(),
+            context.properties(),
+            context.clock());
     TaskRunner runner =
         new TaskRunner(
             executor,
             revocations,
-            settle.chords(),
+            new TaskRunner.Reservations(
+                settle.chords(),
+                new MaxTasks(context.properties().maxTasks(), beforeLast),
+                durable),
             settle.settlement(),
             new TaskReporter(
                 settle.replies(), events, executor, registry.secrets(), context.telemetry()),
-            new MaxTasks(context.properties().maxTasks(), beforeLast),
             threads,
             context.clock());
     DeclaredLimits limits =
@@ -71,6 +85,6 @@ record SlotParts(
             new AdmissionPolicy(context.wire(), revocations, lostAttempts, context.clock()),
             runner,
             settle.settlement());
-    return new SlotParts(threads, runner, slots, revocations, registry, executor);
+    return new SlotParts(threads, runner, slots, revocations, registry, executor, durable);
   }
 }

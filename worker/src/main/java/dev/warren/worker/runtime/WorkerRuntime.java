@@ -243,6 +243,7 @@ public final class WorkerRuntime {
     consume.mover().close();
     consume.celeryDelays().ifPresent(CeleryDelays::stop);
     settle.replies().stop();
+    slot.durable().close();
     consume.consumers().close();
     control.stop();
     events.close();

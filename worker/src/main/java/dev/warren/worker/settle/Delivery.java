@@ -8,9 +8,11 @@ import dev.warren.rabbit.connection.Topology;
 import dev.warren.rabbit.consume.Acknowledgements;
 import dev.warren.rabbit.publish.Republishing;
 import dev.warren.wire.codec.WireMessage;
+import dev.warren.wire.step.Ticket;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -43,6 +45,8 @@ public final class Delivery implements Comparable<Delivery>, ReplySending.Holder
   private boolean settled; // guarded by this
   private final CompletableFuture<Void> done = new CompletableFuture<>();
   private volatile boolean comesAgain;
+  private volatile boolean hasClaimed;
+  private volatile int forgiven;
   private volatile @Nullable Instant begunAt;
   private volatile @Nullable Source source;
 
@@ -98,6 +102,44 @@ public final class Delivery implements Comparable<Delivery>, ReplySending.Holder
 
   BasicProperties properties() {
     return properties;
+  }
+
+  /** Records that a durable task is claimed with this delivery, and returns its ticket. */
+  public Ticket claims() {
+    hasClaimed = true;
+    return Ticket.of(message.headers(), countLost());
+  }
+
+  /** Whether a durable task was claimed with this delivery. */
+  public boolean hasClaimed() {
+    return hasClaimed;
+  }
+
+  /** The number of the ticket that replies carry; null if the task is not known to be durable. */
+  @Nullable Long ticket() {
+    return hasClaimed || message.headers().containsKey(Ticket.DISPATCH)
+        ? Long.valueOf(Ticket.of(message.headers(), countLost()).number())
+        : null;
+  }
+
+  /** Records how many of the losses came before a durable task's last new step. */
+  public void forgive(int losses) {
+    forgiven = losses;
+  }
+
+  /** The losses that count towards the task's end. */
+  public int countCharged() {
+    return countLost() - forgiven;
+  }
+
+  /** As {@link #copy}, for one that takes this delivery's place, and so needs a higher ticket. */
+  BasicProperties successor(Map<String, Object> headers) {
+    if (!hasClaimed) {
+      return copy(headers);
+    }
+    Map<String, Object> raised = new LinkedHashMap<>(headers);
+    raised.put(Ticket.COPIES, Ticket.count(message.headers(), Ticket.COPIES) + 1);
+    return copy(raised);
   }
 
   /** Properties for a copy, with some headers added. */

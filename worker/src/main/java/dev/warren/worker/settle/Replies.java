@@ -256,9 +256,10 @@ public final class Replies {
             task.attempt(),
             report.startedAt(),
             doneAt,
-            isDecided
-                ? new ReplyExtras(report.extras().dueAt(), report.extras().log(), true)
-                : report.extras());
+            (isDecided
+                    ? new ReplyExtras(report.extras().dueAt(), report.extras().log(), true)
+                    : report.extras())
+                .withTicket(delivery.ticket()));
     return encode(reply, task.correlationId());
   }
 
@@ -293,7 +294,8 @@ public final class Replies {
             0,
             null,
             clock.instant(),
-            new ReplyExtras(null, List.of(), RetryBudget.of(refused.headers()) != null));
+            new ReplyExtras(
+                null, List.of(), RetryBudget.of(refused.headers()) != null, delivery.ticket()));
     String correlationId = refused.correlationId() == null ? id : refused.correlationId();
     return send(delivery, replyTo, id, encode(reply, correlationId), false);
   }

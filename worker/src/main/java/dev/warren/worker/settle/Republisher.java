@@ -200,7 +200,7 @@ public final class Republisher {
   private CompletableFuture<PublishOutcome> publishDelayed(
       Delivery delivery, Duration delay, Map<String, Object> headers) {
     String queue = delivery.queue();
-    BasicProperties copy = delivery.copy(headers);
+    BasicProperties copy = delivery.successor(headers);
     byte[] body = delivery.message().body();
     return shared.takes(queue, delivery.message().headers())
         ? shared.publish(queue, delay, copy, body)
@@ -212,6 +212,8 @@ public final class Republisher {
     if (target.equals(Topology.due(delivery.queue()))) {
       return publishDelayed(delivery, Duration.ZERO, headers);
     }
-    return broker.publisher().publish(target, delivery.copy(headers), delivery.message().body());
+    return broker
+        .publisher()
+        .publish(target, delivery.successor(headers), delivery.message().body());
   }
 }

@@ -102,6 +102,11 @@ public final class Settlement {
         events.ended(delivery.queue(), task, outcome, startedAt);
         delivery.ackAfter(continuations.replace(delivery, task, outcome.value()));
       }
+      case SUSPENDED -> {
+        events.ended(delivery.queue(), task, outcome, startedAt);
+        delivery.willComeAgain();
+        delivery.ack();
+      }
       case LOST -> lost(delivery, task, outcome);
       case RETRY -> retries.schedule(delivery, task, outcome, startedAt);
       case GAVE_UP -> {
@@ -135,7 +140,7 @@ public final class Settlement {
 
   /** Handles the loss of a child process that ran the task: another attempt, or the end. */
   private void lost(Delivery delivery, TaskMessage task, Outcome outcome) {
-    int times = delivery.countLost() + 1;
+    int times = delivery.countCharged() + 1;
     if (times >= maxLostAttempts) {
       lostTooOften(delivery, task, outcome.lostForGood(times));
     } else {
@@ -210,7 +215,7 @@ public final class Settlement {
 
   /** Ends a task whose worker was lost too often: dead-letters it and replies with a failure. */
   public void workerLost(Delivery delivery, TaskMessage task) {
-    lostTooOften(delivery, task, Outcome.workerLost(delivery.countLost()));
+    lostTooOften(delivery, task, Outcome.workerLost(delivery.countCharged()));
   }
 
   private void lostTooOften(Delivery delivery, TaskMessage task, Outcome outcome) {

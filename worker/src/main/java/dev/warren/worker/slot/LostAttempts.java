@@ -11,6 +11,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -54,6 +55,11 @@ public final class LostAttempts {
   private static final Duration LONGEST_WAIT = Duration.ofSeconds(10);
 
   private final Duration pause = Pace.of(PAUSE);
+
+  /** Ends a durable task that takes its workers down before it can even claim. */
+  private static final int MOST_OF_A_DURABLE = 1000;
+
+  private volatile Predicate<String> isDurable = task -> false;
   private final int most;
   private final Republisher republisher;
   private final ScheduledExecutorService timer;
@@ -155,7 +161,18 @@ public final class LostAttempts {
    * Whether a delivery was lost as often as is allowed, or once if its losses cannot be counted.
    */
   boolean isTooOften(Delivery delivery) {
-    return delivery.countLost() >= most || isUncountable(delivery);
+    int lost = delivery.countLost();
+    return (lost >= most && (lost >= MOST_OF_A_DURABLE || !isCountedByItsStore(delivery)))
+        || isUncountable(delivery);
+  }
+
+  /** Names the tasks whose losses count only since their last step, which their store knows. */
+  public void exempt(Predicate<String> durableTasks) {
+    isDurable = durableTasks;
+  }
+
+  private boolean isCountedByItsStore(Delivery delivery) {
+    return isDurable.test(String.valueOf(WireFormat.taskName(delivery.message())));
   }
 
   /** Whether the headers have no room for a count, and the queue, a classic one, keeps none. */

@@ -87,7 +87,7 @@ public final class TaskReporter {
     if (!executor.knows(task)) {
       return;
     }
-    if (task.trackStarted()) {
+    if (task.trackStarted() && !delivery.hasClaimed()) {
       replies.announce(delivery, task, new TaskReport(TaskStatus.STARTED, null, null, startedAt));
     }
     boolean isFirst = !delivery.isRedelivered() && delivery.history().lostAttempts() == 0;

@@ -6,6 +6,8 @@ import dev.warren.wire.TaskMessage;
 import dev.warren.wire.WireFormat;
 import dev.warren.worker.execute.Outcome;
 import dev.warren.worker.execute.ProgressReports;
+import dev.warren.worker.execute.StepLine;
+import dev.warren.worker.execute.StepRun;
 import dev.warren.worker.execute.TaskExecutor;
 import dev.warren.worker.execute.TaskLogContext;
 import dev.warren.worker.settle.Chords;
@@ -30,7 +32,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Before a run, this class makes three reservations, in this order. A chord's callback needs its
  * results. The task needs a place within the limits of its name. The worker needs to be below its
- * own limit of tasks. A task that does not get all three is deferred or requeued.
+ * own limit of tasks. A task that does not get all three is deferred or requeued. A durable task
+ * then needs its claim.
  */
 public final class TaskRunner {
 
@@ -39,6 +42,7 @@ public final class TaskRunner {
   private final TaskExecutor executor;
   private final Revocations revocations;
   private final Chords chords;
+  private final DurableRuns durable;
   private final Settlement settlement;
   private final TaskReporter reports;
   private final MaxTasks limit;
@@ -48,21 +52,24 @@ public final class TaskRunner {
   private volatile LongConsumer listener = nanos -> {};
   private volatile BiPredicate<Delivery, TaskMessage> guard = (delivery, task) -> true;
 
+  /** What a task must get before it runs, beside a place within the limits of its name. */
+  public record Reservations(Chords chords, MaxTasks limit, DurableRuns durable) {}
+
   public TaskRunner(
       TaskExecutor executor,
       Revocations revocations,
-      Chords chords,
+      Reservations reservations,
       Settlement settlement,
       TaskReporter reports,
-      MaxTasks limit,
       SlotThreads threads,
       Clock clock) {
     this.executor = executor;
     this.revocations = revocations;
-    this.chords = chords;
+    this.chords = reservations.chords();
+    this.durable = reservations.durable();
     this.settlement = settlement;
     this.reports = reports;
-    this.limit = limit;
+    this.limit = reservations.limit();
     this.threads = threads;
     this.clock = clock;
   }
@@ -150,21 +157,40 @@ public final class TaskRunner {
 
   private void begin(Delivery delivery, TaskMessage task) {
     TaskLogContext.put(task, delivery.queue());
-    try (WarrenTelemetry.Attempt attempt = reports.begin(delivery, task)) {
-      run(delivery, attempt.trace(task), attempt);
+    if (!durable.mustClaim(task)) {
+      begin(delivery, task, null);
+      return;
+    }
+    StepRun steps = durable.claim(delivery, task);
+    if (steps != null) {
+      begin(delivery, steps.counted(task), steps);
     }
   }
 
-  private void run(Delivery delivery, TaskMessage task, WarrenTelemetry.Attempt attempt) {
+  private void begin(Delivery delivery, TaskMessage task, @Nullable StepRun steps) {
+    try (WarrenTelemetry.Attempt attempt = reports.begin(delivery, task)) {
+      run(delivery, attempt.trace(task), attempt, steps);
+    }
+  }
+
+  private void run(
+      Delivery delivery,
+      TaskMessage task,
+      WarrenTelemetry.Attempt attempt,
+      @Nullable StepRun steps) {
     Instant startedAt = clock.instant();
     reports.started(delivery, task, startedAt);
     AtomicBoolean settled = new AtomicBoolean();
     Consumer<Outcome> settle =
-        outcome -> {
+        ofTheCode -> {
+          Outcome outcome = steps == null ? ofTheCode : steps.ended(ofTheCode);
           TaskReporter.ended(attempt, outcome);
           settlement.settle(delivery, task, outcome, startedAt);
         };
-    Outcome outcome = execute(delivery, task, startedAt, settled, settle);
+    Outcome outcome =
+        steps == null
+            ? execute(delivery, task, startedAt, settled, settle)
+            : StepLine.during(steps, () -> execute(delivery, task, startedAt, settled, settle));
     if (settled.compareAndSet(false, true)) {
       settle.accept(outcome);
     } else {

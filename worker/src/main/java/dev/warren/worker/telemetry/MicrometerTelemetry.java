@@ -100,7 +100,7 @@ public final class MicrometerTelemetry implements WorkerTelemetry {
   private static boolean isFinal(Outcome.Kind kind) {
     return switch (kind) {
       case SUCCEEDED, FAILED, GAVE_UP, EXPIRED, REVOKED, UNKNOWN_TASK -> true;
-      case ABANDONED, RETRY, REPLACED, LOST, NOT_STARTED -> false;
+      case ABANDONED, RETRY, REPLACED, SUSPENDED, LOST, NOT_STARTED -> false;
     };
   }
 

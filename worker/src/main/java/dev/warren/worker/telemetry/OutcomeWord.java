@@ -15,6 +15,7 @@ public final class OutcomeWord {
     String type = error == null ? "" : error.type();
     return switch (outcome.kind()) {
       case SUCCEEDED, REPLACED -> "succeeded";
+      case SUSPENDED -> "suspended";
       case EXPIRED -> "expired";
       case REVOKED -> "revoked";
       case ABANDONED, NOT_STARTED, LOST -> "lost";

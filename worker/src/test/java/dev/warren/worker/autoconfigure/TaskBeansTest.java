@@ -115,7 +115,13 @@ class TaskBeansTest {
 
   @ParameterizedTest
   @ValueSource(
-      classes = {FinalWithAdvice.class, Reactive.class, InheritedFuture.class, KwargsInList.class})
+      classes = {
+        FinalWithAdvice.class,
+        Reactive.class,
+        InheritedFuture.class,
+        KwargsInList.class,
+        DurableInTransaction.class
+      })
   void aTaskThatCannotRunIsRefusedByName(Class<?> bean) {
     try (var context = new AnnotationConfigApplicationContext(Infrastructure.class, bean)) {
       assertThatThrownBy(() -> new TaskBeans(context, new TaskRegistry(JSON)).register())
@@ -443,6 +449,12 @@ class TaskBeansTest {
     @Task("t")
     @Transactional
     public final void run() {}
+  }
+
+  static class DurableInTransaction {
+    @Task(value = "t", durable = true)
+    @Transactional
+    public void run() {}
   }
 
   static class Reactive {

@@ -15,12 +15,16 @@ import javax.sql.DataSource;
  */
 public final class BlobOwners {
 
-  /** A retry has the values of the first task, however many retries lie between them. */
+  /**
+   * A retry has the values of the first task, however many retries lie between them. Steps and
+   * children have values of other tasks, too.
+   */
   private static final String IN_RETRIES =
       """
       select c.args, c.kwargs, t.on_failure from task t join task_content c on c.task_id = t.id
-      where t.retry_of is not null
+      where (t.retry_of is not null or t.parent_id is not null)
         and (c.args like :name or c.kwargs like :name or t.on_failure like :name)
+      union all select step_value, '', '' from task_step where step_value like :name
       """;
 
   private final Database database;

@@ -2,6 +2,7 @@ package dev.warren.engine.store.jdbc;
 
 import dev.warren.engine.store.DatabaseTime;
 import dev.warren.engine.store.ResultStore.Cancelled;
+import dev.warren.engine.store.StepEffects;
 import dev.warren.engine.store.StoredTask;
 import dev.warren.engine.store.TaskState;
 import dev.warren.engine.store.jdbc.TaskReads.Locked;
@@ -80,7 +81,16 @@ final class CancelStatements {
             .filter(Cancelled::ended)
             .map(ended -> CountedTask.of(ended.task(), TaskOutcome.REVOKED))
             .toList());
-    return all;
+    StepEffects further =
+        StepRows.afterChanges(
+            database, all.stream().filter(Cancelled::ended).map(Cancelled::task).toList(), now);
+    if (further.equals(StepEffects.NONE)) {
+      return all;
+    }
+    List<Cancelled> told = new ArrayList<>(all);
+    Cancelled first = all.get(0);
+    told.set(0, new Cancelled(first.task(), first.ended(), first.requested(), further));
+    return told;
   }
 
   private static Cancelled cancelled(Locked row, Instant now) {

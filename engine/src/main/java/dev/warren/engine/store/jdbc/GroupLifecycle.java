@@ -1,6 +1,7 @@
 package dev.warren.engine.store.jdbc;
 
 import dev.warren.engine.store.Idempotency;
+import dev.warren.engine.store.NewRow;
 import dev.warren.engine.store.StoreUnavailableException;
 import dev.warren.engine.store.SubmissionStore;
 import dev.warren.engine.store.SubmissionStore.EarlierGroup;
@@ -66,7 +67,8 @@ final class GroupLifecycle {
                 .update());
   }
 
-  @Nullable EarlierGroup seal(UUID id, int items, @Nullable Idempotency key, Instant now) {
+  @Nullable EarlierGroup seal(
+      UUID id, int items, @Nullable Idempotency key, @Nullable NewRow follower, Instant now) {
     EarlierGroup earlier =
         database.write(
             () -> {
@@ -84,6 +86,9 @@ final class GroupLifecycle {
                         .update();
                 if (sealed == 0) {
                   throw new IllegalStateException("group " + id + " is not open");
+                }
+                if (follower != null) {
+                  intake.insert(List.of(follower));
                 }
               }
               return known;

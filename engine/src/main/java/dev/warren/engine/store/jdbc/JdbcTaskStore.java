@@ -204,8 +204,12 @@ final class JdbcTaskStore implements TaskStore {
 
   @Override
   public @Nullable EarlierGroup sealGroup(
-      UUID id, int items, @Nullable Idempotency idempotency, Instant now) {
-    return groupLife.seal(id, items, idempotency, now);
+      UUID id,
+      int items,
+      @Nullable Idempotency idempotency,
+      @Nullable NewRow follower,
+      Instant now) {
+    return groupLife.seal(id, items, idempotency, follower, now);
   }
 
   @Override

@@ -4,6 +4,7 @@ import dev.warren.engine.store.ErrorFingerprint;
 import dev.warren.engine.store.ObservedTask;
 import dev.warren.engine.store.ObservedTask.Call;
 import dev.warren.engine.store.ObservedTask.Step;
+import dev.warren.engine.store.StepState;
 import dev.warren.engine.store.StoredTask;
 import dev.warren.engine.store.TaskOptions;
 import dev.warren.engine.store.TaskState;
@@ -110,7 +111,8 @@ final class ObservedRows {
         null,
         result == null ? null : JSON.writeValueAsString(result),
         TaskRows.error(row),
-        null);
+        null,
+        StepState.NONE);
   }
 
   /** A task that was redelivered may begin once more after its end. */

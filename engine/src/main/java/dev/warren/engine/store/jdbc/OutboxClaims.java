@@ -285,10 +285,15 @@ final class OutboxClaims {
                           .id(task.id())
                           .timestamp(task.since()));
           database.count(revoked.stream().map(Silent::id).toList(), TaskOutcome.REVOKED);
+          StepRows.afterChanges(
+              database,
+              new TaskReads(database).findAll(revoked.stream().map(Silent::id).toList()),
+              now);
           Set<UUID> again = new HashSet<>();
           database
               .changed(
-                  "update task set publish_at = ? where id = ? and heard_at = ?"
+                  "update task set publish_at = ?, dispatch = dispatch + 1, run_state = null"
+                      + " where id = ? and heard_at = ?"
                       + " and publish_at is null",
                   sorted,
                   (to, task) -> to.timestamp(now).id(task.id()).timestamp(task.since()))

@@ -7,6 +7,7 @@ import dev.warren.engine.store.ErrorFingerprint;
 import dev.warren.engine.store.FollowUp;
 import dev.warren.engine.store.NewRow;
 import dev.warren.engine.store.ResultStore.Applied;
+import dev.warren.engine.store.StepEffects;
 import dev.warren.engine.store.StoreUnavailableException;
 import dev.warren.engine.store.StoredTask;
 import dev.warren.engine.store.TaskState;
@@ -113,12 +114,14 @@ final class ResultUpdates {
     Recipients.keepPythonErrors(
         database, updates.stream().filter(update -> failures.containsKey(update.id())).toList());
     database.count(batch.counted);
+    StepEffects further = StepRows.afterChanges(database, changed, now);
     FailPoint.S12_BEFORE_COMMIT.hit();
     return new Applied(
         changed.stream().map(ResultUpdates::shown).toList(),
         List.copyOf(batch.late.values()),
         batch.unknown,
-        locked);
+        locked,
+        further);
   }
 
   /** The admission learns of a start or an end from the task's row. */

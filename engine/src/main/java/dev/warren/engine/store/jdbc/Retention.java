@@ -86,6 +86,7 @@ final class Retention {
     }
     update("delete from task_content where task_id = any(:ids)", ids);
     update("delete from task_log where task_id = any(:ids)", ids);
+    StepRows.remove(database, ids);
     update(
         "update task set result = null, error_trace = null, content_bytes = 0, result_bytes = 0"
             + " where id = any(:ids)",
@@ -215,6 +216,7 @@ final class Retention {
     update("delete from task_content where task_id = any(:ids)", ids);
     update("delete from task_attempt where task_id = any(:ids)", ids);
     update("delete from task_log where task_id = any(:ids)", ids);
+    StepRows.remove(database, ids);
     update("delete from idempotency where task_id = any(:ids)", ids);
     update("delete from task_key where task_id = any(:ids)", ids);
     update("delete from task_alias where task_id = any(:ids)", ids);

@@ -131,6 +131,7 @@ final class TaskInserts {
     database.batch(TaskRows.INSERT_CONTENT, added, TaskRows::bindContent);
     insertLabels(added);
     markRetried(added);
+    StepRows.afterInsert(database, added);
     database.count(
         added.stream()
             .filter(row -> row.accepted() && row.publishAt() != null)
@@ -307,6 +308,7 @@ final class TaskInserts {
                 .update();
           }
           if (!earlier.isEmpty()) {
+            StepRows.remove(database, removed);
             database
                 .sql(UNMARK_RETRIED)
                 .param("earlier", SqlValues.ids(earlier))

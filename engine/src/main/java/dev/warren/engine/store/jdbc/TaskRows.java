@@ -6,6 +6,7 @@ import dev.warren.engine.store.FollowUp;
 import dev.warren.engine.store.GroupPart;
 import dev.warren.engine.store.NewRow;
 import dev.warren.engine.store.ScheduledTick;
+import dev.warren.engine.store.StepState;
 import dev.warren.engine.store.StoredTask;
 import dev.warren.engine.store.TaskOptions;
 import dev.warren.engine.store.TaskOrigin;
@@ -35,12 +36,16 @@ final class TaskRows {
           + " failed, generation, star, cancel_requested, error_type, error_message,"
           + " labels, trace_parent, schedule_id, scheduled_for, retry_of, headers, on_failure, flow";
 
+  private static final String OF_STEPS = ", dispatch, run_state, parent_id, parent_step";
+
   /** All columns of a task, which has its arguments in another table. */
-  static final String COLUMNS = WITHOUT_TEXTS + ", error_trace, result";
+  static final String COLUMNS = WITHOUT_TEXTS + OF_STEPS + ", error_trace, result";
 
   /** As {@link #COLUMNS}, without the columns that may be long. */
   static final String BRIEF =
-      WITHOUT_TEXTS + ", cast(null as varchar) as error_trace, cast(null as varchar) as result";
+      WITHOUT_TEXTS
+          + OF_STEPS
+          + ", cast(null as varchar) as error_trace, cast(null as varchar) as result";
 
   static final String UNFINISHED = "('SCHEDULED', 'QUEUED', 'STARTED', 'RETRYING')";
 
@@ -157,7 +162,8 @@ final class TaskRows {
         progress(row),
         row.getString("result"),
         error(row),
-        part(row));
+        part(row),
+        steps(row));
   }
 
   static UUID uuid(ResultSet row, String column) throws SQLException {
@@ -252,5 +258,16 @@ final class TaskRows {
             row.getInt("failed"),
             row.getInt("generation"),
             row.getBoolean("star"));
+  }
+
+  private static StepState steps(ResultSet row) throws SQLException {
+    Integer dispatch = row.getObject("dispatch", Integer.class);
+    UUID parent = row.getObject("parent_id", UUID.class);
+    return dispatch == null && parent == null
+        ? StepState.NONE
+        : new StepState(
+            dispatch,
+            StepState.Run.read(row.getString("run_state")),
+            parent == null ? null : new StepState.ParentStep(parent, text(row, "parent_step")));
   }
 }

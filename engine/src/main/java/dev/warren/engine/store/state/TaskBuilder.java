@@ -2,6 +2,7 @@ package dev.warren.engine.store.state;
 
 import dev.warren.Progress;
 import dev.warren.engine.store.GroupPart;
+import dev.warren.engine.store.StepState;
 import dev.warren.engine.store.StoredTask;
 import dev.warren.engine.store.TaskState;
 import dev.warren.wire.TaskError;
@@ -24,6 +25,7 @@ public final class TaskBuilder {
   @Nullable String result;
   public @Nullable TaskError error;
   @Nullable GroupPart part;
+  public StepState steps;
 
   public TaskBuilder(StoredTask before) {
     this.before = before;
@@ -38,6 +40,7 @@ public final class TaskBuilder {
     this.result = before.result();
     this.error = before.error();
     this.part = before.part();
+    this.steps = before.steps();
   }
 
   /** The changed task, or the same object if nothing has changed. */
@@ -59,7 +62,8 @@ public final class TaskBuilder {
             progress,
             result,
             error,
-            part);
+            part,
+            steps);
     return after.equals(before) ? before : after;
   }
 }

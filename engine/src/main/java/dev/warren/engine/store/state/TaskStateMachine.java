@@ -28,6 +28,8 @@ import org.jspecify.annotations.Nullable;
  *       the message of a retry must count higher than every attempt before: its header {@code
  *       retries} is the task's {@link StoredTask#attempts}.
  *   <li><b>I3</b> A failed task with retries left is due again at {@link StoredTask#dueAt}.
+ *   <li><b>I4</b> Of a durable task, only replies with the highest ticket count, and the engine's
+ *       own. {@link StepMachine} takes it back from STARTED to SCHEDULED while it waits.
  * </ol>
  *
  * {@link PartStateMachine} has the rules for parts of groups.
@@ -43,7 +45,7 @@ public final class TaskStateMachine {
   /** The longest text of a worker that an unfinished task keeps. */
   static final int LONGEST_NOTE = 1000;
 
-  private static final int LONGEST_NAME = 255;
+  static final int LONGEST_NAME = 255;
 
   private static final Instant EARLIEST = Instant.EPOCH;
   private static final Instant LATEST = Instant.parse("9999-12-31T00:00:00Z");
@@ -75,6 +77,9 @@ public final class TaskStateMachine {
     GroupPart part = task.part();
     if (task.state().isFinished()
         || part != null && update.generation() != (part.generation() & GENERATIONS)) {
+      return task;
+    }
+    if (update.worker() != null && !task.steps().accepts(update.extras().ticket())) { // I4
       return task;
     }
     return switch (update.status()) {
@@ -204,6 +209,9 @@ public final class TaskStateMachine {
       TaskBuilder draft, TaskUpdate update, int retries, Instant now, DoubleSupplier jitter) {
     draft.state = TaskState.RETRYING;
     draft.retries = retries + 1;
+    if (draft.steps.isDurable()) {
+      draft.steps = draft.steps.next(null);
+    }
     Instant due = timestamp(update.extras().dueAt());
     Instant done = timestamp(update.doneAt());
     draft.dueAt =

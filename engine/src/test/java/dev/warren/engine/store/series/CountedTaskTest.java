@@ -3,6 +3,7 @@ package dev.warren.engine.store.series;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.engine.store.GroupPart;
+import dev.warren.engine.store.StepState;
 import dev.warren.engine.store.StoredTask;
 import dev.warren.engine.store.TaskOptions;
 import dev.warren.engine.store.TaskState;
@@ -37,7 +38,8 @@ class CountedTaskTest {
             null,
             null,
             null,
-            part);
+            part,
+            StepState.NONE);
     CountedTask counted = CountedTask.changed(task, NOW.plusSeconds(3));
     assertThat(counted).isNotNull();
     return counted;

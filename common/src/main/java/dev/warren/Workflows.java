@@ -1,0 +1,68 @@
+package dev.warren;
+
+import java.util.List;
+import tools.jackson.databind.JavaType;
+import tools.jackson.databind.type.TypeFactory;
+
+/**
+ * Turns a chain, a group or a chord into the call of one stored task, which the engine runs itself.
+ * Such a call can have labels, an idempotency key and a follow-up, and it can be a member of
+ * another workflow or the child of a durable task.
+ *
+ * <pre>{@code
+ * tasks.enqueue(Workflows.call(chain).label("order", "7").onFailure(ALERT.with(7)));
+ * }</pre>
+ *
+ * <p>Each member is a stored task of its own. A member that fails for good fails the workflow, once
+ * the members beside it have ended. A retry of the workflow keeps the members that have succeeded.
+ * All calls together must fit one message.
+ */
+public final class Workflows {
+  /** The name of these tasks. */
+  public static final String TASK = "warren.workflow";
+
+  /**
+   * Calls that run side by side.
+   *
+   * @param isGroup whether the result is a list; else there is one call
+   * @param takesResult whether each call gets the result of the stage before as its first argument
+   */
+  public record Stage(List<? extends TaskCall<?>> calls, boolean isGroup, boolean takesResult) {}
+
+  private Workflows() {}
+
+  /** Returns a call whose result is that of the chain's last task. */
+  public static <R> TaskCall<R> call(Chain<R> chain) {
+    return call(
+        chain.last().task().resultType(),
+        chain.links().stream()
+            .map(link -> new Stage(List.of(link.call()), false, link.takesResult()))
+            .toList());
+  }
+
+  /** Returns a call whose result is the list of the group's results. */
+  public static <R> TaskCall<List<R>> call(Group<R> group) {
+    JavaType one =
+        group.calls().isEmpty()
+            ? TypeFactory.unknownType()
+            : group.calls().get(0).task().resultType();
+    return call(
+        TypeFactory.createDefaultInstance().constructCollectionType(List.class, one),
+        List.of(new Stage(group.calls(), true, false)));
+  }
+
+  /**
+   * Returns a call whose result is that of the callback. It waits without {@link Chord#waitAtMost}.
+   */
+  public static <R> TaskCall<R> call(Chord<R> chord) {
+    return call(
+        chord.callback().task().resultType(),
+        List.of(
+            new Stage(chord.group().calls(), true, false),
+            new Stage(List.of(chord.callback()), false, true)));
+  }
+
+  private static <R> TaskCall<R> call(JavaType result, List<Stage> stages) {
+    return TaskCall.of(TaskRef.<R>of(TASK, result), stages);
+  }
+}

@@ -1,0 +1,80 @@
+package dev.warren.client.stored;
+
+import dev.warren.WarrenException;
+import dev.warren.control.Pace;
+import dev.warren.rabbit.Broker;
+import dev.warren.rabbit.connection.Backoff;
+import dev.warren.rabbit.connection.Deadline;
+import dev.warren.wire.IntakeFormat.Operation;
+import dev.warren.wire.WireFormat;
+import dev.warren.wire.step.StepAnswer;
+import dev.warren.wire.step.StepRequest;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ScheduledExecutorService;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.util.RawValue;
+
+/** Sends the requests of a worker's durable tasks to an engine. Thread-safe. */
+public final class StepClient implements AutoCloseable {
+  /** A worker's broker account may have these queues, and no client's may read them. */
+  private static final String ANSWERS = "warren.replies.steps.";
+
+  /** Outlasts the restart of an engine or of its database. */
+  private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+  private static final Duration FIRST_PAUSE = Duration.ofMillis(100);
+  private static final Duration LONGEST_PAUSE = Duration.ofSeconds(2);
+
+  private final EngineLine line;
+
+  /** Touches the broker only when it is first used. */
+  public StepClient(Broker broker, WireFormat wire, ScheduledExecutorService timer) {
+    this.line = new EngineLine(broker, wire, () -> timer, ANSWERS);
+  }
+
+  /**
+   * Asks until an engine answers, for about half a minute. An interrupt lets the current try end,
+   * because a step that has run is worth recording, and stays set. Never throws.
+   */
+  public StepAnswer ask(StepRequest request) {
+    Map<String, RawValue> members =
+        Map.of("request", new RawValue(JsonMapper.shared().writeValueAsString(request)));
+    Deadline end = Deadline.in(Pace.of(PATIENCE));
+    Backoff pauses = new Backoff(FIRST_PAUSE, LONGEST_PAUSE);
+    while (true) {
+      try {
+        return JsonMapper.shared()
+            .treeToValue(line.ask(Operation.STEP, members).join(), StepAnswer.class);
+      } catch (CompletionException e) {
+        if (end.hasPassed() || !pause(pauses.next())) {
+          return silent(Objects.requireNonNullElse(e.getCause(), e));
+        }
+      } catch (WarrenException | JacksonException e) {
+        return silent(e);
+      }
+    }
+  }
+
+  private static StepAnswer silent(Throwable why) {
+    return StepAnswer.of(StepAnswer.Verdict.SILENT, String.valueOf(why.getMessage()));
+  }
+
+  private static boolean pause(Duration time) {
+    try {
+      Thread.sleep(time.toMillis());
+      return true;
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return false;
+    }
+  }
+
+  @Override
+  public void close() {
+    line.close();
+  }
+}

@@ -1,0 +1,32 @@
+package dev.warren.wire.step;
+
+import dev.warren.Workflows;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The tasks that an engine runs itself. Each argument of such a task is a stage, which begins when
+ * the one before has ended:
+ *
+ * <pre>{@code
+ * {"call": {…}}                  one child; a call is the body of POST /api/v1/tasks
+ * {"calls": [{…}, {…}]}          parallel children; the result is the list of theirs
+ * {"call": {…}, "takes": true}   gets the result of the stage before as its first argument
+ * }</pre>
+ *
+ * A stage may have a {@code name} for its step. Stores keep plans, so every later version must read
+ * them.
+ */
+public final class PlanFormat {
+  /** A stored chain, group or chord. It ends with the first stage that fails. */
+  public static final String WORKFLOW = Workflows.TASK;
+
+  /** The calls that undo a task. All of them run. */
+  public static final String UNDO = "warren.undo";
+
+  private PlanFormat() {}
+
+  /** Whether an engine runs the task of this name. */
+  public static boolean is(@Nullable String task) {
+    return WORKFLOW.equals(task) || UNDO.equals(task);
+  }
+}

@@ -1,0 +1,51 @@
+package dev.warren.wire.step;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The store's answer to a {@link StepRequest}, which follows the commit.
+ *
+ * @param grant for a claim that is granted
+ * @param steps a page; or the step of a wait that was over at once
+ * @param hasMore whether another page follows
+ * @param detail the reason, for UNFIT and SILENT
+ */
+public record StepAnswer(
+    Verdict verdict,
+    @Nullable Grant grant,
+    List<StepRecord> steps,
+    boolean hasMore,
+    @Nullable String detail) {
+
+  /** What the run does next. */
+  public enum Verdict {
+    /** It owns the task. */
+    GO_ON,
+    /** It owns the task, which is cancelled: it begins no further step. */
+    CANCELLED,
+    /** It does not own the task, or no longer: it ends without a reply. */
+    RELEASED,
+    /** The task cannot run as a durable one, and fails. */
+    UNFIT,
+    /** No store has answered. Another run follows. */
+    SILENT
+  }
+
+  /**
+   * What a run begins with.
+   *
+   * @param retries how often the task was retried
+   * @param maxRetries how often its caller wants that
+   * @param forgiven how many of the message's losses came before the last new step
+   */
+  public record Grant(String queue, int attempt, int retries, int maxRetries, int forgiven) {}
+
+  public static StepAnswer of(Verdict verdict) {
+    return new StepAnswer(verdict, null, List.of(), false, null);
+  }
+
+  public static StepAnswer of(Verdict verdict, String detail) {
+    return new StepAnswer(verdict, null, List.of(), false, detail);
+  }
+}

@@ -1,0 +1,82 @@
+package dev.warren.wire.step;
+
+import dev.warren.schedule.Hash;
+import dev.warren.wire.TaskError;
+import dev.warren.wire.codec.Json;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A step of a durable task. Its times are by the store's clock, once it is stored.
+ *
+ * @param number its place among the task's steps, from 1; there may be gaps
+ * @param value JSON text: the result. For an UNDO, and for a CHILD that is to start, the entry of
+ *     the call. Null for a sleep, a time-out, a failure, and a step that has not ended
+ * @param child the id of a CHILD's task
+ * @param endedAt null while a wait lasts or a child runs
+ */
+public record StepRecord(
+    String name,
+    int number,
+    Kind kind,
+    @Nullable String value,
+    @Nullable TaskError error,
+    @Nullable UUID child,
+    Instant startedAt,
+    @Nullable Instant endedAt) {
+  /** How many steps a task may have. */
+  public static final int MOST = 10_000;
+
+  /** The largest value of a step or a signal, and the largest call of a child. */
+  public static final int MOST_BYTES = 256 * 1024;
+
+  private static final int LONGEST_NAME = 200;
+
+  /** What a step is. */
+  public enum Kind {
+    /** Code that has returned, or whose exception the task has caught. */
+    STEP,
+    /** Code whose exception has ended a run. It runs again. */
+    ATTEMPT,
+    SLEEP,
+    SIGNAL,
+    CHILD,
+    UNDO
+  }
+
+  /**
+   * Checks the name of a step or a signal.
+   *
+   * @throws IllegalArgumentException if it is none
+   */
+  public static String requireName(String what, String name) {
+    if (!Json.isName(name) || name.length() > LONGEST_NAME) {
+      throw new IllegalArgumentException(
+          "the name of a %s has 1 to %d characters and at most 255 bytes, and no control character"
+              .formatted(what, LONGEST_NAME));
+    }
+    return name;
+  }
+
+  /** Returns the id of the child that a task starts under a name. */
+  public static UUID childId(UUID parent, String name) {
+    return Hash.uuid(parent, "child\n" + name);
+  }
+
+  /** Returns the size of a JSON text. */
+  public static int bytes(@Nullable String json) {
+    return json == null ? 0 : json.getBytes(StandardCharsets.UTF_8).length;
+  }
+
+  /** Returns this step at its end. */
+  public StepRecord ended(@Nullable String result, @Nullable TaskError failure, Instant now) {
+    return new StepRecord(name, number, kind, result, failure, child, startedAt, now);
+  }
+
+  /** Returns whether a wait for a signal has ended without one. */
+  public boolean hasTimedOut() {
+    return kind == Kind.SIGNAL && endedAt != null && value == null;
+  }
+}

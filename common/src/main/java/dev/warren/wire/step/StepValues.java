@@ -1,0 +1,66 @@
+package dev.warren.wire.step;
+
+import dev.warren.PayloadCodec;
+import dev.warren.WarrenException.EncodingException;
+import dev.warren.wire.WireFormat;
+import java.nio.charset.StandardCharsets;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JavaType;
+import tools.jackson.databind.JsonNode;
+
+/** Writes and reads the values of steps and signals, as the store keeps them. Thread-safe. */
+public record StepValues(WireFormat wire) {
+  /**
+   * Returns a value as JSON text.
+   *
+   * @param what names the value in an error
+   * @param task the stored task that keeps the value
+   * @throws EncodingException if it is no JSON, or too large
+   */
+  public String write(String what, @Nullable Object value, UUID task) {
+    byte[] json;
+    try {
+      json =
+          wire.writeItem(
+                  wire.payloads()
+                      .encode(value, new PayloadCodec.Owner(task.toString(), true, null)))
+              .body();
+    } catch (EncodingException e) {
+      throw new EncodingException(String.valueOf(e.getMessage()).replace("the item", what), e);
+    }
+    return small(what, json);
+  }
+
+  /** As {@link #write}, for JSON that is written already. */
+  public static String small(String what, byte[] json) {
+    if (json.length > StepRecord.MOST_BYTES) {
+      throw new EncodingException(
+          "%s has %d bytes, and may have %d; keep the data elsewhere, and pass its address"
+              .formatted(what, json.length, StepRecord.MOST_BYTES),
+          null);
+    }
+    return new String(json, StandardCharsets.UTF_8);
+  }
+
+  /**
+   * Reads a value.
+   *
+   * @throws EncodingException if it does not fit the type
+   */
+  public @Nullable Object read(String what, String json, JavaType type) {
+    JsonNode value = wire.payloads().decode(wire.mapper().readTree(json));
+    try {
+      return wire.mapper().treeToValue(value, type);
+    } catch (RuntimeException e) { // the type's own code may throw anything
+      throw new EncodingException(
+          "%s does not fit %s: %s. It stays recorded; let the class read it, and retry the task"
+              .formatted(
+                  what,
+                  type.toCanonical(),
+                  e instanceof JacksonException unfit ? unfit.getOriginalMessage() : e),
+          e);
+    }
+  }
+}

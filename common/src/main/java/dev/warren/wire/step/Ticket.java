@@ -1,0 +1,39 @@
+package dev.warren.wire.step;
+
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The rank of a durable task's message among all that the task has had. Only the highest may run.
+ *
+ * @param dispatch raised by the store whenever it sends the task anew
+ * @param turn raised by each loss of a worker, and by each other copy of a message that has claimed
+ */
+public record Ticket(int dispatch, int turn) {
+  /** The header with the dispatch; left out for 0. */
+  public static final String DISPATCH = "warren_dispatch";
+
+  /** The header that counts the copies that are no losses. */
+  public static final String COPIES = "warren_copies";
+
+  /** Returns the ticket of a message that has lost this many workers. */
+  public static Ticket of(Map<String, ? extends @Nullable Object> headers, int losses) {
+    long turn = (long) losses + count(headers, COPIES);
+    return new Ticket(count(headers, DISPATCH), (int) Math.min(Integer.MAX_VALUE, turn));
+  }
+
+  /** Returns the count in a header; 0 if there is none. */
+  public static int count(Map<String, ? extends @Nullable Object> headers, String header) {
+    return headers.get(header) instanceof Number n ? Math.max(0, n.intValue()) : 0;
+  }
+
+  /** Reads what {@link #number} has written. */
+  public static Ticket of(long number) {
+    return new Ticket((int) (number >>> Integer.SIZE), (int) number);
+  }
+
+  /** Returns the ticket as a reply carries it. */
+  public long number() {
+    return ((long) dispatch << Integer.SIZE) | turn;
+  }
+}

@@ -1,0 +1,51 @@
+package dev.warren.engine.intake;
+
+import dev.warren.WarrenException.BrokerUnavailableException;
+import dev.warren.engine.intake.ClientRequests.Request;
+import dev.warren.engine.step.DurableTasks;
+import dev.warren.engine.store.Recipient;
+import dev.warren.engine.store.StoreUnavailableException;
+import dev.warren.wire.IntakeFormat;
+import dev.warren.wire.step.StepAnswer;
+import dev.warren.wire.step.StepRequest;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.util.RawValue;
+
+/** Answers the requests of durable tasks' runs, many in one transaction. One thread; blocks. */
+record StepRequests(DurableTasks tasks, Answers answers) {
+  static boolean is(Request request) {
+    return IntakeFormat.Operation.STEP.name().equals(request.body().path("operation").asString(""));
+  }
+
+  void answer(List<Request> requests) {
+    List<Recipient> runs = new ArrayList<>();
+    List<StepRequest> read = new ArrayList<>();
+    for (Request request : requests) {
+      try {
+        StepRequest step =
+            JsonMapper.shared().treeToValue(request.body().required("request"), StepRequest.class);
+        Objects.requireNonNull(step.task());
+        read.add(step);
+        runs.add(request.from());
+      } catch (RuntimeException e) {
+        answers.fail(
+            request.from(),
+            IntakeFormat.REFUSED,
+            "this engine cannot read the request of a step; upgrade it");
+      }
+    }
+    try {
+      List<StepAnswer> all = read.isEmpty() ? List.of() : tasks.answer(read);
+      for (int i = 0; i < all.size(); i++) {
+        answers.answer(
+            runs.get(i), new RawValue(JsonMapper.shared().writeValueAsString(all.get(i))));
+      }
+    } catch (StoreUnavailableException | BrokerUnavailableException e) {
+      runs.forEach(
+          run -> answers.fail(run, ClientRequests.UNAVAILABLE, String.valueOf(e.getMessage())));
+    }
+  }
+}

@@ -1,0 +1,14 @@
+package dev.warren.it.durable;
+
+import dev.warren.it.kit.Ci;
+import dev.warren.it.kit.ProducerProcess;
+import org.junit.jupiter.api.Tag;
+
+/** Durable tasks with H2. */
+@Tag(Ci.NIGHTLY)
+class H2DurableTest extends DurableContract {
+  @Override
+  ProducerProcess.Spec withDatabase(ProducerProcess.Spec spec) {
+    return spec;
+  }
+}

@@ -1,0 +1,170 @@
+package dev.warren.worker;
+
+import dev.warren.Group;
+import dev.warren.Signal;
+import dev.warren.TaskCall;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.type.TypeReference;
+
+/**
+ * The steps of a task with {@link Task#durable}; a part of {@link TaskContext}. In any other task,
+ * these methods throw {@link IllegalStateException}.
+ *
+ * <p>The store records each step under its name. After a wait, a crash or a retry, the method is
+ * called again, and recorded steps return their values without running. So code outside steps runs
+ * many times, and must decide alike each time: put clocks, random numbers and all effects into
+ * steps. A name occurs once in a run; a loop says {@code "page-" + i}.
+ *
+ * <p>A wait unwinds the method with an {@link Error}, and frees the slot. Catching it is useless:
+ * the run then neither succeeds nor begins another step.
+ *
+ * <p>A task has at most 10,000 steps, of 256 KiB each and 16 MiB in all. Beyond that, and for a
+ * repeated name, these methods throw {@link DoNotRetry}. A recorded value that no longer fits its
+ * class causes a {@link WarrenException.EncodingException}.
+ */
+public interface Steps {
+  /** The code of a step with a value. */
+  @FunctionalInterface
+  interface StepBody<T extends @Nullable Object, E extends Exception> {
+    T call() throws E;
+  }
+
+  /** The code of a step without a value. */
+  @FunctionalInterface
+  interface StepAction<E extends Exception> {
+    void run() throws E;
+  }
+
+  /**
+   * Runs code unless its step is recorded, and returns the value after a round trip through JSON.
+   * Blocks until the store has committed it. The code runs again if its worker dies before that;
+   * see {@link #idempotencyKey}. It may call {@link #undoWith}, but no other step.
+   *
+   * <p>If the code's exception leaves the task, a retry runs the step again. If the task catches it
+   * and goes on, later runs get an exception of the same class with the same message; or a {@link
+   * WarrenException.TaskFailedException}, if that class has no constructor for a message.
+   */
+  default <T extends @Nullable Object, E extends Exception> T step(
+      String name, Class<T> type, StepBody<T, E> body) throws E {
+    throw notDurable();
+  }
+
+  /** As above, for a generic type. */
+  default <T extends @Nullable Object, E extends Exception> T step(
+      String name, TypeReference<T> type, StepBody<T, E> body) throws E {
+    throw notDurable();
+  }
+
+  /** As above, without a value. */
+  default <E extends Exception> void step(String name, StepAction<E> action) throws E {
+    this.<@Nullable Object, E>step(
+        name,
+        Object.class,
+        () -> {
+          action.run();
+          return null;
+        });
+  }
+
+  /**
+   * As {@link #step}, in a transaction of the application's database that takes effect once, as
+   * with {@link Task#once}. Needs the dependency {@code warren-jdbc-spring-boot-starter}.
+   */
+  default <T extends @Nullable Object, E extends Exception> T stepOnce(
+      String name, Class<T> type, StepBody<T, E> body) throws E {
+    throw notDurable();
+  }
+
+  /**
+   * A UUID for the step that runs on this thread, which is the same whenever this task runs that
+   * step. Pass it to services that detect repeated requests.
+   *
+   * @throws IllegalStateException outside a step
+   */
+  default String idempotencyKey() {
+    throw notDurable();
+  }
+
+  /**
+   * Records a call that runs if this task fails for good or is cancelled. Such calls run one after
+   * the other, the newest first, each as a stored task. One that fails does not stop the others.
+   */
+  default void undoWith(String name, TaskCall<?> call) {
+    throw notDurable();
+  }
+
+  /** Waits for a time, by the store's clock and from the first time that a run gets here. */
+  default void sleep(String name, Duration time) {
+    throw notDurable();
+  }
+
+  /** Waits until a timestamp. */
+  default void sleepUntil(String name, Instant timestamp) {
+    throw notDurable();
+  }
+
+  /**
+   * Waits for a signal, and takes it. Signals of one name are taken in the order of their arrival.
+   *
+   * @return empty after the timeout. That is recorded, so a later signal is left for a later wait
+   */
+  default <T> Optional<T> awaitSignal(String name, Signal<T> signal, Duration timeout) {
+    throw notDurable();
+  }
+
+  /** As above, until the signal comes or the task is cancelled. */
+  default <T> T awaitSignal(String name, Signal<T> signal) {
+    throw notDurable();
+  }
+
+  /**
+   * Starts a child: a stored task on this task's queue, unless the call names another. It gets this
+   * task's headers, and an id that follows from this task's id and the name. It is cancelled if
+   * this task fails for good or is cancelled. A retry of this task's attempt does not start it
+   * again.
+   */
+  default <R> Subtask<R> start(String name, TaskCall<R> call) {
+    throw notDurable();
+  }
+
+  /**
+   * As above, for each call of a group. The steps are named {@code name[0]}, {@code name[1]}, ….
+   */
+  default <R> List<Subtask<R>> start(String name, Group<R> group) {
+    throw notDurable();
+  }
+
+  /** Waits until all of these children have ended, with or without success. */
+  default void awaitAll(Collection<? extends Subtask<?>> children) {
+    throw notDurable();
+  }
+
+  /** Waits until one of these children has ended, and returns it. The others go on. */
+  default <S extends Subtask<?>> S awaitAny(String name, Collection<S> children) {
+    throw notDurable();
+  }
+
+  /** Starts a child, and returns its result. Throws as {@link Subtask#get}. */
+  default <R> R apply(String name, TaskCall<R> call) {
+    return start(name, call).get();
+  }
+
+  /**
+   * Starts children, waits for all of them, and returns their results in the order of the calls.
+   * Throws as {@link Subtask#get}, for the first call without a result.
+   */
+  default <R> List<R> apply(String name, Group<R> group) {
+    List<Subtask<R>> children = start(name, group);
+    awaitAll(children);
+    return children.stream().map(Subtask::get).toList();
+  }
+
+  private static IllegalStateException notDurable() {
+    return new IllegalStateException("only a task with @Task(durable = true) has steps");
+  }
+}

@@ -1,0 +1,38 @@
+package dev.warren.worker.execute;
+
+import dev.warren.wire.WireFormat;
+import dev.warren.wire.step.StepAnswer;
+import dev.warren.wire.step.StepRequest;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** The way from a durable task's code to its store: through the broker, or a child's socket. */
+public interface StepLine {
+  /** Asks in the name of the run, whatever run the request names. Blocks; never throws. */
+  StepAnswer ask(StepRequest request);
+
+  /** The format of values and calls. */
+  WireFormat wire();
+
+  /** The line of the task that this thread is about to run; null if that is not durable. */
+  static @Nullable StepLine current() {
+    return CurrentLine.LINE.get();
+  }
+
+  /** Makes a line that of this thread while an executor runs. */
+  static Outcome during(StepLine line, Supplier<Outcome> run) {
+    CurrentLine.LINE.set(line);
+    try {
+      return run.get();
+    } finally {
+      CurrentLine.LINE.remove();
+    }
+  }
+
+  /** Hides the variable, which an interface would publish. */
+  final class CurrentLine {
+    private static final ThreadLocal<@Nullable StepLine> LINE = new ThreadLocal<>();
+
+    private CurrentLine() {}
+  }
+}

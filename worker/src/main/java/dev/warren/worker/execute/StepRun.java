@@ -1,0 +1,134 @@
+package dev.warren.worker.execute;
+
+import dev.warren.wire.RetryBudget;
+import dev.warren.wire.TaskError;
+import dev.warren.wire.TaskMessage;
+import dev.warren.wire.WireFormat;
+import dev.warren.wire.step.StepAnswer;
+import dev.warren.wire.step.StepAnswer.Grant;
+import dev.warren.wire.step.StepAnswer.Verdict;
+import dev.warren.wire.step.StepRequest;
+import dev.warren.wire.step.StepRequest.RunClaim;
+import dev.warren.wire.step.StepRequest.Verb;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One run of a durable task, as its worker sees it. Thread-safe.
+ *
+ * <ul>
+ *   <li>D1: the task's code runs only after the store has granted the claim.
+ *   <li>D2: once the store has released the run, or has not answered, nothing more is asked. That
+ *       decides the outcome, whatever the code then returns or throws.
+ * </ul>
+ */
+public final class StepRun implements StepLine {
+  private final UUID task;
+  private final UUID run = UUID.randomUUID();
+  private final WireFormat wire;
+  private final Function<StepRequest, StepAnswer> store;
+  private final Runnable progressed;
+  private final AtomicReference<@Nullable StepAnswer> last = new AtomicReference<>(); // D2
+  private volatile StepAnswer claimed = StepAnswer.of(Verdict.RELEASED);
+  private volatile boolean isCancelled;
+
+  /**
+   * Creates a run that has not claimed.
+   *
+   * @param store blocks until it has an answer, or gives up
+   * @param progressed runs after each new step
+   */
+  public StepRun(
+      UUID task, WireFormat wire, Function<StepRequest, StepAnswer> store, Runnable progressed) {
+    this.task = task;
+    this.wire = wire;
+    this.store = store;
+    this.progressed = progressed;
+  }
+
+  /** Asks for the task. Returns null if the run may begin, and otherwise its outcome. */
+  public @Nullable Outcome claim(RunClaim claim) {
+    claimed = send(new StepRequest(Verb.CLAIM, task, run, claim, List.of(), List.of(), null));
+    return claimed.verdict() == Verdict.GO_ON ? null : ended(Outcome.revoked());
+  }
+
+  /** What the store has said to a claim that it has granted. */
+  public Grant grant() {
+    return Objects.requireNonNull(claimed.grant());
+  }
+
+  /** The message with the store's counts. A wait is no attempt, and the store holds each retry. */
+  public TaskMessage counted(TaskMessage message) {
+    Grant grant = grant();
+    Map<String, @Nullable Object> headers = new LinkedHashMap<>(message.headers());
+    headers.put(RetryBudget.HEADER, new RetryBudget(grant.retries(), grant.maxRetries()).text());
+    return message
+        .withHeaders(headers)
+        .retriedTimes(Math.max(0, grant.attempt() - 1 - message.lostAttempts()));
+  }
+
+  @Override
+  public StepAnswer ask(StepRequest request) {
+    if (request.verb() == Verb.PAGE && request.names().isEmpty()) {
+      return claimed;
+    }
+    StepAnswer answer =
+        send(
+            new StepRequest(
+                request.verb(),
+                task,
+                run,
+                null,
+                request.names(),
+                request.steps(),
+                request.condition()));
+    if (answer.verdict() == Verdict.GO_ON && request.verb() != Verb.PAGE) {
+      progressed.run();
+    }
+    return answer;
+  }
+
+  private StepAnswer send(StepRequest request) {
+    StepAnswer end = last.get();
+    StepAnswer answer = end == null ? store.apply(request) : end;
+    if (answer.verdict() == Verdict.CANCELLED) {
+      isCancelled = true;
+    } else if (answer.verdict() != Verdict.GO_ON) {
+      last.compareAndSet(null, answer);
+    }
+    return answer;
+  }
+
+  @Override
+  public WireFormat wire() {
+    return wire;
+  }
+
+  /** Ends this run, and returns the outcome that counts. */
+  public Outcome ended(Outcome ofTheCode) {
+    StepAnswer end = last.getAndSet(StepAnswer.of(Verdict.RELEASED));
+    if (end == null) {
+      boolean isStopped =
+          isCancelled
+              && ofTheCode.kind() != Outcome.Kind.SUCCEEDED
+              && ofTheCode.kind() != Outcome.Kind.REVOKED;
+      return isStopped ? Outcome.terminated() : ofTheCode;
+    }
+    return switch (end.verdict()) {
+      case SILENT -> Outcome.notStarted("its steps cannot be recorded: " + end.detail());
+      case UNFIT -> notStored(String.valueOf(end.detail()));
+      default -> new Outcome(Outcome.Kind.SUSPENDED, null, null);
+    };
+  }
+
+  /** The outcome of a durable task that no store keeps. */
+  public static Outcome notStored(String why) {
+    return new Outcome(Outcome.Kind.FAILED, null, new TaskError("NotAStoredTask", why, null));
+  }
+}

@@ -1,0 +1,28 @@
+package dev.warren.worker.process;
+
+import dev.warren.wire.WireFormat;
+import dev.warren.wire.step.StepAnswer;
+import dev.warren.wire.step.StepRequest;
+import dev.warren.worker.execute.StepLine;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Relays the requests of a durable task in a child to its worker, which asks the store. */
+record StepFrames(ParentConnection parent, WireFormat wire) implements StepLine {
+  private static final JsonMapper JSON = JsonMapper.shared();
+
+  /** In the child. The journal of a run asks one thing at a time. */
+  @Override
+  public StepAnswer ask(StepRequest request) {
+    Frame answer = parent.ask(new Frame(Frame.Type.STEP, JSON.writeValueAsBytes(request)));
+    return JSON.readValue(answer.content(), StepAnswer.class);
+  }
+
+  /** In the worker, on the thread of the task's slot. Blocks for the store. */
+  static Frame answer(Frame asked) {
+    StepRequest request = JSON.readValue(asked.content(), StepRequest.class);
+    StepLine line = StepLine.current();
+    StepAnswer answer =
+        line == null ? StepAnswer.of(StepAnswer.Verdict.RELEASED) : line.ask(request);
+    return new Frame(Frame.Type.STEPPED, JSON.writeValueAsBytes(answer));
+  }
+}
