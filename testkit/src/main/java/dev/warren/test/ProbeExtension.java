@@ -28,6 +28,9 @@ final class ProbeExtension implements BeforeEachCallback, ParameterResolver {
     if (AnnotationSupport.isAnnotated(test.getTestMethod(), RunTwice.class)) {
       probe.deliverTwice();
     }
+    if (AnnotationSupport.isAnnotated(test.getTestMethod(), CrashAtEveryStep.class)) {
+      probe.crashAtEveryStep();
+    }
   }
 
   @Override

@@ -1,7 +1,9 @@
 package dev.warren.test;
 
 import dev.warren.PayloadCodec;
+import dev.warren.Signal;
 import dev.warren.TaskCall;
+import dev.warren.TaskId;
 import dev.warren.Warren;
 import dev.warren.WarrenException;
 import dev.warren.WarrenException.ConfigurationException;
@@ -191,6 +193,18 @@ public final class WarrenProbe implements AutoCloseable {
   public WarrenProbe loseWorker() {
     faults().loseWorker();
     return this;
+  }
+
+  /** From now on durable tasks lose their workers, as with {@link CrashAtEveryStep}. */
+  public WarrenProbe crashAtEveryStep() {
+    faults().crashAtEveryStep();
+    return this;
+  }
+
+  /** Gives a signal to a durable task, and runs all that is due then. */
+  public <T> WarrenProbe signal(TaskId<?> id, Signal<T> signal, T value) {
+    warren.stored().signal(id, signal, value);
+    return drain();
   }
 
   /** From now on a queue is full: a direct task fails, and a stored one waits. */

@@ -16,4 +16,10 @@ class Purchase {
 
   /** The id of the task that writes the invoice. */
   String billing;
+
+  /** The id of the task that delivers the purchase, or null. */
+  String delivery;
+
+  /** How far its delivery is, or null. */
+  String status;
 }

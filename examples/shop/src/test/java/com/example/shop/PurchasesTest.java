@@ -4,6 +4,7 @@ import static com.example.shop.Bills.BILLS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.warren.test.CrashAtEveryStep;
 import dev.warren.test.RunTwice;
 import dev.warren.test.WarrenProbe;
 import dev.warren.test.WarrenTest;
@@ -16,11 +17,13 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.test.context.TestPropertySource;
 
 @WarrenTest
-@TestPropertySource(properties = "spring.datasource.url=jdbc:h2:mem:shop")
+@TestPropertySource(
+    properties = {"spring.datasource.url=jdbc:h2:mem:shop", "shop.revenue-every=1d"})
 class PurchasesTest {
 
   @Autowired private PurchaseController shop;
   @Autowired private SupplierReports supplier;
+  @Autowired private DeliveryController deliveries;
   @Autowired private JdbcTemplate database;
 
   @RunTwice
@@ -57,5 +60,37 @@ class PurchasesTest {
 
     warren.advance(Duration.ofSeconds(1));
     assertThat(supplier.reported).isEqualTo(Map.of("mate", 6L, "cocoa", 2L));
+  }
+
+  private long delivered() {
+    long purchase = shop.place(new PurchaseController.Wish("tea", 1)).purchase();
+    deliveries.order(purchase);
+    return purchase;
+  }
+
+  private String status(long purchase) {
+    return database.queryForObject(
+        "select status from purchase where id = ?", String.class, purchase);
+  }
+
+  @CrashAtEveryStep
+  void aPurchaseIsShippedWhenItIsPaid(WarrenProbe warren) {
+    long purchase = delivered();
+    warren.advance(Duration.ofMinutes(5));
+    assertThat(status(purchase)).isEqualTo("reserved");
+
+    deliveries.pay(purchase, new Fulfilment.Payment("card-7"));
+    warren.drain();
+
+    assertThat(status(purchase)).isEqualTo("shipped");
+  }
+
+  @Test
+  void aPurchaseThatIsNotPaidInThreeDaysIsReleased(WarrenProbe warren) {
+    long purchase = delivered();
+
+    warren.advance(Duration.ofDays(3));
+
+    assertThat(status(purchase)).isEqualTo("released");
   }
 }

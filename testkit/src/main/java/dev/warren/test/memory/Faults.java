@@ -15,9 +15,24 @@ public final class Faults {
   private final AtomicInteger losses = new AtomicInteger();
   private volatile boolean deliversTwice;
   private volatile boolean isAway;
+  private volatile boolean crashesAtSteps;
+  private final Set<String> crashed = ConcurrentHashMap.newKeySet();
 
   public void deliverTwice() {
     deliversTwice = true;
+  }
+
+  public void crashAtEveryStep() {
+    crashesAtSteps = true;
+  }
+
+  boolean crashesAtSteps() {
+    return crashesAtSteps;
+  }
+
+  /** Whether no run has come to this place before. */
+  boolean isFirstAt(String place) {
+    return crashed.add(place);
   }
 
   public void loseWorker() {
@@ -37,6 +52,8 @@ public final class Faults {
     full.clear();
     losses.set(0);
     deliversTwice = false;
+    crashesAtSteps = false;
+    crashed.clear();
     isAway = false;
     for (Runnable next = held.poll(); next != null; next = held.poll()) {
       next.run();

@@ -2,6 +2,7 @@ package dev.warren.test.memory;
 
 import dev.warren.AsyncResult;
 import dev.warren.Progress;
+import dev.warren.Signal;
 import dev.warren.StoredTasks;
 import dev.warren.TaskCall;
 import dev.warren.TaskId;
@@ -29,6 +30,9 @@ import dev.warren.engine.store.StoredTask;
 import dev.warren.engine.store.SubmissionStore;
 import dev.warren.engine.store.TaskState;
 import dev.warren.engine.store.TaskUpdate;
+import dev.warren.engine.store.state.PlanMachine;
+import dev.warren.engine.store.state.StepEnds;
+import dev.warren.engine.store.state.StepMachine;
 import dev.warren.engine.store.state.TaskStateMachine;
 import dev.warren.engine.submit.FlowRules;
 import dev.warren.engine.submit.NewTask;
@@ -39,6 +43,10 @@ import dev.warren.wire.TaskIds;
 import dev.warren.wire.TurnNote;
 import dev.warren.wire.TurnRule;
 import dev.warren.wire.codec.Envelope;
+import dev.warren.wire.step.PlanFormat;
+import dev.warren.wire.step.StepAnswer;
+import dev.warren.wire.step.StepRequest;
+import dev.warren.wire.step.StepValues;
 import dev.warren.worker.execute.DeclaredSchedules;
 import jakarta.validation.Validation;
 import java.time.Duration;
@@ -77,7 +85,9 @@ final class MemoryStore implements StoredTasks, Intake, FlowRules {
                           .getValidator()))
           ::obtain;
 
-  /** A task. Its writers hold its lock. */
+  static final String RESULTS = "warren.results.test";
+
+  /** A task. Its writers hold its lock, or once it has run that of the steps. */
   static final class Row {
     private final CompletableFuture<StoredTask> finished = new CompletableFuture<>();
     volatile NewRow added;
@@ -103,6 +113,8 @@ final class MemoryStore implements StoredTasks, Intake, FlowRules {
   /** The id of a duplicate has the row of the task that exists. */
   private final Map<UUID, Row> rows = new ConcurrentHashMap<>();
 
+  private final MemorySteps steps =
+      new MemorySteps(new Table()); // its monitor guards all changes of tasks
   private final Map<UUID, CompletableFuture<Void>> inOutbox = new ConcurrentHashMap<>();
 
   MemoryStore(MemoryWarren warren, MemoryBroker broker, Faults faults, MemoryAdmission admission) {
@@ -111,9 +123,7 @@ final class MemoryStore implements StoredTasks, Intake, FlowRules {
     this.broker = broker;
     this.faults = faults;
     this.entries = new EntryWriter(warren.wire(), warren.settings().defaultQueue());
-    this.messages =
-        new TaskMessages(
-            warren.wire(), () -> "warren.results.test", broker.clock(), broker.clock());
+    this.messages = new TaskMessages(warren.wire(), () -> RESULTS, broker.clock(), broker.clock());
     this.json = warren.wire().mapper();
     this.updates = new UpdateReader(json);
   }
@@ -122,6 +132,7 @@ final class MemoryStore implements StoredTasks, Intake, FlowRules {
     rows.clear();
     keys.reset();
     admission.reset();
+    steps.reset();
     inOutbox.clear();
   }
 
@@ -206,19 +217,10 @@ final class MemoryStore implements StoredTasks, Intake, FlowRules {
   private void store(Entry entry) {
     Instant now = broker.now();
     try {
-      NewTask task = reader().readEntry((ObjectNode) StrictJson.read(entry.bytes()), now);
-      NewRow row =
-          new NewRow(
-              StoredTask.submitted(
-                  entry.id(), task.task(), task.queue(), task.options(), now, null),
-              json.writeValueAsString(task.args()),
-              json.writeValueAsString(task.kwargs()),
-              now,
-              true,
-              null);
+      NewRow row = read(entry.id(), (ObjectNode) StrictJson.read(entry.bytes()), now);
       NewRow first = add(row).added;
       boolean hasOwnArguments =
-          first.task().id().equals(entry.id()) && task.options().flow().debounce() == null;
+          first.task().id().equals(entry.id()) && row.task().options().flow().debounce() == null;
       if (hasOwnArguments
           && (!Envelope.mayBeEqual(json.readTree(first.args()), json.readTree(row.args()))
               || !Envelope.mayBeEqual(
@@ -228,6 +230,91 @@ final class MemoryStore implements StoredTasks, Intake, FlowRules {
       }
     } catch (RefusalException e) {
       throw new TaskRefusedException(entry.id().toString(), String.valueOf(e.getMessage()));
+    }
+  }
+
+  private NewRow read(UUID id, ObjectNode entry, Instant now) {
+    NewTask task = reader().readEntry(entry, now);
+    return new NewRow(
+        StoredTask.submitted(id, task.task(), task.queue(), task.options(), now, null),
+        json.writeValueAsString(task.args()),
+        json.writeValueAsString(task.kwargs()),
+        now,
+        true,
+        null);
+  }
+
+  private NewRow readChild(UUID id, ObjectNode entry, Instant now) {
+    try {
+      return read(id, (ObjectNode) StrictJson.read(json.writeValueAsBytes(entry)), now);
+    } catch (RefusalException e) {
+      throw new IllegalArgumentException(e.getMessage(), e);
+    }
+  }
+
+  /** Answers the run of a durable task. */
+  StepAnswer answer(StepRequest request) {
+    synchronized (steps) {
+      return new StepMachine(steps, this::readChild, broker.now()).answer(List.of(request)).get(0);
+    }
+  }
+
+  @Override
+  public <T> void signal(TaskId<?> id, Signal<T> signal, T value) {
+    UUID task = row(id).task.id();
+    String text =
+        new StepValues(warren.wire()).write("the value of signal '" + signal + "'", value, task);
+    String refusal;
+    synchronized (steps) {
+      try {
+        refusal =
+            StepMachine.refusal(
+                new StepMachine(steps, this::readChild, broker.now())
+                    .signal(task, UUID.randomUUID(), signal.name(), text));
+      } catch (IllegalArgumentException e) {
+        refusal = e.getMessage();
+      }
+    }
+    if (refusal != null) {
+      throw new TaskRefusedException(id.toString(), refusal);
+    }
+    warren.submitted();
+  }
+
+  /** The rows, as the rules of durable tasks see them. */
+  private final class Table implements MemorySteps.TaskTable {
+    @Override
+    public @Nullable StoredTask find(UUID id) {
+      Row row = rows.get(id);
+      return row == null ? null : row.task;
+    }
+
+    @Override
+    public @Nullable NewRow added(UUID id) {
+      Row row = rows.get(id);
+      return row == null ? null : row.added;
+    }
+
+    @Override
+    public void write(StoredTask task, boolean isReleased) {
+      Row row = Objects.requireNonNull(rows.get(task.id()));
+      row.task = task;
+      if (isReleased && task.takesTurns()) {
+        admission.leave(task, null);
+      }
+      if (isReleased && task.dueAt() != null) {
+        publishWhenDue(row);
+      }
+    }
+
+    @Override
+    public void add(NewRow task) {
+      MemoryStore.this.add(task);
+    }
+
+    @Override
+    public void cancel(UUID id) {
+      revoke(Objects.requireNonNull(rows.get(id)));
     }
   }
 
@@ -242,7 +329,16 @@ final class MemoryStore implements StoredTasks, Intake, FlowRules {
   }
 
   private void publishWhenDue(Row row) {
-    broker.add(row.task.dueAt(), null, "", () -> becomeDue(row));
+    int dispatch = row.task.steps().current();
+    broker.add(
+        row.task.dueAt(),
+        null,
+        "",
+        () -> {
+          if (row.task.steps().current() == dispatch) { // else a signal has ended that wait
+            becomeDue(row);
+          }
+        });
   }
 
   private void becomeDue(Row row) {
@@ -262,24 +358,50 @@ final class MemoryStore implements StoredTasks, Intake, FlowRules {
     }
     if (faults.isFull(row.task.queue())) {
       faults.holdUntilHealed(() -> broker.add(null, null, "", () -> publish(row)));
+    } else if (PlanFormat.is(row.task.task())) {
+      synchronized (steps) {
+        Optional.ofNullable(
+                new PlanMachine(steps, this::readChild, broker.now()).advance(row.task.id()))
+            .ifPresent(end -> apply(row, end));
+      }
     } else if (!row.task.state().isFinished()) {
       warren
           .worker()
           .send(
               row.task.queue(),
-              messages.of(new Claim(row.task, row.added.args(), row.added.kwargs(), broker.now())),
+              messages.of(
+                  new Claim(
+                      withoutLateExpiry(row.task),
+                      row.added.args(),
+                      row.added.kwargs(),
+                      broker.now())),
               reply -> apply(row, reply));
     }
   }
 
+  /** An expiry applies until a durable task's first run. */
+  private static StoredTask withoutLateExpiry(StoredTask task) {
+    return task.steps().isDurable()
+        ? task.with(Resubmission.untimed(task.options(), task.options().origin()))
+        : task;
+  }
+
   private void apply(Row row, ReplyMessage reply) {
+    apply(row, Objects.requireNonNull(updates.read(reply)));
+  }
+
+  private void apply(Row row, TaskUpdate update) {
     StoredTask before;
     StoredTask after;
-    TaskUpdate update = Objects.requireNonNull(updates.read(reply));
-    synchronized (row) {
-      before = row.task;
-      after = TaskStateMachine.after(before, update, broker.now(), () -> 0.5);
-      row.task = after;
+    synchronized (steps) {
+      synchronized (row) {
+        before = row.task;
+        after = TaskStateMachine.after(before, update, broker.now(), () -> 0.5);
+        row.task = after;
+      }
+      if (!after.equals(before) && StepEnds.concerns(after)) {
+        new StepEnds(steps, broker.now()).changed(List.of(after));
+      }
     }
     if (after.takesTurns() && (after.state().isFinished() || after.retries() > before.retries())) {
       admission.leave(
@@ -384,7 +506,10 @@ final class MemoryStore implements StoredTasks, Intake, FlowRules {
 
   @Override
   public boolean cancel(TaskId<?> id) {
-    Row row = row(id);
+    return revoke(row(id));
+  }
+
+  private boolean revoke(Row row) {
     boolean isUnfinished = !row.task.state().isFinished();
     String own = row.task.id().toString();
     warren.worker().revoke(own);
@@ -411,14 +536,17 @@ final class MemoryStore implements StoredTasks, Intake, FlowRules {
           "only a task that has finished can be run again; it is " + row.task.state());
     }
     UUID next = UUID.fromString(TaskIds.next());
-    UUID taken =
-        add(Resubmission.row(
-                next,
-                row.task,
-                new SubmissionStore.Content(row.added.args(), row.added.kwargs()),
-                broker.now()))
-            .task
-            .id();
+    NewRow again =
+        Resubmission.row(
+            next,
+            row.task,
+            new SubmissionStore.Content(row.added.args(), row.added.kwargs()),
+            broker.now());
+    UUID taken;
+    synchronized (steps) {
+      taken = add(again).task.id();
+      new StepEnds(steps, broker.now()).inherit(row.task, again);
+    }
     if (!taken.equals(next)) {
       throw new TaskRefusedException(id.toString(), Resubmission.duplicateOf(taken));
     }

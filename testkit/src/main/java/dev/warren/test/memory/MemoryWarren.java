@@ -18,6 +18,8 @@ import dev.warren.engine.admit.LimitSettings;
 import dev.warren.engine.request.RefusalException;
 import dev.warren.rabbit.KnownQueues;
 import dev.warren.wire.WireFormat;
+import dev.warren.wire.step.StepAnswer;
+import dev.warren.wire.step.StepRequest;
 import dev.warren.worker.execute.TaskRegistry;
 import dev.warren.worker.execute.WorkerTasks;
 import java.time.Clock;
@@ -71,9 +73,13 @@ public final class MemoryWarren implements Warren {
     this.recorder = recorder;
     this.isInline = isInline;
     this.queues = new KnownQueues(settings);
-    this.worker = new MemoryWorker(broker, wire, faults, tasks);
+    this.worker = new MemoryWorker(broker, wire, faults, tasks, this::answer);
     this.store = new MemoryStore(this, broker, faults, admission);
     this.storedForCallers = around.apply(store);
+  }
+
+  private StepAnswer answer(StepRequest request) {
+    return store.answer(request);
   }
 
   public Clock clock() {

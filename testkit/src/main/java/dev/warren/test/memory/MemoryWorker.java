@@ -13,7 +13,12 @@ import dev.warren.wire.celery.Step;
 import dev.warren.wire.codec.Decoded;
 import dev.warren.wire.codec.Timestamps;
 import dev.warren.wire.codec.WireMessage;
+import dev.warren.wire.step.StepAnswer;
+import dev.warren.wire.step.StepRequest;
+import dev.warren.wire.step.Ticket;
 import dev.warren.worker.execute.Outcome;
+import dev.warren.worker.execute.StepLine;
+import dev.warren.worker.execute.StepRun;
 import dev.warren.worker.execute.TaskRegistry;
 import dev.warren.worker.execute.TaskRules;
 import dev.warren.worker.execute.ThreadExecutor;
@@ -25,10 +30,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -38,11 +45,18 @@ final class MemoryWorker implements AutoCloseable {
   private final MemoryBroker broker;
   private final WireFormat wire;
   private final Faults faults;
+  private final Function<StepRequest, StepAnswer> store;
   private final Supplier<WorkerTasks> tasks;
   private final ScheduledExecutorService timer = Threads.scheduler("warren-test-limits");
   private final Set<String> revoked = ConcurrentHashMap.newKeySet();
 
-  MemoryWorker(MemoryBroker broker, WireFormat wire, Faults faults, Supplier<WorkerTasks> tasks) {
+  MemoryWorker(
+      MemoryBroker broker,
+      WireFormat wire,
+      Faults faults,
+      Supplier<WorkerTasks> tasks,
+      Function<StepRequest, StepAnswer> store) {
+    this.store = store;
     this.broker = broker;
     this.wire = wire;
     this.faults = faults;
@@ -63,7 +77,7 @@ final class MemoryWorker implements AutoCloseable {
     broker.add(
         task.eta(),
         task.priority(),
-        task.task(),
+        isResumed(message) ? "" : task.task(), // many runs of one task are no loop
         () -> {
           if (faults.isAway()) {
             faults.holdUntilHealed(() -> send(queue, message, replies));
@@ -89,6 +103,11 @@ final class MemoryWorker implements AutoCloseable {
           replies);
       return;
     }
+    if (tasks.get().registry().isDurable(task.task())
+        && MemoryStore.RESULTS.equals(task.replyTo())) {
+      deliverDurable(queue, message, replies);
+      return;
+    }
     Outcome outcome = run(task, replies);
     if (faults.takeLoss()) {
       send(queue, with(message, WireFormat.LOST_ATTEMPTS, task.lostAttempts() + 1), replies);
@@ -97,6 +116,49 @@ final class MemoryWorker implements AutoCloseable {
     settle(queue, message, outcome, replies);
     if (faults.deliversTwice()) {
       run(task, ignored -> {}); // a caller ignores all but the first reply
+    }
+  }
+
+  private boolean isResumed(WireMessage message) {
+    return message.headers().containsKey(Ticket.DISPATCH)
+        || (faults.crashesAtSteps() && message.headers().containsKey(WireFormat.LOST_ATTEMPTS));
+  }
+
+  /** The store would refuse the claim of a second delivery, so there is none. */
+  private void deliverDurable(String queue, WireMessage message, Consumer<ReplyMessage> replies) {
+    TaskMessage task = read(message);
+    Ticket ticket = Ticket.of(message.headers(), task.lostAttempts());
+    Consumer<ReplyMessage> ticketed =
+        reply ->
+            replies.accept(
+                new ReplyMessage(
+                    reply.taskId(),
+                    reply.status(),
+                    reply.result(),
+                    reply.error(),
+                    reply.worker(),
+                    reply.attempt(),
+                    reply.startedAt(),
+                    reply.doneAt(),
+                    reply.extras().withTicket(ticket.number())));
+    CrashingRun line = new CrashingRun(store, faults);
+    StepRun steps = new StepRun(UUID.fromString(task.id()), wire, line, () -> {});
+    Outcome outcome =
+        steps.claim(
+            new StepRequest.RunClaim(
+                ticket, task.lostAttempts(), task.task(), "test", broker.now()));
+    TaskMessage counted = outcome == null ? steps.counted(task) : task;
+    if (outcome == null) {
+      outcome = steps.ended(StepLine.during(steps, () -> run(counted, ticketed)));
+    }
+    if (line.hasCrashed() || faults.takeLoss()) {
+      send(queue, with(message, WireFormat.LOST_ATTEMPTS, task.lostAttempts() + 1), replies);
+    } else if (outcome.kind() != Outcome.Kind.SUSPENDED) {
+      reply(
+          counted,
+          outcome.kind() == Outcome.Kind.SUCCEEDED ? TaskStatus.SUCCESS : TaskStatus.FAILURE,
+          outcome,
+          ticketed);
     }
   }
 
