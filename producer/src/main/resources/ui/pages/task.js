@@ -9,6 +9,7 @@ import { caller, FINAL, card, chip, code, count, duration, exactTime, facts, jso
 import { logs, watchLog } from "../parts/log.js";
 import { byName, describe, signature } from "../parts/parameters.js";
 import { stackTrace } from "../parts/stack-trace.js";
+import { childrenCard, sendSignal, stepsCard } from "../parts/steps.js";
 import { table } from "../parts/table.js";
 import { columns, labels, progressOf, ranFor } from "../parts/task-columns.js";
 import { TURN_REASONS, retry, skip, turnFacts } from "../parts/turns.js";
@@ -54,15 +55,16 @@ export async function load(page) {
   const isFinal = FINAL.has(task.state);
   if (isOwn && page.path[1] === id) watchLog(page, task);
   if (call && task.task && !task.group && page.path[1] === id) askForNames(page, task.task);
-  const [all, why, errors, related, stopped] = await Promise.all([
+  const [all, why, errors, related, stopped, steps] = await Promise.all([
     isOwn ? optional(get(["tasks", id, "attempts"])) : null,
     isFinal ? null : optional(get(["tasks", id, "why"])),
     isOwn && task.state === "FAILED" ? optional(get("errors", { of: id })) : null,
     optional(get(["tasks", id, "related"])),
     task.state === "FAILED" && task.options?.inOrder === "strict" ? optional(get("keys", { stopped: true })) : null,
+    isOwn && !task.group ? optional(get(["tasks", id, "steps"])) : null,
   ]);
   if (isOwn && !isFinal) follow(page, id);
-  return { task: { ...task, ...call }, attempts: all?.attempts ?? [], why, same: errors?.errors[0], related, stops: stopped?.keys.find((one) => one.stoppedBy === task.id) };
+  return { task: { ...task, ...call }, attempts: all?.attempts ?? [], why, same: errors?.errors[0], related, steps, stops: stopped?.keys.find((one) => one.stoppedBy === task.id) };
 }
 
 async function runAgain(page, task) {
@@ -110,6 +112,9 @@ const REASONS = {
   ...TURN_REASONS,
   running: (one) => `It runs on ${one.worker ?? "a worker"}${one.runningFor ? `, for ${duration(one.runningFor)}` : ""}.`,
   scheduled: (one) => html`It is scheduled: due ${time(one.dueAt)}.`,
+  sleeping: (one) => html`It sleeps in step ${one.step}, and wakes ${time(one.dueAt)}.`,
+  "awaits-signal": (one) => html`It waits for the signal <code>${one.signal}</code>${one.dueAt ? html`, and gives up ${time(one.dueAt)}` : nothing}.`,
+  "awaits-children": (one) => `It waits for ${number(one.children)} more of its children.`,
   "retry-wait": (one) => html`It waits for its next attempt, ${time(one.dueAt)}.`,
   paused: (one) => `Its queue is paused${one.by ? ` by ${caller(one.by)}` : ""}${one.reason ? `: ${one.reason}` : ""}.`,
   "broker-unavailable": () => "The producer cannot reach the broker.",
@@ -177,7 +182,7 @@ function trace(page, id) {
   return place ? html`<a href=${place.replaceAll("{traceId}", id)}><code>${id}</code></a>` : html`<code>${id}</code>`;
 }
 
-export function view(page, { task, attempts, why, same, related, stops }) {
+export function view(page, { task, attempts, why, same, related, stops, steps }) {
   const isFinal = FINAL.has(task.state);
   const isObserved = task.source === "observed";
   const { progress } = task;
@@ -188,6 +193,7 @@ export function view(page, { task, attempts, why, same, related, stops }) {
       <div class="actions">
         ${isObserved || task.group || !task.args ? nothing : html`<button @click=${() => showCode(task, page.isSignedIn())}>Copy as code</button>`}
         ${task.state === "STARTED" && !isObserved && page.may("operate") ? html`<button @click=${() => showStack(page, task)}>Show stack</button>` : nothing}
+        ${!isFinal && steps?.steps.length && page.may("submit") ? html`<button @click=${() => sendSignal(page, task)}>Send a signal</button>` : nothing}
         ${isFinal || !page.may("cancel") ? nothing : html`<button aria-keyshortcuts="c" @click=${() => cancel(page, task)}>Cancel</button>`}
         ${stops && page.may("operate") ? html`<button @click=${async () => (await skip(task.id, stops.key)) && page.refresh()}>Skip</button>` : nothing}
         ${isFinal && !task.group && !isObserved && page.may("submit") ? html`<button class="primary" aria-keyshortcuts="r" @click=${() => runAgain(page, task)}>Run again</button>` : nothing}
@@ -204,6 +210,7 @@ export function view(page, { task, attempts, why, same, related, stops }) {
         ["Kind", isObserved ? "direct (only observed); only its sender can run it again" : "stored"],
         ["Queue", isObserved ? task.queue : named("queues", task.queue)],
         ["Group", task.group ? html`<a href=${`#/groups/${task.group.id}`}>${task.group.id}</a>` : null],
+        ["Parent", task.parent ? html`<a href=${`#/tasks/${task.parent}`}>${task.parent}</a>` : null],
         ["Retry of", task.retryOf ? html`<a href=${`#/tasks/${task.retryOf}`}>${task.retryOf}</a>` : null],
         ["Schedule", task.schedule ? html`<a href=${`#/schedules/${encodeURIComponent(task.schedule)}`}>${task.schedule}</a>, ${exactTime(task.scheduledFor)}` : null],
         ["Submitted", time(task.submittedAt)],
@@ -219,5 +226,6 @@ export function view(page, { task, attempts, why, same, related, stops }) {
       ])}</div>`)}
       ${card("Arguments", html`<div class="body grid">${call(page, task)}</div>`)}
     </div>
-    ${result(task)} ${attemptsCard(task, attempts)} ${logs(page, task, attempts)} ${related ? relatedCard(task, related) : nothing}`;
+    ${result(task)} ${steps ? [stepsCard(page, task, steps), childrenCard(task, steps)] : nothing}
+    ${attemptsCard(task, attempts)} ${logs(page, task, attempts)} ${related ? relatedCard(task, related) : nothing}`;
 }

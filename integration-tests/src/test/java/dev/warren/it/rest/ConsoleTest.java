@@ -109,6 +109,37 @@ class ConsoleTest extends ConsolePages {
   }
 
   @Test
+  void aDurableTaskShowsItsStepsTakesASignalAndOffersARetryFromAStep() {
+    browser.open("tasks/" + post("tasks", Map.of("task", "demo.approval")));
+    browser.awaitText("It waits for the signal approval");
+
+    browser.click("Send a signal");
+    browser.fill("value", "\"" + MARKUP + "\"");
+    browser.click("Send the signal");
+
+    browser.awaitText("Recorded the answer");
+    browser.awaitText("Result");
+    assertThat(browser.count("main img")).isZero();
+    browser.click("From here");
+    browser.awaitText("Run again from request?");
+    browser.press(org.openqa.selenium.Keys.ESCAPE);
+  }
+
+  @Test
+  void theChildrenOfAWorkflowAreAGraph() {
+    Map<String, Object> call = Map.of("task", "demo.sleep", "args", List.of(0));
+    List<Object> stages = List.of(Map.of("calls", List.of(call, call)), Map.of("call", call));
+
+    browser.open(
+        "tasks/" + post("tasks?wait=30s", Map.of("task", "warren.workflow", "args", stages)));
+
+    browser.awaitText("Children");
+    assertThat(browser.count(".graph rect.good")).isEqualTo(4);
+    assertThat(browser.accessibilityFaults()).isEmpty();
+    browser.photograph("workflow");
+  }
+
+  @Test
   void aRunningTaskShowsItsProgressInTheList() {
     String id = post("tasks", Map.of("task", "demo.progress", "args", List.of(777, 200)));
     try {
