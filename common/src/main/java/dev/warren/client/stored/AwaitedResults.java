@@ -16,6 +16,7 @@ import dev.warren.client.submit.ClientContext;
 import dev.warren.rabbit.connection.Deadline;
 import dev.warren.wire.IntakeFormat;
 import dev.warren.wire.IntakeFormat.Operation;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -37,14 +38,16 @@ import tools.jackson.databind.JsonNode;
 final class AwaitedResults {
 
   private static final int IDS_OF_A_REQUEST = 1000;
+  private static final Duration GATHER = Duration.ofMillis(2);
 
   private static final Logger log = LoggerFactory.getLogger(AwaitedResults.class);
 
   private final ClientContext warren;
   private final EngineLine line;
   private final Map<String, List<Handle<?>>> handles =
-      new HashMap<>(); // guarded by this, as is the next
+      new HashMap<>(); // guarded by this, as are the next two
   private @Nullable String correlationId;
+  private @Nullable List<String> gathered;
 
   AwaitedResults(ClientContext warren, EngineLine line) {
     this.warren = warren;
@@ -63,8 +66,27 @@ final class AwaitedResults {
       handles.computeIfAbsent(handle.id(), first -> new ArrayList<>(1)).add(handle);
     }
     var unused = handle.future().whenComplete((value, failure) -> forget(handle));
-    watch(List.of(handle.id()));
+    watchSoon(handle.id());
     return handle;
+  }
+
+  /** The first handle asks at once. Those that follow it closely share a request. */
+  private void watchSoon(String id) {
+    synchronized (this) {
+      if (gathered != null) {
+        gathered.add(id);
+        return;
+      }
+      gathered = new ArrayList<>();
+    }
+    line.after(GATHER, new CompletableFuture<>(), () -> watch(takeGathered()));
+    watch(List.of(id));
+  }
+
+  private synchronized List<String> takeGathered() {
+    List<String> ids = Objects.requireNonNull(gathered);
+    gathered = null;
+    return ids;
   }
 
   private synchronized void forget(Handle<?> handle) {
