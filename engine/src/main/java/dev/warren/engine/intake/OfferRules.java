@@ -161,14 +161,17 @@ final class OfferRules {
         OneLine.of(why));
   }
 
-  /** A call whose queue had no worker yet can be retried as it was meant. */
+  /**
+   * A call whose queue had no worker yet, or whose limit was missing, can be retried as it was
+   * meant.
+   */
   private TaskOptions optionsForARetry(JsonNode call, Instant now) {
     if (!(call.deepCopy() instanceof ObjectNode anywhere)) {
       return TaskOptions.NONE;
     }
     anywhere.remove("queue");
     try {
-      TaskOptions options = reader.readEntry(anywhere, now).options();
+      TaskOptions options = reader.takingAnyLimit().readEntry(anywhere, now).options();
       return Resubmission.untimed(options, options.origin());
     } catch (RefusalException e) {
       return TaskOptions.NONE;

@@ -69,6 +69,11 @@ public final class TaskReader {
     this.clock = clock;
   }
 
+  /** Returns this reader without the check that limits exist. */
+  public TaskReader takingAnyLimit() {
+    return new TaskReader(settings, queues, binder, clock);
+  }
+
   /**
    * Reads a task.
    *

@@ -8,6 +8,7 @@ import dev.warren.StoredTasks;
 import dev.warren.TaskCall;
 import dev.warren.TaskId;
 import dev.warren.TaskRef;
+import dev.warren.Unique;
 import dev.warren.Warren;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.EmbeddedProducer;
@@ -284,6 +285,17 @@ class FlowControlTest {
       awaitReason(ofAnotherKey.get(0), "limit-rate");
     }
     assertThat(journal.order).hasSize(keyOnly ? 1 : 0);
+  }
+
+  @Test
+  void aCallThatWasRefusedForItsLimitHoldsNoKeyAndKeepsThatLimitForARetry() {
+    TaskCall<Integer> call =
+        NOTE.with(tag, 1).limits(tag).unique(Unique.of(tag).within(Duration.ofHours(1)));
+    assertThatThrownBy(() -> tasks.enqueue(call.withId(tag)))
+        .hasMessageContaining("there is no limit");
+    limit("{'concurrent':0}");
+
+    awaitReason(tasks.retry(TaskId.of(tag)), "limit-paused");
   }
 
   @Test

@@ -79,7 +79,8 @@ public final class IntakeRows {
               arrivals.stream().filter(one -> !known.containsKey(one.id())).toList();
           Map<UUID, UUID> duplicates;
           try {
-            duplicates = inserts.insert(added.stream().map(Arrival::row).toList());
+            duplicates = inserts.insert(rows(added, false));
+            inserts.insertUnsifted(rows(added, true));
             database.batch(
                 "insert into task_alias (id, task_id) values (?, ?)",
                 List.copyOf(duplicates.entrySet()),
@@ -100,6 +101,13 @@ public final class IntakeRows {
           FailPoint.INTAKE_BEFORE_COMMIT.hit();
           return known;
         });
+  }
+
+  private static List<NewRow> rows(List<Arrival> arrivals, boolean refused) {
+    return arrivals.stream()
+        .filter(one -> (one.refusal != null) == refused)
+        .map(Arrival::row)
+        .toList();
   }
 
   private static void noteDuplicates(

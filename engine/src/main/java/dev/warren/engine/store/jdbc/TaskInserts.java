@@ -126,7 +126,12 @@ final class TaskInserts {
    */
   Map<UUID, UUID> insert(List<NewRow> rows) {
     UniqueKeys.Sifted sifted = new UniqueKeys(database, reads).sift(rows);
-    List<NewRow> added = sifted.rows();
+    insertUnsifted(sifted.rows());
+    return sifted.duplicates();
+  }
+
+  /** Inserts tasks that neither take a unique key nor yield to one. */
+  void insertUnsifted(List<NewRow> added) {
     database.batch(TaskRows.INSERT, added, TaskRows::bindInsert);
     database.batch(TaskRows.INSERT_CONTENT, added, TaskRows::bindContent);
     insertLabels(added);
@@ -143,7 +148,6 @@ final class TaskInserts {
             .filter(row -> row.publishAt() != null && row.task().takesTurns())
             .map(row -> Request.of(row.task().id(), Kind.TURN, row.task().dueAt()))
             .toList());
-    return sifted.duplicates();
   }
 
   private void markRetried(List<NewRow> added) {
