@@ -41,6 +41,8 @@ final class LoadClient {
       case "rest-group" -> new RestGroupLoad(arguments.text("address", ""));
       case "JOBRUNR", "DB_SCHEDULER" -> new CallLoad(new DatabaseCaller(kind, arguments));
       case StoredLoad.WARREN, StoredLoad.DB_SCHEDULER -> new StoredLoad(kind, arguments);
+      case DurableLoad.WARREN -> new DurableLoad(arguments);
+      case DurableLoad.DBOS_SIDE -> new DbosLoad(arguments);
       case "raw" -> new CallLoad(new RawRelay.Client(broker, RawRelay.Pace.ONE_BY_ONE));
       case "tuned" -> new CallLoad(new RawRelay.Client(broker, RawRelay.Pace.TUNED));
       case "warren-plain" -> new CallLoad(new WarrenCaller(broker, false));

@@ -1,7 +1,10 @@
 package dev.warren.benchmark;
 
+import dev.warren.Signal;
 import dev.warren.TaskRef;
 import dev.warren.worker.Task;
+import dev.warren.worker.TaskContext;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -23,6 +26,9 @@ public class NothingWorker {
   static final TaskRef<Integer> SLEEP = TaskRef.of("bench.sleep", Integer.class);
 
   static final TaskRef<Long> NOW = TaskRef.of("bench.now", Long.class);
+  static final TaskRef<Integer> THREE_STEPS = TaskRef.of("bench.three_steps", Integer.class);
+  static final TaskRef<Integer> AWAIT = TaskRef.of("bench.await", Integer.class);
+  static final Signal<Integer> GO = Signal.of("go", Integer.class);
 
   /** Returns what it is given. */
   @Task("bench.nothing")
@@ -61,5 +67,21 @@ public class NothingWorker {
 
   static long nanosSince1970() {
     return ChronoUnit.NANOS.between(Instant.EPOCH, Instant.now());
+  }
+
+  @Task(value = "bench.three_steps", durable = true)
+  public int threeSteps(int given, TaskContext c) {
+    return c.step("a", Integer.class, () -> given)
+        + c.step("b", Integer.class, () -> given)
+        + c.step("c", Integer.class, () -> given);
+  }
+
+  /** Takes steps, and then waits for a signal, for a month at most. */
+  @Task(value = "bench.await", durable = true)
+  public int await(int steps, TaskContext c) {
+    for (int i = 0; i < steps; i++) {
+      c.step("step-" + i, Integer.class, () -> steps);
+    }
+    return c.awaitSignal("go", GO, Duration.ofDays(30)).orElse(0);
   }
 }
