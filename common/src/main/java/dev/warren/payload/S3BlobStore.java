@@ -1,5 +1,8 @@
 package dev.warren.payload;
 
+import java.nio.ByteBuffer;
+import java.util.Base64;
+import java.util.zip.CRC32;
 import dev.warren.WarrenException.ConfigurationException;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
@@ -65,13 +68,19 @@ public final class S3BlobStore implements BlobStore {
   public void put(String name, byte[] content) throws IOException {
     try {
       // RequestBody.fromBytes would copy the content.
-      client.putObject(
-          request -> request.bucket(bucket).key(prefix + name),
+      client.putObject( request -> request.bucket(bucket).key(prefix + name).checksumCRC32(checksum(content)),
           RequestBody.fromContentProvider(
               () -> new ByteArrayInputStream(content), content.length, "application/octet-stream"));
     } catch (SdkException e) {
       throw new IOException(e.getMessage(), e);
     }
+  }
+
+  /** Without this header the SDK sends its checksum in a trailer, which some servers misread. */
+  private static String checksum(byte[] content) {
+    CRC32 crc = new CRC32();
+    crc.update(content);
+    return Base64.getEncoder().encodeToString(ByteBuffer.allocate(Integer.BYTES).putInt((int) crc.getValue()).array());
   }
 
   @Override

@@ -1,5 +1,7 @@
 package dev.warren.it.kit;
 
+import dev.warren.payload.S3BlobStore;
+import dev.warren.payload.BlobStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -101,10 +103,11 @@ public final class TestS3 implements AutoCloseable {
       if (client.listBuckets().buckets().isEmpty()) {
         client.createBucket(request -> request.bucket(BUCKET));
       }
-      client.putObject(request -> request.bucket(BUCKET).key("ready"), RequestBody.fromString("1"));
-      client.deleteObject(request -> request.bucket(BUCKET).key("ready"));
+      BlobStore store = new S3BlobStore(client, BUCKET, "");
+      store.put("ready", new byte[100_000]); // too large to be kept without a volume
+      store.delete("ready");
       return true;
-    } catch (SdkException e) {
+    } catch (SdkException | IOException e) {
       return false;
     }
   }
