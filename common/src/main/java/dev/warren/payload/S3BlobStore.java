@@ -1,13 +1,13 @@
 package dev.warren.payload;
 
-import java.nio.ByteBuffer;
-import java.util.Base64;
-import java.util.zip.CRC32;
 import dev.warren.WarrenException.ConfigurationException;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.Base64;
 import java.util.function.Consumer;
+import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -68,7 +68,8 @@ public final class S3BlobStore implements BlobStore {
   public void put(String name, byte[] content) throws IOException {
     try {
       // RequestBody.fromBytes would copy the content.
-      client.putObject( request -> request.bucket(bucket).key(prefix + name).checksumCRC32(checksum(content)),
+      client.putObject(
+          request -> request.bucket(bucket).key(prefix + name).checksumCRC32(checksum(content)),
           RequestBody.fromContentProvider(
               () -> new ByteArrayInputStream(content), content.length, "application/octet-stream"));
     } catch (SdkException e) {
@@ -80,7 +81,8 @@ public final class S3BlobStore implements BlobStore {
   private static String checksum(byte[] content) {
     CRC32 crc = new CRC32();
     crc.update(content);
-    return Base64.getEncoder().encodeToString(ByteBuffer.allocate(Integer.BYTES).putInt((int) crc.getValue()).array());
+    return Base64.getEncoder()
+        .encodeToString(ByteBuffer.allocate(Integer.BYTES).putInt((int) crc.getValue()).array());
   }
 
   @Override

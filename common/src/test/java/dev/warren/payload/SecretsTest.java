@@ -79,6 +79,16 @@ class SecretsTest {
   }
 
   @Test
+  void aUsersObjectThatOnlyResemblesAMarkStaysValidJson() {
+    for (String rest : List.of("\"YQ==\",\"more\":1}", "\"a\\\"}\"}", "7}")) {
+      String json = "{\"" + Secrets.MARK + "\":" + rest;
+
+      assertThat(Secrets.hide(json)).isEqualTo(json);
+      assertThat(Secrets.reveal(JSON.readTree(json))).hasToString(json);
+    }
+  }
+
+  @Test
   void anEventShowsNoSecretOfAResult() {
     assertThat(PythonText.of(List.of(Optional.of(CARD), new Secret.Value("4111")), 1000))
         .contains("'holder': 'Ada'", "'no': '[secret]'")

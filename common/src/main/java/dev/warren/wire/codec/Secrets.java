@@ -30,8 +30,10 @@ public final class Secrets {
   /** The only member of a mark. */
   public static final String MARK = "__warren_secret__";
 
+  /** A whole mark, or its beginning at the end of the text. Replacing one keeps JSON valid. */
   private static final Pattern MARKS =
-      Pattern.compile("\\{\\s*+\"" + MARK + "\"\\s*+:\\s*+\"[^\"]*+(?:\"\\s*+}?)?");
+      Pattern.compile(
+          "\\{\\s*+\"" + MARK + "\"\\s*+:\\s*+\"[A-Za-z0-9+/=]*+(?:\"\\s*+}|\"?\\s*+\\z)");
 
   private Secrets() {}
 
@@ -94,12 +96,12 @@ public final class Secrets {
   }
 
   /**
-   * As above. A mark without JSON stays: it is a user's own object, or has an encoded value.
+   * As above. An envelope stays, and so does a mark without JSON, which is a user's own object.
    *
    * @param secrets receives the content of each mark
    */
   public static JsonNode reveal(JsonNode value, Consumer<JsonNode> secrets) {
-    if (!value.isContainer()) {
+    if (!value.isContainer() || Envelope.read(value) != null) {
       return value;
     }
     if (!isMark(value)) {

@@ -21,11 +21,18 @@ public final class ClientProcess extends AppProcess {
     return start(classPath -> classPath, main, args);
   }
 
-  /** Starts a program with a heap such as {@code 768m}. */
+  /**
+   * Starts a program with a heap such as {@code 768m}, and with the compiler that is fast at AES.
+   */
   public static ClientProcess startWithHeap(String heap, Class<?> main, String... args) {
     List<String> program =
         new ArrayList<>(
-            List.of("-Xmx" + heap, "-cp", System.getProperty("java.class.path"), main.getName()));
+            List.of(
+                "-Xmx" + heap,
+                "-XX:TieredStopAtLevel=4",
+                "-cp",
+                System.getProperty("java.class.path"),
+                main.getName()));
     program.addAll(List.of(args));
     return new ClientProcess(main.getSimpleName(), program);
   }

@@ -26,6 +26,7 @@ import dev.warren.it.kit.ProducerProcess;
 import dev.warren.it.kit.Rest;
 import dev.warren.it.kit.TaskApi;
 import dev.warren.it.kit.TestBroker;
+import dev.warren.it.kit.TestPostgres;
 import dev.warren.it.payload.app.TextTasks;
 import dev.warren.payload.AesGcmCodec;
 import dev.warren.payload.BlobCodec;
@@ -73,7 +74,11 @@ class PayloadPathsTest {
   @BeforeAll
   static void startEngine() {
     uri = TestBroker.shared().newVirtualHost();
-    producer = ProducerProcess.on(uri).queue("tasks").startEmbedded();
+    producer =
+        ProducerProcess.on(uri)
+            .queue("tasks")
+            .database(TestPostgres.shared().newDatabase(), TestPostgres.USER, TestPostgres.PASSWORD)
+            .startEmbedded();
     amqp = PlainAmqp.to(uri);
   }
 

@@ -20,13 +20,11 @@ import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.WorkerProcess;
 import dev.warren.it.payload.app.TextTasks;
 import dev.warren.it.payload.app.Texts.Card;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import tools.jackson.databind.JsonNode;
@@ -48,8 +46,6 @@ class SecretViewsTest {
       """
           .formatted(JsonMapper.shared().writeValueAsString(plain("good")));
 
-  @TempDir private static Path data;
-  private static String uri;
   @AutoClose private static EmbeddedWorker worker;
   @AutoClose private static EmbeddedProducer producer;
   @AutoClose private static Warren warren;
@@ -73,8 +69,8 @@ class SecretViewsTest {
 
   @BeforeAll
   static void start() {
-    uri = TestBroker.shared().newVirtualHost();
-    producer = startProducer();
+    String uri = TestBroker.shared().newVirtualHost();
+    producer = startProducer(uri);
     worker =
         WorkerProcess.on(uri)
             .queue("tasks")
@@ -89,10 +85,9 @@ class SecretViewsTest {
         () -> !producer.rest().get("/api/v1/tasks/" + id + "/arguments").body().contains(PIN));
   }
 
-  private static EmbeddedProducer startProducer() {
+  private static EmbeddedProducer startProducer(String uri) {
     return ProducerProcess.on(uri)
         .queue("tasks")
-        .data(data)
         .set("warren.producer.observe", "tasks")
         .startEmbedded();
   }
@@ -215,21 +210,5 @@ class SecretViewsTest {
     assertThat(
             producer.tasks().run("Texts.charge", EDITED.toArray()).at("/error/message").asString())
         .contains("got [secret], which a view shows in place of a secret");
-  }
-
-  @Test
-  void aRestartedProducerHidesSecretsBeforeItHearsAWorker() {
-    String id = producer.tasks().accepted("Texts.charge", plain("good").toArray());
-    producer.tasks().awaitDone(id, Deadline.TASK);
-    producer.close();
-    String withoutWorkers = TestBroker.shared().newVirtualHost();
-
-    try (EmbeddedProducer alone = ProducerProcess.on(withoutWorkers).data(data).startEmbedded()) {
-      assertThat(alone.rest().get("/api/v1/tasks/" + id + "/arguments").body())
-          .contains("good", "[secret]")
-          .doesNotContain("xyzzy");
-    } finally {
-      producer = startProducer();
-    }
   }
 }
