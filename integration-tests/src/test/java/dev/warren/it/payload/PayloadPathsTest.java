@@ -10,6 +10,7 @@ import dev.warren.Callbacks;
 import dev.warren.Chain;
 import dev.warren.Chord;
 import dev.warren.Group;
+import dev.warren.Signal;
 import dev.warren.StoredTasks;
 import dev.warren.TaskCall;
 import dev.warren.TaskId;
@@ -33,6 +34,8 @@ import dev.warren.payload.BlobCodec;
 import dev.warren.payload.BlobStore;
 import dev.warren.payload.FolderBlobStore;
 import dev.warren.test.WarrenProbe;
+import dev.warren.worker.Task;
+import dev.warren.worker.TaskContext;
 import dev.warren.worker.plain.Worker;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -184,6 +187,34 @@ class PayloadPathsTest {
       storeAndRepeat(warren.stored());
       assertThatThrownBy(() -> warren.stored().enqueue(UPPER_CALL.unique()))
           .hasMessageContaining("needs a key, because encoded arguments cannot be compared");
+    }
+  }
+
+  public static final class Durable {
+    private static final Signal<String> MORE = Signal.of("more", String.class);
+
+    @Task(value = "durable", durable = true)
+    public String run(String text, TaskContext steps) {
+      String twice = steps.step("twice", String.class, () -> text + text);
+      return twice + steps.awaitSignal("wait", MORE);
+    }
+  }
+
+  @Test
+  void theValuesOfStepsAndSignalsAreEncodedInTheStore() throws Exception {
+    try (Worker worker =
+        Worker.builder(uri)
+            .register(new Durable())
+            .codec(FIRST_KEY)
+            .codec(blobs(Duration.ofDays(1)))
+            .start()) {
+      TaskId<String> id = warren.stored().enqueue(TaskRef.of("durable", String.class).with(LONG));
+      warren.stored().signal(id, Durable.MORE, "signalled");
+
+      assertThat(get(warren.stored().result(id))).isEqualTo(LONG + LONG + "signalled");
+      assertThat(producer.rest().get("/api/v1/tasks/" + id + "/steps").body())
+          .contains("twice", "wait", "warren-blob-")
+          .doesNotContain(LONG, "signalled");
     }
   }
 
