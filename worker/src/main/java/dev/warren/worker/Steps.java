@@ -62,13 +62,15 @@ public interface Steps {
 
   /** As above, without a value. */
   default <E extends Exception> void step(String name, StepAction<E> action) throws E {
-    this.<@Nullable Object, E>step(
-        name,
-        Object.class,
-        () -> {
-          action.run();
-          return null;
-        });
+    step(name, Object.class, nothing(action));
+  }
+
+  @SuppressWarnings("NullAway") // the value of such a step is null
+  private static <E extends Exception> StepBody<Object, E> nothing(StepAction<E> action) {
+    return () -> {
+      action.run();
+      return null;
+    };
   }
 
   /**

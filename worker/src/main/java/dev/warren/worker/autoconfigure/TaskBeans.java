@@ -24,7 +24,6 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.core.annotation.MergedAnnotations;
-import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Finds and registers the {@link Task} methods of Spring beans. Creates only beans that have such a
@@ -116,7 +115,7 @@ final class TaskBeans {
         registry,
         ProxiedMethods.of(
             bean, task.method(), declared instanceof ParameterizedType ? declared : Object.class),
-        SingletonSupplier.ofNullable(() -> onceForSteps(bean, task))::get);
+        () -> onceForSteps(bean, task));
     if (task.isDurable()) {
       requireNoTransaction(task, AopUtils.getTargetClass(bean));
     }
