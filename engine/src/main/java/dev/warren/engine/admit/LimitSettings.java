@@ -39,7 +39,7 @@ public record LimitSettings(
             Bindable.mapOf(String.class, LimitSettings.class),
             new NoUnboundElementsBindHandler(
                 BindHandler.DEFAULT, new UnboundElementsSourceFilter()))
-        .orElse(Map.of())
+        .orElseGet(Map::of)
         .forEach(
             (name, limit) -> {
               try {
