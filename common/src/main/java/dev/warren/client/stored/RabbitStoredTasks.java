@@ -21,11 +21,9 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -149,15 +147,6 @@ public final class RabbitStoredTasks implements StoredTasks, Intake, AutoCloseab
           id.toString(),
           e);
     }
-  }
-
-  /** Returns those of some tasks whose blobs the store does not need. Blocks for an engine. */
-  public Set<UUID> unneeded(Set<UUID> owners) {
-    return ask(Operation.BLOBS, Map.of("ids", owners.stream().map(UUID::toString).toList()))
-        .path("unneeded")
-        .valueStream()
-        .map(id -> UUID.fromString(id.asString()))
-        .collect(Collectors.toSet());
   }
 
   private JsonNode ask(Operation operation, Map<String, ?> members) {

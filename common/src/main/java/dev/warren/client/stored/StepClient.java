@@ -12,13 +12,16 @@ import dev.warren.wire.step.StepRequest;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.stream.Collectors;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.util.RawValue;
 
-/** Sends the requests of a worker's durable tasks to an engine. Thread-safe. */
+/** Sends a worker's requests to an engine: those of durable tasks, and about blobs. Thread-safe. */
 public final class StepClient implements AutoCloseable {
   /** A worker's broker account may have these queues, and no client's may read them. */
   private static final String ANSWERS = "warren.replies.steps.";
@@ -56,6 +59,24 @@ public final class StepClient implements AutoCloseable {
       } catch (WarrenException | JacksonException e) {
         return silent(e);
       }
+    }
+  }
+
+  /**
+   * Returns those of some tasks whose blobs the store does not need. Blocks for an engine.
+   *
+   * @throws WarrenException if none answers
+   */
+  public Set<UUID> unneeded(Set<UUID> owners) {
+    try {
+      return line.ask(Operation.BLOBS, Map.of("ids", owners.stream().map(UUID::toString).toList()))
+          .join()
+          .path("unneeded")
+          .valueStream()
+          .map(id -> UUID.fromString(id.asString()))
+          .collect(Collectors.toSet());
+    } catch (CompletionException e) {
+      throw e.getCause() instanceof WarrenException known ? known : e;
     }
   }
 

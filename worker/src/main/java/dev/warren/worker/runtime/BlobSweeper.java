@@ -1,13 +1,10 @@
 package dev.warren.worker.runtime;
 
-import dev.warren.Warren;
 import dev.warren.WarrenException;
-import dev.warren.client.RabbitWarren;
-import dev.warren.client.stored.RabbitStoredTasks;
+import dev.warren.client.stored.StepClient;
 import dev.warren.payload.BlobCodec;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.connection.Threads;
-import dev.warren.telemetry.WarrenTelemetry;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.codec.BlobName;
 import java.io.IOException;
@@ -96,8 +93,9 @@ final class BlobSweeper implements AutoCloseable {
       if (ofStoredTasks.isEmpty()) {
         return;
       }
-      try (Warren client = RabbitWarren.on(broker, wire, WarrenTelemetry.NONE)) {
-        Set<UUID> gone = ((RabbitStoredTasks) client.stored()).unneeded(ofStoredTasks.keySet());
+      ScheduledExecutorService timer = Threads.scheduler("warren-blobs-timer");
+      try (StepClient engine = new StepClient(broker, wire, timer)) {
+        Set<UUID> gone = engine.unneeded(ofStoredTasks.keySet());
         gone.forEach(task -> wire.payloads().discard(ofStoredTasks.getOrDefault(task, List.of())));
       } catch (WarrenException e) {
         isEngineSilent = true;
@@ -106,6 +104,8 @@ final class BlobSweeper implements AutoCloseable {
               "Old blobs of stored tasks stay until an engine tells which it needs: {}",
               e.getMessage());
         }
+      } finally {
+        timer.shutdownNow();
       }
       ofStoredTasks.clear();
     }
