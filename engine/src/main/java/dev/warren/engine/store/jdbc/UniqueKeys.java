@@ -1,7 +1,5 @@
 package dev.warren.engine.store.jdbc;
 
-import static org.assertj.core.api.Assertions.within;
-
 import dev.warren.engine.store.NewRow;
 import dev.warren.engine.store.StoredTask;
 import dev.warren.engine.store.flow.Flow;
