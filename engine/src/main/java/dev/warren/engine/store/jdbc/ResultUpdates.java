@@ -236,6 +236,7 @@ final class ResultUpdates {
       }
     }
 
+    @SuppressWarnings("ReferenceEquality") // the same object means no change
     void take(TaskUpdate update) {
       UUID id = update.id();
       StoredTask before = tasks.get(id);
