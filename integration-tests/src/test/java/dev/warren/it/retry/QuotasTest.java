@@ -61,6 +61,7 @@ class QuotasTest {
 
   @Test
   void onlySoManyOfATaskBeginInATime() throws Exception {
+    long submitted = System.nanoTime(); // the first task may read the clock long after its permit
     List<AsyncResult<Long>> handles = new ArrayList<>();
     for (int i = 0; i < 10; i++) {
       handles.add(pool.applyAsync(RATED));
@@ -71,7 +72,7 @@ class QuotasTest {
     }
 
     begun.sort(null);
-    long took = begun.get(begun.size() - 1) - begun.get(0);
+    long took = begun.get(begun.size() - 1) - submitted;
     assertThat(took).as("ten at four a second, one of them ahead").isGreaterThan(1_900_000_000L);
   }
 }
