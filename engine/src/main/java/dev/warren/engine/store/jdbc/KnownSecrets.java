@@ -1,6 +1,7 @@
 package dev.warren.engine.store.jdbc;
 
 import dev.warren.engine.store.GroupPart;
+import dev.warren.engine.store.StoreUnavailableException;
 import dev.warren.engine.store.StoredTask;
 import dev.warren.engine.store.SubmissionStore.Content;
 import dev.warren.wire.SecretCalls;
@@ -31,12 +32,16 @@ public final class KnownSecrets {
 
   private final Database database;
   private final Set<String> unsaved = new HashSet<>(); // guarded by this
-  private volatile SecretCalls calls; // written under this lock
+  private volatile @Nullable SecretCalls calls; // written under this lock
 
   /** Reads a database that has its tables. */
   public KnownSecrets(DataSource source) {
     this.database = new Database(source);
-    this.calls = database.read(() -> read(database));
+    try {
+      this.calls = database.read(() -> read(database));
+    } catch (StoreUnavailableException e) {
+      // An engine starts without its database, and reads later.
+    }
   }
 
   static SecretCalls read(Database database) {
@@ -52,9 +57,20 @@ public final class KnownSecrets {
     return new SecretCalls(Map.copyOf(all));
   }
 
-  /** Never blocks. */
+  /**
+   * Blocks only if the database has not answered since the start.
+   *
+   * @throws StoreUnavailableException if it still does not, so that no view shows a secret
+   */
   public SecretCalls calls() {
-    return calls;
+    SecretCalls known = calls;
+    return known == null ? load() : known;
+  }
+
+  private synchronized SecretCalls load() {
+    SecretCalls known = calls == null ? database.read(() -> read(database)) : calls;
+    calls = known;
+    return known;
   }
 
   /**
@@ -66,10 +82,10 @@ public final class KnownSecrets {
   public synchronized void announce(JsonNode byTask) {
     byTask.forEachEntry(
         (task, places) -> {
-          Map<String, SecretPlaces> known = calls.byTask();
+          Map<String, SecretPlaces> known = calls().byTask();
           if (Json.isName(task)
               && places.isObject()
-              && !places.equals(calls.of(task).json())
+              && !places.equals(calls().of(task).json())
               && (known.size() < MOST_TASKS || known.containsKey(task))) {
             Map<String, SecretPlaces> more = new HashMap<>(known);
             more.put(task, new SecretPlaces(places));
@@ -84,7 +100,7 @@ public final class KnownSecrets {
   }
 
   private void save(String task) {
-    Map<String, String> row = Map.of("task", task, "places", calls.of(task).json().toString());
+    Map<String, String> row = Map.of("task", task, "places", calls().of(task).json().toString());
     try {
       if (database
               .sql("update task_secret set places = :places where task = :task")
@@ -103,12 +119,12 @@ public final class KnownSecrets {
 
   /** Returns the arguments of a task with marks around all their secrets. */
   public Content mark(StoredTask task, Content content) {
-    return mark(calls, task, content);
+    return mark(calls(), task, content);
   }
 
   /** Returns the arguments of a task for a view. */
   public Content hide(StoredTask task, Content content) {
-    return hide(calls, task, content);
+    return hide(calls(), task, content);
   }
 
   /**
@@ -116,7 +132,7 @@ public final class KnownSecrets {
    * workers have hidden the secrets there, but a client that reports its tasks may not know them.
    */
   public String hideObserved(String task, String text) {
-    return hideObserved(calls, task, text);
+    return hideObserved(calls(), task, text);
   }
 
   static String hideObserved(SecretCalls calls, String task, String text) {
