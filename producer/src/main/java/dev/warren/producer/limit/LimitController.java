@@ -22,6 +22,7 @@ import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import jakarta.servlet.http.HttpServletRequest;
 import java.time.Clock;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
@@ -124,13 +125,20 @@ final class LimitController {
       @Parameter(description = "only keys under the limit of this name")
           @RequestParam(required = false)
           @Nullable String under,
-      @Parameter(description = "true: only keys that a failed task has stopped")
-          @RequestParam(defaultValue = "false")
-          boolean stopped) {
-    if (under != null && !(Turn.NAME.matcher(under).matches() && limits.hasLimit(under))) {
-      throw Parameters.invalid("under must be the name of a limit; GET /api/v1/limits lists them");
+      @Parameter(
+              description = "true: only keys that a failed task has stopped",
+              schema = @Schema(type = "boolean"))
+          @RequestParam(required = false)
+          @Nullable String stopped) {
+    if (stopped != null && !Set.of("true", "false").contains(stopped)) {
+      throw Parameters.invalid("stopped", "must be true or false");
     }
-    return new KeysView(readLimiter.call(() -> reads.longest(under, stopped, MOST_KEYS)));
+    if (under != null && !(Turn.NAME.matcher(under).matches() && limits.hasLimit(under))) {
+      throw Parameters.invalid(
+          "under", "must be the name of a limit; GET /api/v1/limits lists them");
+    }
+    return new KeysView(
+        readLimiter.call(() -> reads.longest(under, "true".equals(stopped), MOST_KEYS)));
   }
 
   private static ProblemException unknown() {
