@@ -4,9 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
@@ -34,29 +32,10 @@ final class DurableBenchmark {
     System.out.println("Logs: " + folder);
     String url = arguments.text("postgres", "");
     int callers = arguments.number("callers", 32);
-    Map<String, String> common =
-        Map.of(
-            "spring.rabbitmq.addresses",
-            arguments.broker(),
-            "warren.default-queue",
-            DurableLoad.QUEUE);
-    Map<String, String> ofEngine = new LinkedHashMap<>(common);
-    ofEngine.putAll(Build.postgres(url, StoredBenchmark.SCHEMA));
-    ofEngine.put("warren.producer.max-tasks", "5000000");
-    Map<String, String> ofWorker = new LinkedHashMap<>(common);
-    ofWorker.putAll(
-        Map.of(
-            "spring.main.web-application-type",
-            "none",
-            "warren.worker.concurrency",
-            String.valueOf(callers)));
-    Build build = arguments.build();
+
     try (Server engine =
-            Server.start(folder.resolve("engine.log"), build.producer(), ofEngine)
-                .awaitAnswer("/api/v1/queues");
-        Server worker =
-            Server.start(
-                folder.resolve("worker.log"), build.benchmark(NothingWorker.ROLE), ofWorker);
+            Server.engine(arguments, folder, DurableLoad.QUEUE, StoredBenchmark.SCHEMA);
+        Server worker = Server.worker(arguments, folder, DurableLoad.QUEUE, callers);
         RemoteClient warren = client(DurableLoad.WARREN, url);
         RemoteClient peer = client(DurableLoad.DBOS_SIDE, url)) {
       ProcessHandle database = arguments.process("postgres-pid");

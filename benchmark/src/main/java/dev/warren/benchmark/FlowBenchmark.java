@@ -16,9 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.function.BiFunction;
 import java.util.stream.IntStream;
@@ -64,24 +62,10 @@ final class FlowBenchmark {
   static void run(Arguments arguments) throws Exception {
     Path folder = Files.createTempDirectory("warren-benchmark-");
     System.out.println("Logs: " + folder);
-    Map<String, String> ofEngine =
-        new HashMap<>(Build.postgres(arguments.text("postgres", ""), "flow"));
-    Map<String, String> ofWorker =
-        new HashMap<>(
-            Map.of("spring.rabbitmq.addresses", arguments.broker(), "warren.default-queue", QUEUE));
-    ofEngine.putAll(ofWorker);
-    ofEngine.put("warren.producer.max-tasks", "5000000");
-    ofWorker.putAll(
-        Map.of(
-            "spring.main.web-application-type", "none", "warren.worker.concurrency", "" + SLOTS));
-    Build build = arguments.build();
+
     try (ResultTable tables = new ResultTable("flow", arguments, 20);
-        Server engine =
-            Server.start(folder.resolve("engine.log"), build.producer(), ofEngine)
-                .awaitAnswer("/api/v1/queues");
-        Server worker =
-            Server.start(
-                folder.resolve("worker.log"), build.benchmark(NothingWorker.ROLE), ofWorker);
+        Server engine = Server.engine(arguments, folder, QUEUE, "flow");
+        Server worker = Server.worker(arguments, folder, QUEUE, SLOTS);
         Warren warren = Warren.connect(arguments.broker())) {
       while (warren.pool(QUEUE).queue().consumers() == 0) {
         worker.mustBeAlive();

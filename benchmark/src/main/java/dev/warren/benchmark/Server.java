@@ -8,6 +8,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -126,5 +127,39 @@ final class Server implements AutoCloseable {
       process.destroyForcibly();
       Thread.currentThread().interrupt();
     }
+  }
+
+  /** Starts a producer on a schema of its own, with room for any backlog, and waits for it. */
+  static Server engine(Arguments arguments, Path folder, String queue, String schema)
+      throws IOException, InterruptedException {
+    Map<String, String> settings =
+        new HashMap<>(Build.postgres(arguments.text("postgres", ""), schema));
+    settings.putAll(
+        Map.of(
+            BROKER,
+            arguments.broker(),
+            "warren.default-queue",
+            queue,
+            "warren.producer.max-tasks",
+            "5000000"));
+    return start(folder.resolve("engine.log"), arguments.build().producer(), settings)
+        .awaitAnswer("/api/v1/queues");
+  }
+
+  /** Starts a {@link NothingWorker}. */
+  static Server worker(Arguments arguments, Path folder, String queue, int slots)
+      throws IOException {
+    return start(
+        folder.resolve("worker.log"),
+        arguments.build().benchmark(NothingWorker.ROLE),
+        Map.of(
+            BROKER,
+            arguments.broker(),
+            "warren.default-queue",
+            queue,
+            "spring.main.web-application-type",
+            "none",
+            "warren.worker.concurrency",
+            String.valueOf(slots)));
   }
 }

@@ -4,9 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -37,21 +35,9 @@ final class StoredBenchmark {
   void run() throws Exception {
     System.out.println("Logs: " + folder);
     String url = arguments.text("postgres", "");
-    Map<String, String> common =
-        Map.of("spring.rabbitmq.addresses", arguments.broker(), "warren.default-queue", QUEUE);
-    Map<String, String> ofEngine = new LinkedHashMap<>(common);
-    ofEngine.putAll(Build.postgres(url, SCHEMA));
-    ofEngine.put("warren.producer.max-tasks", "5000000");
-    Map<String, String> ofWorker = new LinkedHashMap<>(common);
-    ofWorker.putAll(
-        Map.of("spring.main.web-application-type", "none", "warren.worker.concurrency", "2"));
-    Build build = arguments.build();
-    try (Server engine =
-            Server.start(folder.resolve("engine.log"), build.producer(), ofEngine)
-                .awaitAnswer("/api/v1/queues");
-        Server worker =
-            Server.start(
-                folder.resolve("worker.log"), build.benchmark(NothingWorker.ROLE), ofWorker);
+
+    try (Server engine = Server.engine(arguments, folder, QUEUE, SCHEMA);
+        Server worker = Server.worker(arguments, folder, QUEUE, 2);
         RemoteClient warren = client(StoredLoad.WARREN, url);
         RemoteClient peer = client(StoredLoad.DB_SCHEDULER, url)) {
       ProcessHandle database = arguments.process("postgres-pid");
