@@ -35,6 +35,9 @@ import tools.jackson.databind.node.MissingNode;
  */
 public final class WireFormat {
 
+  /** How the name of the queue begins that takes the replies to stored tasks. */
+  public static final String STORE_REPLIES = "warren.results.";
+
   /** The header with the raw bytes of unreadable properties. */
   public static final String UNREADABLE = "x-warren-unreadable-properties";
 

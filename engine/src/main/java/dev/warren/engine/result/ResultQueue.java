@@ -2,6 +2,7 @@ package dev.warren.engine.result;
 
 import dev.warren.engine.store.ResultStore;
 import dev.warren.engine.store.StoreUnavailableException;
+import dev.warren.wire.WireFormat;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ResultQueue {
 
-  private static final String PREFIX = "warren.results.";
+  private static final String PREFIX = WireFormat.STORE_REPLIES;
 
   private final ResultStore store;
   private volatile @Nullable String name;

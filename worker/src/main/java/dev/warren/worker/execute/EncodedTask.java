@@ -7,6 +7,7 @@ import dev.warren.wire.ItemPlace;
 import dev.warren.wire.Payloads;
 import dev.warren.wire.SecretPlaces;
 import dev.warren.wire.TaskMessage;
+import dev.warren.wire.WireFormat;
 import dev.warren.wire.celery.Step;
 import dev.warren.wire.codec.Secrets;
 import dev.warren.worker.TaskContext;
@@ -112,7 +113,7 @@ record EncodedTask(TaskHandler inner, SecretPlaces places, Payloads payloads)
             .orElse(null);
     return new Owner(
         place == null ? task.id() : place.part(),
-        queue != null && queue.startsWith("warren.results."),
+        queue != null && queue.startsWith(WireFormat.STORE_REPLIES),
         due);
   }
 }

@@ -3,6 +3,7 @@ package dev.warren.worker.execute;
 import dev.warren.Progress;
 import dev.warren.wire.LogLine;
 import dev.warren.wire.TaskMessage;
+import dev.warren.wire.WireFormat;
 import dev.warren.wire.celery.Signature;
 import dev.warren.wire.celery.Step;
 import dev.warren.wire.codec.Causes;
@@ -194,7 +195,7 @@ public final class ThreadExecutor implements TaskExecutor {
   private static boolean hasJavaCaller(TaskMessage task) {
     String queue = task.replyTo();
     return queue != null
-        && (queue.startsWith("warren.reply.") || queue.startsWith("warren.results."));
+        && (queue.startsWith("warren.reply.") || queue.startsWith(WireFormat.STORE_REPLIES));
   }
 
   private static boolean wasInterrupted(Throwable thrown) {

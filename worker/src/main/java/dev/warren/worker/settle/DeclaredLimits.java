@@ -65,7 +65,7 @@ public final class DeclaredLimits {
     String obstacle = obstacle(delivery, task);
     if (obstacle != null) {
       refuse(delivery, task, needed, obstacle);
-    } else if (String.valueOf(task.replyTo()).startsWith("warren.results.")) {
+    } else if (String.valueOf(task.replyTo()).startsWith(WireFormat.STORE_REPLIES)) {
       Outcome outcome =
           Outcome.limitNotHeld(
               reason(needed, "its engine is too old for that; upgrade it"),

@@ -17,7 +17,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Claims durable tasks from their store, before they run. Thread-safe. */
 public final class DurableRuns implements AutoCloseable {
-  private static final String OF_A_STORE = "warren.results.";
 
   private final TaskRegistry registry;
   private final StepClient engine;
@@ -46,7 +45,7 @@ public final class DurableRuns implements AutoCloseable {
    */
   boolean mustClaim(TaskMessage task) {
     return registry.isDurable(task.task())
-        && String.valueOf(task.replyTo()).startsWith(OF_A_STORE)
+        && String.valueOf(task.replyTo()).startsWith(WireFormat.STORE_REPLIES)
         && TaskIds.parse(task.id()) != null;
   }
 
