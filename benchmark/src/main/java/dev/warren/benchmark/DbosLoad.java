@@ -11,6 +11,8 @@ final class DbosLoad implements Load {
   /** What DBOS makes a proxy of. */
   public interface ThreeSteps {
     int run(int given);
+
+    int plain(int given);
   }
 
   /** The same steps as {@link NothingWorker#threeSteps}. */
@@ -21,6 +23,12 @@ final class DbosLoad implements Load {
       return dbos.runStep(() -> given, "a")
           + dbos.runStep(() -> given, "b")
           + dbos.runStep(() -> given, "c");
+    }
+
+    @Override
+    @Workflow
+    public int plain(int given) {
+      return given;
     }
   }
 
@@ -38,14 +46,14 @@ final class DbosLoad implements Load {
   @Override
   public RemoteClient.Round round(String way, int size, Duration time) throws Exception {
     long began = System.nanoTime();
-    long[] nanos = Callers.run(size, time, this::call);
+    long[] nanos = Callers.run(size, time, () -> call(way.equals(DurableLoad.PLAIN)));
     return RemoteClient.Round.of(
         nanos.length, Latencies.of(nanos, (System.nanoTime() - began) / 1e9));
   }
 
-  private long call() {
+  private long call(boolean isPlain) {
     long began = System.nanoTime();
-    dbos.startWorkflow(() -> proxy.run(1)).getResult();
+    dbos.startWorkflow(() -> isPlain ? proxy.plain(1) : proxy.run(1)).getResult();
     return System.nanoTime() - began;
   }
 

@@ -5,8 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
-import java.util.function.BiFunction;
+import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -30,24 +29,19 @@ final class DurableBenchmark {
 
   void run() throws Exception {
     System.out.println("Logs: " + folder);
-    String url = arguments.text("postgres", "");
     int callers = arguments.number("callers", 32);
 
-    try (Server engine =
-            Server.engine(arguments, folder, DurableLoad.QUEUE, StoredBenchmark.SCHEMA);
-        Server worker = Server.worker(arguments, folder, DurableLoad.QUEUE, callers);
-        RemoteClient warren = client(DurableLoad.WARREN, url);
-        RemoteClient peer = client(DurableLoad.DBOS_SIDE, url)) {
+    try (StoredStack stack = new StoredStack(arguments, folder, "durable");
+        RemoteClient peer = RemoteClient.peer(arguments, folder, DurableLoad.DBOS_SIDE)) {
+      stack.addEngine(Map.of());
+      Server worker = stack.addWorker(callers);
+      RemoteClient warren = stack.addClient(DurableLoad.WARREN);
       ProcessHandle database = arguments.process("postgres-pid");
-      List<ProcessHandle> both =
-          Stream.of(database, arguments.brokerProcess()).filter(Objects::nonNull).toList();
-      BiFunction<String, String, SideRounds> ours =
-          (title, way) -> new SideRounds(title, warren, way, both, List.of(engine, worker));
       Supplier<List<SideRounds>> sides =
           () ->
               List.of(
                   new SideRounds("DBOS", peer, DurableLoad.STEPS, database, List.of()),
-                  ours.apply("Warren", DurableLoad.STEPS));
+                  stack.side("Warren", DurableLoad.STEPS));
       for (SideRounds side : sides.get()) {
         side.warmUp(callers, Duration.ofSeconds(arguments.number("warm-up", 30)));
       }
@@ -59,11 +53,10 @@ final class DurableBenchmark {
               measure(
                   "p50 is from a signal to the result of a task that has recorded steps",
                   Stream.of(0, 100, 1000)
-                      .map(steps -> ours.apply(steps + " steps", DurableLoad.RESUME + steps))
+                      .map(steps -> stack.side(steps + " steps", DurableLoad.RESUME + steps))
                       .toList(),
                   1);
-          case "sleepers" ->
-              sleepers(warren, worker, () -> ours.apply("Warren", DurableLoad.PLAIN), callers);
+          case "sleepers" -> sleepers(stack, warren, worker, callers);
           default -> throw new IllegalArgumentException("no part: " + part);
         }
       }
@@ -71,20 +64,27 @@ final class DurableBenchmark {
     report.write(arguments);
   }
 
-  private void sleepers(
-      RemoteClient warren, Server worker, Supplier<SideRounds> others, int callers)
+  /** The sleepers are in one of two stores, so that the two can take turns. */
+  private void sleepers(StoredStack stack, RemoteClient client, Server worker, int callers)
       throws Exception {
     int sleepers = arguments.number("sleepers", 100_000);
-    others.get().warmUp(callers, Duration.ofSeconds(arguments.number("warm-up", 30)));
-    measure(
-        "ordinary stored tasks, with %d threads in the worker".formatted(threads(worker)),
-        List.of(others.get()),
-        callers);
-    warren.round(DurableLoad.SLEEP, sleepers, Duration.ZERO);
-    measure(
-        "the same beside %,d sleeping tasks, with %d threads".formatted(sleepers, threads(worker)),
-        List.of(others.get()),
-        callers);
+    try (StoredStack awake = new StoredStack(arguments, folder, "awake")) {
+      awake.addEngine(Map.of());
+      awake.addWorker(callers);
+      awake.addClient(DurableLoad.WARREN);
+      List<SideRounds> sides =
+          List.of(
+              awake.side("no sleepers", DurableLoad.PLAIN),
+              stack.side("%,d sleepers".formatted(sleepers), DurableLoad.PLAIN));
+      long before = threads(worker);
+      client.round(DurableLoad.SLEEP, sleepers, Duration.ZERO);
+      System.out.printf(
+          "%nThreads of the worker: %d without sleepers, %d with them%n", before, threads(worker));
+      Duration warmUp = Duration.ofSeconds(arguments.number("warm-up", 30));
+      sides.get(0).warmUp(callers, warmUp.multipliedBy(2)); // its JVMs are new
+      sides.get(1).warmUp(callers, warmUp.dividedBy(4));
+      measure("ordinary stored tasks, " + callers + " callers", sides, callers);
+    }
   }
 
   /** Returns -1 outside Linux. */
@@ -96,17 +96,7 @@ final class DurableBenchmark {
     }
   }
 
-  private RemoteClient client(String kind, String url) throws IOException {
-    return RemoteClient.java(
-        arguments.build(), folder.resolve(kind + ".log"), kind, "--postgres=" + url);
-  }
-
   private void measure(String what, List<SideRounds> sides, int size) throws Exception {
-    SideTable.measure(
-        arguments,
-        report,
-        what,
-        "tasks/s",
-        sides.stream().map(side -> new SideTable.Sized(side, size)).toList());
+    SideTable.measure(arguments, report, what, sides, size);
   }
 }

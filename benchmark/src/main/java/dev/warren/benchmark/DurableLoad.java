@@ -17,7 +17,6 @@ import org.springframework.boot.logging.LoggingSystem;
 final class DurableLoad implements Load {
   static final String WARREN = "durable-warren";
   static final String DBOS_SIDE = "durable-dbos";
-  static final String QUEUE = "bench-durable";
   static final String STEPS = "steps";
   static final String PLAIN = "plain";
   static final String SLEEP = "sleep";
@@ -32,7 +31,7 @@ final class DurableLoad implements Load {
 
   DurableLoad(Arguments arguments) {
     LoggingSystem.get(getClass().getClassLoader()).setLogLevel(null, LogLevel.WARN);
-    warren = Warren.connect(arguments.broker());
+    warren = StoredStack.connect(arguments, arguments.text("store", ""));
     tasks = warren.stored();
   }
 
@@ -54,12 +53,12 @@ final class DurableLoad implements Load {
 
   private long call(TaskCall<Integer> call) throws Exception {
     long began = System.nanoTime();
-    tasks.result(tasks.enqueue(call.onQueue(QUEUE))).get(PATIENCE);
+    tasks.result(tasks.enqueue(call)).get(PATIENCE);
     return System.nanoTime() - began;
   }
 
   private long resume(int steps) throws Exception {
-    TaskId<Integer> id = tasks.enqueue(NothingWorker.AWAIT.with(steps).onQueue(QUEUE));
+    TaskId<Integer> id = tasks.enqueue(NothingWorker.AWAIT.with(steps));
     awaitAsleep(id);
     AsyncResult<Integer> result = tasks.result(id);
     long began = System.nanoTime();
@@ -70,7 +69,7 @@ final class DurableLoad implements Load {
 
   private long[] sleep(int sleepers) throws InterruptedException {
     List<TaskId<Integer>> ids =
-        tasks.enqueueAll(Collections.nCopies(sleepers, NothingWorker.AWAIT.with(0).onQueue(QUEUE)));
+        tasks.enqueueAll(Collections.nCopies(sleepers, NothingWorker.AWAIT.with(0)));
     for (int i = ids.size() - 1; i >= 0; i -= 100) {
       awaitAsleep(ids.get(i));
     }

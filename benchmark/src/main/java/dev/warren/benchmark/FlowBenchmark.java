@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.function.BiFunction;
 import java.util.stream.IntStream;
@@ -33,7 +34,7 @@ import tools.jackson.databind.json.JsonMapper;
  */
 final class FlowBenchmark {
 
-  private static final String QUEUE = "bench-flow";
+  private static final String QUEUE = StoredStack.queue("flow");
   private static final int SLOTS = 8;
   private static final double NANOS = 1e9;
   private static final TaskRef<Object> SPAN = TaskRef.of("bench.span", Object.class);
@@ -64,9 +65,10 @@ final class FlowBenchmark {
     System.out.println("Logs: " + folder);
 
     try (ResultTable tables = new ResultTable("flow", arguments, 20);
-        Server engine = Server.engine(arguments, folder, QUEUE, "flow");
-        Server worker = Server.worker(arguments, folder, QUEUE, SLOTS);
-        Warren warren = Warren.connect(arguments.broker())) {
+        StoredStack stack = new StoredStack(arguments, folder, "flow");
+        Warren warren = StoredStack.connect(arguments, "flow")) {
+      Server engine = stack.addEngine(Map.of());
+      Server worker = stack.addWorker(SLOTS);
       while (warren.pool(QUEUE).queue().consumers() == 0) {
         worker.mustBeAlive();
         Thread.sleep(100);

@@ -5,15 +5,9 @@ import dev.warren.benchmark.SideTable.Sized;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.Connection;
-import java.sql.DriverManager;
-import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 
 /**
  * Measures the cost of a task in a small installation, in turns with installations that are large
@@ -21,27 +15,16 @@ import java.util.Map;
  *
  * <p>Arguments: {@code handles} that are pending beside the window (99000, which reaches
  * warren.max-pending), {@code queues} for tasks, each with three queues beside it (2500), {@code
- * workers} on one queue (1000), {@code rows} in the store (1000000), {@code parts} (store,broker);
- * the others as {@link ThroughputBenchmark}'s.
+ * workers} on one queue (1000), {@code parts} (store,broker); those of {@link AgedStore}; the
+ * others as {@link ThroughputBenchmark}'s.
  */
 final class GrowthBenchmark {
 
   private static final int WINDOW = 1_000;
-  private static final int CALLERS = 32;
-
-  private static final String FINISHED_TASKS =
-      """
-      insert into task (id, task, queue, state, max_retries, attempts, retries, submitted_at,
-        finished_at, accepted, cancel_requested, result)
-      select lpad(to_hex(n), 32, '0')::uuid, 'text.word_count', '%s', 'SUCCEEDED', 0, 1, 0,
-        clock_timestamp() - interval '1 hour', clock_timestamp() - interval '1 hour', true, false, '3'
-      from generate_series(1, %d) n
-      """;
 
   private final Arguments arguments;
   private final Path folder = Files.createTempDirectory("warren-benchmark-");
   private final Report report = new Report("growth");
-  private final List<Server> producers = new ArrayList<>();
   private final List<RemoteClient> clients = new ArrayList<>();
 
   GrowthBenchmark(Arguments arguments) throws IOException {
@@ -59,55 +42,17 @@ final class GrowthBenchmark {
         }
       } finally {
         clients.forEach(RemoteClient::close);
-        producers.forEach(Server::close);
       }
     }
     report.write(arguments);
   }
 
   private void store() throws Exception {
-    String url = arguments.text("postgres");
-    if (url == null) {
+    if (arguments.text("postgres") == null) {
       System.out.println("The store is left out: it needs --postgres, or a Docker engine");
       return;
     }
-    try (Workers workers = new Workers(arguments, folder, "bench-growth")) {
-      workers.start(arguments.build(), Workers.Kind.PACKAGED, "classic");
-      String queue = workers.queue(arguments.build(), Workers.Kind.PACKAGED, "classic");
-      List<Sized> sides =
-          List.of(stored(url, queue, 0), stored(url, queue, arguments.number("rows", 1_000_000)));
-      workers.awaitAll();
-      measure("REST, with PostgreSQL as \"broker\" and the producer as \"worker\"", sides);
-    }
-  }
-
-  private Sized stored(String url, String queue, int rows) throws Exception {
-    String schema = "growth_" + rows;
-    Map<String, String> settings = new LinkedHashMap<>(Build.postgres(url, schema));
-    settings.put("spring.rabbitmq.addresses", arguments.broker());
-    settings.put("warren.default-queue", queue);
-    Server producer =
-        Server.start(folder.resolve(schema + ".log"), arguments.build().producer(), settings);
-    producers.add(producer.awaitAnswer("/api/v1/queues"));
-    fill(url, schema, queue, rows);
-    RemoteClient client = client("rest-wait", "--address=" + producer.address());
-    return new Sized(
-        new SideRounds(
-            "%,d rows".formatted(rows),
-            client,
-            queue,
-            arguments.process("postgres-pid"),
-            List.of(producer)),
-        CALLERS);
-  }
-
-  private static void fill(String url, String schema, String queue, int rows) throws SQLException {
-    try (Connection database = DriverManager.getConnection(url);
-        Statement statement = database.createStatement()) {
-      database.setSchema(schema);
-      statement.execute(FINISHED_TASKS.formatted(queue, rows));
-      statement.execute("vacuum analyze task");
-    }
+    new AgedStore(arguments, folder, report).run();
   }
 
   private void broker() throws Exception {

@@ -59,6 +59,15 @@ final class RemoteClient implements AutoCloseable {
     return new RemoteClient(log, command);
   }
 
+  /** Starts another job system, whose callers and workers share one process. */
+  static RemoteClient peer(Arguments arguments, Path folder, String kind) throws IOException {
+    return java(
+        arguments.build(),
+        folder.resolve(kind + ".log"),
+        kind,
+        "--postgres=" + arguments.text("postgres", ""));
+  }
+
   RemoteClient(Path log, List<String> command) throws IOException {
     this.log = log;
     process = new ProcessBuilder(command).redirectError(log.toFile()).start();

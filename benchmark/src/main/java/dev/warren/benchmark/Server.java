@@ -8,7 +8,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -16,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 /** One of the applications that are measured, as a process of its own. */
 final class Server implements AutoCloseable {
 
-  private static final String BROKER = "spring.rabbitmq.addresses";
+  static final String BROKER = "spring.rabbitmq.addresses";
 
   /** Of a program that is started with {@code -jar} the class path is its jar. */
   static final String OWN_JAR = System.getProperty("java.class.path");
@@ -127,39 +126,5 @@ final class Server implements AutoCloseable {
       process.destroyForcibly();
       Thread.currentThread().interrupt();
     }
-  }
-
-  /** Starts a producer on a schema of its own, with room for any backlog, and waits for it. */
-  static Server engine(Arguments arguments, Path folder, String queue, String schema)
-      throws IOException, InterruptedException {
-    Map<String, String> settings =
-        new HashMap<>(Build.postgres(arguments.text("postgres", ""), schema));
-    settings.putAll(
-        Map.of(
-            BROKER,
-            arguments.broker(),
-            "warren.default-queue",
-            queue,
-            "warren.producer.max-tasks",
-            "5000000"));
-    return start(folder.resolve("engine.log"), arguments.build().producer(), settings)
-        .awaitAnswer("/api/v1/queues");
-  }
-
-  /** Starts a {@link NothingWorker}. */
-  static Server worker(Arguments arguments, Path folder, String queue, int slots)
-      throws IOException {
-    return start(
-        folder.resolve("worker.log"),
-        arguments.build().benchmark(NothingWorker.ROLE),
-        Map.of(
-            BROKER,
-            arguments.broker(),
-            "warren.default-queue",
-            queue,
-            "spring.main.web-application-type",
-            "none",
-            "warren.worker.concurrency",
-            String.valueOf(slots)));
   }
 }

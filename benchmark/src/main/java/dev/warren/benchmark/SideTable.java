@@ -26,6 +26,18 @@ final class SideTable {
     }
   }
 
+  /** As the method below, for sides that all send as many tasks at a time. */
+  static void measure(
+      Arguments arguments, Report report, String what, List<SideRounds> sides, int size)
+      throws Exception {
+    measure(
+        arguments,
+        report,
+        what,
+        "tasks/s",
+        sides.stream().map(side -> new Sized(side, size)).toList());
+  }
+
   /** Lets the sides take turns, and prints their table. */
   static void measure(
       Arguments arguments, Report report, String what, String unit, List<Sized> sides)

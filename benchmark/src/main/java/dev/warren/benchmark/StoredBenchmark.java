@@ -5,71 +5,79 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /**
- * Measures stored tasks beside db-scheduler, on one PostgreSQL, in turns. A task counts when its
- * end is committed. Warren has a producer, a worker and a client; db-scheduler has one JVM, and
- * keeps no result.
+ * Measures stored tasks beside db-scheduler and DBOS, on one PostgreSQL, in turns. A task counts
+ * when its end is committed. Warren has a producer, a worker and a client. The others have one JVM
+ * each, and db-scheduler keeps no result.
  *
  * <p>Arguments beside those of {@link Benchmark}: {@code callers} (32), {@code batch} (100000),
  * {@code heap} (1000000 tasks), and {@code parts}: some of {@code
- * calls,batch,transaction,start,heap}.
+ * calls,batch,transaction,rest,one,start,heap,engines}.
  */
 final class StoredBenchmark {
 
-  static final String QUEUE = "bench-stored";
-  static final String SCHEMA = "warren";
+  static final int SLOTS = 2;
 
   private final Arguments arguments;
   private final Path folder;
   private final Report report = new Report("stored");
+  private final int callers;
+  private final Duration warmUp;
 
   StoredBenchmark(Arguments arguments) throws IOException {
     this.arguments = arguments;
     this.folder = Files.createTempDirectory("warren-benchmark-");
+    this.callers = arguments.number("callers", 32);
+    this.warmUp = Duration.ofSeconds(arguments.number("warm-up", 30));
   }
 
   void run() throws Exception {
     System.out.println("Logs: " + folder);
-    String url = arguments.text("postgres", "");
-
-    try (Server engine = Server.engine(arguments, folder, QUEUE, SCHEMA);
-        Server worker = Server.worker(arguments, folder, QUEUE, 2);
-        RemoteClient warren = client(StoredLoad.WARREN, url);
-        RemoteClient peer = client(StoredLoad.DB_SCHEDULER, url)) {
-      ProcessHandle database = arguments.process("postgres-pid");
-      List<ProcessHandle> both =
-          Stream.of(database, arguments.brokerProcess()).filter(Objects::nonNull).toList();
+    try (StoredStack warren = new StoredStack(arguments, folder, "stored");
+        RemoteClient peer = RemoteClient.peer(arguments, folder, StoredLoad.DB_SCHEDULER)) {
+      warren.addEngine(Map.of());
+      warren.addWorker(SLOTS);
+      RemoteClient client = warren.addClient(StoredLoad.WARREN);
       Function<String, List<SideRounds>> sides =
-          way ->
-              List.of(
-                  new SideRounds("db-scheduler", peer, way, database, List.of()),
-                  new SideRounds("Warren", warren, way, both, List.of(engine, worker)));
-      int callers = arguments.number("callers", 32);
-      for (SideRounds side : sides.apply(StoredLoad.CALLS)) {
-        side.warmUp(callers, Duration.ofSeconds(arguments.number("warm-up", 30)));
-      }
-      for (String part : arguments.list("parts", "calls,batch,transaction,start,heap")) {
+          way -> List.of(peer("db-scheduler", peer, way), warren.side("Warren", way));
+      sides.apply(StoredLoad.CALLS).get(0).warmUp(callers, warmUp.dividedBy(2));
+      sides.apply(StoredLoad.CALLS).get(1).warmUp(callers, warmUp);
+      for (String part :
+          arguments.list("parts", "calls,batch,transaction,rest,one,start,heap,engines")) {
         switch (part) {
           case StoredLoad.CALLS ->
               measure("one task a call, " + callers + " callers", sides.apply(part), callers);
           case StoredLoad.BATCH ->
               measure(
                   "all tasks in one call", sides.apply(part), arguments.number("batch", 100_000));
-          case StoredLoad.TRANSACTION ->
-              measure(
-                  "in a transaction with one insert of the caller, " + callers + " callers",
-                  sides.apply(part),
-                  callers);
+          case StoredLoad.TRANSACTION -> {
+            for (SideRounds side : sides.apply(part)) {
+              side.warmUp(callers, warmUp.dividedBy(4));
+            }
+            measure(
+                "in a transaction with one insert of the caller, " + callers + " callers",
+                sides.apply(part),
+                callers);
+          }
+          case StoredLoad.REST -> {
+            SideRounds rest = warren.side("Warren over REST", part);
+            rest.warmUp(callers, warmUp);
+            measure(
+                "one task a request, " + callers + " callers",
+                List.of(peer("db-scheduler", peer, StoredLoad.CALLS), rest),
+                callers);
+          }
+          case StoredLoad.ONE -> oneAtATime(warren);
           case StoredLoad.START ->
               measure(
                   "one at a time; p50 is from the call of commit to the task's start",
-                  sides.apply(part).subList(1, 2),
+                  List.of(warren.side("Warren", part)),
                   1);
-          case "heap" -> heap(warren);
+          case StoredLoad.HEAP -> heap(client);
+          case "engines" -> twoEngines(warren);
           default -> throw new IllegalArgumentException("no part: " + part);
         }
       }
@@ -77,18 +85,42 @@ final class StoredBenchmark {
     report.write(arguments);
   }
 
-  private RemoteClient client(String kind, String url) throws IOException {
-    return RemoteClient.java(
-        arguments.build(), folder.resolve(kind + ".log"), kind, "--postgres=" + url);
+  private SideRounds peer(String title, RemoteClient client, String way) {
+    return new SideRounds(title, client, way, arguments.process("postgres-pid"), List.of());
+  }
+
+  private void oneAtATime(StoredStack warren) throws Exception {
+    try (RemoteClient dbos = RemoteClient.peer(arguments, folder, DurableLoad.DBOS_SIDE)) {
+      List<SideRounds> sides =
+          List.of(
+              peer("DBOS", dbos, DurableLoad.PLAIN),
+              warren.side("Warren", StoredLoad.ONE),
+              warren.side("Warren over REST", StoredLoad.ONE_OVER_REST));
+      for (SideRounds side : sides) {
+        side.warmUp(callers, warmUp.dividedBy(4));
+        side.warmUp(1, warmUp.dividedBy(8));
+      }
+      measure("one at a time; p50 is from the call to its result", sides, 1);
+    }
+  }
+
+  private void twoEngines(StoredStack one) throws Exception {
+    try (StoredStack two = new StoredStack(arguments, folder, "two")) {
+      two.addEngine(Map.of());
+      two.addEngine(Map.of());
+      two.addWorker(SLOTS);
+      two.addClient(StoredLoad.WARREN);
+      SideRounds side = two.side("two engines", StoredLoad.CALLS);
+      side.warmUp(callers, warmUp.multipliedBy(2));
+      measure(
+          "engines on one database, " + callers + " callers",
+          List.of(one.side("one engine", StoredLoad.CALLS), side),
+          callers);
+    }
   }
 
   private void measure(String what, List<SideRounds> sides, int size) throws Exception {
-    SideTable.measure(
-        arguments,
-        report,
-        what,
-        "tasks/s",
-        sides.stream().map(side -> new SideTable.Sized(side, size)).toList());
+    SideTable.measure(arguments, report, what, sides, size);
   }
 
   private void heap(RemoteClient warren) throws IOException {

@@ -7,6 +7,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -24,6 +25,12 @@ final class StoredLoad implements Load {
   static final String BATCH = "batch";
   static final String TRANSACTION = "transaction";
   static final String START = "start";
+  static final String REST = "rest";
+  static final String ONE = "one";
+  static final String ONE_OVER_REST = "one-rest";
+
+  /** The size of its round is the number of tasks a second. */
+  static final String STEADY = "steady";
 
   /** The "tasks" of its round are the kilobytes of the live heap. */
   static final String HEAP = "heap";
@@ -43,8 +50,8 @@ final class StoredLoad implements Load {
     /** A query that has a row while a task has not ended. */
     String unfinished();
 
-    /** Runs a task of a transaction, and returns the nanoseconds from the commit to its start. */
-    default long start(TransactionTemplate transactions) throws Exception {
+    /** Makes one call in a way that only this system has, and returns its nanoseconds. */
+    default long call(String way, TransactionTemplate transactions) throws Exception {
       throw new UnsupportedOperationException();
     }
 
@@ -62,10 +69,7 @@ final class StoredLoad implements Load {
     tables.create("create table if not exists orders (id bigserial primary key, note text)");
     transactions = new TransactionTemplate(new JdbcTransactionManager(tables.database()));
     jdbc = new JdbcTemplate(tables.database());
-    jobs =
-        kind.equals(WARREN)
-            ? new WarrenJobs(arguments.broker(), tables)
-            : new DbSchedulerOneJvm(tables);
+    jobs = kind.equals(WARREN) ? new WarrenJobs(arguments, tables) : new DbSchedulerOneJvm(tables);
   }
 
   @Override
@@ -75,8 +79,9 @@ final class StoredLoad implements Load {
     switch (way) {
       case CALLS -> nanos = Callers.run(size, time, this::submitAlone);
       case TRANSACTION -> nanos = Callers.run(size, time, this::submitInATransaction);
-      case START -> nanos = Callers.run(size, time, () -> jobs.start(transactions));
-      default -> jobs.submitAll(size);
+      case BATCH, HEAP -> jobs.submitAll(size);
+      case STEADY -> submitSteadily(size, time);
+      default -> nanos = Callers.run(size, time, () -> jobs.call(way, transactions));
     }
     if (way.equals(HEAP)) {
       System.gc();
@@ -87,6 +92,15 @@ final class StoredLoad implements Load {
     return RemoteClient.Round.of(
         way.equals(BATCH) ? size : nanos.length,
         Latencies.of(nanos, (System.nanoTime() - began) / 1e9));
+  }
+
+  private void submitSteadily(int perSecond, Duration time) throws InterruptedException {
+    long began = System.nanoTime();
+    Duration tenth = Duration.ofMillis(100);
+    for (long due = 0; due < time.toNanos(); due += tenth.toNanos()) {
+      TimeUnit.NANOSECONDS.sleep(began + due - System.nanoTime());
+      jobs.submitAll(perSecond / 10);
+    }
   }
 
   private long submitAlone() {

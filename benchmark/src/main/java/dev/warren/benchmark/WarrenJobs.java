@@ -1,8 +1,14 @@
 package dev.warren.benchmark;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.warren.StoredTasks;
 import dev.warren.TaskCall;
 import dev.warren.TaskId;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.net.URLConnection;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Map;
@@ -17,35 +23,36 @@ final class WarrenJobs implements StoredLoad.Jobs {
 
   private static final TaskCall<Integer> CALL = NothingWorker.IGNORE.with(WarrenCaller.ARGUMENT);
 
+  private static final byte[] BODY =
+      "{\"task\":\"%s\",\"args\":[\"%s\"]}"
+          .formatted(NothingWorker.IGNORE.name(), WarrenCaller.ARGUMENT)
+          .getBytes(UTF_8);
+
   private final ConfigurableApplicationContext application;
   private final StoredTasks tasks;
+  private final String store;
+  private final URI rest;
 
   /** A Spring application that has nothing but Warren's client and a data source. */
   @EnableAutoConfiguration
   static class Application {}
 
-  WarrenJobs(String broker, ResultTable tables) {
+  WarrenJobs(Arguments arguments, ResultTable tables) {
+    store = arguments.text("store", "");
+    rest = URI.create(arguments.text("address", "") + "/api/v1/tasks");
+    System.setProperty("http.maxConnections", "1000"); // that are kept alive
     application =
         new SpringApplicationBuilder(Application.class)
             .initializers(
                 context ->
                     context.getBeanFactory().registerSingleton("dataSource", tables.database()))
+            .properties(Map.<String, Object>copyOf(StoredStack.settings(arguments, store)))
             .properties(
-                Map.of(
-                    "spring.main.web-application-type",
-                    "none",
-                    "spring.main.banner-mode",
-                    "off",
-                    "logging.level.root",
-                    "warn",
-                    "spring.rabbitmq.addresses",
-                    broker,
-                    "warren.default-queue",
-                    StoredBenchmark.QUEUE,
-                    "warren.worker.enabled",
-                    false,
-                    "warren.jdbc.create-tables",
-                    true))
+                "spring.main.web-application-type=none",
+                "spring.main.banner-mode=off",
+                "logging.level.root=warn",
+                "warren.worker.enabled=false",
+                "warren.jdbc.create-tables=true")
             .run();
     tasks = application.getBean(StoredTasks.class);
   }
@@ -66,7 +73,35 @@ final class WarrenJobs implements StoredLoad.Jobs {
   }
 
   @Override
-  public long start(TransactionTemplate transactions) throws Exception {
+  public long call(String way, TransactionTemplate transactions) throws Exception {
+    long began = System.nanoTime();
+    switch (way) {
+      case StoredLoad.REST -> post(rest, "QUEUED");
+      case StoredLoad.ONE_OVER_REST -> post(URI.create(rest + "?wait=10s"), "SUCCEEDED");
+      case StoredLoad.ONE -> tasks.result(tasks.enqueue(CALL)).get(Duration.ofMinutes(1));
+      default -> {
+        return start(transactions);
+      }
+    }
+    return System.nanoTime() - began;
+  }
+
+  /** By the JDK's older client, which takes less of the processors that the servers need. */
+  private static void post(URI address, String state) throws IOException {
+    URLConnection request = address.toURL().openConnection();
+    request.setDoOutput(true);
+    request.setRequestProperty("Content-Type", "application/json");
+    request.getOutputStream().write(BODY);
+    try (InputStream body = request.getInputStream()) {
+      String answer = new String(body.readAllBytes(), UTF_8);
+      if (!answer.contains(state)) {
+        throw new IllegalStateException(answer);
+      }
+    }
+  }
+
+  /** Returns the nanoseconds from the commit of a task's transaction to its start. */
+  private long start(TransactionTemplate transactions) throws Exception {
     long[] committing = new long[1];
     TaskId<Long> id =
         transactions.execute(
@@ -80,8 +115,8 @@ final class WarrenJobs implements StoredLoad.Jobs {
 
   @Override
   public String unfinished() {
-    return "(select 1 from warren_outbox limit 1) union all (select 1 from %s.task where state in ('QUEUED', 'STARTED') limit 1)"
-        .formatted(StoredBenchmark.SCHEMA);
+    return "(select 1 from warren_outbox limit 1) union all (select 1 from %s.task where state in ('QUEUED', 'STARTED') order by state limit 1)"
+        .formatted(store);
   }
 
   @Override

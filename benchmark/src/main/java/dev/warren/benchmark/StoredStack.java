@@ -1,0 +1,116 @@
+package dev.warren.benchmark;
+
+import dev.warren.Warren;
+import dev.warren.WarrenSettings;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A store with its engines, a worker and a client, each a process. Schema, queue and intake follow
+ * from its name, so that several can take turns.
+ */
+final class StoredStack implements AutoCloseable {
+
+  private final Arguments arguments;
+  private final Path folder;
+  private final String name;
+  private final List<Server> engines = new ArrayList<>();
+  private @Nullable Server worker;
+  private @Nullable RemoteClient client;
+
+  /** Starts nothing yet. */
+  StoredStack(Arguments arguments, Path folder, String name) {
+    this.arguments = arguments;
+    this.folder = folder;
+    this.name = name;
+  }
+
+  /** The settings that all processes of a store share. */
+  static Map<String, String> settings(Arguments arguments, String name) {
+    return Map.of(
+        Server.BROKER,
+        arguments.broker(),
+        "warren.default-queue",
+        queue(name),
+        "warren.intake",
+        intake(name));
+  }
+
+  /** A client of a store, in this process. */
+  static Warren connect(Arguments arguments, String name) {
+    return Warren.connect(
+        arguments.broker(),
+        WarrenSettings.defaults().withDefaultQueue(queue(name)).withIntake(intake(name)));
+  }
+
+  private static String intake(String name) {
+    return "warren.intake." + name;
+  }
+
+  static String queue(String name) {
+    return "bench-" + name;
+  }
+
+  /** Starts a producer with room for any backlog, and waits for it. */
+  Server addEngine(Map<String, String> more) throws IOException, InterruptedException {
+    Map<String, String> settings = new HashMap<>(settings(arguments, name));
+    settings.putAll(Build.postgres(arguments.text("postgres", ""), name));
+    settings.put("warren.producer.max-tasks", "5000000");
+    settings.putAll(more);
+    Server engine =
+        Server.start(log("engine" + engines.size()), arguments.build().producer(), settings);
+    engines.add(engine);
+    return engine.awaitAnswer("/api/v1/queues");
+  }
+
+  /** Starts a {@link NothingWorker}. */
+  Server addWorker(int slots) throws IOException {
+    Map<String, String> settings = new HashMap<>(settings(arguments, name));
+    settings.put("spring.main.web-application-type", "none");
+    settings.put("warren.worker.concurrency", String.valueOf(slots));
+    worker = Server.start(log("worker"), arguments.build().benchmark(NothingWorker.ROLE), settings);
+    return worker;
+  }
+
+  /** Starts a {@link LoadClient}, after the engines. */
+  RemoteClient addClient(String kind) throws IOException {
+    client =
+        RemoteClient.java(
+            arguments.build(),
+            log("client"),
+            kind,
+            "--postgres=" + arguments.text("postgres", ""),
+            "--store=" + name,
+            "--address=" + engines.get(0).address());
+    return client;
+  }
+
+  private Path log(String role) {
+    return folder.resolve(name + "-" + role + ".log");
+  }
+
+  /** A side whose client submits tasks in a way. */
+  SideRounds side(String title, String way) {
+    return new SideRounds(
+        title,
+        Objects.requireNonNull(client),
+        way,
+        Stream.of(arguments.process("postgres-pid"), arguments.brokerProcess())
+            .filter(Objects::nonNull)
+            .toList(),
+        Stream.concat(engines.stream(), Stream.ofNullable(worker)).toList());
+  }
+
+  @Override
+  public void close() {
+    Stream.ofNullable(client).forEach(RemoteClient::close);
+    Stream.concat(Stream.ofNullable(worker), engines.stream()).forEach(Server::close);
+  }
+}
