@@ -74,6 +74,7 @@ final class StoredStack implements AutoCloseable {
   Server addWorker(int slots) throws IOException {
     Map<String, String> settings = new HashMap<>(settings(arguments, name));
     settings.put("spring.main.web-application-type", "none");
+    settings.putAll(Workers.telemetry(Workers.Kind.THREAD));
     settings.put("warren.worker.concurrency", String.valueOf(slots));
     worker = Server.start(log("worker"), arguments.build().benchmark(NothingWorker.ROLE), settings);
     return worker;

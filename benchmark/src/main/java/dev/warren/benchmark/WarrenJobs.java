@@ -47,6 +47,7 @@ final class WarrenJobs implements StoredLoad.Jobs {
                 context ->
                     context.getBeanFactory().registerSingleton("dataSource", tables.database()))
             .properties(Map.<String, Object>copyOf(StoredStack.settings(arguments, store)))
+            .properties(Map.<String, Object>copyOf(Workers.telemetry(Workers.Kind.THREAD)))
             .properties(
                 "spring.main.web-application-type=none",
                 "spring.main.banner-mode=off",

@@ -131,7 +131,7 @@ final class Workers implements AutoCloseable {
   }
 
   /** What would be measured and traced otherwise, because the libraries are there. */
-  private static Map<String, String> telemetry(Kind kind) {
+  static Map<String, String> telemetry(Kind kind) {
     String traces = "dev.warren.autoconfigure.WarrenTelemetryAutoConfiguration";
     String meters = "dev.warren.worker.autoconfigure.WorkerTelemetryAutoConfiguration";
     return switch (kind) {

@@ -39,4 +39,12 @@ public final class TaskSender {
   public CompletableFuture<PublishOutcome> send(String queue, WireMessage message) {
     return publisher.publish(queue, AmqpMessages.properties(message), message.body());
   }
+
+  /**
+   * Sends a message whose loss its sender or its receiver repairs; see {@link
+   * ConfirmedPublisher#publishTransient}.
+   */
+  public CompletableFuture<PublishOutcome> sendTransient(String queue, WireMessage message) {
+    return publisher.publishTransient(queue, AmqpMessages.properties(message), message.body());
+  }
 }

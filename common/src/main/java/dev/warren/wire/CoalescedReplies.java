@@ -15,7 +15,8 @@ import java.util.Map;
  * unreadable reply does not affect the others.
  *
  * <p>Only for clients that announce support ({@link TaskMessage#bundledReplies}). Celery clients
- * never do.
+ * never do. A client's requests to an engine share a message in the same way, with the {@code
+ * reply_to} of the first.
  */
 public final class CoalescedReplies {
 
@@ -49,7 +50,8 @@ public final class CoalescedReplies {
       body.writeBytes(reply.body());
       body.write('\n');
     }
-    return new WireMessage(CONTENT_TYPE, null, null, null, Map.of(), body.toByteArray());
+    return new WireMessage(
+        CONTENT_TYPE, null, null, replies.get(0).replyTo(), Map.of(), body.toByteArray());
   }
 
   /** Returns whether a message is a bundle of replies. */

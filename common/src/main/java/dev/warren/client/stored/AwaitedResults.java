@@ -45,9 +45,10 @@ final class AwaitedResults {
   private final ClientContext warren;
   private final EngineLine line;
   private final Map<String, List<Handle<?>>> handles =
-      new HashMap<>(); // guarded by this, as are the next two
+      new HashMap<>(); // guarded by this, as are the next three
   private @Nullable String correlationId;
   private @Nullable List<String> gathered;
+  private boolean isBusy;
 
   AwaitedResults(ClientContext warren, EngineLine line) {
     this.warren = warren;
@@ -70,21 +71,29 @@ final class AwaitedResults {
     return handle;
   }
 
-  /** The first handle asks at once. Those that follow it closely share a request. */
+  /**
+   * Handles that follow each other closely share a request. After a quiet time, the first asks at
+   * once.
+   */
   private void watchSoon(String id) {
+    boolean waits;
     synchronized (this) {
       if (gathered != null) {
         gathered.add(id);
         return;
       }
-      gathered = new ArrayList<>();
+      waits = isBusy;
+      gathered = new ArrayList<>(waits ? List.of(id) : List.of());
     }
     line.after(GATHER, new CompletableFuture<>(), () -> watch(takeGathered()));
-    watch(List.of(id));
+    if (!waits) {
+      watch(List.of(id));
+    }
   }
 
   private synchronized List<String> takeGathered() {
     List<String> ids = Objects.requireNonNull(gathered);
+    isBusy = ids.size() > 1;
     gathered = null;
     return ids;
   }

@@ -14,6 +14,7 @@ import dev.warren.client.submit.ClientContext;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.TaskSender;
 import dev.warren.rabbit.connection.Backoff;
+import dev.warren.rabbit.connection.Gathering;
 import dev.warren.rabbit.connection.IntakeTopology;
 import dev.warren.rabbit.publish.PublishOutcome;
 import dev.warren.rabbit.publish.PublishRetries;
@@ -42,10 +43,12 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
 
 /** Sends messages to the engines of a store, and receives their answers. Thread-safe. */
-final class EngineLine implements ReplyListener.Handler, AutoCloseable {
+final class EngineLine implements ReplyListener.Handler, SharedRequests.Line, AutoCloseable {
 
   private static final Duration FIRST_PAUSE = Duration.ofMillis(20);
   private static final Duration LONGEST_PAUSE = Duration.ofSeconds(1);
+
+  private static final Duration LONGEST_GATHERING = Duration.ofMillis(5);
 
   private final Broker broker;
   private final WireFormat wire;
@@ -56,6 +59,7 @@ final class EngineLine implements ReplyListener.Handler, AutoCloseable {
   private final Map<String, Consumer<ReplyMessage>> listeners = new ConcurrentHashMap<>();
   private final Set<CompletableFuture<?>> open = ConcurrentHashMap.newKeySet();
   private final AtomicLong numbers = new AtomicLong();
+  private final SharedRequests requests;
   private volatile Consumer<JsonNode> late = answer -> {};
   private @Nullable ReplyListener replies; // guarded by this
   private boolean isClosed; // guarded by this
@@ -76,6 +80,7 @@ final class EngineLine implements ReplyListener.Handler, AutoCloseable {
     this.replyPrefix = replyPrefix;
     this.intake = broker.settings().intake();
     this.sender = new TaskSender(broker, wire);
+    this.requests = new SharedRequests(this);
   }
 
   /** Returns the listener of answers. The first call declares its queue in the background. */
@@ -119,7 +124,7 @@ final class EngineLine implements ReplyListener.Handler, AutoCloseable {
     CompletableFuture<JsonNode> answer = future();
     String id = listen(reply -> complete(answer, reply, members), answer);
     failAfter(IntakeTopology.REQUEST_TIMEOUT, answer, this::silent);
-    request(operation, members, id, answer);
+    requests.send(wire.intake().request(operation, members, id, replies().queue()), answer);
     return answer;
   }
 
@@ -129,11 +134,16 @@ final class EngineLine implements ReplyListener.Handler, AutoCloseable {
       Map<String, ?> members,
       String correlationId,
       CompletableFuture<?> until) {
-    WireMessage request =
-        wire.intake().request(operation, members, correlationId, replies().queue());
+    request(wire.intake().request(operation, members, correlationId, replies().queue()), until);
+  }
+
+  /** A request expires within seconds, so the broker need not write it to disk. */
+  @Override
+  public void request(WireMessage message, CompletableFuture<?> until) {
     publish(
         IntakeTopology.requests(intake),
-        request,
+        message,
+        false,
         IntakeTopology.REQUEST_TIMEOUT.dividedBy(2),
         until,
         () -> {});
@@ -170,8 +180,13 @@ final class EngineLine implements ReplyListener.Handler, AutoCloseable {
     after(time, future, () -> future.completeExceptionally(why.get()));
   }
 
-  /** Runs an action later, unless a future completes first. */
-  void after(Duration time, CompletableFuture<?> unless, Runnable action) {
+  @Override
+  public Gathering gathering(Runnable askAgain) {
+    return new Gathering(LONGEST_GATHERING, timer, askAgain);
+  }
+
+  @Override
+  public void after(Duration time, CompletableFuture<?> unless, Runnable action) {
     try {
       Future<?> timeout = timer.get().schedule(action, time.toNanos(), TimeUnit.NANOSECONDS);
       var unused = unless.whenComplete((value, failure) -> timeout.cancel(false));
@@ -186,6 +201,7 @@ final class EngineLine implements ReplyListener.Handler, AutoCloseable {
   void publish(
       String queue,
       WireMessage message,
+      boolean isPersistent,
       Duration timeout,
       CompletableFuture<?> until,
       Runnable confirmed) {
@@ -197,12 +213,12 @@ final class EngineLine implements ReplyListener.Handler, AutoCloseable {
 
       @Override
       protected CompletableFuture<PublishOutcome> publishOnce() {
-        return replies().isDeclared(String.valueOf(message.replyTo()))
-            ? sender.send(queue, message)
-            : CompletableFuture.failedFuture(
-                new BrokerUnavailableException(
-                    "the broker has not yet declared reply queue '" + message.replyTo() + "'",
-                    null));
+        if (!replies().isDeclared(String.valueOf(message.replyTo()))) {
+          return CompletableFuture.failedFuture(
+              new BrokerUnavailableException(
+                  "the broker has not yet declared reply queue '" + message.replyTo() + "'", null));
+        }
+        return isPersistent ? sender.send(queue, message) : sender.sendTransient(queue, message);
       }
 
       @Override

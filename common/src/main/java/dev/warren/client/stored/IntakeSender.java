@@ -5,6 +5,7 @@ import dev.warren.WarrenException.StoreFullException;
 import dev.warren.WarrenException.TaskRefusedException;
 import dev.warren.WarrenSettings;
 import dev.warren.rabbit.connection.Deadline;
+import dev.warren.rabbit.connection.Gathering;
 import dev.warren.rabbit.connection.OncePerMinute;
 import dev.warren.wire.IntakeFormat;
 import dev.warren.wire.IntakeFormat.Operation;
@@ -30,10 +31,11 @@ import tools.jackson.databind.node.MissingNode;
  * Sends new tasks to the intake. Thread-safe.
  *
  * <ol>
- *   <li><b>I1</b> An entry completes when an engine has answered, or when the broker has had it for
- *       {@link #PATIENCE}. From then until the next answer, the broker's confirm is enough.
- *   <li><b>I2</b> At most {@value #MOST_IN_FLIGHT} messages are open. Entries that arrive meanwhile
- *       share the next message, and no entry waits for another one to arrive.
+ *   <li><b>I1</b> An entry completes when an engine has answered, or when the broker has confirmed
+ *       a persistent message with it. Messages are transient until one has no answer for {@link
+ *       #PATIENCE}. That one is sent again, and until the next answer all are persistent.
+ *   <li><b>I2</b> Entries that arrive while a message is open share the next message; see {@link
+ *       Gathering}. A second message is open only for {@value #MANY} entries.
  *   <li><b>I3</b> A task that was sent is never refused for want of room, because its caller may
  *       have returned. So a caller asks for room first, unless a recent answer has told.
  *   <li><b>I4</b> A message with ordered entries is not sent while another one is open, which may
@@ -45,6 +47,7 @@ final class IntakeSender {
   private static final Duration PATIENCE = Duration.ofSeconds(2);
   private static final Duration ROOM_HOLDS = Duration.ofSeconds(1);
   private static final int MOST_IN_FLIGHT = 2;
+  private static final int MANY = 100;
   private static final int MOST_ENTRIES = 500;
   private static final int MOST_BYTES = 256 * 1024;
 
@@ -56,6 +59,7 @@ final class IntakeSender {
   private final EngineLine line;
   private final WarrenSettings settings;
   private final OncePerMinute logLimit = new OncePerMinute();
+  private final Gathering gathering; // guarded by this
   private final Deque<Waiting> waiting =
       new ArrayDeque<>(); // guarded by this, as are the next five
   private int inFlight;
@@ -68,6 +72,7 @@ final class IntakeSender {
   IntakeSender(EngineLine line, WarrenSettings settings) {
     this.line = line;
     this.settings = settings;
+    this.gathering = line.gathering(this::sendWaiting);
     line.onLateAnswer(this::heardLate);
   }
 
@@ -137,8 +142,9 @@ final class IntakeSender {
 
   private synchronized List<Waiting> nextBatch() {
     if (waiting.isEmpty()
-        || inFlight == MOST_IN_FLIGHT
-        || (isOrderOpen && waiting.element().isOrdered)) {
+        || inFlight >= (waiting.size() < MANY ? 1 : MOST_IN_FLIGHT)
+        || (isOrderOpen && waiting.element().isOrdered)
+        || !gathering.isEnough(waiting.size())) {
       return List.of();
     }
     inFlight++;
@@ -163,12 +169,19 @@ final class IntakeSender {
               batch.stream().map(one -> one.entry.bytes()).toList(),
               line.listen(reply -> answered(reply, answer), answer),
               line.replies().queue());
+      Deadline deadline = batch.get(0).deadline;
+      boolean isPersistent = isSilent;
+      Runnable unanswered =
+          isPersistent
+              ? () -> answer.complete(MissingNode.getInstance())
+              : () -> sendToDisk(message, deadline, answer);
       line.publish(
           settings.intake(),
           message,
-          batch.get(0).deadline.left(),
+          isPersistent,
+          deadline.left(),
           answer,
-          () -> confirmed(answer));
+          () -> confirmed(answer, unanswered));
       var unused =
           answer.whenComplete(
               (value, failure) -> {
@@ -193,18 +206,34 @@ final class IntakeSender {
     }
   }
 
-  private void confirmed(CompletableFuture<JsonNode> answer) {
+  private void confirmed(CompletableFuture<JsonNode> answer, Runnable unanswered) {
     if (isSilent) {
-      answer.complete(MissingNode.getInstance());
+      unanswered.run();
     } else if (!answer.isDone()) {
       line.after(
           PATIENCE,
           answer,
           () -> {
             fallSilent();
-            answer.complete(MissingNode.getInstance());
+            unanswered.run();
           });
     }
+  }
+
+  /** An engine may still store the first copy, so no failure of this one is certain. */
+  private void sendToDisk(
+      WireMessage message, Deadline deadline, CompletableFuture<JsonNode> answer) {
+    CompletableFuture<Boolean> sent = new CompletableFuture<>();
+    var unused =
+        sent.handle(
+            (done, failure) ->
+                failure == null
+                    ? answer.complete(MissingNode.getInstance())
+                    : answer.completeExceptionally(
+                        new OutcomeUnknownException(
+                            "the broker has not taken a persistent copy", "", failure)));
+    line.publish(
+        settings.intake(), message, true, deadline.left(), sent, () -> sent.complete(true));
   }
 
   private void fallSilent() {
@@ -220,6 +249,7 @@ final class IntakeSender {
   private void settle(List<Waiting> batch, @Nullable JsonNode answer, @Nullable Throwable failure) {
     synchronized (this) {
       inFlight--;
+      gathering.ended(batch.size(), waiting.size());
       isOrderOpen &= batch.stream().noneMatch(Waiting::isOrdered);
     }
     for (int place = 0; place < batch.size(); place++) {

@@ -89,7 +89,7 @@ final class ConfirmChannel implements ConfirmListener {
         message
             .properties()
             .builder()
-            .deliveryMode(2)
+            .deliveryMode(message.isPersistent() ? 2 : 1)
             .priority(priority == null && hasDefaultPriority ? Integer.valueOf(0) : priority)
             .messageId(Long.toString(sequence)) // identifies a returned message
             .build();

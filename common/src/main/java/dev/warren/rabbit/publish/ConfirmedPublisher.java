@@ -25,8 +25,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Publishes persistent, mandatory messages and returns the broker's answer to each, with many in
- * flight at once. Thread-safe; never blocks its caller.
+ * Publishes mandatory messages, persistent by default, and returns the broker's answer to each,
+ * with many in flight at once. Thread-safe; never blocks its caller.
  *
  * <ul>
  *   <li>C1: Every publish completes: with an outcome, or with {@link BrokerUnavailableException} if
@@ -116,11 +116,23 @@ public final class ConfirmedPublisher implements AutoCloseable {
    */
   CompletableFuture<PublishOutcome> publish(
       String exchange, String routingKey, BasicProperties properties, byte[] body) {
-    Outgoing message = new Outgoing(exchange, routingKey, properties, body, confirmTimeoutNanos);
+    return publish(new Outgoing(exchange, routingKey, properties, body, confirmTimeoutNanos, true));
+  }
+
+  /**
+   * As {@link #publish(String, BasicProperties, byte[])}, but a classic queue confirms the message
+   * without writing it to disk, and loses it in a restart. Alone, it costs the broker a quarter.
+   */
+  public CompletableFuture<PublishOutcome> publishTransient(
+      String queue, BasicProperties properties, byte[] body) {
+    return publish(new Outgoing("", queue, properties, body, confirmTimeoutNanos, false));
+  }
+
+  private CompletableFuture<PublishOutcome> publish(Outgoing message) {
     inFlight.incrementAndGet();
     message.outcome().whenComplete((outcome, failure) -> ended(message, outcome, failure));
     String blocked = link.blockedReason();
-    EncodingException unwritable = unwritable(routingKey, properties);
+    EncodingException unwritable = unwritable(message.routingKey(), message.properties());
     if (unwritable != null) {
       message.outcome().completeExceptionally(unwritable);
     } else if (blocked != null) {

@@ -17,6 +17,7 @@ final class Outgoing {
   private final BasicProperties properties;
   private final byte[] body;
   private final long timeoutNanos;
+  private final boolean isPersistent;
   private volatile long deadlineNanos; // written when it enters its window
   private volatile boolean isInWindow;
   private final Answer outcome = new Answer();
@@ -44,7 +45,9 @@ final class Outgoing {
       String routingKey,
       BasicProperties properties,
       byte[] body,
-      long timeoutNanos) {
+      long timeoutNanos,
+      boolean isPersistent) {
+    this.isPersistent = isPersistent;
     this.exchange = exchange;
     this.routingKey = routingKey;
     this.properties = properties;
@@ -61,6 +64,10 @@ final class Outgoing {
 
   boolean isInWindow() {
     return isInWindow;
+  }
+
+  boolean isPersistent() {
+    return isPersistent;
   }
 
   String exchange() {

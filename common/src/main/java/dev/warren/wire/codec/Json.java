@@ -6,7 +6,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.Consumer;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonGenerator;
@@ -227,7 +226,8 @@ public final class Json {
     String encoding = message.contentEncoding();
     if (encoding != null
         && !encoding.isEmpty()
-        && !encoding.toLowerCase(Locale.ROOT).matches("utf-?8")) {
+        && !encoding.equalsIgnoreCase("utf-8")
+        && !encoding.equalsIgnoreCase("utf8")) {
       return Decoded.failed(
           Reason.UNSUPPORTED_ENCODING, "the content encoding is not utf-8: " + encoding);
     }

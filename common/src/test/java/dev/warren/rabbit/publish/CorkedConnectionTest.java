@@ -57,7 +57,12 @@ class CorkedConnectionTest {
     ConfirmChannel confirms = new ConfirmChannel(channel, () -> {}, message -> {});
     Outgoing message =
         new Outgoing(
-            "", "q", new com.rabbitmq.client.AMQP.BasicProperties(), new byte[0], Long.MAX_VALUE);
+            "",
+            "q",
+            new com.rabbitmq.client.AMQP.BasicProperties(),
+            new byte[0],
+            Long.MAX_VALUE,
+            true);
 
     confirms.cork(() -> confirms.write(message));
 

@@ -4,48 +4,51 @@ import dev.warren.engine.store.Recipient;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.TaskSender;
 import dev.warren.rabbit.publish.PublishOutcome;
+import dev.warren.rabbit.reply.ReplyCoalescer;
 import dev.warren.wire.ReplyMessage;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.TaskStatus;
 import dev.warren.wire.WireFormat;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /** Sends replies to clients. Thread-safe; never blocks. */
 final class Answers {
 
   private final TaskSender sender;
+  private final ReplyCoalescer together;
   private final WireFormat wire;
 
   Answers(Broker broker, WireFormat wire) {
     this.sender = new TaskSender(broker, wire);
+    this.together =
+        new ReplyCoalescer(
+            new ReplyCoalescer.Thrift(queue -> true, null),
+            sender::sendTransient,
+            new ReplyCoalescer.Watch() {},
+            System::nanoTime);
     this.wire = wire.ofAnySize();
   }
 
   /** Sends an answer once. A client that does not get it asks again, or gives up. */
   void answer(Recipient to, Object value) {
-    var unused =
-        send(
-            to,
-            new ReplyMessage(
-                to.correlationId(), TaskStatus.SUCCESS, value, null, null, 0, null, null));
+    tell(to, TaskStatus.SUCCESS, value, null);
   }
 
   /** As {@link #answer}, for a request that has failed. */
   void fail(Recipient to, String type, String message) {
-    var unused =
-        send(
-            to,
-            new ReplyMessage(
-                to.correlationId(),
-                TaskStatus.FAILURE,
-                null,
-                new TaskError(type, message, null),
-                null,
-                0,
-                null,
-                null));
+    tell(to, TaskStatus.FAILURE, null, new TaskError(type, message, null));
   }
 
+  private void tell(
+      Recipient to, TaskStatus status, @Nullable Object value, @Nullable TaskError error) {
+    ReplyMessage reply =
+        new ReplyMessage(to.correlationId(), status, value, error, null, 0, null, null);
+    var unused =
+        together.publish(to.queue(), wire.writeReplyOrFailure(reply, to.correlationId()), true);
+  }
+
+  /** Sends the reply of a task to a Celery client, which does not ask again. */
   CompletableFuture<PublishOutcome> send(Recipient to, ReplyMessage reply) {
     return sender.send(to.queue(), wire.writeReplyOrFailure(reply, to.correlationId()));
   }

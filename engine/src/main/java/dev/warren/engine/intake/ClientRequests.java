@@ -21,6 +21,7 @@ import dev.warren.engine.store.state.StepMachine;
 import dev.warren.engine.submit.Resubmission;
 import dev.warren.rabbit.connection.Deadline;
 import dev.warren.rabbit.connection.IntakeTopology;
+import dev.warren.wire.CoalescedReplies;
 import dev.warren.wire.IntakeFormat;
 import dev.warren.wire.IntakeFormat.Operation;
 import dev.warren.wire.TaskIds;
@@ -29,6 +30,7 @@ import dev.warren.wire.codec.OneLine;
 import dev.warren.wire.codec.WireMessage;
 import java.time.Clock;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -93,20 +95,25 @@ final class ClientRequests {
     this.durable = durable;
     this.blobs = blobs;
     this.answers = answers;
-    this.wire = wire;
+    this.wire = wire.ofAnySize();
     this.clock = clock;
   }
 
-  /** The request in a message; none if nobody could be answered. */
+  /** The requests in a message; none if nobody could be answered. */
   List<Request> read(WireMessage message) {
-    if (message.replyTo() == null || message.correlationId() == null) {
-      return List.of();
+    String replyTo = message.replyTo();
+    List<Request> requests = new ArrayList<>();
+    for (WireMessage one :
+        CoalescedReplies.is(message) ? CoalescedReplies.read(message) : List.of(message)) {
+      if (replyTo != null && one.correlationId() != null) {
+        JsonNode body = wire.intake().body(one).value();
+        requests.add(
+            new Request(
+                new Recipient(replyTo, one.correlationId()),
+                body == null ? MissingNode.getInstance() : body));
+      }
     }
-    JsonNode body = wire.ofAnySize().intake().body(message).value();
-    return List.of(
-        new Request(
-            new Recipient(message.replyTo(), message.correlationId()),
-            body == null ? MissingNode.getInstance() : body));
+    return requests;
   }
 
   void answer(List<Request> requests) {

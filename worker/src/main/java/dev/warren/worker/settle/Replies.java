@@ -6,6 +6,7 @@ import dev.warren.rabbit.connection.Threads;
 import dev.warren.rabbit.connection.Topology;
 import dev.warren.rabbit.publish.PublishOutcome;
 import dev.warren.rabbit.reply.ChordReplies;
+import dev.warren.rabbit.reply.ReplyCoalescer;
 import dev.warren.wire.ReplyExtras;
 import dev.warren.wire.ReplyMessage;
 import dev.warren.wire.RetryBudget;
@@ -64,7 +65,12 @@ public final class Replies {
         new UnavailableReplyQueues(System::nanoTime, UnavailableReplyQueues.MOST);
     this.parts =
         new ReplySending.Collaborators(
-            new ReplyCoalescer(this::publish, new LateQueues(unavailable), System::nanoTime),
+            new ReplyCoalescer(
+                new ReplyCoalescer.Thrift(
+                    queue -> queue.startsWith(WireFormat.STORE_REPLIES), timer),
+                this::publish,
+                new LateQueues(unavailable),
+                System::nanoTime),
             unavailable,
             new ReplyQueueChecks(broker::queueState, System::nanoTime),
             new DeferredReplies(broker, clock),

@@ -5,6 +5,7 @@ import dev.warren.rabbit.connection.Backoff;
 import dev.warren.rabbit.connection.Deadline;
 import dev.warren.rabbit.connection.QueueState;
 import dev.warren.rabbit.publish.PublishOutcome;
+import dev.warren.rabbit.reply.ReplyCoalescer;
 import dev.warren.wire.codec.OneLine;
 import dev.warren.wire.codec.WireMessage;
 import java.time.Duration;

@@ -1,4 +1,4 @@
-package dev.warren.worker.settle;
+package dev.warren.rabbit.reply;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -33,6 +33,7 @@ class ReplyCoalescerTest {
   private long nanos;
   private final ReplyCoalescer lanes =
       new ReplyCoalescer(
+          new ReplyCoalescer.Thrift("store"::equals, null),
           (queue, message) -> {
             Published one = new Published(queue, message, new CompletableFuture<>());
             published.add(one);
@@ -65,6 +66,7 @@ class ReplyCoalescerTest {
     List<String> calls = new ArrayList<>();
     ReplyCoalescer failing =
         new ReplyCoalescer(
+            new ReplyCoalescer.Thrift("store"::equals, null),
             (queue, message) -> {
               calls.add(String.valueOf(message.correlationId()));
               throw new OutOfMemoryError("test");
@@ -84,6 +86,17 @@ class ReplyCoalescerTest {
     assertThat(first).isCompletedExceptionally();
     assertThat(second).isCompletedExceptionally();
     assertThat(calls).containsExactly("a", "b");
+  }
+
+  @Test
+  void toAStoreAllButTheFirstShareAMessage() {
+    List.of("a", "b", "c").forEach(id -> lanes.publish("store", reply(id), true));
+
+    published.get(0).outcome().complete(PublishOutcome.ACCEPTED);
+
+    assertThat(published)
+        .extracting(Published::ids)
+        .containsExactly(List.of("a"), List.of("b", "c"));
   }
 
   @Test

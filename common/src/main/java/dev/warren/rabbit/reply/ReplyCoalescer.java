@@ -1,5 +1,6 @@
-package dev.warren.worker.settle;
+package dev.warren.rabbit.reply;
 
+import dev.warren.rabbit.connection.Gathering;
 import dev.warren.rabbit.publish.PublishOutcome;
 import dev.warren.wire.CoalescedReplies;
 import dev.warren.wire.codec.WireMessage;
@@ -15,23 +16,29 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.BiFunction;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sends replies. If a caller understands several replies in one message, replies that become ready
- * while earlier ones are unconfirmed share a message. So a reply never waits for another task. The
- * fewer messages a busy broker accepts, the more replies each message carries. Thread-safe; never
- * blocks.
+ * while earlier ones are unconfirmed share a message. So a reply to a client never waits for
+ * another task. The fewer messages a busy broker accepts, the more replies each message carries.
+ * Thread-safe; never blocks.
  *
  * <p>Each reply gets the outcome of its message. If {@link #expire} finds a reply unconfirmed for
- * too long, the outcome of this reply and of all replies behind it is UNKNOWN. The prefetch bounds
- * the waiting replies, because each belongs to an unsettled delivery.
+ * too long, the outcome of this reply and of all replies behind it is UNKNOWN. The caller bounds
+ * the waiting replies: each belongs to an unsettled delivery, a request or a watcher.
  */
-final class ReplyCoalescer {
+public final class ReplyCoalescer {
 
-  /** While fewer replies are unconfirmed, a reply is sent at once. */
+  /** While fewer replies to a client are unconfirmed, a reply is sent at once. */
   static final int AT_ONCE = 4;
+
+  /** Their deliveries wait too, so this is less than the time that a worker prefetches for. */
+  private static final Duration LONGEST_GATHERING = Duration.ofMillis(2);
 
   private static final int MOST_REPLIES = 100;
   private static final int MOST_BYTES = 64 * 1024;
@@ -42,23 +49,42 @@ final class ReplyCoalescer {
   /** Publishes a message to a queue. */
   private final BiFunction<String, WireMessage, CompletableFuture<PublishOutcome>> publisher;
 
-  /** Lanes by queue; a lane exists while a message to its queue is unconfirmed. */
+  /**
+   * Lanes by queue; a lane exists while a message to its queue is unconfirmed, and one that gathers
+   * until the next {@link #expire}.
+   */
   private final Map<String, Lane> lanes = new HashMap<>(); // guarded by this
 
+  /**
+   * The queues whose messages each cost a transaction. Only one message to such a queue is
+   * unconfirmed.
+   *
+   * @param timer lets its replies wait for a moment, see {@link Gathering}; null for no wait. With
+   *     one, {@link #expire} must be called
+   */
+  public record Thrift(Predicate<String> queues, @Nullable ScheduledExecutorService timer) {}
+
   /** Listens for queues that confirm late. Must not block. */
-  interface Watch {
+  public interface Watch {
     /** A queue has not confirmed a reply in time. */
-    void isOverdue(String queue);
+    default void isOverdue(String queue) {}
 
     /** A queue has confirmed a reply that was overdue. */
-    void isLate(String queue);
+    default void isLate(String queue) {}
   }
 
   /** The replies to one queue. */
   private static final class Lane {
     private final Deque<Waiting> waiting = new ArrayDeque<>();
     private final Set<Sent> inFlight = new LinkedHashSet<>(); // the oldest first
+    private final int atOnce;
+    private final @Nullable Gathering gathering;
     private int unconfirmed; // replies that may share a message
+
+    private Lane(int atOnce, @Nullable Gathering gathering) {
+      this.gathering = gathering;
+      this.atOnce = atOnce;
+    }
 
     private boolean isEmpty() {
       return inFlight.isEmpty() && waiting.isEmpty();
@@ -82,17 +108,22 @@ final class ReplyCoalescer {
 
   private final Watch watch;
   private final LongSupplier nanos;
+  private final Thrift thrift;
 
   /**
+   * Creates a sender without any reply.
+   *
    * @param publisher as {@link dev.warren.rabbit.publish.ConfirmedPublisher#publish}
    * @param nanos as {@link System#nanoTime}
    */
-  ReplyCoalescer(
+  public ReplyCoalescer(
+      Thrift thrift,
       BiFunction<String, WireMessage, CompletableFuture<PublishOutcome>> publisher,
       Watch watch,
       LongSupplier nanos) {
     this.publisher = publisher;
     this.watch = watch;
+    this.thrift = thrift;
     this.nanos = nanos;
   }
 
@@ -101,22 +132,51 @@ final class ReplyCoalescer {
    *
    * @param withOthers whether the reply may share a message with others
    */
-  CompletableFuture<PublishOutcome> publish(String queue, WireMessage reply, boolean withOthers) {
+  public CompletableFuture<PublishOutcome> publish(
+      String queue, WireMessage reply, boolean withOthers) {
     boolean isCounted =
         withOthers && reply.body().length <= LARGEST && CoalescedReplies.canHold(reply);
     CompletableFuture<PublishOutcome> outcome = new CompletableFuture<>();
     Waiting waiting = new Waiting(reply, outcome);
     Sent sent;
     synchronized (this) {
-      Lane lane = lanes.computeIfAbsent(queue, name -> new Lane());
-      if (isCounted && lane.unconfirmed >= AT_ONCE) {
+      Lane lane = lanes.computeIfAbsent(queue, this::lane);
+      if (isCounted) {
         lane.waiting.add(waiting);
-        return outcome;
       }
-      sent = begin(lane, List.of(waiting), isCounted ? 1 : 0);
+      sent = isCounted ? next(lane) : begin(lane, List.of(waiting), 0);
     }
     send(queue, sent);
     return outcome;
+  }
+
+  private Lane lane(String queue) {
+    if (!thrift.queues().test(queue)) {
+      return new Lane(AT_ONCE, null);
+    }
+    ScheduledExecutorService timer = thrift.timer();
+    return new Lane(
+        1,
+        timer == null
+            ? null
+            : new Gathering(LONGEST_GATHERING, () -> timer, () -> send(queue, next(queue))));
+  }
+
+  private synchronized @Nullable Sent next(String queue) {
+    Lane lane = lanes.get(queue);
+    return lane == null ? null : next(lane);
+  }
+
+  /** The waiting replies, if it is their turn. */
+  private @Nullable Sent next(Lane lane) {
+    if (lane.unconfirmed >= lane.atOnce
+        || lane.waiting.isEmpty()
+        || (lane.gathering != null && !lane.gathering.isEnough(lane.waiting.size()))) {
+      return null;
+    }
+    List<Waiting> some = new ArrayList<>();
+    takeWaiting(lane, some);
+    return begin(lane, some, some.size());
   }
 
   private Sent begin(Lane lane, List<Waiting> some, int counted) {
@@ -126,7 +186,10 @@ final class ReplyCoalescer {
     return sent;
   }
 
-  private void send(String queue, Sent sent) {
+  private void send(String queue, @Nullable Sent sent) {
+    if (sent == null) {
+      return;
+    }
     List<Waiting> some = sent.replies;
     WireMessage message =
         some.size() == 1
@@ -152,7 +215,7 @@ final class ReplyCoalescer {
    * Stops waiting for publisher confirms that are overdue, and for the replies behind them: their
    * outcome is UNKNOWN. Call it periodically.
    */
-  void expire(Duration longest) {
+  public void expire(Duration longest) {
     Map<String, List<Waiting>> overdue = new LinkedHashMap<>();
     long now = nanos.getAsLong();
     synchronized (this) {
@@ -206,25 +269,22 @@ final class ReplyCoalescer {
    * @return false if the message was overdue, and its confirm no longer expected
    */
   private boolean sendNext(String queue, Sent sent) {
-    Sent next = null;
+    Sent next;
     synchronized (this) {
       Lane lane = lanes.get(queue);
       if (lane == null || !lane.inFlight.remove(sent)) {
         return false;
       }
       lane.unconfirmed -= sent.counted;
-      if (lane.unconfirmed < AT_ONCE && !lane.waiting.isEmpty()) {
-        List<Waiting> some = new ArrayList<>();
-        takeWaiting(lane, some);
-        next = begin(lane, some, some.size());
+      if (lane.gathering != null && sent.counted > 0) {
+        lane.gathering.ended(sent.counted, lane.waiting.size());
       }
-      if (lane.isEmpty()) {
+      next = next(lane);
+      if (lane.isEmpty() && lane.gathering == null) {
         lanes.remove(queue);
       }
     }
-    if (next != null) {
-      send(queue, next);
-    }
+    send(queue, next);
     return true;
   }
 
