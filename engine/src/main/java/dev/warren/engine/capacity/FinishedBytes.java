@@ -2,6 +2,8 @@ package dev.warren.engine.capacity;
 
 import dev.warren.engine.store.ResultStore;
 import dev.warren.engine.store.ResultStore.Removed;
+import dev.warren.rabbit.connection.Deadline;
+import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -12,10 +14,16 @@ import org.slf4j.LoggerFactory;
 public final class FinishedBytes {
 
   private static final int AT_ONCE = 1000;
+
+  /** A count may take this long, and beyond that 1/{@link #SHARE} of the time. */
+  private static final Duration QUICK = Duration.ofMillis(300);
+
+  private static final int SHARE = 100;
   private static final Logger log = LoggerFactory.getLogger(FinishedBytes.class);
 
   private final ResultStore store;
   private final long most;
+  private Deadline countAgain = Deadline.in(Duration.ZERO);
   private volatile long bytes; // written by the thread that calls bound()
 
   public FinishedBytes(ResultStore store, long most) {
@@ -28,9 +36,18 @@ public final class FinishedBytes {
     return bytes;
   }
 
-  /** Counts, and removes what exceeds the limit. Blocks for the database. Not thread-safe. */
+  /**
+   * Counts, unless the last count was slow and recent, and removes what exceeds the limit. Blocks
+   * for the database. Not thread-safe.
+   */
   void bound() {
+    if (!countAgain.hasPassed()) {
+      return;
+    }
+    long began = System.nanoTime();
     bytes = store.finishedBytes();
+    countAgain =
+        Deadline.in(Duration.ofNanos(System.nanoTime() - began).minus(QUICK).multipliedBy(SHARE));
     int tasks = 0;
     while (bytes > most) {
       Removed removed = store.removeContents(bytes - most, AT_ONCE);

@@ -76,7 +76,8 @@ public final class PublishedMarker implements AutoCloseable {
         return;
       }
       batch.add(first);
-      if (waiting.size() < MOST_AT_ONCE) { // a backlog must not outlast its leases
+      waiting.drainTo(batch, MOST_AT_ONCE - 1);
+      if (waiting.isEmpty()) { // a backlog must not outlast its leases
         Thread.sleep(GATHER.toMillis());
       }
     }
@@ -87,15 +88,15 @@ public final class PublishedMarker implements AutoCloseable {
 
   private void writeRest() {
     while (!batch.isEmpty() || !waiting.isEmpty()) {
+      waiting.drainTo(batch, MOST_AT_ONCE - batch.size());
       if (!writeBatch()) {
         return; // the leases end, and other producers take over
       }
     }
   }
 
-  /** Fills the batch and writes it. Returns false if the database is unavailable. */
+  /** Returns false if the database is unavailable. */
   private boolean writeBatch() {
-    waiting.drainTo(batch, MOST_AT_ONCE - batch.size());
     try {
       write();
       batch.clear();

@@ -11,8 +11,10 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
@@ -56,6 +58,8 @@ final class Database {
   private static final String LOCK_TIMEOUT = "55P03";
   private static final int MOST_RETRIES = 3;
   private static final int LONGEST_PAUSE_MILLIS = 50;
+  private static final int FEW_ROWS = 3;
+  private static final Map<String, ArrayStatement> ARRAY_STATEMENTS = new ConcurrentHashMap<>();
 
   private final @Nullable PostgresConnections postgres;
   private final JdbcTemplate jdbc;
@@ -246,9 +250,34 @@ final class Database {
     return client.sql(sql);
   }
 
+  /**
+   * A frequent statement with {@code any(:ids)}. PostgreSQL would plan it anew each time that it
+   * sees a short array, which takes longer than to run it.
+   */
+  JdbcClient.StatementSpec sql(String sql, Collection<UUID> ids) {
+    return client
+        .sql(isPostgres() ? sql.replace("any(:ids)", "any((select :ids)::uuid[])") : sql)
+        .param("ids", SqlValues.ids(ids));
+  }
+
   /** Runs a statement for each item, in their order. */
   <T> void batch(String sql, List<T> items, ItemBinding<T> binding) {
     counts(sql, items, binding);
+  }
+
+  /**
+   * As {@link #batch}, in any order, for statements that most tasks need. The items are different
+   * rows, and the statement is one that {@link ArrayStatement} takes.
+   */
+  <T> void batchAtOnce(String sql, List<T> items, ItemBinding<T> binding) {
+    if (!isPostgres() || items.size() < FEW_ROWS) {
+      batch(sql, items, binding);
+      return;
+    }
+    ArrayStatement all =
+        ARRAY_STATEMENTS.computeIfAbsent(
+            sql, first -> new ArrayStatement(sql, binding, items.get(0)));
+    jdbc.update(all.sql(), statement -> all.bind(statement, items, binding));
   }
 
   /**

@@ -132,8 +132,8 @@ public final class IntakeRows {
     List<UUID> refused = new ArrayList<>();
     database
         .sql(
-            "select id, task, error_type, worker, flow, args, kwargs from task left join task_content on task_id = id where id = any(:ids)")
-        .param("ids", SqlValues.ids(arrivals.stream().map(Arrival::id).toList()))
+            "select id, task, error_type, worker, flow, args, kwargs from task left join task_content on task_id = id where id = any(:ids)",
+            arrivals.stream().map(Arrival::id).toList())
         .query(
             row -> {
               UUID id = TaskRows.uuid(row, "id");

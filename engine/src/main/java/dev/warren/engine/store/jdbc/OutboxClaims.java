@@ -190,34 +190,51 @@ final class OutboxClaims {
   }
 
   /** A short task has replied by now, and so costs no update. */
-  void sent(Collection<Lease> all, Instant now) {
-    Set<UUID> open =
-        database.read(
-            () ->
-                database
-                    .sql("select id, publish_at is not null as open from task where id = any(:ids)")
-                    .param("ids", SqlValues.ids(all.stream().map(Lease::id).toList()))
-                    .query(
-                        (row, index) ->
-                            row.getBoolean("open")
-                                ? List.of(TaskRows.uuid(row, "id"))
-                                : List.<UUID>of())
-                    .list()
-                    .stream()
-                    .flatMap(List::stream)
-                    .collect(Collectors.toSet()));
-    List<Lease> leases = all.stream().filter(lease -> open.contains(lease.id())).toList();
-    if (leases.isEmpty()) {
-      return;
+  void sent(Collection<Lease> leases, Instant now) {
+    Set<Lease> held =
+        leases.stream()
+            .map(lease -> new Lease(lease.id(), DatabaseTime.micros(lease.until())))
+            .collect(Collectors.toSet());
+    try {
+      database.write(() -> sent(held, now, ""));
+    } catch (StoreUnavailableException e) {
+      if (!Database.hasWaited(e)) {
+        throw e;
+      }
+      database.write(() -> sent(held, now, " skip locked"));
     }
-    change(
-        """
-        update task set publish_at = null, heard_at = ?, due_at = null, accepted = true,
-          state = case when state = 'SCHEDULED' then 'QUEUED' else state end
-        where id = ? and publish_at = ?
-        """,
-        leases,
-        now);
+  }
+
+  /** The expression keeps the planner from the index of the outbox, which has all leases. */
+  private void sent(Set<Lease> leases, Instant now, String how) {
+    List<UUID> held =
+        database
+            .sql(
+                "select id, publish_at from task where id = any(:ids) and case when publish_at is not null then true end order by id for update"
+                    + how,
+                leases.stream().map(Lease::id).toList())
+            .query(
+                (row, index) ->
+                    new Lease(
+                        TaskRows.uuid(row, "id"),
+                        TaskRows.present(TaskRows.timestamp(row, "publish_at"))))
+            .list()
+            .stream()
+            .filter(leases::contains)
+            .map(Lease::id)
+            .toList();
+    if (!held.isEmpty()) {
+      database
+          .sql(
+              """
+              update task set publish_at = null, heard_at = :now, due_at = null, accepted = true,
+                state = case when state = 'SCHEDULED' then 'QUEUED' else state end
+              where id = any(:ids)
+              """,
+              held)
+          .param("now", SqlValues.time(now))
+          .update();
+    }
   }
 
   /** Returns the leases that were held. A row that stays locked is left out, and its lease ends. */

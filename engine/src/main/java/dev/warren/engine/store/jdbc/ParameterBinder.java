@@ -8,33 +8,58 @@ import java.time.Instant;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Sets the positional parameters of one row of a batch, in their order. */
+/** Collects the positional parameters of one row of a batch, in their order. */
 final class ParameterBinder {
 
-  private final PreparedStatement statement;
+  /** The type of a parameter, as JDBC and as PostgreSQL name it. */
+  enum Type {
+    UUID(Types.OTHER),
+    VARCHAR(Types.VARCHAR),
+    TIMESTAMPTZ(Types.TIMESTAMP_WITH_TIMEZONE),
+    INT8(Types.BIGINT),
+    INT4(Types.INTEGER),
+    FLOAT8(Types.DOUBLE),
+    BOOL(Types.BOOLEAN);
+
+    final int jdbc;
+
+    Type(int jdbc) {
+      this.jdbc = jdbc;
+    }
+  }
+
+  /** Receives the parameters. */
+  interface Target {
+    /** The index begins with 1. */
+    void set(int index, Type type, @Nullable Object value) throws SQLException;
+  }
+
+  private final Target target;
   private int index;
 
+  ParameterBinder(Target target) {
+    this.target = target;
+  }
+
   ParameterBinder(PreparedStatement statement) {
-    this.statement = statement;
+    this((index, type, value) -> statement.setObject(index, value, type.jdbc));
+  }
+
+  private ParameterBinder next(Type type, @Nullable Object value) throws SQLException {
+    target.set(++index, type, value);
+    return this;
   }
 
   ParameterBinder id(@Nullable UUID id) throws SQLException {
-    statement.setObject(++index, id, Types.OTHER);
-    return this;
+    return next(Type.UUID, id);
   }
 
   ParameterBinder text(@Nullable String text) throws SQLException {
-    statement.setString(++index, SqlValues.text(text));
-    return this;
+    return next(Type.VARCHAR, SqlValues.text(text));
   }
 
   ParameterBinder timestamp(@Nullable Instant timestamp) throws SQLException {
-    if (timestamp == null) {
-      statement.setNull(++index, Types.TIMESTAMP_WITH_TIMEZONE);
-    } else {
-      statement.setObject(++index, SqlValues.time(timestamp), Types.TIMESTAMP_WITH_TIMEZONE);
-    }
-    return this;
+    return next(Type.TIMESTAMPTZ, timestamp == null ? null : SqlValues.time(timestamp));
   }
 
   ParameterBinder millis(@Nullable Duration duration) throws SQLException {
@@ -42,34 +67,18 @@ final class ParameterBinder {
   }
 
   ParameterBinder number(@Nullable Long number) throws SQLException {
-    if (number == null) {
-      statement.setNull(++index, Types.BIGINT);
-    } else {
-      statement.setLong(++index, number);
-    }
-    return this;
+    return next(Type.INT8, number);
   }
 
   ParameterBinder count(@Nullable Integer count) throws SQLException {
-    if (count == null) {
-      statement.setNull(++index, Types.INTEGER);
-    } else {
-      statement.setInt(++index, count);
-    }
-    return this;
+    return next(Type.INT4, count);
   }
 
   ParameterBinder real(double number) throws SQLException {
-    statement.setDouble(++index, number);
-    return this;
+    return next(Type.FLOAT8, number);
   }
 
   ParameterBinder flag(@Nullable Boolean flag) throws SQLException {
-    if (flag == null) {
-      statement.setNull(++index, Types.BOOLEAN);
-    } else {
-      statement.setBoolean(++index, flag);
-    }
-    return this;
+    return next(Type.BOOL, flag);
   }
 }

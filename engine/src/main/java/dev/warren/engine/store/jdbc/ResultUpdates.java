@@ -101,7 +101,7 @@ final class ResultUpdates {
     updates.stream().filter(update -> !locked.contains(update.id())).forEach(batch::take);
     List<StoredTask> changed = List.copyOf(batch.changed.values());
     Map<UUID, ErrorFingerprint> failures = failures(changed);
-    database.batch(
+    database.batchAtOnce(
         TaskRows.UPDATE,
         changed,
         (to, task) -> bind(to, task, batch.heardAt(task.id()), failures.get(task.id())));

@@ -5,6 +5,7 @@ import dev.warren.engine.store.TaskQuery.Place;
 import dev.warren.engine.store.jdbc.TurnRequests.Kind;
 import dev.warren.engine.store.jdbc.TurnRequests.Request;
 import java.time.Instant;
+import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,10 +25,25 @@ final class Retention {
   private static final int GROUPS = 200;
   private static final int BATCH = 1000;
 
+  private static final int SLICE = 100_000;
+  private static final OffsetDateTime BEFORE_ALL = OffsetDateTime.parse("1969-01-01T00:00Z");
+  private static final OffsetDateTime AFTER_ALL = OffsetDateTime.parse("9999-12-31T12:00Z");
+
   private final Database database;
+  private final int slice;
+
+  /**
+   * Earlier tasks have no contents left to remove. Written by the thread that counts and removes.
+   */
+  private volatile OffsetDateTime emptyBefore = BEFORE_ALL;
 
   Retention(Database database) {
+    this(database, SLICE);
+  }
+
+  Retention(Database database, int slice) {
     this.database = database;
+    this.slice = slice;
   }
 
   int prune(Instant finishedBefore, Instant openBefore, int limit) {
@@ -50,14 +66,36 @@ final class Retention {
     return pruned;
   }
 
-  /** Bytes of the arguments, results, traces and logs of finished tasks. */
+  /**
+   * Bytes of the arguments, results, traces and logs of finished tasks. It reads them in slices, so
+   * that no statement times out in a large store.
+   */
   long finishedBytes() {
-    return database
-        .sql(
-            "select coalesce(sum(content_bytes + result_bytes), 0) from task"
-                + " where finished_at is not null")
-        .query((row, index) -> row.getLong(1))
-        .single();
+    long bytes = 0;
+    OffsetDateTime empty = BEFORE_ALL;
+    for (OffsetDateTime after = BEFORE_ALL; !after.equals(AFTER_ALL); ) {
+      OffsetDateTime until =
+          database
+              .sql(
+                  "select finished_at from task where finished_at > :after order by finished_at limit 1 offset :rows")
+              .param("after", after)
+              .param("rows", slice)
+              .query(OffsetDateTime.class)
+              .optional()
+              .orElse(AFTER_ALL);
+      bytes +=
+          database
+              .sql(
+                  "select coalesce(sum(content_bytes + result_bytes), 0) from task where finished_at > :after and finished_at <= :until")
+              .param("after", after)
+              .param("until", until)
+              .query((row, index) -> row.getLong(1))
+              .single();
+      empty = bytes == 0 && !until.equals(AFTER_ALL) ? until : empty;
+      after = until;
+    }
+    emptyBefore = empty;
+    return bytes;
   }
 
   /**
@@ -66,16 +104,20 @@ final class Retention {
    */
   Removed removeContents(long bytes, int limit) {
     Map<UUID, Long> oldest = new LinkedHashMap<>();
+    List<OffsetDateTime> ends = new ArrayList<>();
     database
         .sql(
-            "select id, content_bytes + result_bytes as bytes from task"
-                + " where finished_at is not null and content_bytes + result_bytes > 0"
+            "select id, finished_at, content_bytes + result_bytes as bytes from task"
+                + " where finished_at >= :from and content_bytes + result_bytes > 0"
                 + " order by finished_at limit :limit for update skip locked")
+        .param("from", emptyBefore)
         .param("limit", limit)
         .query(
             row -> {
+              ends.add(row.getObject("finished_at", OffsetDateTime.class));
               oldest.put(TaskRows.uuid(row, "id"), row.getLong("bytes"));
             });
+    emptyBefore = ends.isEmpty() ? emptyBefore : ends.get(0);
     List<UUID> ids = new ArrayList<>();
     long removed = 0;
     for (Map.Entry<UUID, Long> task : oldest.entrySet()) {

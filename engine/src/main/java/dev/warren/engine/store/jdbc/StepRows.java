@@ -101,7 +101,7 @@ final class StepRows implements StepTables {
             .toList();
     StepEffects effects = rows.flush();
     if (!over.isEmpty()) {
-      database.sql(COUNT_BYTES).param("ids", SqlValues.ids(over)).update();
+      database.sql(COUNT_BYTES, over).update();
     }
     return effects;
   }
@@ -160,7 +160,7 @@ final class StepRows implements StepTables {
             .filter(task -> task.takesTurns() && task.state() == TaskState.QUEUED)
             .toList(),
         (to, task) -> to.id(task.id()).id(task.id()));
-    database.batch(MOVE, tasks, this::bindMove);
+    database.batchAtOnce(MOVE, tasks, this::bindMove);
     askForTurns(tasks);
     database.batch(
         "update task set dispatch = ?, run_state = ? where id = ?",
@@ -213,7 +213,7 @@ final class StepRows implements StepTables {
   }
 
   private void flushSteps() {
-    database.batch(
+    database.batchAtOnce(
         INSERT,
         added,
         (to, one) -> {

@@ -132,8 +132,8 @@ final class TaskInserts {
 
   /** Inserts tasks that neither take a unique key nor yield to one. */
   void insertUnsifted(List<NewRow> added) {
-    database.batch(TaskRows.INSERT, added, TaskRows::bindInsert);
-    database.batch(TaskRows.INSERT_CONTENT, added, TaskRows::bindContent);
+    database.batchAtOnce(TaskRows.INSERT, added, TaskRows::bindInsert);
+    database.batchAtOnce(TaskRows.INSERT_CONTENT, added, TaskRows::bindContent);
     insertLabels(added);
     markRetried(added);
     StepRows.afterInsert(database, added);

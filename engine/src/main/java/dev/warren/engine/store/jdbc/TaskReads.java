@@ -41,8 +41,9 @@ final class TaskReads {
     for (int from = 0; from < all.size(); from += BATCH) {
       found.addAll(
           database
-              .sql("select " + TaskRows.COLUMNS + " from task where id = any(:ids)")
-              .param("ids", SqlValues.ids(all.subList(from, Math.min(all.size(), from + BATCH))))
+              .sql(
+                  "select " + TaskRows.COLUMNS + " from task where id = any(:ids)",
+                  all.subList(from, Math.min(all.size(), from + BATCH)))
               .query(TaskRows::task)
               .list());
     }
@@ -145,11 +146,10 @@ final class TaskReads {
   }
 
   private StatementSpec locking(Collection<UUID> ids, String how) {
-    return database
-        .sql(
-            "select %s from task where id = any(:ids) order by id for update%s"
-                .formatted(TaskRows.COLUMNS, how))
-        .param("ids", SqlValues.ids(ids.stream().distinct().sorted().toList()));
+    return database.sql(
+        "select %s from task where id = any(:ids) order by id for update%s"
+            .formatted(TaskRows.COLUMNS, how),
+        ids.stream().distinct().sorted().toList());
   }
 
   /** The tasks that those of the ids lead to whose calls were duplicates. */
