@@ -15,9 +15,11 @@ import java.util.stream.Stream;
  * JVM, and starts each workflow there without a queue.
  *
  * <p>Arguments beside those of {@link Benchmark}: {@code callers} (32), {@code sleepers} (100000),
- * and {@code parts}: some of {@code rate,latency,resume,sleepers}.
+ * and {@code parts}: some of {@code rate,backlog,latency,resume,sleepers}.
  */
 final class DurableBenchmark {
+  private static final int BACKLOG = 4000;
+
   private final Arguments arguments;
   private final Path folder;
   private final Report report = new Report("durable");
@@ -45,9 +47,18 @@ final class DurableBenchmark {
       for (SideRounds side : sides.get()) {
         side.warmUp(callers, Duration.ofSeconds(arguments.number("warm-up", 30)));
       }
-      for (String part : arguments.list("parts", "rate,latency,resume,sleepers")) {
+      for (String part : arguments.list("parts", "rate,backlog,latency,resume,sleepers")) {
         switch (part) {
           case "rate" -> measure("three steps, " + callers + " callers", sides.get(), callers);
+          case DurableLoad.BACKLOG ->
+              SideTable.measure(
+                  arguments,
+                  report,
+                  "three steps; Warren has a backlog for its " + callers + " slots",
+                  "tasks/s",
+                  List.of(
+                      new SideTable.Sized(sides.get().get(0), callers),
+                      new SideTable.Sized(stack.side("Warren", part), BACKLOG)));
           case "latency" -> measure("three steps, one at a time", sides.get(), 1);
           case "resume" ->
               measure(

@@ -20,6 +20,7 @@ final class DurableLoad implements Load {
   static final String STEPS = "steps";
   static final String PLAIN = "plain";
   static final String SLEEP = "sleep";
+  static final String BACKLOG = "backlog";
 
   /** The number of recorded steps follows. */
   static final String RESUME = "resume";
@@ -43,6 +44,7 @@ final class DurableLoad implements Load {
           case STEPS -> Callers.run(size, time, () -> call(NothingWorker.THREE_STEPS.with(1)));
           case PLAIN -> Callers.run(size, time, () -> call(NothingWorker.NOTHING.with(1)));
           case SLEEP -> sleep(size);
+          case BACKLOG -> backlog(size);
           default ->
               Callers.run(
                   size, time, () -> resume(Integer.parseInt(way.substring(RESUME.length()))));
@@ -55,6 +57,16 @@ final class DurableLoad implements Load {
     long began = System.nanoTime();
     tasks.result(tasks.enqueue(call)).get(PATIENCE);
     return System.nanoTime() - began;
+  }
+
+  private long[] backlog(int count) throws Exception {
+    for (AsyncResult<Integer> result :
+        tasks.enqueueAll(Collections.nCopies(count, NothingWorker.THREE_STEPS.with(1))).stream()
+            .map(tasks::result)
+            .toList()) {
+      result.get(PATIENCE);
+    }
+    return new long[count];
   }
 
   private long resume(int steps) throws Exception {

@@ -92,6 +92,7 @@ final class WarrenJobs implements StoredLoad.Jobs {
     URLConnection request = address.toURL().openConnection();
     request.setDoOutput(true);
     request.setRequestProperty("Content-Type", "application/json");
+    request.setRequestProperty("Accept", "application/json");
     request.getOutputStream().write(BODY);
     try (InputStream body = request.getInputStream()) {
       String answer = new String(body.readAllBytes(), UTF_8);

@@ -14,7 +14,6 @@ import dev.warren.client.submit.ClientContext;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.TaskSender;
 import dev.warren.rabbit.connection.Backoff;
-import dev.warren.rabbit.connection.Gathering;
 import dev.warren.rabbit.connection.IntakeTopology;
 import dev.warren.rabbit.publish.PublishOutcome;
 import dev.warren.rabbit.publish.PublishRetries;
@@ -47,8 +46,6 @@ final class EngineLine implements ReplyListener.Handler, SharedRequests.Line, Au
 
   private static final Duration FIRST_PAUSE = Duration.ofMillis(20);
   private static final Duration LONGEST_PAUSE = Duration.ofSeconds(1);
-
-  private static final Duration LONGEST_GATHERING = Duration.ofMillis(5);
 
   private final Broker broker;
   private final WireFormat wire;
@@ -181,8 +178,8 @@ final class EngineLine implements ReplyListener.Handler, SharedRequests.Line, Au
   }
 
   @Override
-  public Gathering gathering(Runnable askAgain) {
-    return new Gathering(LONGEST_GATHERING, timer, askAgain);
+  public ScheduledExecutorService timer() {
+    return timer.get();
   }
 
   @Override
@@ -275,6 +272,10 @@ final class EngineLine implements ReplyListener.Handler, SharedRequests.Line, Au
   @Override
   public void onRepliesLost(String queue, String why) {
     // Each wait for an answer has a timeout.
+  }
+
+  synchronized boolean isClosed() {
+    return isClosed;
   }
 
   private static PoolClosedException closed() {

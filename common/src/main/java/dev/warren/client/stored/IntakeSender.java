@@ -32,8 +32,9 @@ import tools.jackson.databind.node.MissingNode;
  *
  * <ol>
  *   <li><b>I1</b> An entry completes when an engine has answered, or when the broker has confirmed
- *       a persistent message with it. Messages are transient until one has no answer for {@link
- *       #PATIENCE}. That one is sent again, and until the next answer all are persistent.
+ *       a persistent message with it. Messages are transient while engines answer. One that has no
+ *       answer for {@link #PATIENCE} is sent again as a persistent one. From then until the next
+ *       answer, the broker's confirm is enough.
  *   <li><b>I2</b> Entries that arrive while a message is open share the next message; see {@link
  *       Gathering}. A second message is open only for {@value #MANY} entries.
  *   <li><b>I3</b> A task that was sent is never refused for want of room, because its caller may
@@ -59,7 +60,7 @@ final class IntakeSender {
   private final EngineLine line;
   private final WarrenSettings settings;
   private final OncePerMinute logLimit = new OncePerMinute();
-  private final Gathering gathering; // guarded by this
+  private final Gathering gathering = new Gathering(Gathering.FOR_CALLERS); // guarded by this
   private final Deque<Waiting> waiting =
       new ArrayDeque<>(); // guarded by this, as are the next five
   private int inFlight;
@@ -67,12 +68,14 @@ final class IntakeSender {
   private boolean isFull;
   private Deadline roomKnown = Deadline.in(Duration.ZERO);
   private @Nullable CompletableFuture<?> roomQuestion;
-  private volatile boolean isSilent; // written by the timer and by the thread of answers
+  // Both are written by the timer and by the thread of answers.
+  private volatile boolean isSilent;
+  private volatile boolean wasAnswered;
 
   IntakeSender(EngineLine line, WarrenSettings settings) {
     this.line = line;
     this.settings = settings;
-    this.gathering = line.gathering(this::sendWaiting);
+
     line.onLateAnswer(this::heardLate);
   }
 
@@ -134,7 +137,8 @@ final class IntakeSender {
     return one.sent;
   }
 
-  private void sendWaiting() {
+  /** Sends the entries whose turn it is. Once the line is closed, that fails them all. */
+  void sendWaiting() {
     for (List<Waiting> batch = nextBatch(); !batch.isEmpty(); batch = nextBatch()) {
       publish(batch);
     }
@@ -144,7 +148,8 @@ final class IntakeSender {
     if (waiting.isEmpty()
         || inFlight >= (waiting.size() < MANY ? 1 : MOST_IN_FLIGHT)
         || (isOrderOpen && waiting.element().isOrdered)
-        || !gathering.isEnough(waiting.size())) {
+        || !(line.isClosed()
+            || gathering.isEnough(waiting.size(), line.timer(), this::sendWaiting))) {
       return List.of();
     }
     inFlight++;
@@ -170,7 +175,7 @@ final class IntakeSender {
               line.listen(reply -> answered(reply, answer), answer),
               line.replies().queue());
       Deadline deadline = batch.get(0).deadline;
-      boolean isPersistent = isSilent;
+      boolean isPersistent = isSilent || !wasAnswered;
       Runnable unanswered =
           isPersistent
               ? () -> answer.complete(MissingNode.getInstance())
@@ -195,6 +200,7 @@ final class IntakeSender {
 
   private void answered(ReplyMessage reply, CompletableFuture<JsonNode> answer) {
     isSilent = false;
+    wasAnswered = true;
     noteRoom(EngineLine.value(reply));
     answer.complete(EngineLine.value(reply));
   }

@@ -176,5 +176,6 @@ public final class RabbitStoredTasks implements StoredTasks, Intake, AutoCloseab
   @Override
   public void close() {
     line.close();
+    sender.sendWaiting();
   }
 }

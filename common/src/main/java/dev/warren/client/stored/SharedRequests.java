@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ScheduledExecutorService;
 
 /**
  * Lets the requests that arrive while an earlier message awaits its answers share the next message,
@@ -30,19 +31,18 @@ final class SharedRequests {
     /** Runs an action later, unless a future completes first. */
     void after(Duration time, CompletableFuture<?> unless, Runnable action);
 
-    Gathering gathering(Runnable askAgain);
+    ScheduledExecutorService timer();
   }
 
   private record Asked(WireMessage message, CompletableFuture<?> answer) {}
 
   private final Line line;
   private final List<Asked> waiting = new ArrayList<>(); // guarded by this, as are the next two
-  private final Gathering gathering;
+  private final Gathering gathering = new Gathering(Gathering.FOR_CALLERS);
   private boolean isOpen;
 
   SharedRequests(Line line) {
     this.line = line;
-    this.gathering = line.gathering(this::sendWaiting);
   }
 
   /** Sends a request, unless its answer completes first. Fails that if it cannot be sent. */
@@ -60,7 +60,9 @@ final class SharedRequests {
   private void sendWaiting() {
     List<Asked> all;
     synchronized (this) {
-      if (isOpen || waiting.isEmpty() || !gathering.isEnough(waiting.size())) {
+      if (isOpen
+          || waiting.isEmpty()
+          || !gathering.isEnough(waiting.size(), line.timer(), this::sendWaiting)) {
         return;
       }
       all = waiting.stream().filter(one -> !one.answer.isDone()).toList();

@@ -144,34 +144,28 @@ public final class ReplyCoalescer {
       if (isCounted) {
         lane.waiting.add(waiting);
       }
-      sent = isCounted ? next(lane) : begin(lane, List.of(waiting), 0);
+      sent = isCounted ? next(queue) : begin(lane, List.of(waiting), 0);
     }
     send(queue, sent);
     return outcome;
   }
 
   private Lane lane(String queue) {
-    if (!thrift.queues().test(queue)) {
-      return new Lane(AT_ONCE, null);
-    }
-    ScheduledExecutorService timer = thrift.timer();
-    return new Lane(
-        1,
-        timer == null
-            ? null
-            : new Gathering(LONGEST_GATHERING, () -> timer, () -> send(queue, next(queue))));
+    return thrift.queues().test(queue)
+        ? new Lane(1, thrift.timer() == null ? null : new Gathering(LONGEST_GATHERING))
+        : new Lane(AT_ONCE, null);
   }
 
+  /** The waiting replies of a queue, if it is their turn. */
   private synchronized @Nullable Sent next(String queue) {
     Lane lane = lanes.get(queue);
-    return lane == null ? null : next(lane);
-  }
-
-  /** The waiting replies, if it is their turn. */
-  private @Nullable Sent next(Lane lane) {
-    if (lane.unconfirmed >= lane.atOnce
-        || lane.waiting.isEmpty()
-        || (lane.gathering != null && !lane.gathering.isEnough(lane.waiting.size()))) {
+    if (lane == null || lane.unconfirmed >= lane.atOnce || lane.waiting.isEmpty()) {
+      return null;
+    }
+    ScheduledExecutorService timer = thrift.timer();
+    if (lane.gathering != null
+        && timer != null
+        && !lane.gathering.isEnough(lane.waiting.size(), timer, () -> send(queue, next(queue)))) {
       return null;
     }
     List<Waiting> some = new ArrayList<>();
@@ -279,7 +273,7 @@ public final class ReplyCoalescer {
       if (lane.gathering != null && sent.counted > 0) {
         lane.gathering.ended(sent.counted, lane.waiting.size());
       }
-      next = next(lane);
+      next = next(queue);
       if (lane.isEmpty() && lane.gathering == null) {
         lanes.remove(queue);
       }

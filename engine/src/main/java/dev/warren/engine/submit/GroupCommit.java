@@ -2,6 +2,7 @@ package dev.warren.engine.submit;
 
 import dev.warren.engine.store.StoreUnavailableException;
 import dev.warren.rabbit.connection.BackgroundLoop;
+import dev.warren.rabbit.connection.Gathering;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,6 +30,7 @@ final class GroupCommit<T, R> implements AutoCloseable {
   private final Function<List<T>, List<R>> work;
   private final BlockingQueue<Entry<T, R>> waiting = new ArrayBlockingQueue<>(MOST_WAITING);
   private final BackgroundLoop loop;
+  private final Gathering gathering = new Gathering(Gathering.FOR_CALLERS); // the thread's
   private volatile boolean ended; // written by the thread, at its end
 
   private record Entry<T, R>(T item, CompletableFuture<R> outcome) {}
@@ -93,7 +95,8 @@ final class GroupCommit<T, R> implements AutoCloseable {
 
   private void performFrom(Entry<T, R> first) {
     List<Entry<T, R>> batch = new ArrayList<>(List.of(first));
-    waiting.drainTo(batch, most - 1);
+    gathering.fill(batch, waiting);
+    waiting.drainTo(batch, most - batch.size());
     List<R> outcomes;
     try {
       outcomes = work.apply(batch.stream().map(Entry::item).toList());
@@ -101,6 +104,7 @@ final class GroupCommit<T, R> implements AutoCloseable {
       batch.forEach(entry -> entry.outcome.completeExceptionally(e));
       return;
     }
+    gathering.ended(Math.min(most, batch.size() + waiting.size()), 0);
     for (int i = 0; i < batch.size(); i++) {
       batch.get(i).outcome.complete(outcomes.get(i));
     }

@@ -114,6 +114,27 @@ class ApiCommandsTest {
   }
 
   @Test
+  void aDurableTaskIsSignalledListedAndRetriedFromAStep() {
+    String id = run("task", "submit", "demo.approval").json().path("id").asString();
+
+    assertThat(run("task", "signal", id, "approval", "{\"by\": \"me\"}").exitCode()).isZero();
+    assertThat(run("task", "wait", id, "--for", "30s").json().at("/result/by").asString())
+        .isEqualTo("me");
+    List<String> steps = run("task", "steps", id, "-o", "id").out().lines().toList();
+    assertThat(steps).hasSize(3);
+
+    String again = run("task", "retry", "--from", steps.get(2), id).json().path("id").asString();
+    assertThat(run("task", "wait", again, "--for", "30s").json().at("/result/by").asString())
+        .as("the signal is kept")
+        .isEqualTo("me");
+    assertThat(run("task", "retry", "--from", "none", id).err())
+        .contains("one of the task's steps");
+    Result late = run("task", "signal", id, "approval");
+    assertThat(late.exitCode()).isEqualTo(5);
+    assertThat(late.err()).contains("has finished").hasLineCount(1);
+  }
+
+  @Test
   void tailFollowsATaskToItsEnd() {
     String id = run("task", "submit", "demo.progress", "3", "1").json().path("id").asString();
 

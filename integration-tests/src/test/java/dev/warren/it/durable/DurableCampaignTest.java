@@ -124,6 +124,7 @@ class DurableCampaignTest {
               () -> killEngineAt("STEP_BEFORE_COMMIT"),
               () -> restart(broker),
               () -> freeze(engine),
+              this::freezeChildren,
               () -> killEngineAt("S12_BEFORE_COMMIT"),
               () -> restart(database)));
     }
@@ -196,6 +197,14 @@ class DurableCampaignTest {
     broker.ctl("close_all_connections", "a fault");
     LockSupport.parkNanos(Duration.ofSeconds(6).toNanos());
     process.sigcont();
+  }
+
+  /** The worker goes on, and loses its connection while its child is frozen. */
+  private void freezeChildren() {
+    children.signalDescendants("STOP");
+    broker.ctl("close_all_connections", "a fault");
+    LockSupport.parkNanos(Duration.ofSeconds(6).toNanos());
+    children.signalDescendants("CONT");
   }
 
   private static void restart(TestServer server) {

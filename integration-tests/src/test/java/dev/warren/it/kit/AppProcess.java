@@ -111,6 +111,19 @@ public abstract class AppProcess implements AutoCloseable {
     Signals.send(Signals.STOP, pid());
   }
 
+  /** Sends a signal, such as STOP, to the processes that it has started. */
+  public void signalDescendants(String signal) {
+    for (ProcessHandle one : ProcessHandle.of(pid()).orElseThrow().descendants().toList()) {
+      try {
+        Signals.send(signal, one.pid());
+      } catch (IllegalStateException e) {
+        if (one.isAlive()) {
+          throw e;
+        }
+      }
+    }
+  }
+
   /** Lets it go on. */
   public void sigcont() {
     Signals.send(Signals.CONT, pid());

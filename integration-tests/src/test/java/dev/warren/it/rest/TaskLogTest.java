@@ -2,7 +2,6 @@ package dev.warren.it.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.warren.it.kit.CommandLine;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.EmbeddedProducer;
 import dev.warren.it.kit.ProducerProcess;
@@ -135,26 +134,15 @@ class TaskLogTest {
                 .toString()
                 .matches(".*\"process\".*DemoTasks.sleep.*"));
 
-    signalChildren("STOP");
+    processes.signalDescendants("STOP");
     try {
       Deadline.await(
           "the worker answers",
           Deadline.TASK,
           () -> producer.rest().get(task + "/stack").body().contains("process did not answer"));
     } finally {
-      signalChildren("CONT");
+      processes.signalDescendants("CONT");
       producer.rest().post(task + "/cancel", Map.of());
     }
-  }
-
-  private static void signalChildren(String signal) {
-    ProcessHandle.of(processes.pid())
-        .orElseThrow()
-        .descendants()
-        .forEach(
-            child ->
-                CommandLine.output(
-                    List.of("sh", "-c", "kill -%s %d || true".formatted(signal, child.pid())),
-                    Map.of()));
   }
 }

@@ -1,11 +1,13 @@
 package dev.warren.it.stored;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.junit.jupiter.api.Assertions.assertTimeout;
 
+import com.rabbitmq.client.GetResponse;
 import dev.warren.StoredTasks;
 import dev.warren.TaskId;
 import dev.warren.TaskRef;
@@ -28,6 +30,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -106,6 +112,56 @@ class IntakeFaultsTest {
     assertThatThrownBy(() -> tasks.enqueue(COUNT.with(tag).onQueue("nowhere")))
         .as("it waits for answers again")
         .isInstanceOf(TaskRefusedException.class);
+  }
+
+  @Test
+  void aTaskThatNoEngineAnswersIsOnTheBrokersDiskWhenItsCallReturnsAndRunsOnce() throws Exception {
+    producer = engine.startEmbedded();
+    Deadline.awaitAsserted(
+        "an engine has answered",
+        Deadline.TASK,
+        () ->
+            assertThatThrownBy(() -> tasks.enqueue(COUNT.with(tag).onQueue("nowhere")))
+                .isInstanceOf(TaskRefusedException.class));
+    producer.stop();
+
+    TaskId<Integer> id = tasks.enqueue(COUNT.with(tag));
+
+    List<GetResponse> copies =
+        amqp.takeAll("warren.intake").stream()
+            .filter(copy -> new String(copy.getBody(), UTF_8).contains(id.toString()))
+            .toList();
+    assertThat(copies).anyMatch(copy -> copy.getProps().getDeliveryMode() == 2);
+    copies.forEach(copy -> amqp.put("warren.intake", copy.getProps(), copy.getBody()));
+    producer = engine.startEmbedded();
+    startWorker("tasks");
+    assertThat(tasks.result(id).get(Deadline.TASK)).isEqualTo(1);
+    assertThat(StoredWork.runs(tag)).isOne();
+  }
+
+  @Test
+  void closingAClientEndsTheCallsThatWaitForEachOther() throws Exception {
+    producer = engine.startEmbedded();
+    ExecutorService callers = Executors.newCachedThreadPool();
+    for (int round = 0; round < 5; round++) {
+      Warren closing = Warren.connect(uri);
+      CountDownLatch busy = new CountDownLatch(50);
+      for (int i = 0; i < 8; i++) {
+        var unused =
+            callers.submit(
+                () -> {
+                  while (true) {
+                    closing.stored().enqueue(COUNT.with(tag));
+                    busy.countDown();
+                  }
+                });
+      }
+      assertThat(busy.await(Deadline.TASK.toSeconds(), TimeUnit.SECONDS)).isTrue();
+      closing.close();
+    }
+
+    callers.shutdown();
+    assertThat(callers.awaitTermination(Deadline.TASK.toSeconds(), TimeUnit.SECONDS)).isTrue();
   }
 
   @Test

@@ -1368,6 +1368,62 @@ public abstract class TaskStoreContract {
     assertThat(store.removeContents(1, 100)).isEqualTo(new Removed(0, 0));
   }
 
+  @Test
+  void aLargeStoreIsCountedInSlicesAndEmptiedFromWhereContentsBegin() {
+    List<StoredTask> tasks = IntStream.range(0, 9).mapToObj(i -> add(LEASE_END)).toList();
+    long each = argumentsOf(tasks.get(0)) + 1;
+    for (int i = 0; i < tasks.size(); i++) { // three end at each time
+      store.apply(List.of(Updates.success(tasks.get(i).id(), "1")), NOW.plusSeconds(i / 3));
+    }
+    Database own = new Database(database);
+    Retention sliced = new Retention(own, 2);
+
+    for (int left = tasks.size(); left > 0; left--) {
+      assertThat(sliced.finishedBytes()).isEqualTo(left * each);
+      assertThat(own.write(() -> sliced.removeContents(1, 1))).isEqualTo(new Removed(1, each));
+    }
+    assertThat(sliced.finishedBytes()).isZero();
+  }
+
+  @Test
+  void aBatchKeepsEachTextAndTimeAsASingleTaskDoes() {
+    List<String> texts = List.of("NULL", "", "{a,b}", "\"\\\\'; --", " ?, %s \u00fc\ud83d\ude00\n");
+    List<Instant> times =
+        List.of(
+            NOW, Instant.parse("2027-01-01T00:00:00Z"), Instant.parse("+10000-01-01T00:00:00Z"));
+    List<StoredTask> tasks =
+        IntStream.range(0, texts.size())
+            .mapToObj(
+                i ->
+                    StoredTask.submitted(
+                        id(),
+                        texts.get(i),
+                        "q",
+                        new TaskOptions(
+                            i == 0 ? null : i,
+                            null,
+                            i < times.size() ? times.get(i) : null,
+                            null,
+                            null,
+                            0),
+                        NOW,
+                        null))
+            .toList();
+
+    store.add(
+        tasks.stream()
+            .map(task -> new NewRow(task, task.task(), "{}", LEASE_END, true, null))
+            .toList());
+    assertThat(store.findAll(tasks.stream().map(StoredTask::id).toList()))
+        .containsExactlyInAnyOrderElementsOf(tasks);
+    store.apply(tasks.stream().map(task -> Updates.success(task.id(), task.task())).toList(), NOW);
+
+    for (StoredTask task : tasks) {
+      assertThat(store.content(task.id()).orElseThrow().args()).isEqualTo(task.task());
+      assertThat(store.find(task.id()).orElseThrow().result()).isEqualTo(task.task());
+    }
+  }
+
   private long argumentsOf(StoredTask task) {
     SubmissionStore.Content content = store.content(task.id()).orElseThrow();
     return content.args().length() + content.kwargs().length();
