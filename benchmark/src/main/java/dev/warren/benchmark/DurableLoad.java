@@ -59,12 +59,14 @@ final class DurableLoad implements Load {
     return System.nanoTime() - began;
   }
 
+  /** It waits for the last tasks first, because an engine watches only some hundred at a time. */
   private long[] backlog(int count) throws Exception {
-    for (AsyncResult<Integer> result :
-        tasks.enqueueAll(Collections.nCopies(count, NothingWorker.THREE_STEPS.with(1))).stream()
-            .map(tasks::result)
-            .toList()) {
-      result.get(PATIENCE);
+    List<TaskId<Integer>> ids =
+        tasks.enqueueAll(Collections.nCopies(count, NothingWorker.THREE_STEPS.with(1)));
+    for (List<TaskId<Integer>> some : List.of(ids.subList(count - 100, count), ids)) {
+      for (AsyncResult<Integer> result : some.stream().map(tasks::result).toList()) {
+        result.get(PATIENCE);
+      }
     }
     return new long[count];
   }

@@ -109,6 +109,7 @@ public final class ReplyCoalescer {
   private final Watch watch;
   private final LongSupplier nanos;
   private final Thrift thrift;
+  private int holds; // guarded by this
 
   /**
    * Creates a sender without any reply.
@@ -150,6 +151,26 @@ public final class ReplyCoalescer {
     return outcome;
   }
 
+  /**
+   * Runs calls of {@link #publish}, which must not block, so that not even their first reply goes
+   * alone.
+   */
+  public void together(Runnable publishes) {
+    synchronized (this) {
+      holds++;
+    }
+    try {
+      publishes.run();
+    } finally {
+      List<String> queues;
+      synchronized (this) {
+        holds--;
+        queues = List.copyOf(lanes.keySet());
+      }
+      queues.forEach(queue -> send(queue, next(queue)));
+    }
+  }
+
   private Lane lane(String queue) {
     return thrift.queues().test(queue)
         ? new Lane(1, thrift.timer() == null ? null : new Gathering(LONGEST_GATHERING))
@@ -159,7 +180,7 @@ public final class ReplyCoalescer {
   /** The waiting replies of a queue, if it is their turn. */
   private synchronized @Nullable Sent next(String queue) {
     Lane lane = lanes.get(queue);
-    if (lane == null || lane.unconfirmed >= lane.atOnce || lane.waiting.isEmpty()) {
+    if (holds > 0 || lane == null || lane.unconfirmed >= lane.atOnce || lane.waiting.isEmpty()) {
       return null;
     }
     ScheduledExecutorService timer = thrift.timer();

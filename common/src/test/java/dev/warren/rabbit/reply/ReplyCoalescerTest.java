@@ -100,6 +100,13 @@ class ReplyCoalescerTest {
   }
 
   @Test
+  void repliesThatAreGivenTogetherShareTheFirstMessage() {
+    lanes.together(() -> List.of("a", "b").forEach(id -> lanes.publish("store", reply(id), true)));
+
+    assertThat(published).extracting(Published::ids).containsExactly(List.of("a", "b"));
+  }
+
+  @Test
   void aFewGoAtOnce() {
     fill("q");
 

@@ -16,12 +16,12 @@ import org.jspecify.annotations.Nullable;
 final class Answers {
 
   private final TaskSender sender;
-  private final ReplyCoalescer together;
+  private final ReplyCoalescer shared;
   private final WireFormat wire;
 
   Answers(Broker broker, WireFormat wire) {
     this.sender = new TaskSender(broker, wire);
-    this.together =
+    this.shared =
         new ReplyCoalescer(
             new ReplyCoalescer.Thrift(queue -> true, null),
             sender::sendTransient,
@@ -35,6 +35,11 @@ final class Answers {
     tell(to, TaskStatus.SUCCESS, value, null);
   }
 
+  /** Lets the answers that an action gives share their messages. */
+  void together(Runnable answers) {
+    shared.together(answers);
+  }
+
   /** As {@link #answer}, for a request that has failed. */
   void fail(Recipient to, String type, String message) {
     tell(to, TaskStatus.FAILURE, null, new TaskError(type, message, null));
@@ -45,7 +50,7 @@ final class Answers {
     ReplyMessage reply =
         new ReplyMessage(to.correlationId(), status, value, error, null, 0, null, null);
     var unused =
-        together.publish(to.queue(), wire.writeReplyOrFailure(reply, to.correlationId()), true);
+        shared.publish(to.queue(), wire.writeReplyOrFailure(reply, to.correlationId()), true);
   }
 
   /** Sends the reply of a task to a Celery client, which does not ask again. */

@@ -39,10 +39,13 @@ record StepRequests(DurableTasks tasks, Answers answers) {
     }
     try {
       List<StepAnswer> all = read.isEmpty() ? List.of() : tasks.answer(read);
-      for (int i = 0; i < all.size(); i++) {
-        answers.answer(
-            runs.get(i), new RawValue(JsonMapper.shared().writeValueAsString(all.get(i))));
-      }
+      answers.together(
+          () -> {
+            for (int i = 0; i < all.size(); i++) {
+              answers.answer(
+                  runs.get(i), new RawValue(JsonMapper.shared().writeValueAsString(all.get(i))));
+            }
+          });
     } catch (StoreUnavailableException | BrokerUnavailableException e) {
       runs.forEach(
           run -> answers.fail(run, ClientRequests.UNAVAILABLE, String.valueOf(e.getMessage())));

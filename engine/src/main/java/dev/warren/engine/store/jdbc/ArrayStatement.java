@@ -1,6 +1,6 @@
 package dev.warren.engine.store.jdbc;
 
-import dev.warren.engine.store.jdbc.ParameterBinder.Type;
+import dev.warren.engine.store.jdbc.ParameterBinder.SqlType;
 import java.sql.Array;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -28,12 +28,12 @@ final class ArrayStatement {
       Pattern.compile("(?s)(update .*)(where id = u\\.c(\\d+).*)");
 
   private final String sql;
-  private final List<Type> types;
+  private final List<SqlType> types;
   private final int ids; // the column that an update needs twice; else -1
 
   /** The types are those that a binding gives its first item. */
   <T> ArrayStatement(String ofOneRow, Database.ItemBinding<T> binding, T first) {
-    List<Type> found = new ArrayList<>();
+    List<SqlType> found = new ArrayList<>();
     try {
       binding.bind(new ParameterBinder((index, type, value) -> found.add(type)), first);
     } catch (SQLException e) {
@@ -56,14 +56,14 @@ final class ArrayStatement {
     } else if (update.matches()) {
       ids = Integer.parseInt(update.group(3));
       // Without the last condition, a plan that was made for an empty table would read all of it.
-      sql = update.group(1) + rows + update.group(2) + " and id = any(" + array(Type.UUID) + ")";
+      sql = update.group(1) + rows + update.group(2) + " and id = any(" + array(SqlType.UUID) + ")";
     } else {
       throw new IllegalArgumentException("neither an insert nor an update by id: " + ofOneRow);
     }
   }
 
   /** The planner cannot see into a subquery, so one plan serves arrays of any length. */
-  private static String array(Type type) {
+  private static String array(SqlType type) {
     return "(select ?::%1$s[])::%1$s[]".formatted(type);
   }
 

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 final class ParameterBinder {
 
   /** The type of a parameter, as JDBC and as PostgreSQL name it. */
-  enum Type {
+  enum SqlType {
     UUID(Types.OTHER),
     VARCHAR(Types.VARCHAR),
     TIMESTAMPTZ(Types.TIMESTAMP_WITH_TIMEZONE),
@@ -23,7 +23,7 @@ final class ParameterBinder {
 
     final int jdbc;
 
-    Type(int jdbc) {
+    SqlType(int jdbc) {
       this.jdbc = jdbc;
     }
   }
@@ -31,7 +31,7 @@ final class ParameterBinder {
   /** Receives the parameters. */
   interface Target {
     /** The index begins with 1. */
-    void set(int index, Type type, @Nullable Object value) throws SQLException;
+    void set(int index, SqlType type, @Nullable Object value) throws SQLException;
   }
 
   private final Target target;
@@ -45,21 +45,21 @@ final class ParameterBinder {
     this((index, type, value) -> statement.setObject(index, value, type.jdbc));
   }
 
-  private ParameterBinder next(Type type, @Nullable Object value) throws SQLException {
+  private ParameterBinder next(SqlType type, @Nullable Object value) throws SQLException {
     target.set(++index, type, value);
     return this;
   }
 
   ParameterBinder id(@Nullable UUID id) throws SQLException {
-    return next(Type.UUID, id);
+    return next(SqlType.UUID, id);
   }
 
   ParameterBinder text(@Nullable String text) throws SQLException {
-    return next(Type.VARCHAR, SqlValues.text(text));
+    return next(SqlType.VARCHAR, SqlValues.text(text));
   }
 
   ParameterBinder timestamp(@Nullable Instant timestamp) throws SQLException {
-    return next(Type.TIMESTAMPTZ, timestamp == null ? null : SqlValues.time(timestamp));
+    return next(SqlType.TIMESTAMPTZ, timestamp == null ? null : SqlValues.time(timestamp));
   }
 
   ParameterBinder millis(@Nullable Duration duration) throws SQLException {
@@ -67,18 +67,18 @@ final class ParameterBinder {
   }
 
   ParameterBinder number(@Nullable Long number) throws SQLException {
-    return next(Type.INT8, number);
+    return next(SqlType.INT8, number);
   }
 
   ParameterBinder count(@Nullable Integer count) throws SQLException {
-    return next(Type.INT4, count);
+    return next(SqlType.INT4, count);
   }
 
   ParameterBinder real(double number) throws SQLException {
-    return next(Type.FLOAT8, number);
+    return next(SqlType.FLOAT8, number);
   }
 
   ParameterBinder flag(@Nullable Boolean flag) throws SQLException {
-    return next(Type.BOOL, flag);
+    return next(SqlType.BOOL, flag);
   }
 }
