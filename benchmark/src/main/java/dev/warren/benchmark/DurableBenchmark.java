@@ -38,11 +38,11 @@ final class DurableBenchmark {
       stack.addEngine(Map.of());
       Server worker = stack.addWorker(callers);
       RemoteClient warren = stack.addClient(DurableLoad.WARREN);
-      ProcessHandle database = arguments.process("postgres-pid");
+
       Supplier<List<SideRounds>> sides =
           () ->
               List.of(
-                  new SideRounds("DBOS", peer, DurableLoad.STEPS, database, List.of()),
+                  StoredStack.peer(arguments, "DBOS", peer, DurableLoad.STEPS),
                   stack.side("Warren", DurableLoad.STEPS));
       for (SideRounds side : sides.get()) {
         side.warmUp(callers, Duration.ofSeconds(arguments.number("warm-up", 30)));

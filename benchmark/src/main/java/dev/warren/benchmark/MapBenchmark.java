@@ -36,8 +36,7 @@ final class MapBenchmark {
     try (Workers workers = new Workers(arguments, folder, "bench-map");
         RemoteClient python = python()) {
       List<SideRounds> sides = new ArrayList<>();
-      sides.add(
-          new SideRounds("CPython's `multiprocessing.Pool`", python, "-", List.of(), List.of()));
+      sides.add(new SideRounds("CPython's `multiprocessing.Pool`", python, "-", List.of()));
       for (Build build : arguments.builds()) {
         sides.add(side("`WorkerPool.map`", build, workers, Workers.Kind.THREAD, type));
         sides.add(

@@ -13,16 +13,23 @@ import org.jspecify.annotations.Nullable;
  */
 final class SideRounds {
 
+  /** Processes whose processor time is shown as one figure. */
+  record Role(String name, List<ProcessHandle> processes) {
+
+    static Role of(String name, List<Server> servers) {
+      return new Role(name, servers.stream().map(Server::process).toList());
+    }
+  }
+
   private final String title;
   private final RemoteClient client;
   private final String target;
-  private final List<List<ProcessHandle>> processes; // broker, workers, client
+  private final List<Role> roles;
   private final List<Double> rates = new ArrayList<>();
   private final List<Double> medians = new ArrayList<>();
   private final List<Double> slow = new ArrayList<>();
   private final List<Double> unanswered = new ArrayList<>();
-  private final List<List<Double>> micros =
-      List.of(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+  private final List<List<Double>> micros = new ArrayList<>(); // by role and round
 
   /**
    * A side.
@@ -41,22 +48,20 @@ final class SideRounds {
         title,
         client,
         target,
-        broker == null ? List.<ProcessHandle>of() : List.of(broker),
-        servers);
+        List.of(
+            new Role("broker", Stream.ofNullable(broker).toList()), Role.of("worker", servers)));
   }
 
-  /** As above, with a broker and a database. */
-  SideRounds(
-      String title,
-      RemoteClient client,
-      String target,
-      List<ProcessHandle> brokers,
-      List<Server> servers) {
+  /** As above, for any processes beside the client. */
+  SideRounds(String title, RemoteClient client, String target, List<Role> servers) {
     this.title = title;
     this.client = client;
     this.target = target;
-    this.processes =
-        List.of(brokers, servers.stream().map(Server::process).toList(), List.of(client.process()));
+    this.roles =
+        Stream.concat(servers.stream(), Stream.of(new Role("client", List.of(client.process()))))
+            .filter(role -> !role.processes.isEmpty())
+            .toList();
+    roles.forEach(role -> micros.add(new ArrayList<>()));
   }
 
   /**
@@ -68,7 +73,7 @@ final class SideRounds {
   static String head(String begin, String unit, String limit) {
     String names =
         ("%1$s| | %2$s | of the %3$s | p50 ms | of the %3$s | p99 ms"
-                + " | processor time of one, µs: broker + worker + client | %3$s ÷ side |")
+                + " | processor time of one, µs | %3$s ÷ side |")
             .formatted(begin, unit, limit);
     return names + System.lineSeparator() + names.replaceAll("[^|]+", " --- ");
   }
@@ -95,12 +100,7 @@ final class SideRounds {
   /** The processor time of a task in each round, in all processes that are known. */
   List<Double> allMicros() {
     return IntStream.range(0, rates.size())
-        .mapToObj(
-            round ->
-                micros.stream()
-                    .mapToDouble(process -> process.get(round))
-                    .filter(value -> !Double.isNaN(value))
-                    .sum())
+        .mapToObj(round -> micros.stream().mapToDouble(process -> process.get(round)).sum())
         .toList();
   }
 
@@ -129,12 +129,12 @@ final class SideRounds {
     report.add(what, title, "p99 ms", high, null);
     report.add(what, title, "calls without an answer", turns.figures(unanswered), null);
     double lost = unanswered.stream().mapToDouble(Double::doubleValue).sum();
-    List<String> processors = List.of("broker", "worker", "client");
+
     StringBuilder cpu = new StringBuilder();
-    for (int i = 0; i < processors.size(); i++) {
+    for (int i = 0; i < roles.size(); i++) {
       Report.Figures one = turns.figures(micros.get(i));
-      report.add(what, title, "µs of processor time, " + processors.get(i), one, null);
-      cpu.append(i == 0 ? "" : " + ").append(number("%.1f", one.median()));
+      report.add(what, title, "µs of processor time, " + roles.get(i).name, one, null);
+      cpu.append(i == 0 ? "" : " + ").append("%s %.1f".formatted(roles.get(i).name, one.median()));
     }
     System.out.printf(
         "%s| %s | %s | %s | %s | %s | %s | %s | %s |%n",
@@ -163,19 +163,17 @@ final class SideRounds {
     return Double.isNaN(Report.median(ratios)) ? "-" : Report.spread("%.2f", ratios);
   }
 
-  /** Of the processes and their descendants; not a number where there are none. */
+  /** Of the processes and their descendants. */
   private double[] processorMicros() {
-    return processes.stream().mapToDouble(SideRounds::micros).toArray();
+    return roles.stream().map(Role::processes).mapToDouble(SideRounds::micros).toArray();
   }
 
   private static double micros(List<ProcessHandle> of) {
-    return of.isEmpty()
-        ? Double.NaN
-        : of.stream()
-                .flatMap(one -> Stream.concat(Stream.of(one), one.descendants()))
-                .flatMap(one -> one.info().totalCpuDuration().stream())
-                .mapToLong(Duration::toNanos)
-                .sum()
-            / 1e3;
+    return of.stream()
+            .flatMap(one -> Stream.concat(Stream.of(one), one.descendants()))
+            .flatMap(one -> one.info().totalCpuDuration().stream())
+            .mapToLong(Duration::toNanos)
+            .sum()
+        / 1e3;
   }
 }

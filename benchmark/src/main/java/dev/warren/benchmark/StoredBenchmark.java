@@ -86,7 +86,7 @@ final class StoredBenchmark {
   }
 
   private SideRounds peer(String title, RemoteClient client, String way) {
-    return new SideRounds(title, client, way, arguments.process("postgres-pid"), List.of());
+    return StoredStack.peer(arguments, title, client, way);
   }
 
   private void oneAtATime(StoredStack warren) throws Exception {

@@ -103,10 +103,21 @@ final class StoredStack implements AutoCloseable {
         title,
         Objects.requireNonNull(client),
         way,
-        Stream.of(arguments.process("postgres-pid"), arguments.brokerProcess())
-            .filter(Objects::nonNull)
-            .toList(),
-        Stream.concat(engines.stream(), Stream.ofNullable(worker)).toList());
+        List.of(
+            database(arguments),
+            new SideRounds.Role("broker", Stream.ofNullable(arguments.brokerProcess()).toList()),
+            SideRounds.Role.of("engine", engines),
+            SideRounds.Role.of("worker", Stream.ofNullable(worker).toList())));
+  }
+
+  /** A side of another job system, which has only its client and the database. */
+  static SideRounds peer(Arguments arguments, String title, RemoteClient client, String way) {
+    return new SideRounds(title, client, way, List.of(database(arguments)));
+  }
+
+  private static SideRounds.Role database(Arguments arguments) {
+    return new SideRounds.Role(
+        "database", Stream.ofNullable(arguments.process("postgres-pid")).toList());
   }
 
   @Override

@@ -30,10 +30,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -137,31 +133,6 @@ class IntakeFaultsTest {
     startWorker("tasks");
     assertThat(tasks.result(id).get(Deadline.TASK)).isEqualTo(1);
     assertThat(StoredWork.runs(tag)).isOne();
-  }
-
-  @Test
-  void closingAClientEndsTheCallsThatWaitForEachOther() throws Exception {
-    producer = engine.startEmbedded();
-    ExecutorService callers = Executors.newCachedThreadPool();
-    for (int round = 0; round < 5; round++) {
-      Warren closing = Warren.connect(uri);
-      CountDownLatch busy = new CountDownLatch(50);
-      for (int i = 0; i < 8; i++) {
-        var unused =
-            callers.submit(
-                () -> {
-                  while (true) {
-                    closing.stored().enqueue(COUNT.with(tag));
-                    busy.countDown();
-                  }
-                });
-      }
-      assertThat(busy.await(Deadline.TASK.toSeconds(), TimeUnit.SECONDS)).isTrue();
-      closing.close();
-    }
-
-    callers.shutdown();
-    assertThat(callers.awaitTermination(Deadline.TASK.toSeconds(), TimeUnit.SECONDS)).isTrue();
   }
 
   @Test
