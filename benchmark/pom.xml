@@ -20,7 +20,6 @@
     <jobrunr.version>9.0.1</jobrunr.version>
     <db-scheduler.version>16.7.1</db-scheduler.version>
     <dbos.version>1.1.0-m6</dbos.version>
-    <dbos.version>1.1.0-m6</dbos.version>
   </properties>
 
   <dependencies>
@@ -55,11 +54,6 @@
       <groupId>com.github.kagkarlsson</groupId>
       <artifactId>db-scheduler</artifactId>
       <version>${db-scheduler.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>dev.dbos</groupId>
-      <artifactId>transact</artifactId>
-      <version>${dbos.version}</version>
     </dependency>
     <dependency>
       <groupId>dev.dbos</groupId>
