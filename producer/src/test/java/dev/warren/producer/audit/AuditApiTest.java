@@ -11,6 +11,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.util.Collections;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Qualifier;
@@ -24,7 +25,7 @@ import tools.jackson.databind.JsonNode;
 @ApiTest
 class AuditApiTest {
 
-  private static final String BULK = "{\"action\":\"cancel\",\"filter\":\"task:none\"%s}";
+  private static final String BULK = "{\"action\":\"cancel\",\"filter\":\"%s\"%s}";
 
   private final Http http;
   private final RequestMappingHandlerMapping mappings;
@@ -50,12 +51,12 @@ class AuditApiTest {
   }
 
   /** Entries are written after the answer. */
-  private void awaitChange(String action) throws InterruptedException {
+  private void awaitChange(String action, String text) throws InterruptedException {
     Await.until(
         "the change is listed",
         () -> {
           try {
-            return !changes("action=" + action).isEmpty();
+            return changes("action=" + action).toString().contains(text);
           } catch (Exception e) {
             throw new IllegalStateException(e);
           }
@@ -90,14 +91,15 @@ class AuditApiTest {
 
   @Test
   void aChangeIsListedWithCallerSubjectAndCount() throws Exception {
-    post("/queues/tasks/pause", "{\"reason\":\"audited\"}");
+    String reason = UUID.randomUUID().toString();
+    post("/queues/tasks/pause", "{\"reason\":\"" + reason + "\"}");
     post("/queues/tasks/resume", "");
-    awaitChange("queue.resume");
+    awaitChange("queue.pause", reason);
 
     JsonNode change = changes("caller=loopback&action=queue.pause&limit=1").path(0);
 
     assertThat(change.path("subject").asString()).isEqualTo("tasks");
-    assertThat(change.path("parameters").asString()).isEqualTo("audited");
+    assertThat(change.path("parameters").asString()).isEqualTo(reason);
     assertThat(change.path("count").asInt()).isEqualTo(1);
     assertThat(change.path("status").asInt()).isEqualTo(202);
     assertThat(changes("since=2036-01-01T00:00:00Z")).isEmpty();
@@ -107,11 +109,12 @@ class AuditApiTest {
   @Test
   void aDryRunAndARefusedChangeAreNot() throws Exception {
     post("/queues/none/pause", "");
-    JsonNode dryRun = post("/bulk", BULK.formatted(",\"dryRun\":true"));
-    post("/bulk", BULK.formatted(",\"token\":" + dryRun.path("token")));
-    awaitChange("bulk.start");
+    String filter = "task:" + UUID.randomUUID(); // other tests share the trail
+    JsonNode dryRun = post("/bulk", BULK.formatted(filter, ",\"dryRun\":true"));
+    post("/bulk", BULK.formatted(filter, ",\"token\":" + dryRun.path("token")));
+    awaitChange("bulk.start", filter);
 
-    assertThat(changes("action=bulk.start").toString()).containsOnlyOnce("filter: task:none");
+    assertThat(changes("action=bulk.start").toString()).containsOnlyOnce("filter: " + filter);
     assertThat(changes("action=queue.pause").toString()).doesNotContain("\"none\"");
   }
 }
