@@ -43,7 +43,7 @@ class ApiCommandsTest {
 
   @BeforeAll
   static void start() {
-    String uri = TestBroker.shared().uri();
+    String uri = TestBroker.shared().newVirtualHost(); // durable tasks need this store's intake
     worker = WorkerProcess.on(uri).queue(QUEUE).startEmbedded();
     producer = ProducerProcess.on(uri).queue(QUEUE).startEmbedded();
   }
