@@ -72,10 +72,11 @@ class QueueLoadApiTest {
     assertThat(producer.rest().post("/api/v1/groups", "application/json", group).status())
         .isEqualTo(202);
     JsonNode full =
-        awaitLoad("the rest waits in the database", load -> load.path("outbox").asInt() >= 30);
+        awaitLoad( // broker and database are read one after the other, while tasks move
+            "the rest waits in the database, and all 41 tasks count",
+            load -> load.path("outbox").asInt() >= 30 && load.path("backlog").asInt() == 41);
 
     assertThat(full.path("waiting").asInt()).isLessThanOrEqualTo(BOUND);
-    assertThat(full.path("backlog").asInt()).isEqualTo(41);
     assertThat(full.path("oldestSeconds").asDouble(-1)).isNotNegative();
     producer.rest().post("/api/v1/tasks/" + running + "/cancel", Map.of());
   }
