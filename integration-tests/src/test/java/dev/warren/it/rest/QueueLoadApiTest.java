@@ -60,6 +60,14 @@ class QueueLoadApiTest {
     TaskApi tasks = producer.tasks();
     tasks.run("demo.sleep", 0.05);
     String running = tasks.accepted("demo.sleep", 600);
+    try {
+      checkLoadBehindALongTask();
+    } finally { // or it would keep the only slot from a second try
+      producer.rest().post("/api/v1/tasks/" + running + "/cancel", Map.of());
+    }
+  }
+
+  private void checkLoadBehindALongTask() {
     JsonNode renewed =
         awaitLoad(
             "the message of the long task has left the queue",
@@ -78,7 +86,6 @@ class QueueLoadApiTest {
 
     assertThat(full.path("waiting").asInt()).isLessThanOrEqualTo(BOUND);
     assertThat(full.path("oldestSeconds").asDouble(-1)).isNotNegative();
-    producer.rest().post("/api/v1/tasks/" + running + "/cancel", Map.of());
   }
 
   @Test
