@@ -59,6 +59,11 @@ public final class CoalescedReplies {
     return CONTENT_TYPE.equals(message.contentType());
   }
 
+  /** Returns the parts of a bundle, or any other message as its only part. */
+  public static List<WireMessage> parts(WireMessage message) {
+    return is(message) ? read(message) : List.of(message);
+  }
+
   /** Returns the replies in a bundle, each as a separate message. */
   public static List<WireMessage> read(WireMessage message) {
     List<WireMessage> replies = new ArrayList<>();

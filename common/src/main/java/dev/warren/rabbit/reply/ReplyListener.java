@@ -285,11 +285,7 @@ public final class ReplyListener implements AutoCloseable {
         }
         return;
       }
-      if (CoalescedReplies.is(message)) {
-        CoalescedReplies.read(message).forEach(this::handle);
-      } else {
-        handle(message);
-      }
+      CoalescedReplies.parts(message).forEach(this::handle);
     } catch (Throwable e) {
       log.error("the handler of a reply failed", e);
     }

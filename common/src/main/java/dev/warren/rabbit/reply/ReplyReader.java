@@ -57,7 +57,7 @@ final class ReplyReader {
 
   private static List<WireMessage> messages(WireMessage message) {
     try {
-      return CoalescedReplies.is(message) ? CoalescedReplies.read(message) : List.of(message);
+      return CoalescedReplies.parts(message);
     } catch (RuntimeException e) { // no Error: a reply must not be dropped for want of memory
       log.error("Dropped a reply that cannot be read", e);
       return List.of();

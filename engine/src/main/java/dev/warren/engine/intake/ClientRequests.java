@@ -103,8 +103,7 @@ final class ClientRequests {
   List<Request> read(WireMessage message) {
     String replyTo = message.replyTo();
     List<Request> requests = new ArrayList<>();
-    for (WireMessage one :
-        CoalescedReplies.is(message) ? CoalescedReplies.read(message) : List.of(message)) {
+    for (WireMessage one : CoalescedReplies.parts(message)) {
       if (replyTo != null && one.correlationId() != null) {
         JsonNode body = wire.intake().body(one).value();
         requests.add(

@@ -11,8 +11,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ResultQueue {
 
-  private static final String PREFIX = WireFormat.STORE_REPLIES;
-
   private final ResultStore store;
   private volatile @Nullable String name;
 
@@ -28,7 +26,7 @@ public final class ResultQueue {
   public String name() {
     String known = name;
     if (known == null) {
-      known = PREFIX + store.identity();
+      known = WireFormat.STORE_REPLIES + store.identity();
       name = known;
     }
     return known;
