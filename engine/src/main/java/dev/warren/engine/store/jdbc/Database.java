@@ -120,6 +120,21 @@ final class Database {
         });
   }
 
+  /**
+   * Runs work whose transaction waits for locked rows. If that takes too long, runs the other work,
+   * which leaves them out.
+   */
+  static <T> T aroundLocks(Supplier<T> waiting, Supplier<T> skipping) {
+    try {
+      return waiting.get();
+    } catch (StoreUnavailableException e) {
+      if (!hasWaited(e)) {
+        throw e;
+      }
+      return skipping.get();
+    }
+  }
+
   /** Reads with single statements. */
   <T extends @Nullable Object> T read(Supplier<T> work) {
     try {
@@ -209,7 +224,7 @@ final class Database {
   }
 
   /** Whether a transaction may have failed because it waited too long for a lock. */
-  static boolean hasWaited(StoreUnavailableException e) {
+  private static boolean hasWaited(StoreUnavailableException e) {
     return Causes.of(e).stream()
         .anyMatch(
             cause ->

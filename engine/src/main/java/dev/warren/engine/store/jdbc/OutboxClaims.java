@@ -5,7 +5,6 @@ import dev.warren.engine.store.Claim.Lease;
 import dev.warren.engine.store.DatabaseTime;
 import dev.warren.engine.store.OutboxStore.Silent;
 import dev.warren.engine.store.StoreIds;
-import dev.warren.engine.store.StoreUnavailableException;
 import dev.warren.engine.store.series.TaskOutcome;
 import dev.warren.engine.store.state.TaskStateMachine;
 import java.sql.ResultSet;
@@ -195,18 +194,13 @@ final class OutboxClaims {
         leases.stream()
             .map(lease -> new Lease(lease.id(), DatabaseTime.micros(lease.until())))
             .collect(Collectors.toSet());
-    try {
-      database.write(() -> sent(held, now, ""));
-    } catch (StoreUnavailableException e) {
-      if (!Database.hasWaited(e)) {
-        throw e;
-      }
-      database.write(() -> sent(held, now, " skip locked"));
-    }
+    Database.aroundLocks(
+        () -> database.write(() -> sent(held, now, "")),
+        () -> database.write(() -> sent(held, now, " skip locked")));
   }
 
   /** The expression keeps the planner from the index of the outbox, which has all leases. */
-  private void sent(Set<Lease> leases, Instant now, String how) {
+  private List<UUID> sent(Set<Lease> leases, Instant now, String how) {
     List<UUID> held =
         database
             .sql(
@@ -235,6 +229,7 @@ final class OutboxClaims {
           .param("now", SqlValues.time(now))
           .update();
     }
+    return held;
   }
 
   /** Returns the leases that were held. A row that stays locked is left out, and its lease ends. */
@@ -242,14 +237,9 @@ final class OutboxClaims {
     List<Lease> sorted = leases.stream().sorted(Comparator.comparing(Lease::id)).toList();
     Database.ItemBinding<Lease> binding =
         (to, lease) -> to.timestamp(timestamp).id(lease.id()).timestamp(lease.until());
-    try {
-      return database.write(() -> database.changed(sql, sorted, binding));
-    } catch (StoreUnavailableException e) {
-      if (!Database.hasWaited(e)) {
-        throw e;
-      }
-      return database.write(() -> database.changed(sql, lockFree(sorted), binding));
-    }
+    return Database.aroundLocks(
+        () -> database.write(() -> database.changed(sql, sorted, binding)),
+        () -> database.write(() -> database.changed(sql, lockFree(sorted), binding)));
   }
 
   private List<Lease> lockFree(List<Lease> leases) {

@@ -8,7 +8,6 @@ import dev.warren.engine.store.FollowUp;
 import dev.warren.engine.store.NewRow;
 import dev.warren.engine.store.ResultStore.Applied;
 import dev.warren.engine.store.StepEffects;
-import dev.warren.engine.store.StoreUnavailableException;
 import dev.warren.engine.store.StoredTask;
 import dev.warren.engine.store.TaskState;
 import dev.warren.engine.store.TaskUpdate;
@@ -72,15 +71,12 @@ final class ResultUpdates {
    */
   Applied apply(List<TaskUpdate> updates, Instant timestamp) {
     Instant now = DatabaseTime.micros(timestamp);
-    if (System.nanoTime() - skipUntil >= 0) {
-      try {
-        return apply(updates, now, false);
-      } catch (StoreUnavailableException e) {
-        if (!Database.hasWaited(e)) {
-          throw e;
-        }
-      }
-    }
+    return System.nanoTime() - skipUntil >= 0
+        ? Database.aroundLocks(() -> apply(updates, now, false), () -> applyUnlocked(updates, now))
+        : applyUnlocked(updates, now);
+  }
+
+  private Applied applyUnlocked(List<TaskUpdate> updates, Instant now) {
     Applied applied = apply(updates, now, true);
     if (!applied.locked().isEmpty()) {
       skipUntil = System.nanoTime() + SKIP_FOR.toNanos();
