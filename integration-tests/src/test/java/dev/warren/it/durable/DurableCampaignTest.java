@@ -193,18 +193,19 @@ class DurableCampaignTest {
 
   /** The broker gives the process's messages to others, and the process goes on afterwards. */
   private void freeze(AppProcess process) {
-    process.sigstop();
+    freeze(process::sigstop, process::sigcont);
+  }
+
+  private void freeze(Runnable stop, Runnable resume) {
+    stop.run();
     broker.ctl("close_all_connections", "a fault");
     LockSupport.parkNanos(Duration.ofSeconds(6).toNanos());
-    process.sigcont();
+    resume.run();
   }
 
   /** The worker goes on, and loses its connection while its child is frozen. */
   private void freezeChildren() {
-    children.signalDescendants("STOP");
-    broker.ctl("close_all_connections", "a fault");
-    LockSupport.parkNanos(Duration.ofSeconds(6).toNanos());
-    children.signalDescendants("CONT");
+    freeze(() -> children.signalDescendants("STOP"), () -> children.signalDescendants("CONT"));
   }
 
   private static void restart(TestServer server) {
