@@ -1,7 +1,7 @@
 package dev.warren;
 
-import dev.warren.wire.TaskIds;
 import java.util.UUID;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.type.TypeFactory;
@@ -13,6 +13,9 @@ import tools.jackson.databind.type.TypeFactory;
  * @param <R> the result's type
  */
 public final class TaskId<R> {
+
+  private static final Pattern UUID_TEXT =
+      Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
 
   private final UUID uuid;
   private final JavaType resultType;
@@ -37,11 +40,10 @@ public final class TaskId<R> {
   }
 
   static UUID parse(String text) {
-    UUID id = TaskIds.parse(text);
-    if (id == null) {
+    if (!UUID_TEXT.matcher(text).matches()) {
       throw new IllegalArgumentException("the id of a task is a UUID: '" + text + "'");
     }
-    return id;
+    return UUID.fromString(text);
   }
 
   /** Returns the id of another task with the same type of result. */
