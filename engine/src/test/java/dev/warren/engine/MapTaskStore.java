@@ -1,14 +1,15 @@
 package dev.warren.engine;
 
-import dev.warren.engine.store.Attempt;
-import dev.warren.engine.store.FoundTasks;
-import dev.warren.engine.store.QueryStore;
-import dev.warren.engine.store.StoreUnavailableException;
-import dev.warren.engine.store.StoredTask;
-import dev.warren.engine.store.TaskGroup;
-import dev.warren.engine.store.TaskQuery;
-import dev.warren.engine.store.TaskQuery.Place;
-import dev.warren.engine.store.TaskState;
+import dev.warren.engine.db.StoreUnavailableException;
+import dev.warren.engine.search.FoundTasks;
+import dev.warren.engine.search.QueryStore;
+import dev.warren.engine.search.TaskQuery;
+import dev.warren.engine.search.TaskQuery.Place;
+import dev.warren.engine.task.Attempt;
+import dev.warren.engine.task.Content;
+import dev.warren.engine.task.StoredTask;
+import dev.warren.engine.task.TaskGroup;
+import dev.warren.engine.task.TaskState;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -140,5 +141,10 @@ public final class MapTaskStore implements QueryStore {
   @Override
   public List<StoredTask> parts(UUID group, int from, int limit) {
     throw new UnsupportedOperationException("parts");
+  }
+
+  @Override
+  public Optional<Content> content(UUID id) {
+    return Optional.empty();
   }
 }

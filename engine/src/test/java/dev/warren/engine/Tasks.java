@@ -1,12 +1,12 @@
 package dev.warren.engine;
 
 import dev.warren.Progress;
-import dev.warren.engine.store.GroupPart;
-import dev.warren.engine.store.StepState;
-import dev.warren.engine.store.StoreIds;
-import dev.warren.engine.store.StoredTask;
-import dev.warren.engine.store.TaskOptions;
-import dev.warren.engine.store.TaskState;
+import dev.warren.engine.task.GroupPart;
+import dev.warren.engine.task.StepState;
+import dev.warren.engine.task.StoreIds;
+import dev.warren.engine.task.StoredTask;
+import dev.warren.engine.task.TaskOptions;
+import dev.warren.engine.task.TaskState;
 import dev.warren.wire.TaskError;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;

@@ -10,6 +10,7 @@ import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaCall;
 import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.core.importer.Location;
@@ -23,6 +24,9 @@ import com.tngtech.archunit.lang.SimpleConditionEvent;
 import dev.warren.QueueSettings;
 import dev.warren.Warren;
 import dev.warren.WarrenSettings;
+import dev.warren.engine.db.Database;
+import dev.warren.engine.task.AfterCommit;
+import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 
@@ -191,6 +195,64 @@ class ArchitectureTest {
               "org.springframework.http..",
               "org.springframework.web..",
               "org.springframework.security..");
+
+  /** A package of the engine uses only packages that stand before it in this list. */
+  private static final List<String> ENGINE =
+      List.of(
+          "request",
+          "db",
+          "task",
+          "search",
+          "worker",
+          "history",
+          "schema",
+          "console",
+          "queue",
+          "dispatch",
+          "flow",
+          "accept",
+          "result",
+          "durable",
+          "retention",
+          "group",
+          "schedule",
+          "bulk",
+          "intake",
+          "observe",
+          "load",
+          "runtime",
+          "embed");
+
+  @ArchTest
+  static void theEngineHasTheseFoldersInThisOrder(JavaClasses all) {
+    for (int i = 0; i < ENGINE.size(); i++) {
+      noClasses()
+          .that()
+          .resideInAPackage("dev.warren.engine." + ENGINE.get(i))
+          .should()
+          .dependOnClassesThat()
+          .resideInAnyPackage(ofEngine(ENGINE.subList(i + 1, ENGINE.size())))
+          .check(all);
+    }
+    classes()
+        .that()
+        .resideInAPackage("dev.warren.engine.*..")
+        .should()
+        .resideInAnyPackage(ofEngine(ENGINE))
+        .check(all);
+  }
+
+  private static String[] ofEngine(List<String> folders) {
+    return folders.stream().map("dev.warren.engine."::concat).toArray(String[]::new);
+  }
+
+  @ArchTest
+  static final ArchRule whatFollowsACommitGoesThroughOneCollector =
+      noClasses()
+          .that()
+          .doNotBelongToAnyOf(AfterCommit.class)
+          .should()
+          .callMethod(Database.class, "afterCommit", Runnable.class);
 
   /** It speaks to the broker and to all workers itself: its tasks are in its store, no handles. */
   @ArchTest

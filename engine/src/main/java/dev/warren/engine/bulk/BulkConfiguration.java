@@ -1,9 +1,7 @@
 package dev.warren.engine.bulk;
 
-import dev.warren.engine.capacity.TaskCapacity;
-import dev.warren.engine.outbox.OutboxRelay;
-import dev.warren.engine.result.StoredCancellations;
-import dev.warren.engine.store.jdbc.BulkOperations;
+import dev.warren.engine.result.TaskRevoker;
+import dev.warren.engine.task.TaskCapacity;
 import java.time.Clock;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.context.annotation.Bean;
@@ -16,19 +14,11 @@ class BulkConfiguration {
   @Bean(destroyMethod = "close")
   BulkLoop bulkLoop(
       BulkOperations operations,
-      StoredCancellations cancellations,
+      TaskRevoker workers,
       TaskCapacity capacity,
-      OutboxRelay relay,
       @Value("${warren.producer.read-only:false}") boolean isReadOnly,
       Clock clock) {
-    BulkLoop loop =
-        new BulkLoop(
-            operations,
-            cancellations::revoke,
-            cancellations::notifyCallers,
-            capacity,
-            relay::wake,
-            clock);
+    BulkLoop loop = new BulkLoop(operations, workers::revokeAll, capacity, clock);
     if (!isReadOnly) {
       loop.start();
     }

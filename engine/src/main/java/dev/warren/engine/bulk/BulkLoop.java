@@ -1,18 +1,15 @@
 package dev.warren.engine.bulk;
 
 import dev.warren.engine.FailPoint;
-import dev.warren.engine.capacity.NotAcceptedException;
-import dev.warren.engine.capacity.TaskCapacity;
+import dev.warren.engine.accept.Resubmission;
+import dev.warren.engine.bulk.BulkOperation.Action;
+import dev.warren.engine.bulk.BulkOperation.State;
+import dev.warren.engine.db.StoreUnavailableException;
+import dev.warren.engine.search.TaskFilter;
 import dev.warren.engine.search.TaskFilterReader;
-import dev.warren.engine.store.BulkOperation;
-import dev.warren.engine.store.BulkOperation.Action;
-import dev.warren.engine.store.BulkOperation.State;
-import dev.warren.engine.store.ResultStore.Cancelled;
-import dev.warren.engine.store.StoreUnavailableException;
-import dev.warren.engine.store.TaskFilter;
-import dev.warren.engine.store.jdbc.BulkOperations;
-import dev.warren.engine.store.jdbc.BulkOperations.Batch;
-import dev.warren.engine.submit.Resubmission;
+import dev.warren.engine.task.NotAcceptedException;
+import dev.warren.engine.task.StoredTask;
+import dev.warren.engine.task.TaskCapacity;
 import dev.warren.rabbit.connection.BackgroundLoop;
 import dev.warren.rabbit.connection.OncePerMinute;
 import dev.warren.schedule.Hash;
@@ -41,32 +38,28 @@ public final class BulkLoop implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(BulkLoop.class);
 
   private final BulkOperations operations;
-  private final Consumer<List<Cancelled>> revoke;
-  private final Consumer<List<Cancelled>> cancelled;
+  private final Consumer<List<StoredTask>> revoke;
+
   private final TaskCapacity capacity;
-  private final Runnable relay;
+
   private final Clock clock;
   private final OncePerMinute logLimit = new OncePerMinute();
   private final BackgroundLoop loop = new BackgroundLoop("warren-bulk", this::round);
 
   /**
    * @param revoke asks workers to stop tasks; must not block
-   * @param cancelled receives cancelled tasks after the commit
-   * @param relay wakes the relay, which publishes the tasks; must not block
    * @param clock the database's clock
    */
   BulkLoop(
       BulkOperations operations,
-      Consumer<List<Cancelled>> revoke,
-      Consumer<List<Cancelled>> cancelled,
+      Consumer<List<StoredTask>> revoke,
       TaskCapacity capacity,
-      Runnable relay,
       Clock clock) {
     this.operations = operations;
     this.revoke = revoke;
-    this.cancelled = cancelled;
+
     this.capacity = capacity;
-    this.relay = relay;
+
     this.clock = clock;
   }
 
@@ -139,7 +132,7 @@ public final class BulkLoop implements AutoCloseable {
       return now.plus(POLL);
     }
     try {
-      Optional<Batch> batch =
+      Optional<BulkOperation> batch =
           operations.advance(
               operation.id(),
               filter(operation),
@@ -152,7 +145,7 @@ public final class BulkLoop implements AutoCloseable {
       }
       FailPoint.BULK_COMMITTED.hit();
       committed(batch.get());
-      return batch.get().operation().progress().dueAt();
+      return batch.get().progress().dueAt();
     } catch (StoreUnavailableException e) {
       throw e; // the next round tries again
     } catch (RuntimeException e) {
@@ -162,13 +155,7 @@ public final class BulkLoop implements AutoCloseable {
     }
   }
 
-  private void committed(Batch batch) {
-    cancelled.accept(batch.cancelled());
-    if (batch.added() > 0) {
-      capacity.added(batch.added());
-      relay.run();
-    }
-    BulkOperation operation = batch.operation();
+  private void committed(BulkOperation operation) {
     if (operation.state() == State.DONE) {
       log.info(
           "Bulk operation {} is done: {} of {} tasks, skipped {}",

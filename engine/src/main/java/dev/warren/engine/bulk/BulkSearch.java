@@ -1,12 +1,11 @@
 package dev.warren.engine.bulk;
 
-import dev.warren.engine.store.BulkOperation.Action;
-import dev.warren.engine.store.BulkOperation.Matches;
-import dev.warren.engine.store.FoundTasks;
-import dev.warren.engine.store.StoredTask;
-import dev.warren.engine.store.TaskFilter;
-import dev.warren.engine.store.TaskQuery.Place;
-import dev.warren.engine.store.jdbc.BulkOperations;
+import dev.warren.engine.bulk.BulkOperation.Action;
+import dev.warren.engine.bulk.BulkOperation.Matches;
+import dev.warren.engine.search.FoundTasks;
+import dev.warren.engine.task.StoredTask;
+import dev.warren.engine.search.TaskFilter;
+import dev.warren.engine.search.TaskQuery.Place;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

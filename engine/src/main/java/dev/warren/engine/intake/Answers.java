@@ -1,6 +1,5 @@
 package dev.warren.engine.intake;
 
-import dev.warren.engine.store.Recipient;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.TaskSender;
 import dev.warren.rabbit.publish.PublishOutcome;

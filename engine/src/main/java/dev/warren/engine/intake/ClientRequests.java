@@ -1,24 +1,22 @@
 package dev.warren.engine.intake;
 
 import dev.warren.WarrenException.BrokerUnavailableException;
-import dev.warren.engine.capacity.NotAcceptedException;
-import dev.warren.engine.capacity.TaskCapacity;
+import dev.warren.engine.accept.Resubmission;
+import dev.warren.engine.db.DatabaseTime;
+import dev.warren.engine.db.StoreUnavailableException;
+import dev.warren.engine.durable.DurableTasks;
+import dev.warren.engine.durable.StepMachine;
 import dev.warren.engine.result.Cancellations;
 import dev.warren.engine.result.TaskWatch;
 import dev.warren.engine.result.Watch;
 import dev.warren.engine.result.WatchListener;
-import dev.warren.engine.step.DurableTasks;
-import dev.warren.engine.store.DatabaseTime;
-import dev.warren.engine.store.NewRow;
-import dev.warren.engine.store.Recipient;
-import dev.warren.engine.store.StoreUnavailableException;
-import dev.warren.engine.store.StoredTask;
-import dev.warren.engine.store.SubmissionStore.Content;
-import dev.warren.engine.store.TaskStore;
-import dev.warren.engine.store.jdbc.BlobOwners;
-import dev.warren.engine.store.jdbc.IntakeRows;
-import dev.warren.engine.store.state.StepMachine;
-import dev.warren.engine.submit.Resubmission;
+import dev.warren.engine.retention.BlobOwners;
+import dev.warren.engine.search.QueryStore;
+import dev.warren.engine.task.Content;
+import dev.warren.engine.task.NewRow;
+import dev.warren.engine.task.NotAcceptedException;
+import dev.warren.engine.task.StoredTask;
+import dev.warren.engine.task.TaskCapacity;
 import dev.warren.rabbit.connection.Deadline;
 import dev.warren.rabbit.connection.IntakeTopology;
 import dev.warren.wire.CoalescedReplies;
@@ -61,7 +59,7 @@ final class ClientRequests {
   private static final Logger log = LoggerFactory.getLogger(ClientRequests.class);
 
   /** A request, and who waits for its answer. */
-  record Request(Recipient from, JsonNode body) {}
+  public record Request(Recipient from, JsonNode body) {}
 
   /**
    * What the requests act on.
@@ -69,12 +67,11 @@ final class ClientRequests {
    * @param hasBacklog whether tasks wait in the intake, so that an unknown id may be one of them
    */
   record Parts(
-      TaskStore store,
+      QueryStore store,
       IntakeRows rows,
       Cancellations cancellations,
       TaskCapacity capacity,
       TaskWatch watch,
-      Runnable relay,
       BooleanSupplier hasBacklog) {}
 
   private final Parts parts;
@@ -159,7 +156,8 @@ final class ClientRequests {
       case WATCH ->
           watch(to, request.body.path("ids").valueStream().map(ClientRequests::id).toList());
       case BLOBS -> answers.answer(to, Map.of("unneeded", unneeded(request.body.path("ids"))));
-      case FIND -> answerIfKnown(to, find(id(request.body.path("id"))).map(StatusReport::of));
+      case FIND ->
+          answerIfKnown(to, parts.store.find(id(request.body.path("id"))).map(StatusReport::of));
       case CANCEL ->
           answerIfKnown(
               to,
@@ -172,19 +170,11 @@ final class ClientRequests {
       case RETRY ->
           answerIfKnown(
               to,
-              find(id(request.body.path("id")))
+              parts
+                  .store
+                  .find(id(request.body.path("id")))
                   .map(task -> retry(task, id(request.body.path("as")))));
     }
-  }
-
-  private Optional<StoredTask> find(UUID id) {
-    return parts
-        .store
-        .find(id)
-        .or(
-            () ->
-                Optional.ofNullable(parts.store.aliases(List.of(id)).get(id))
-                    .flatMap(parts.store::find));
   }
 
   /** A task that the store does not have may wait in the intake. */
@@ -259,10 +249,7 @@ final class ClientRequests {
     if (known != null && known.duplicateOf() != null) {
       throw new IllegalArgumentException(Resubmission.duplicateOf(known.duplicateOf()));
     }
-    if (known == null) {
-      parts.capacity.added(1);
-      parts.relay.run();
-    }
+
     return Map.of();
   }
 

@@ -1,18 +1,16 @@
 package dev.warren.engine.intake;
 
 import dev.warren.engine.ProducerProperties;
-import dev.warren.engine.capacity.TaskCapacity;
-import dev.warren.engine.outbox.OutboxRelay;
+import dev.warren.engine.accept.TaskReader;
+import dev.warren.engine.dispatch.OutboxRelay;
+import dev.warren.engine.durable.DurableTasks;
+import dev.warren.engine.durable.StepMachine;
 import dev.warren.engine.result.Cancellations;
 import dev.warren.engine.result.ResultQueue;
 import dev.warren.engine.result.TaskWatch;
-import dev.warren.engine.step.DurableTasks;
-import dev.warren.engine.store.TaskStore;
-import dev.warren.engine.store.jdbc.BlobOwners;
-import dev.warren.engine.store.jdbc.IntakeRows;
-import dev.warren.engine.store.jdbc.Recipients;
-import dev.warren.engine.store.state.StepMachine;
-import dev.warren.engine.submit.TaskReader;
+import dev.warren.engine.retention.BlobOwners;
+import dev.warren.engine.search.QueryStore;
+import dev.warren.engine.task.TaskCapacity;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.connection.IntakeTopology;
 import dev.warren.rabbit.reply.IntakeQueues;
@@ -63,12 +61,11 @@ public class IntakeConfiguration {
   @Bean
   ClientRequests.Parts requestParts(
       Broker broker,
-      TaskStore store,
+      QueryStore store,
       IntakeRows rows,
       Cancellations cancellations,
       TaskCapacity capacity,
       TaskWatch watch,
-      OutboxRelay relay,
       IntakeWriter writer) {
     return new ClientRequests.Parts(
         store,
@@ -76,7 +73,7 @@ public class IntakeConfiguration {
         cancellations,
         capacity,
         watch,
-        relay::wake,
+
         // Another engine may hold calls that it cannot store.
         () ->
             writer.isBehind()

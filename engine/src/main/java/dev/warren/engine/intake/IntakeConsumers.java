@@ -5,7 +5,7 @@ import dev.warren.WarrenException.AccessRefusedException;
 import dev.warren.WarrenException.BrokerUnavailableException;
 import dev.warren.WarrenException.TopologyMismatchException;
 import dev.warren.engine.result.ResultQueue;
-import dev.warren.engine.store.StoreUnavailableException;
+import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.connection.ChannelErrors;
 import dev.warren.rabbit.connection.ErrorText;

@@ -2,18 +2,16 @@ package dev.warren.engine.intake;
 
 import dev.warren.WarrenException.BrokerUnavailableException;
 import dev.warren.engine.FailPoint;
-import dev.warren.engine.capacity.TaskCapacity;
-import dev.warren.engine.outbox.OutboxRelay;
-import dev.warren.engine.store.Claim;
-import dev.warren.engine.store.DatabaseTime;
-import dev.warren.engine.store.NewRow;
-import dev.warren.engine.store.Recipient;
-import dev.warren.engine.store.StoreUnavailableException;
-import dev.warren.engine.store.StoredTask;
-import dev.warren.engine.store.TaskOptions;
-import dev.warren.engine.store.TaskState;
-import dev.warren.engine.store.jdbc.IntakeRows;
-import dev.warren.engine.store.jdbc.IntakeRows.Arrival;
+import dev.warren.engine.db.DatabaseTime;
+import dev.warren.engine.db.StoreUnavailableException;
+import dev.warren.engine.dispatch.OutboxRelay;
+import dev.warren.engine.intake.IntakeRows.Arrival;
+import dev.warren.engine.task.Claim;
+import dev.warren.engine.task.NewRow;
+import dev.warren.engine.task.StoredTask;
+import dev.warren.engine.task.TaskCapacity;
+import dev.warren.engine.task.TaskOptions;
+import dev.warren.engine.task.TaskState;
 import dev.warren.rabbit.connection.Deadline;
 import dev.warren.rabbit.connection.OncePerMinute;
 import dev.warren.schedule.Hash;
@@ -171,7 +169,7 @@ final class IntakeWriter {
     List<Claim> claims = new ArrayList<>();
     List<Arrival> others = new ArrayList<>();
     Iterator<Offer> each = offers.iterator();
-    int added = 0;
+
     for (Arrival arrival : arrivals) {
       Offer offer = each.next();
       NewRow row = arrival.row();
@@ -183,7 +181,7 @@ final class IntakeWriter {
       } else if (earlier == null && arrival.refusal() != null) {
         refused.put(offer, arrival.refusal());
       } else if (earlier == null) {
-        added++;
+
         if (row.task().state() == TaskState.QUEUED
             && row.publishAt() != null
             && row.publishAt().isAfter(now)) {
@@ -191,11 +189,9 @@ final class IntakeWriter {
         }
       }
     }
-    capacity.added(added);
+
     publish(claims);
-    if (claims.size() < added) {
-      relay.wake();
-    }
+
     if (!others.isEmpty()) {
       store.add(others, now);
     }

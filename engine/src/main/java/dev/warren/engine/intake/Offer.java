@@ -1,6 +1,5 @@
 package dev.warren.engine.intake;
 
-import dev.warren.engine.store.Recipient;
 import dev.warren.wire.IntakeFormat;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;

@@ -3,8 +3,7 @@ package dev.warren.engine.intake;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.warren.engine.request.StrictJson;
-import dev.warren.engine.store.Recipient;
-import dev.warren.engine.store.StoreIds;
+import dev.warren.engine.task.StoreIds;
 import dev.warren.schedule.Hash;
 import dev.warren.wire.IntakeFormat;
 import dev.warren.wire.TaskIds;

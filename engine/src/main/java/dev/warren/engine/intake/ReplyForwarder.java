@@ -1,10 +1,9 @@
 package dev.warren.engine.intake;
 
-import dev.warren.engine.store.DatabaseTime;
-import dev.warren.engine.store.StoreUnavailableException;
-import dev.warren.engine.store.StoredTask;
-import dev.warren.engine.store.TaskState;
-import dev.warren.engine.store.jdbc.Recipients;
+import dev.warren.engine.db.DatabaseTime;
+import dev.warren.engine.db.StoreUnavailableException;
+import dev.warren.engine.task.StoredTask;
+import dev.warren.engine.task.TaskState;
 import dev.warren.rabbit.connection.BackgroundLoop;
 import dev.warren.rabbit.connection.Deadline;
 import dev.warren.rabbit.publish.PublishOutcome;

@@ -1,6 +1,6 @@
 package dev.warren.engine.intake;
 
-import dev.warren.engine.store.StoredTask;
+import dev.warren.engine.task.StoredTask;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;

@@ -2,9 +2,8 @@ package dev.warren.engine.intake;
 
 import dev.warren.WarrenException.BrokerUnavailableException;
 import dev.warren.engine.intake.ClientRequests.Request;
-import dev.warren.engine.step.DurableTasks;
-import dev.warren.engine.store.Recipient;
-import dev.warren.engine.store.StoreUnavailableException;
+import dev.warren.engine.durable.DurableTasks;
+import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.wire.IntakeFormat;
 import dev.warren.wire.step.StepAnswer;
 import dev.warren.wire.step.StepRequest;

@@ -1,7 +1,7 @@
 package dev.warren.engine.load;
 
-import dev.warren.engine.store.StoreUnavailableException;
-import dev.warren.engine.store.jdbc.FlowReads;
+import dev.warren.engine.db.StoreUnavailableException;
+import dev.warren.engine.flow.FlowReads;
 import dev.warren.rabbit.connection.Threads;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;

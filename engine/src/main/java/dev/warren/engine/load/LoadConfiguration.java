@@ -1,9 +1,8 @@
 package dev.warren.engine.load;
 
 import dev.warren.control.RemoteControl;
-import dev.warren.engine.pause.PausedQueues;
-import dev.warren.engine.store.jdbc.Backlogs;
-import dev.warren.engine.store.jdbc.FlowReads;
+import dev.warren.engine.queue.PausedQueues;
+import dev.warren.engine.flow.FlowReads;
 import dev.warren.engine.worker.CeleryWorkers;
 import dev.warren.engine.worker.Throughput;
 import dev.warren.engine.worker.WorkerRegistry;

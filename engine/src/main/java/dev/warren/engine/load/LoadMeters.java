@@ -1,7 +1,6 @@
 package dev.warren.engine.load;
 
 import dev.warren.QueueStatus;
-import dev.warren.engine.store.Backlog;
 import dev.warren.rabbit.KnownQueues;
 import dev.warren.rabbit.connection.Threads;
 import io.micrometer.core.instrument.Gauge;

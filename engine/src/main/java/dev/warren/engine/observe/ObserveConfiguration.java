@@ -3,9 +3,8 @@ package dev.warren.engine.observe;
 import dev.warren.control.ControlSender;
 import dev.warren.engine.ObserveProperties;
 import dev.warren.engine.ObserveProperties.Observe;
-import dev.warren.engine.store.ObservedTask;
-import dev.warren.engine.store.ResultStore;
-import dev.warren.engine.store.jdbc.ObservedTasks;
+import dev.warren.engine.task.ObservedTask;
+import dev.warren.engine.task.TaskReads;
 import dev.warren.engine.worker.KnownWorker;
 import dev.warren.engine.worker.WorkerRegistry;
 import dev.warren.rabbit.Broker;
@@ -38,7 +37,7 @@ class ObserveConfiguration {
   TaskEventListener<ObservedTask> taskEvents(
       Broker broker,
       WireFormat wire,
-      ResultStore database,
+      TaskReads database,
       Observer observer,
       WorkerRegistry workers,
       Clock clock,
@@ -48,7 +47,7 @@ class ObserveConfiguration {
             wire.mapper(), worker -> onlyQueue(workers, worker), clock, observer::drop);
     TaskEventListener<ObservedTask> listener =
         new TaskEventListener<>(
-            broker, () -> QUEUE + database.identity(), reader::read, observer::add);
+            broker, () -> QUEUE + database.storeId(), reader::read, observer::add);
     if (properties.observe() == Observe.TASKS) {
       listener.start();
     }

@@ -1,12 +1,10 @@
 package dev.warren.engine.observe;
 
-import dev.warren.engine.capacity.TokenBucket;
-import dev.warren.engine.store.ObservedTask;
-import dev.warren.engine.store.ObservedTask.Call;
-import dev.warren.engine.store.ObservedTask.Step;
-import dev.warren.engine.store.StoreUnavailableException;
-import dev.warren.engine.store.TaskState;
-import dev.warren.engine.store.jdbc.ObservedTasks;
+import dev.warren.engine.task.ObservedTask;
+import dev.warren.engine.task.ObservedTask.Call;
+import dev.warren.engine.task.ObservedTask.Step;
+import dev.warren.engine.db.StoreUnavailableException;
+import dev.warren.engine.task.TaskState;
 import dev.warren.wire.codec.ShortText;
 import java.util.LinkedHashMap;
 import java.util.List;

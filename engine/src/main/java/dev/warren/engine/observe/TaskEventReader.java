@@ -1,11 +1,11 @@
 package dev.warren.engine.observe;
 
-import dev.warren.engine.store.DatabaseTime;
-import dev.warren.engine.store.ObservedTask;
-import dev.warren.engine.store.ObservedTask.Call;
-import dev.warren.engine.store.ObservedTask.Step;
-import dev.warren.engine.store.TaskState;
-import dev.warren.engine.store.state.TaskStateMachine;
+import dev.warren.engine.db.DatabaseTime;
+import dev.warren.engine.task.ObservedTask;
+import dev.warren.engine.task.ObservedTask.Call;
+import dev.warren.engine.task.ObservedTask.Step;
+import dev.warren.engine.task.TaskState;
+import dev.warren.engine.task.TaskStateMachine;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.codec.ShortText;
 import java.time.Clock;

@@ -1,8 +1,7 @@
 package dev.warren.engine.queue;
 
 import dev.warren.WarrenException.BrokerUnavailableException;
-import dev.warren.engine.store.StoreUnavailableException;
-import dev.warren.engine.store.jdbc.QueueNames;
+import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.engine.worker.WorkerRegistry;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.KnownQueues;

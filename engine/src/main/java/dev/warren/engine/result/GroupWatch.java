@@ -1,7 +1,7 @@
 package dev.warren.engine.result;
 
-import dev.warren.engine.store.QueryStore;
-import dev.warren.engine.store.TaskGroup;
+import dev.warren.engine.search.QueryStore;
+import dev.warren.engine.task.TaskGroup;
 import java.util.Collection;
 import java.util.UUID;
 import java.util.function.Consumer;

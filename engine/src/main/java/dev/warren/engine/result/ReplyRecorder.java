@@ -1,14 +1,12 @@
 package dev.warren.engine.result;
 
 import dev.warren.engine.FailPoint;
-import dev.warren.engine.store.ResultStore;
-import dev.warren.engine.store.ResultStore.Applied;
-import dev.warren.engine.store.StepEffects;
-import dev.warren.engine.store.StoreIds;
-import dev.warren.engine.store.StoreUnavailableException;
-import dev.warren.engine.store.StoredTask;
-import dev.warren.engine.store.TaskState;
-import dev.warren.engine.store.TaskUpdate;
+import dev.warren.engine.db.StoreUnavailableException;
+import dev.warren.engine.result.ResultUpdates.Applied;
+import dev.warren.engine.task.StoreIds;
+import dev.warren.engine.task.StoredTask;
+import dev.warren.engine.task.TaskState;
+import dev.warren.engine.task.TaskUpdate;
 import dev.warren.rabbit.connection.OncePerMinute;
 import dev.warren.rabbit.reply.ReplyBatches;
 import dev.warren.wire.ReplyMessage;
@@ -23,14 +21,13 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Records the replies of workers, many in one transaction, and notifies waiting callers.
+ * Records the replies of workers, many in one transaction.
  *
  * <ol>
  *   <li><b>I1</b> Replies are acknowledged after their transaction has committed. A crash in
@@ -46,35 +43,28 @@ public final class ReplyRecorder implements ReplyBatches.Handler {
 
   private static final Logger log = LoggerFactory.getLogger(ReplyRecorder.class);
 
-  private final ResultStore store;
-  private final TaskWatch taskWatch;
+  private final ResultUpdates store;
+
   private final TaskRevoker revocations;
   private final UpdateReader updateReader;
   private final Clock clock;
   private final Counter late;
   private final Counter unknown;
   private final OncePerMinute logLimit = new OncePerMinute();
-  private volatile Consumer<StepEffects> further = effects -> {};
 
   public ReplyRecorder(
-      ResultStore store,
-      TaskWatch taskWatch,
+      ResultUpdates store,
       TaskRevoker revocations,
       JsonMapper json,
       Clock clock,
       MeterRegistry metrics) {
     this.store = store;
-    this.taskWatch = taskWatch;
+
     this.revocations = revocations;
     this.updateReader = new UpdateReader(json);
     this.clock = clock;
     this.late = metrics.counter("warren.results.late");
     this.unknown = metrics.counter("warren.results.unknown");
-  }
-
-  /** Sets what receives the effects of replies on parents and children, after the commit. */
-  public void onStepEffects(Consumer<StepEffects> listener) {
-    further = listener;
   }
 
   @Override
@@ -97,12 +87,7 @@ public final class ReplyRecorder implements ReplyBatches.Handler {
     if (!applied.late().isEmpty()) {
       stopRevoked(updates, applied.late());
     }
-    for (StoredTask task : applied.tasks()) {
-      taskWatch.changed(task);
-    }
-    if (!applied.further().equals(StepEffects.NONE)) {
-      further.accept(applied.further());
-    }
+
     if (!applied.locked().isEmpty()) {
       postpone(replies, applied.locked());
     }

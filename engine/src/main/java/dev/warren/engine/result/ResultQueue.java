@@ -1,7 +1,7 @@
 package dev.warren.engine.result;
 
-import dev.warren.engine.store.ResultStore;
-import dev.warren.engine.store.StoreUnavailableException;
+import dev.warren.engine.db.StoreUnavailableException;
+import dev.warren.engine.task.TaskReads;
 import dev.warren.wire.WireFormat;
 import org.jspecify.annotations.Nullable;
 
@@ -11,10 +11,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ResultQueue {
 
-  private final ResultStore store;
+  private final TaskReads store;
   private volatile @Nullable String name;
 
-  public ResultQueue(ResultStore store) {
+  public ResultQueue(TaskReads store) {
     this.store = store;
   }
 
@@ -26,7 +26,7 @@ public final class ResultQueue {
   public String name() {
     String known = name;
     if (known == null) {
-      known = WireFormat.STORE_REPLIES + store.identity();
+      known = WireFormat.STORE_REPLIES + store.storeId();
       name = known;
     }
     return known;

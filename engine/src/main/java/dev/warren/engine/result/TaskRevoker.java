@@ -1,7 +1,7 @@
 package dev.warren.engine.result;
 
-import dev.warren.engine.store.StoreIds;
-import dev.warren.engine.store.StoredTask;
+import dev.warren.engine.task.StoreIds;
+import dev.warren.engine.task.StoredTask;
 import java.util.Collection;
 
 /** Asks all workers to skip or stop tasks. */

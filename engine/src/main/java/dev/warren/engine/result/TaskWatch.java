@@ -2,10 +2,10 @@ package dev.warren.engine.result;
 
 import dev.warren.Progress;
 import dev.warren.engine.ProducerProperties;
-import dev.warren.engine.store.GroupPart;
-import dev.warren.engine.store.QueryStore;
-import dev.warren.engine.store.StoredTask;
-import dev.warren.engine.store.TaskState;
+import dev.warren.engine.task.GroupPart;
+import dev.warren.engine.search.QueryStore;
+import dev.warren.engine.task.StoredTask;
+import dev.warren.engine.task.TaskState;
 import java.util.Collection;
 import java.util.UUID;
 import java.util.function.Consumer;

@@ -1,7 +1,7 @@
 package dev.warren.engine.result;
 
-import dev.warren.engine.store.StoreIds;
-import dev.warren.engine.store.TaskUpdate;
+import dev.warren.engine.task.StoreIds;
+import dev.warren.engine.task.TaskUpdate;
 import dev.warren.wire.LogLine;
 import dev.warren.wire.ReplyMessage;
 import dev.warren.wire.TaskError;

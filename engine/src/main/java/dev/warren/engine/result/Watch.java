@@ -1,6 +1,6 @@
 package dev.warren.engine.result;
 
-import dev.warren.engine.store.StoreUnavailableException;
+import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.rabbit.connection.Threads;
 import java.time.Duration;
 import java.util.ArrayList;

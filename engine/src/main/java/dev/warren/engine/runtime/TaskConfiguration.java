@@ -5,32 +5,36 @@ import dev.warren.WarrenException.BrokerUnavailableException;
 import dev.warren.control.ControlSender;
 import dev.warren.control.LostTaskDetector;
 import dev.warren.engine.ProducerProperties;
-import dev.warren.engine.capacity.FinishedBytes;
-import dev.warren.engine.capacity.Housekeeping;
-import dev.warren.engine.capacity.TaskCapacity;
-import dev.warren.engine.outbox.OutboxRelay;
-import dev.warren.engine.outbox.PublishedMarker;
-import dev.warren.engine.outbox.Reconciler;
-import dev.warren.engine.outbox.TaskPublisher;
-import dev.warren.engine.pause.PausedQueues;
+import dev.warren.engine.accept.AsyncSubmissionStore;
+import dev.warren.engine.accept.CallerTrace;
+import dev.warren.engine.accept.FirstPublish;
+import dev.warren.engine.accept.StoredSubmissions;
+import dev.warren.engine.accept.TaskInserts;
+import dev.warren.engine.db.OldRows;
+import dev.warren.engine.dispatch.OutboxClaims;
+import dev.warren.engine.dispatch.OutboxRelay;
+import dev.warren.engine.dispatch.PublishedMarker;
+import dev.warren.engine.dispatch.Reconciler;
+import dev.warren.engine.dispatch.TaskPublisher;
+import dev.warren.engine.dispatch.TaskTerminator;
+import dev.warren.engine.durable.DurableTasks;
+import dev.warren.engine.durable.PlanSender;
+import dev.warren.engine.history.TaskCounts;
+import dev.warren.engine.queue.PausedQueues;
 import dev.warren.engine.result.ReplyRecorder;
 import dev.warren.engine.result.ResultConsumer;
 import dev.warren.engine.result.ResultQueue;
+import dev.warren.engine.result.ResultUpdates;
 import dev.warren.engine.result.StoredCancellations;
 import dev.warren.engine.result.TaskRevoker;
-import dev.warren.engine.result.TaskTerminator;
 import dev.warren.engine.result.TaskWatch;
-import dev.warren.engine.step.DurableTasks;
-import dev.warren.engine.step.PlanSender;
-import dev.warren.engine.store.OutboxStore;
-import dev.warren.engine.store.ResultStore;
-import dev.warren.engine.store.SubmissionStore;
-import dev.warren.engine.store.jdbc.OldRows;
-import dev.warren.engine.store.series.TaskCounts;
-import dev.warren.engine.submit.AsyncSubmissionStore;
-import dev.warren.engine.submit.CallerTrace;
-import dev.warren.engine.submit.FirstPublish;
-import dev.warren.engine.submit.StoredSubmissions;
+import dev.warren.engine.retention.FinishedBytes;
+import dev.warren.engine.retention.Housekeeping;
+import dev.warren.engine.retention.Retention;
+import dev.warren.engine.search.QueryStore;
+import dev.warren.engine.task.AfterCommit;
+import dev.warren.engine.task.TaskCapacity;
+import dev.warren.engine.task.TaskReads;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.BrokerNode;
 import dev.warren.rabbit.KnownQueues;
@@ -59,10 +63,12 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.DependsOn;
+import org.springframework.context.annotation.Import;
 
 /** Assembles the classes that move tasks between the store and the broker. */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(ProducerProperties.class)
+@Import({DurableTasks.class, ResultQueue.class, StoredCancellations.class})
 class TaskConfiguration {
 
   private static final int BLOCKING_THREADS = 8;
@@ -76,17 +82,12 @@ class TaskConfiguration {
     return broker.knownQueues();
   }
 
-  @Bean
-  ResultQueue resultQueue(ResultStore store) {
-    return new ResultQueue(store);
-  }
-
   /** Declares the configured queues. A queue that exists with other arguments stops the start. */
   @Bean(initMethod = "start", destroyMethod = "close")
   TaskPublisher taskPublisher(
       Broker broker,
       WireFormat wire,
-      OutboxStore store,
+      OutboxClaims store,
       ResultQueue results,
       Clock clock,
       ObjectProvider<WarrenTelemetry> telemetry,
@@ -116,8 +117,8 @@ class TaskConfiguration {
 
   @Bean
   TaskCapacity capacity(
-      SubmissionStore store, ProducerProperties properties, MeterRegistry metrics) {
-    TaskCapacity capacity = new TaskCapacity(store, properties.maxTasks());
+      TaskReads store, AfterCommit after, ProducerProperties properties, MeterRegistry metrics) {
+    TaskCapacity capacity = new TaskCapacity(store, after, properties.maxTasks());
     Gauge.builder("warren.tasks.unfinished", capacity, TaskCapacity::unfinished)
         .description("tasks in the store that are not finished")
         .register(metrics);
@@ -126,7 +127,7 @@ class TaskConfiguration {
 
   @Bean
   FinishedBytes finishedBytes(
-      ResultStore store, ProducerProperties properties, MeterRegistry metrics) {
+      Retention store, ProducerProperties properties, MeterRegistry metrics) {
     FinishedBytes finished = new FinishedBytes(store, properties.maxFinishedBytes().toBytes());
     Gauge.builder("warren.tasks.finished.size", finished, FinishedBytes::bytes)
         .baseUnit(BaseUnits.BYTES)
@@ -137,7 +138,7 @@ class TaskConfiguration {
 
   @Bean(destroyMethod = "close")
   Housekeeping housekeeping(
-      ResultStore store,
+      Retention store,
       TaskCapacity capacity,
       FinishedBytes finished,
       List<OldRows> others,
@@ -156,15 +157,18 @@ class TaskConfiguration {
   }
 
   @Bean(destroyMethod = "close")
-  PublishedMarker marker(OutboxStore store, Clock clock) {
+  PublishedMarker marker(OutboxClaims store, Clock clock) {
     return new PublishedMarker(store, clock);
   }
 
   /** Closed by {@link StoredSubmissions}, in its order. */
   @Bean(destroyMethod = "")
   AsyncSubmissionStore asyncSubmissionStore(
-      SubmissionStore store, TaskCapacity capacity, ExecutorService blockingExecutor) {
-    return new AsyncSubmissionStore(store, capacity, blockingExecutor);
+      TaskInserts store,
+      QueryStore queries,
+      TaskCapacity capacity,
+      ExecutorService blockingExecutor) {
+    return new AsyncSubmissionStore(store, queries, capacity, blockingExecutor);
   }
 
   /** Closed by {@link StoredSubmissions}, in its order. */
@@ -222,18 +226,20 @@ class TaskConfiguration {
   }
 
   @Bean
-  TaskTerminator taskEnds(ResultStore store, TaskWatch taskWatch, Clock clock) {
-    return new TaskTerminator(store, taskWatch, clock);
+  TaskTerminator taskEnds(ResultUpdates store, Clock clock) {
+    return new TaskTerminator(end -> store.apply(List.of(end), clock.instant()), clock);
   }
 
   @Bean(destroyMethod = "close")
+  @DependsOn("revocations")
   OutboxRelay relay(
       Broker broker,
       TaskPublisher publisher,
       PublishedMarker marker,
-      OutboxStore store,
+      OutboxClaims store,
       TaskTerminator ends,
       PausedQueues paused,
+      AfterCommit after,
       Clock clock) {
     OutboxRelay relay =
         new OutboxRelay(
@@ -245,6 +251,7 @@ class TaskConfiguration {
             store,
             ends,
             clock);
+    after.onDue(relay::wake);
     relay.start();
     return relay;
   }
@@ -255,40 +262,30 @@ class TaskConfiguration {
   }
 
   @Bean
-  TaskRevoker revocations(ControlSender control) {
-    return control::revoke;
-  }
-
-  @Bean
-  StoredCancellations cancellations(
-      ResultStore store, TaskRevoker revocations, TaskWatch taskWatch, Clock clock) {
-    return new StoredCancellations(store, revocations, taskWatch, clock);
+  TaskRevoker revocations(ControlSender control, AfterCommit after, TaskWatch watch) {
+    TaskRevoker workers = control::revoke;
+    after.onStop(workers::revokeAll);
+    after.onChanged(watch::changed);
+    return workers;
   }
 
   @Bean
   ReplyRecorder results(
-      ResultStore store,
-      TaskWatch taskWatch,
+      ResultUpdates store,
       TaskRevoker revocations,
       WireFormat wire,
       Clock clock,
       MeterRegistry metrics) {
-    return new ReplyRecorder(store, taskWatch, revocations, wire.mapper(), clock, metrics);
+    return new ReplyRecorder(store, revocations, wire.mapper(), clock, metrics);
   }
 
   /** Creates the search for lost tasks beside a consumer of results. */
   @Bean
   Function<ReplyBatches, LostTaskDetector> lostTasks(
-      Broker broker,
-      WireFormat wire,
-      OutboxStore store,
-      OutboxRelay relay,
-      ControlSender control,
-      Clock clock) {
+      Broker broker, WireFormat wire, OutboxClaims store, ControlSender control, Clock clock) {
     Set<String> queues = broker.knownQueues().names();
     return results ->
-        new LostTaskDetector(
-            broker, wire, new Reconciler(queues, store, relay, results, clock), control);
+        new LostTaskDetector(broker, wire, new Reconciler(queues, store, results, clock), control);
   }
 
   @Bean(initMethod = "start", destroyMethod = "close")

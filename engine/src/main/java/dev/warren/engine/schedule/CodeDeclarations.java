@@ -1,16 +1,14 @@
 package dev.warren.engine.schedule;
 
 import dev.warren.engine.request.RefusalException;
-import dev.warren.engine.store.DatabaseTime;
-import dev.warren.engine.store.ScheduleStore;
-import dev.warren.engine.store.ScheduleStore.ScheduleChange;
-import dev.warren.engine.store.ScheduleStore.Standing;
-import dev.warren.engine.store.ScheduleStore.TaskOfSchedule;
-import dev.warren.engine.store.StoredSchedule;
-import dev.warren.engine.store.StoredSchedule.Declaration;
-import dev.warren.engine.store.StoredSchedule.Progress;
-import dev.warren.engine.store.StoredSchedule.Status;
-import dev.warren.engine.store.TaskState;
+import dev.warren.engine.db.DatabaseTime;
+import dev.warren.engine.schedule.ScheduleStore.ScheduleChange;
+import dev.warren.engine.schedule.ScheduleStore.Standing;
+import dev.warren.engine.schedule.ScheduleStore.TaskOfSchedule;
+import dev.warren.engine.schedule.StoredSchedule.Declaration;
+import dev.warren.engine.schedule.StoredSchedule.Progress;
+import dev.warren.engine.schedule.StoredSchedule.Status;
+import dev.warren.engine.task.TaskState;
 import dev.warren.rabbit.KnownQueues;
 import java.time.Clock;
 import java.time.Duration;

@@ -1,23 +1,19 @@
 package dev.warren.engine.schedule;
 
-import dev.warren.engine.capacity.NotAcceptedException;
-import dev.warren.engine.capacity.TaskCapacity;
+import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.engine.schedule.Firing.Decision;
 import dev.warren.engine.schedule.Firing.Situation;
-import dev.warren.engine.store.NewRow;
-import dev.warren.engine.store.ResultStore.Cancelled;
-import dev.warren.engine.store.ScheduleRun;
-import dev.warren.engine.store.ScheduleRun.Kind;
-import dev.warren.engine.store.ScheduleRun.Outcome;
-import dev.warren.engine.store.ScheduleRun.RunKey;
-import dev.warren.engine.store.ScheduleStore;
-import dev.warren.engine.store.ScheduleStore.Fired;
-import dev.warren.engine.store.ScheduleStore.LockedSchedule;
-import dev.warren.engine.store.ScheduleStore.ScheduleChange;
-import dev.warren.engine.store.StoreUnavailableException;
-import dev.warren.engine.store.StoredSchedule;
-import dev.warren.engine.store.StoredSchedule.Progress;
-import dev.warren.engine.store.StoredSchedule.Status;
+import dev.warren.engine.schedule.ScheduleRun.Kind;
+import dev.warren.engine.schedule.ScheduleRun.Outcome;
+import dev.warren.engine.schedule.ScheduleRun.RunKey;
+import dev.warren.engine.schedule.ScheduleStore.Fired;
+import dev.warren.engine.schedule.ScheduleStore.LockedSchedule;
+import dev.warren.engine.schedule.ScheduleStore.ScheduleChange;
+import dev.warren.engine.schedule.StoredSchedule.Progress;
+import dev.warren.engine.schedule.StoredSchedule.Status;
+import dev.warren.engine.task.NewRow;
+import dev.warren.engine.task.NotAcceptedException;
+import dev.warren.engine.task.TaskCapacity;
 import dev.warren.rabbit.connection.OncePerMinute;
 import java.time.Clock;
 import java.time.Instant;
@@ -25,7 +21,6 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,15 +42,12 @@ public final class DueSchedules {
   private final ScheduleReader reader;
   private final TickTasks tasks;
   private final TaskCapacity capacity;
-  private final Consumer<List<Cancelled>> cancelled;
-  private final Runnable relay;
+
   private final ScheduleMeters meters;
   private final Clock clock;
   private final OncePerMinute logLimit = new OncePerMinute();
 
-  /**
-   * @param cancelled receives the tasks that a pass has cancelled in the store
-   * @param relay wakes the relay, which publishes the tasks; must not block
+  /*
    * @param clock the database's clock
    */
   public DueSchedules(
@@ -63,16 +55,13 @@ public final class DueSchedules {
       ScheduleReader reader,
       TickTasks tasks,
       TaskCapacity capacity,
-      Consumer<List<Cancelled>> cancelled,
-      Runnable relay,
       ScheduleMeters meters,
       Clock clock) {
     this.store = store;
     this.reader = reader;
     this.tasks = tasks;
     this.capacity = capacity;
-    this.cancelled = cancelled;
-    this.relay = relay;
+
     this.meters = meters;
     this.clock = clock;
   }
@@ -90,11 +79,7 @@ public final class DueSchedules {
               return new Pass(now, handled).decide(found);
             });
     handled.forEach(this::report);
-    if (fired.tasks() > 0) {
-      capacity.added(fired.tasks());
-      relay.run();
-    }
-    cancelled.accept(fired.cancelled());
+
     boolean isComplete = fired.found() < MOST_IN_A_PASS && fired.tasks() < MOST_TASKS;
     return !isComplete && fired.changed() > 0;
   }

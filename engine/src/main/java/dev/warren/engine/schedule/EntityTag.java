@@ -1,6 +1,5 @@
 package dev.warren.engine.schedule;
 
-import dev.warren.engine.store.StoredSchedule;
 
 /**
  * The entity tag of a schedule, which changes with its definition and its status.

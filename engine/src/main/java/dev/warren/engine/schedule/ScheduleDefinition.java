@@ -1,6 +1,6 @@
 package dev.warren.engine.schedule;
 
-import dev.warren.engine.submit.NewTask;
+import dev.warren.engine.accept.NewTask;
 import tools.jackson.databind.node.ObjectNode;
 
 /**

@@ -1,8 +1,6 @@
 package dev.warren.engine.schedule;
 
-import dev.warren.engine.store.ScheduleStore;
-import dev.warren.engine.store.StoredSchedule;
-import dev.warren.engine.store.StoredSchedule.Status;
+import dev.warren.engine.schedule.StoredSchedule.Status;
 import dev.warren.schedule.DurationText;
 import java.time.Duration;
 import java.time.Instant;

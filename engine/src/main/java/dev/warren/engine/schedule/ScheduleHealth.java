@@ -1,8 +1,8 @@
 package dev.warren.engine.schedule;
 
-import dev.warren.engine.store.ScheduleStore.Standing;
-import dev.warren.engine.store.ScheduleStore.TaskOfSchedule;
-import dev.warren.engine.store.TaskState;
+import dev.warren.engine.schedule.ScheduleStore.Standing;
+import dev.warren.engine.schedule.ScheduleStore.TaskOfSchedule;
+import dev.warren.engine.task.TaskState;
 import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;

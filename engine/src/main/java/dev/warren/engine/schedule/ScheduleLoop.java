@@ -1,7 +1,7 @@
 package dev.warren.engine.schedule;
 
 import dev.warren.engine.SchedulesProperties;
-import dev.warren.engine.store.StoreUnavailableException;
+import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.rabbit.connection.BackgroundLoop;
 import dev.warren.rabbit.connection.OncePerMinute;
 import java.time.Clock;

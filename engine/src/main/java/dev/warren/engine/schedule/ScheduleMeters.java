@@ -1,8 +1,7 @@
 package dev.warren.engine.schedule;
 
 import dev.warren.engine.schedule.Firing.Decision;
-import dev.warren.engine.store.ScheduleRun;
-import dev.warren.engine.store.ScheduleRun.Outcome;
+import dev.warren.engine.schedule.ScheduleRun.Outcome;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;

@@ -1,25 +1,22 @@
 package dev.warren.engine.schedule;
 
-import dev.warren.engine.capacity.NotAcceptedException;
-import dev.warren.engine.capacity.NotAcceptedException.Reason;
-import dev.warren.engine.capacity.TaskCapacity;
+import dev.warren.engine.accept.Submitted;
+import dev.warren.engine.accept.TaskInserts.Earlier;
+import dev.warren.engine.db.DatabaseTime;
 import dev.warren.engine.request.RefusalException;
 import dev.warren.engine.request.RefusalException.Refusal;
 import dev.warren.engine.schedule.SchedulePolicy.Overlap;
-import dev.warren.engine.store.DatabaseTime;
-import dev.warren.engine.store.Idempotency;
-import dev.warren.engine.store.NewRow;
-import dev.warren.engine.store.ScheduleRun;
-import dev.warren.engine.store.ScheduleRun.Kind;
-import dev.warren.engine.store.ScheduleRun.Outcome;
-import dev.warren.engine.store.ScheduleRun.RunKey;
-import dev.warren.engine.store.ScheduleStore;
-import dev.warren.engine.store.ScheduleStore.LockedSchedule;
-import dev.warren.engine.store.ScheduleStore.ScheduleChange;
-import dev.warren.engine.store.StoreIds;
-import dev.warren.engine.store.StoredSchedule;
-import dev.warren.engine.store.SubmissionStore.Earlier;
-import dev.warren.engine.submit.Submitted;
+import dev.warren.engine.schedule.ScheduleRun.Kind;
+import dev.warren.engine.schedule.ScheduleRun.Outcome;
+import dev.warren.engine.schedule.ScheduleRun.RunKey;
+import dev.warren.engine.schedule.ScheduleStore.LockedSchedule;
+import dev.warren.engine.schedule.ScheduleStore.ScheduleChange;
+import dev.warren.engine.task.Idempotency;
+import dev.warren.engine.task.NewRow;
+import dev.warren.engine.task.NotAcceptedException;
+import dev.warren.engine.task.NotAcceptedException.Reason;
+import dev.warren.engine.task.StoreIds;
+import dev.warren.engine.task.TaskCapacity;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -40,11 +37,10 @@ public final class ScheduleRuns {
   private final ScheduleReader reader;
   private final TickTasks tasks;
   private final TaskCapacity capacity;
-  private final Runnable relay;
+
   private final Clock clock;
 
-  /**
-   * @param relay wakes the relay, which publishes the tasks; must not block
+  /*
    */
   public ScheduleRuns(
       ScheduleStore store,
@@ -52,14 +48,13 @@ public final class ScheduleRuns {
       ScheduleReader reader,
       TickTasks tasks,
       TaskCapacity capacity,
-      Runnable relay,
       Clock clock) {
     this.store = store;
     this.schedules = schedules;
     this.reader = reader;
     this.tasks = tasks;
     this.capacity = capacity;
-    this.relay = relay;
+
     this.clock = clock;
   }
 
@@ -79,7 +74,7 @@ public final class ScheduleRuns {
     Earlier earlier =
         store.submit(id, ScheduleRun.of(now, Kind.MANUAL, now, Outcome.MANUAL, task), row);
     if (earlier == null) {
-      submitted(1);
+
       return new Submitted(row.task(), false);
     }
     if (!earlier.isDuplicate()
@@ -135,17 +130,16 @@ public final class ScheduleRuns {
     }
     capacity.require(schedule.policy().overlap() == Overlap.ALLOW ? toRun : 1);
     List<Instant> accepted = new ArrayList<>();
-    submitted(
-        store.change(
-            id,
-            locked -> {
-              if (locked == null) {
-                throw Schedules.unknown(id);
-              }
-              accepted.clear(); // after a conflict, the store asks again
-              accepted.addAll(toRun(schedule, ticks, request.again()));
-              return backfill(locked, schedule, accepted, request.again());
-            }));
+    store.change(
+        id,
+        locked -> {
+          if (locked == null) {
+            throw Schedules.unknown(id);
+          }
+          accepted.clear(); // after a conflict, the store asks again
+          accepted.addAll(toRun(schedule, ticks, request.again()));
+          return backfill(locked, schedule, accepted, request.again());
+        });
     return new BackfillView(ticks.size(), accepted.size(), accepted.size(), false);
   }
 
@@ -187,10 +181,5 @@ public final class ScheduleRuns {
   /** The id of the task of a past tick. */
   static UUID taskId(ScheduleDefinition schedule, Instant tick, boolean again, Instant now) {
     return again ? StoreIds.next(now.toEpochMilli()) : schedule.ticks().taskId(tick);
-  }
-
-  private void submitted(int added) {
-    capacity.added(added);
-    relay.run();
   }
 }

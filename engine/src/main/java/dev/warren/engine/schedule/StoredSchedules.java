@@ -1,9 +1,8 @@
 package dev.warren.engine.schedule;
 
-import dev.warren.engine.store.StoredSchedule;
-import dev.warren.engine.store.StoredSchedule.Progress;
-import dev.warren.engine.store.StoredSchedule.Revision;
-import dev.warren.engine.store.StoredSchedule.Status;
+import dev.warren.engine.schedule.StoredSchedule.Progress;
+import dev.warren.engine.schedule.StoredSchedule.Revision;
+import dev.warren.engine.schedule.StoredSchedule.Status;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 

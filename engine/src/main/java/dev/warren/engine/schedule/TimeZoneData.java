@@ -1,9 +1,7 @@
 package dev.warren.engine.schedule;
 
-import dev.warren.engine.store.ScheduleStore;
-import dev.warren.engine.store.ScheduleStore.ScheduleChange;
-import dev.warren.engine.store.StoredSchedule;
-import dev.warren.engine.store.StoredSchedule.Definition;
+import dev.warren.engine.schedule.ScheduleStore.ScheduleChange;
+import dev.warren.engine.schedule.StoredSchedule.Definition;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.zone.ZoneRulesProvider;

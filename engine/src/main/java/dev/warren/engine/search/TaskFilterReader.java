@@ -2,12 +2,11 @@ package dev.warren.engine.search;
 
 import dev.warren.engine.request.RefusalException;
 import dev.warren.engine.request.RefusalException.Refusal;
-import dev.warren.engine.store.ObservedTask;
-import dev.warren.engine.store.TaskFilter;
-import dev.warren.engine.store.TaskFilter.Condition;
-import dev.warren.engine.store.TaskFilter.Field;
-import dev.warren.engine.store.TaskFilter.Value;
-import dev.warren.engine.store.TaskState;
+import dev.warren.engine.task.ObservedTask;
+import dev.warren.engine.search.TaskFilter.Condition;
+import dev.warren.engine.search.TaskFilter.Field;
+import dev.warren.engine.search.TaskFilter.Value;
+import dev.warren.engine.task.TaskState;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;

@@ -2,29 +2,26 @@ package dev.warren.engine.bulk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.warren.engine.TaskStore;
 import dev.warren.engine.TickingClock;
-import dev.warren.engine.capacity.TaskCapacity;
+import dev.warren.engine.accept.Resubmission;
+import dev.warren.engine.bulk.BulkOperation.Action;
+import dev.warren.engine.bulk.BulkOperation.Order;
+import dev.warren.engine.bulk.BulkOperation.Progress;
+import dev.warren.engine.bulk.BulkOperation.State;
+import dev.warren.engine.schema.StoreFixture;
+import dev.warren.engine.search.TaskFilter;
 import dev.warren.engine.search.TaskFilterReader;
-import dev.warren.engine.store.BulkOperation;
-import dev.warren.engine.store.BulkOperation.Action;
-import dev.warren.engine.store.BulkOperation.Order;
-import dev.warren.engine.store.BulkOperation.Progress;
-import dev.warren.engine.store.BulkOperation.State;
-import dev.warren.engine.store.GroupPart;
-import dev.warren.engine.store.NewRow;
-import dev.warren.engine.store.ResultStore.Cancelled;
-import dev.warren.engine.store.StoreIds;
-import dev.warren.engine.store.StoredTask;
-import dev.warren.engine.store.SubmissionStore.Content;
-import dev.warren.engine.store.TaskFilter;
-import dev.warren.engine.store.TaskOptions;
-import dev.warren.engine.store.TaskQuery;
-import dev.warren.engine.store.TaskQuery.Place;
-import dev.warren.engine.store.TaskState;
-import dev.warren.engine.store.TaskStore;
-import dev.warren.engine.store.jdbc.BulkOperations;
-import dev.warren.engine.store.jdbc.StoreFixture;
-import dev.warren.engine.submit.Resubmission;
+import dev.warren.engine.search.TaskQuery;
+import dev.warren.engine.search.TaskQuery.Place;
+import dev.warren.engine.task.Content;
+import dev.warren.engine.task.GroupPart;
+import dev.warren.engine.task.NewRow;
+import dev.warren.engine.task.StoreIds;
+import dev.warren.engine.task.StoredTask;
+import dev.warren.engine.task.TaskCapacity;
+import dev.warren.engine.task.TaskOptions;
+import dev.warren.engine.task.TaskState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -50,7 +47,7 @@ public abstract class BulkContract {
   private static final String ARGS = "[12345678901234567890]";
 
   private final TickingClock clock = new TickingClock();
-  private final List<Cancelled> revoked = new ArrayList<>();
+  private final List<StoredTask> revoked = new ArrayList<>();
   private JdbcTemplate jdbc;
   private TaskStore tasks;
   private BulkOperations operations;
@@ -64,13 +61,13 @@ public abstract class BulkContract {
     DataSource source = emptyDatabase();
     jdbc = new JdbcTemplate(source);
     tasks = StoreFixture.on(source);
-    operations = StoreFixture.bulkOperationsOn(source);
+    operations = new BulkOperations(tasks.database, tasks.inserts, tasks.cancels, tasks.retention);
     loop = loop();
   }
 
   private BulkLoop loop() {
-    TaskCapacity capacity = new TaskCapacity(tasks, 100_000);
-    return new BulkLoop(operations, revoked::addAll, cancelled -> {}, capacity, () -> {}, clock);
+    TaskCapacity capacity = tasks.capacity(100_000);
+    return new BulkLoop(operations, revoked::addAll, capacity, clock);
   }
 
   @Test
@@ -230,9 +227,7 @@ public abstract class BulkContract {
             cancelled -> {
               throw new IllegalStateException("planned");
             },
-            cancelled -> {},
-            new TaskCapacity(tasks, 100_000),
-            () -> {},
+            tasks.capacity(100_000),
             clock);
 
     BulkOperation failed = finish(start(Action.CANCEL, "state:queued"), broken);

@@ -1,6 +1,6 @@
 package dev.warren.engine.observe;
 
-import dev.warren.engine.store.jdbc.StoreFixture;
+import dev.warren.engine.schema.StoreFixture;
 import javax.sql.DataSource;
 
 class H2ObserverTest extends ObserverContract {

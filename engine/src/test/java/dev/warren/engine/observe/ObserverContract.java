@@ -2,22 +2,23 @@ package dev.warren.engine.observe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.warren.engine.db.Database;
+import dev.warren.engine.history.TaskCounts;
+import dev.warren.engine.history.TaskCounts.Count;
+import dev.warren.engine.schema.StoreFixture;
+import dev.warren.engine.search.TaskFilter;
+import dev.warren.engine.search.TaskFilter.Condition;
+import dev.warren.engine.search.TaskFilter.Field;
 import dev.warren.engine.search.TaskFilterReader;
-import dev.warren.engine.store.NewRow;
-import dev.warren.engine.store.ObservedTask;
-import dev.warren.engine.store.StoreIds;
-import dev.warren.engine.store.StoredTask;
-import dev.warren.engine.store.TaskFilter;
-import dev.warren.engine.store.TaskFilter.Condition;
-import dev.warren.engine.store.TaskFilter.Field;
-import dev.warren.engine.store.TaskOptions;
-import dev.warren.engine.store.TaskQuery;
-import dev.warren.engine.store.TaskState;
-import dev.warren.engine.store.jdbc.ObservedTasks;
-import dev.warren.engine.store.jdbc.StoreFixture;
-import dev.warren.engine.store.series.TaskCounts;
-import dev.warren.engine.store.series.TaskCounts.Count;
-import dev.warren.engine.store.series.TaskOutcome;
+import dev.warren.engine.search.TaskQuery;
+import dev.warren.engine.task.AfterCommit;
+import dev.warren.engine.task.NewRow;
+import dev.warren.engine.task.ObservedTask;
+import dev.warren.engine.task.StoreIds;
+import dev.warren.engine.task.StoredTask;
+import dev.warren.engine.task.TaskOptions;
+import dev.warren.engine.task.TaskOutcome;
+import dev.warren.engine.task.TaskState;
 import dev.warren.wire.TaskError;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
@@ -61,7 +62,9 @@ public abstract class ObserverContract {
   @BeforeEach
   void open() {
     source = emptyDatabase();
-    store = new ObservedTasks(source, counts);
+    AfterCommit after = new AfterCommit();
+    after.onCounted(counts::add);
+    store = new ObservedTasks(new Database(source), after);
   }
 
   private Observer observer(int rate) {

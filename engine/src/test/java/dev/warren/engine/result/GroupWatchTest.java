@@ -2,13 +2,13 @@ package dev.warren.engine.result;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.warren.engine.store.TaskGroup;
-import dev.warren.engine.store.TaskOptions;
-import dev.warren.engine.store.TaskStore;
-import dev.warren.engine.store.jdbc.StoreFixture;
-import dev.warren.engine.submit.GroupUpload;
-import dev.warren.engine.submit.GroupsFixture;
-import dev.warren.engine.submit.NewGroup;
+import dev.warren.engine.TaskStore;
+import dev.warren.engine.group.GroupUpload;
+import dev.warren.engine.group.GroupsFixture;
+import dev.warren.engine.group.NewGroup;
+import dev.warren.engine.schema.StoreFixture;
+import dev.warren.engine.task.TaskGroup;
+import dev.warren.engine.task.TaskOptions;
 import java.time.Instant;
 import java.util.UUID;
 import java.util.concurrent.BlockingQueue;

@@ -3,14 +3,14 @@ package dev.warren.engine.result;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.engine.ProducerProperties;
-import dev.warren.engine.store.DatabaseTime;
-import dev.warren.engine.store.NewRow;
-import dev.warren.engine.store.StoreIds;
-import dev.warren.engine.store.StoredTask;
-import dev.warren.engine.store.TaskOptions;
-import dev.warren.engine.store.TaskState;
-import dev.warren.engine.store.TaskStore;
-import dev.warren.engine.store.jdbc.StoreFixture;
+import dev.warren.engine.TaskStore;
+import dev.warren.engine.db.DatabaseTime;
+import dev.warren.engine.schema.StoreFixture;
+import dev.warren.engine.task.NewRow;
+import dev.warren.engine.task.StoreIds;
+import dev.warren.engine.task.StoredTask;
+import dev.warren.engine.task.TaskOptions;
+import dev.warren.engine.task.TaskState;
 import dev.warren.wire.LogLine;
 import dev.warren.wire.ReplyExtras;
 import dev.warren.wire.ReplyMessage;
@@ -36,12 +36,15 @@ class ReplyRecorderTest {
   private final SimpleMeterRegistry metrics = new SimpleMeterRegistry();
   private final ReplyRecorder results =
       new ReplyRecorder(
-          store,
-          taskWatch,
+          store.results,
           revoked::addAll,
           new WireFormat(1000).mapper(),
           Clock.systemUTC(),
           metrics);
+
+  ReplyRecorderTest() {
+    store.after.onChanged(taskWatch::changed);
+  }
 
   @Test
   void aWholeLifeInOneBatchIsRecorded() {

@@ -3,7 +3,7 @@ package dev.warren.engine.result;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.warren.engine.store.StoreUnavailableException;
+import dev.warren.engine.db.StoreUnavailableException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Map;

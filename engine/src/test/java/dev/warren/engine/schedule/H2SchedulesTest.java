@@ -1,6 +1,6 @@
 package dev.warren.engine.schedule;
 
-import dev.warren.engine.store.jdbc.StoreFixture;
+import dev.warren.engine.schema.StoreFixture;
 import javax.sql.DataSource;
 
 class H2SchedulesTest extends SchedulesContract {

@@ -3,14 +3,12 @@ package dev.warren.engine.schedule;
 import dev.warren.QueueSettings;
 import dev.warren.WarrenSettings;
 import dev.warren.engine.SchedulesProperties;
-import dev.warren.engine.capacity.TaskCapacity;
-import dev.warren.engine.store.ScheduleRun;
-import dev.warren.engine.store.ScheduleStore;
-import dev.warren.engine.store.StoredTask;
-import dev.warren.engine.store.TaskQuery;
-import dev.warren.engine.store.TaskStore;
-import dev.warren.engine.store.jdbc.StoreFixture;
-import dev.warren.engine.submit.RequestFixture;
+import dev.warren.engine.TaskStore;
+import dev.warren.engine.accept.RequestFixture;
+import dev.warren.engine.schema.StoreFixture;
+import dev.warren.engine.search.TaskQuery;
+import dev.warren.engine.task.StoredTask;
+import dev.warren.engine.task.TaskCapacity;
 import dev.warren.wire.WireFormat;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -39,7 +37,7 @@ final class ScheduleFixture {
    */
   ScheduleFixture(DataSource source, Clock clock, int maxTasks) {
     tasks = StoreFixture.on(source);
-    store = StoreFixture.schedulesOn(source);
+    store = new ScheduleStore(tasks.database, tasks.inserts, tasks.cancels);
     reader =
         new ScheduleReader(
             RequestFixture.tasks(
@@ -48,18 +46,10 @@ final class ScheduleFixture {
             SchedulesProperties.defaults());
     schedules = new Schedules(store, reader, clock);
     TickTasks tickTasks = new TickTasks(new WireFormat(1_000_000).mapper());
-    TaskCapacity capacity = new TaskCapacity(tasks, maxTasks);
-    runs = new ScheduleRuns(store, schedules, reader, tickTasks, capacity, () -> {}, clock);
-    due =
-        new DueSchedules(
-            store,
-            reader,
-            tickTasks,
-            capacity,
-            cancelled -> {},
-            () -> {},
-            new ScheduleMeters(meters),
-            clock);
+    TaskCapacity capacity = tasks.capacity(maxTasks);
+    runs = new ScheduleRuns(store, schedules, reader, tickTasks, capacity, clock);
+    due = new DueSchedules(store, reader, tickTasks, capacity, new ScheduleMeters(meters), clock);
+
     declarations = new CodeDeclarations(store, schedules, reader, clock);
   }
 

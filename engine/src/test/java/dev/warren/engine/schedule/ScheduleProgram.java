@@ -1,8 +1,8 @@
 package dev.warren.engine.schedule;
 
 import com.zaxxer.hikari.HikariDataSource;
-import dev.warren.engine.store.StoreUnavailableException;
-import dev.warren.engine.store.jdbc.StoreFixture;
+import dev.warren.engine.db.StoreUnavailableException;
+import dev.warren.engine.schema.StoreFixture;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.time.Clock;

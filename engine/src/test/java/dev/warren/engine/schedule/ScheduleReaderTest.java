@@ -9,7 +9,7 @@ import dev.warren.engine.TickingClock;
 import dev.warren.engine.request.RefusalException;
 import dev.warren.engine.request.RefusalException.Refusal;
 import dev.warren.engine.request.StrictJson;
-import dev.warren.engine.submit.RequestFixture;
+import dev.warren.engine.accept.RequestFixture;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Arrays;

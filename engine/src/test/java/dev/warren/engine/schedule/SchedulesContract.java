@@ -3,24 +3,22 @@ package dev.warren.engine.schedule;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.warren.engine.TaskStore;
 import dev.warren.engine.TickingClock;
 import dev.warren.engine.request.RefusalException;
 import dev.warren.engine.request.RefusalException.Refusal;
 import dev.warren.engine.schedule.ScheduleHealth.Level;
+import dev.warren.engine.schedule.ScheduleRun.Outcome;
 import dev.warren.engine.schedule.ScheduleRuns.Backfill;
 import dev.warren.engine.schedule.ScheduleRuns.BackfillView;
-import dev.warren.engine.store.ResultStore;
-import dev.warren.engine.store.ScheduleRun;
-import dev.warren.engine.store.ScheduleRun.Outcome;
-import dev.warren.engine.store.ScheduleStore.ScheduleChange;
-import dev.warren.engine.store.StoredSchedule;
-import dev.warren.engine.store.StoredSchedule.Definition;
-import dev.warren.engine.store.StoredSchedule.Progress;
-import dev.warren.engine.store.StoredSchedule.Status;
-import dev.warren.engine.store.StoredTask;
-import dev.warren.engine.store.TaskState;
-import dev.warren.engine.store.TaskUpdate;
-import dev.warren.engine.store.state.Updates;
+import dev.warren.engine.schedule.ScheduleStore.ScheduleChange;
+import dev.warren.engine.schedule.StoredSchedule.Definition;
+import dev.warren.engine.schedule.StoredSchedule.Progress;
+import dev.warren.engine.schedule.StoredSchedule.Status;
+import dev.warren.engine.task.StoredTask;
+import dev.warren.engine.task.TaskState;
+import dev.warren.engine.task.TaskUpdate;
+import dev.warren.engine.task.Updates;
 import dev.warren.schedule.DurationText;
 import dev.warren.wire.TaskStatus;
 import io.micrometer.core.instrument.Timer;
@@ -557,7 +555,7 @@ public abstract class SchedulesContract {
 
   /** Ends all unfinished tasks of a name. */
   private void finish(String task) {
-    ResultStore store = one.tasks;
+    TaskStore store = one.tasks;
     one.tasksOf(task).stream()
         .filter(one -> !one.state().isFinished())
         .forEach(one -> store.apply(List.of(Updates.success(one.id(), "1")), clock.instant()));

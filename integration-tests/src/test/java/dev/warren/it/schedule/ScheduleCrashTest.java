@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.warren.engine.schedule.ScheduleProgram;
-import dev.warren.engine.store.jdbc.StoreFixture;
+import dev.warren.engine.schema.StoreFixture;
 import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.ClientProcess;
 import dev.warren.it.kit.Deadline;

@@ -3,9 +3,9 @@ package dev.warren.it.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
-import dev.warren.engine.store.StoreUnavailableException;
-import dev.warren.engine.store.TaskStore;
-import dev.warren.engine.store.jdbc.StoreFixture;
+import dev.warren.engine.TaskStore;
+import dev.warren.engine.db.StoreUnavailableException;
+import dev.warren.engine.schema.StoreFixture;
 import dev.warren.it.kit.ClientProcess;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.ProjectFiles;

@@ -1,6 +1,6 @@
 package dev.warren.it.store;
 
-import dev.warren.engine.store.jdbc.AdmissionContract;
+import dev.warren.engine.flow.AdmissionContract;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AutoClose;
 

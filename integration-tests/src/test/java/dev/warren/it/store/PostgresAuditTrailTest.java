@@ -1,6 +1,6 @@
 package dev.warren.it.store;
 
-import dev.warren.engine.store.jdbc.AuditTrailContract;
+import dev.warren.engine.history.AuditTrailContract;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AutoClose;
 

@@ -1,6 +1,6 @@
 package dev.warren.it.store;
 
-import dev.warren.engine.store.jdbc.ConsoleSessionsContract;
+import dev.warren.engine.console.ConsoleSessionsContract;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AutoClose;
 

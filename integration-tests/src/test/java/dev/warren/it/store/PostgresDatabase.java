@@ -1,7 +1,7 @@
 package dev.warren.it.store;
 
 import com.zaxxer.hikari.HikariDataSource;
-import dev.warren.engine.store.jdbc.StoreFixture;
+import dev.warren.engine.schema.StoreFixture;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.TestPostgres;
 import javax.sql.DataSource;

@@ -1,6 +1,6 @@
 package dev.warren.it.store;
 
-import dev.warren.engine.store.jdbc.SeriesContract;
+import dev.warren.engine.history.SeriesContract;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AutoClose;
 

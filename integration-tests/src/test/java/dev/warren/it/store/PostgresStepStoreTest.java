@@ -1,6 +1,6 @@
 package dev.warren.it.store;
 
-import dev.warren.engine.store.jdbc.StepStoreContract;
+import dev.warren.engine.durable.StepStoreContract;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AutoClose;
 

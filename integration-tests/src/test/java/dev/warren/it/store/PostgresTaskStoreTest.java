@@ -2,9 +2,9 @@ package dev.warren.it.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.warren.engine.store.TaskState;
-import dev.warren.engine.store.jdbc.StoreFixture;
-import dev.warren.engine.store.jdbc.TaskStoreContract;
+import dev.warren.engine.task.TaskState;
+import dev.warren.engine.schema.StoreFixture;
+import dev.warren.engine.runtime.TaskStoreContract;
 import java.util.UUID;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AutoClose;

@@ -3,9 +3,9 @@ package dev.warren.it.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
-import dev.warren.engine.store.StoreIds;
-import dev.warren.engine.store.TaskState;
-import dev.warren.engine.store.jdbc.StoreFixture;
+import dev.warren.engine.task.StoreIds;
+import dev.warren.engine.task.TaskState;
+import dev.warren.engine.schema.StoreFixture;
 import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.EmbeddedProducer;

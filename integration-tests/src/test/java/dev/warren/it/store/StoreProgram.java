@@ -1,12 +1,12 @@
 package dev.warren.it.store;
 
 import com.zaxxer.hikari.HikariDataSource;
-import dev.warren.engine.store.NewRow;
-import dev.warren.engine.store.StoreIds;
-import dev.warren.engine.store.StoredTask;
-import dev.warren.engine.store.TaskOptions;
-import dev.warren.engine.store.TaskStore;
-import dev.warren.engine.store.jdbc.StoreFixture;
+import dev.warren.engine.TaskStore;
+import dev.warren.engine.schema.StoreFixture;
+import dev.warren.engine.task.NewRow;
+import dev.warren.engine.task.StoreIds;
+import dev.warren.engine.task.StoredTask;
+import dev.warren.engine.task.TaskOptions;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;

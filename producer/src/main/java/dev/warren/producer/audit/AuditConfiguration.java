@@ -1,6 +1,6 @@
 package dev.warren.producer.audit;
 
-import dev.warren.engine.store.jdbc.AuditTrail;
+import dev.warren.engine.history.AuditTrail;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 

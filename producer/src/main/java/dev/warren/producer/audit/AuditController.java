@@ -1,7 +1,7 @@
 package dev.warren.producer.audit;
 
-import dev.warren.engine.store.AuditEntry;
-import dev.warren.engine.store.jdbc.AuditTrail;
+import dev.warren.engine.history.AuditEntry;
+import dev.warren.engine.history.AuditTrail;
 import dev.warren.producer.web.Cursor;
 import dev.warren.producer.web.Parameters;
 import dev.warren.producer.web.ReadLimiter;

@@ -1,7 +1,7 @@
 package dev.warren.producer.audit;
 
 import dev.warren.WarrenException.BrokerUnavailableException;
-import dev.warren.engine.store.StoreUnavailableException;
+import dev.warren.engine.db.StoreUnavailableException;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,7 @@
 package dev.warren.producer.audit;
 
-import dev.warren.engine.store.AuditEntry;
-import dev.warren.engine.store.StoreIds;
+import dev.warren.engine.history.AuditEntry;
+import dev.warren.engine.task.StoreIds;
 import dev.warren.wire.codec.OneLine;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;

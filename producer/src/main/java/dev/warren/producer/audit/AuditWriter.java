@@ -1,7 +1,7 @@
 package dev.warren.producer.audit;
 
-import dev.warren.engine.store.AuditEntry;
-import dev.warren.engine.store.StoreUnavailableException;
+import dev.warren.engine.history.AuditEntry;
+import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.rabbit.connection.BackgroundLoop;
 import dev.warren.rabbit.connection.OncePerMinute;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package dev.warren.producer.bulk;
 
-import dev.warren.engine.store.BulkOperation.Action;
-import dev.warren.engine.store.BulkOperation.Matches;
-import dev.warren.engine.store.StoreIds;
+import dev.warren.engine.bulk.BulkOperation.Action;
+import dev.warren.engine.bulk.BulkOperation.Matches;
+import dev.warren.engine.task.StoreIds;
 import dev.warren.producer.web.Cursor;
 import dev.warren.producer.web.Problem;
 import dev.warren.producer.web.ProblemException;

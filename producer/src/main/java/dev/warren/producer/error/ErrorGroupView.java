@@ -1,8 +1,8 @@
 package dev.warren.producer.error;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import dev.warren.engine.store.ErrorGroup;
-import dev.warren.engine.store.ErrorGroup.Failures;
+import dev.warren.engine.history.ErrorGroup;
+import dev.warren.engine.history.ErrorGroup.Failures;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;

@@ -2,10 +2,10 @@ package dev.warren.producer.group;
 
 import dev.warren.engine.ProducerProperties;
 import dev.warren.engine.result.Cancellations;
+import dev.warren.engine.result.Cancellations.Cancelled;
 import dev.warren.engine.result.GroupWatch;
-import dev.warren.engine.store.QueryStore;
-import dev.warren.engine.store.ResultStore.Cancelled;
-import dev.warren.engine.store.TaskGroup;
+import dev.warren.engine.search.QueryStore;
+import dev.warren.engine.task.TaskGroup;
 import dev.warren.producer.audit.AuditNote;
 import dev.warren.producer.audit.Audited;
 import dev.warren.producer.web.CancelsWork;

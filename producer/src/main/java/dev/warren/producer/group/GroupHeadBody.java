@@ -2,8 +2,8 @@ package dev.warren.producer.group;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.warren.engine.request.ErrorDetail;
-import dev.warren.engine.submit.NewTaskBody;
-import dev.warren.engine.submit.OptionsBody;
+import dev.warren.engine.accept.NewTaskBody;
+import dev.warren.engine.accept.OptionsBody;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.media.Schema.AdditionalPropertiesValue;
 import jakarta.validation.constraints.Max;

@@ -1,8 +1,8 @@
 package dev.warren.producer.group;
 
-import dev.warren.engine.store.GroupPart;
-import dev.warren.engine.store.ItemOutcomes;
-import dev.warren.engine.store.StoredTask;
+import dev.warren.engine.task.GroupPart;
+import dev.warren.engine.task.ItemOutcomes;
+import dev.warren.engine.task.StoredTask;
 import dev.warren.producer.task.TaskView;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.codec.Secrets;

@@ -1,7 +1,7 @@
 package dev.warren.producer.group;
 
-import dev.warren.engine.store.QueryStore;
-import dev.warren.engine.store.TaskGroup;
+import dev.warren.engine.search.QueryStore;
+import dev.warren.engine.task.TaskGroup;
 import dev.warren.producer.web.Problem;
 import dev.warren.producer.web.ProblemException;
 import dev.warren.producer.web.ReadLimiter;

@@ -1,9 +1,9 @@
 package dev.warren.producer.group;
 
 import dev.warren.engine.ProducerProperties;
-import dev.warren.engine.store.QueryStore;
-import dev.warren.engine.store.StoredTask;
-import dev.warren.engine.store.TaskGroup;
+import dev.warren.engine.search.QueryStore;
+import dev.warren.engine.task.StoredTask;
+import dev.warren.engine.task.TaskGroup;
 import dev.warren.producer.web.EventStreams;
 import dev.warren.producer.web.Parameters;
 import dev.warren.producer.web.ReadLimiter;

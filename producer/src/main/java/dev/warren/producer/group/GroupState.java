@@ -1,7 +1,7 @@
 package dev.warren.producer.group;
 
-import dev.warren.engine.store.TaskGroup;
-import dev.warren.engine.store.TaskState;
+import dev.warren.engine.task.TaskGroup;
+import dev.warren.engine.task.TaskState;
 
 /** The state of a group. Only RUNNING ever changes. */
 enum GroupState {

@@ -1,10 +1,10 @@
 package dev.warren.producer.group;
 
 import dev.warren.engine.GroupProperties;
-import dev.warren.engine.store.GroupEnd;
-import dev.warren.engine.store.Idempotency;
-import dev.warren.engine.submit.GroupUpload;
-import dev.warren.engine.submit.Groups;
+import dev.warren.engine.durable.GroupEnd;
+import dev.warren.engine.task.Idempotency;
+import dev.warren.engine.group.GroupUpload;
+import dev.warren.engine.group.Groups;
 import dev.warren.producer.web.BasePath;
 import dev.warren.producer.web.BodyText;
 import dev.warren.producer.web.IdempotencyKey;

@@ -1,7 +1,7 @@
 package dev.warren.producer.group;
 
 import dev.warren.engine.result.WatchListener;
-import dev.warren.engine.store.TaskGroup;
+import dev.warren.engine.task.TaskGroup;
 import java.time.Duration;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.Lock;

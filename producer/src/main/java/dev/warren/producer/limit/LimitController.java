@@ -1,10 +1,10 @@
 package dev.warren.producer.limit;
 
-import dev.warren.engine.admit.LimitBody;
-import dev.warren.engine.admit.Limits;
+import dev.warren.engine.flow.LimitBody;
+import dev.warren.engine.flow.Limits;
 import dev.warren.engine.request.RequestBinder;
-import dev.warren.engine.store.flow.Limit;
-import dev.warren.engine.store.jdbc.FlowReads;
+import dev.warren.engine.flow.Limit;
+import dev.warren.engine.flow.FlowReads;
 import dev.warren.producer.audit.AuditNote;
 import dev.warren.producer.audit.Audited;
 import dev.warren.producer.web.ObjectBody;

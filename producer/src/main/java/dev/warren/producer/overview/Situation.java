@@ -1,9 +1,9 @@
 package dev.warren.producer.overview;
 
 import dev.warren.QueueStatus;
-import dev.warren.engine.store.Backlog;
-import dev.warren.engine.store.ProducerInstance;
-import dev.warren.engine.store.QueuePause;
+import dev.warren.engine.load.Backlog;
+import dev.warren.engine.console.ProducerInstance;
+import dev.warren.engine.queue.QueuePause;
 import dev.warren.engine.worker.KnownWorker;
 import dev.warren.rabbit.Broker;
 import java.time.Instant;

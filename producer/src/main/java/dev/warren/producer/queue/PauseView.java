@@ -3,7 +3,7 @@ package dev.warren.producer.queue;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import dev.warren.engine.queue.QueuePauses;
-import dev.warren.engine.store.QueuePause;
+import dev.warren.engine.queue.QueuePause;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 

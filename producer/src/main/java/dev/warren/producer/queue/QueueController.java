@@ -3,7 +3,7 @@ package dev.warren.producer.queue;
 import dev.warren.WarrenException.BrokerUnavailableException;
 import dev.warren.WarrenException.ConfigurationException;
 import dev.warren.WarrenException.NoSuchQueueException;
-import dev.warren.engine.pause.PausedQueues;
+import dev.warren.engine.queue.PausedQueues;
 import dev.warren.producer.web.Problem;
 import dev.warren.producer.web.ProblemAdvice;
 import dev.warren.producer.web.ProblemException;

@@ -1,6 +1,6 @@
 package dev.warren.producer.schedule;
 
-import dev.warren.engine.store.StoredSchedule.Status;
+import dev.warren.engine.schedule.StoredSchedule.Status;
 import dev.warren.producer.web.Parameters;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;

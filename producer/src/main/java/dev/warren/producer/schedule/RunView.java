@@ -1,9 +1,9 @@
 package dev.warren.producer.schedule;
 
-import dev.warren.engine.store.ScheduleRun;
-import dev.warren.engine.store.ScheduleRun.Outcome;
-import dev.warren.engine.store.ScheduleStore.RunOfTask;
-import dev.warren.engine.store.TaskState;
+import dev.warren.engine.schedule.ScheduleRun;
+import dev.warren.engine.schedule.ScheduleRun.Outcome;
+import dev.warren.engine.schedule.ScheduleStore.RunOfTask;
+import dev.warren.engine.task.TaskState;
 import java.time.Instant;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;

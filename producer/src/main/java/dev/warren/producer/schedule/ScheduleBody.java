@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.warren.engine.schedule.SchedulePolicy;
 import dev.warren.engine.schedule.ScheduleReader;
 import dev.warren.engine.schedule.TicksBody;
-import dev.warren.engine.submit.NewTaskBody;
+import dev.warren.engine.accept.NewTaskBody;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.media.Schema.AdditionalPropertiesValue;
 import jakarta.validation.constraints.Max;

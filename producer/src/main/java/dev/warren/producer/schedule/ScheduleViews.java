@@ -2,11 +2,11 @@ package dev.warren.producer.schedule;
 
 import dev.warren.engine.schedule.ScheduleHealth;
 import dev.warren.engine.schedule.Schedules;
-import dev.warren.engine.store.ScheduleStore;
-import dev.warren.engine.store.ScheduleStore.RunOfTask;
-import dev.warren.engine.store.ScheduleStore.Standing;
-import dev.warren.engine.store.StoredSchedule;
-import dev.warren.engine.store.jdbc.KnownSecrets;
+import dev.warren.engine.schedule.ScheduleStore;
+import dev.warren.engine.schedule.ScheduleStore.RunOfTask;
+import dev.warren.engine.schedule.ScheduleStore.Standing;
+import dev.warren.engine.schedule.StoredSchedule;
+import dev.warren.engine.search.KnownSecrets;
 import dev.warren.producer.security.Scope;
 import dev.warren.producer.task.EditedCall;
 import dev.warren.wire.codec.Secrets;

@@ -1,7 +1,7 @@
 package dev.warren.producer.security;
 
 import dev.warren.engine.Standalone;
-import dev.warren.engine.store.SessionStore;
+import dev.warren.engine.console.SessionStore;
 import java.time.Clock;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;

@@ -1,8 +1,8 @@
 package dev.warren.producer.security;
 
-import dev.warren.engine.store.ConsoleSession;
-import dev.warren.engine.store.SessionStore;
-import dev.warren.engine.store.StoreUnavailableException;
+import dev.warren.engine.console.ConsoleSession;
+import dev.warren.engine.console.SessionStore;
+import dev.warren.engine.db.StoreUnavailableException;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
@@ -24,7 +24,7 @@ import org.springframework.util.ConcurrentLruCache;
 
 /**
  * The sessions of browsers that have signed in to the console. Thread-safe; blocks for the
- * database, and throws {@link dev.warren.engine.store.StoreUnavailableException} if that fails.
+ * database, and throws {@link dev.warren.engine.db.StoreUnavailableException} if that fails.
  *
  * <p>S1 The database has only the SHA-256 of a cookie's value, so that a copy of it admits nobody.
  * S2 A session of an API key ends when the settings no longer have the key, and has the scopes that

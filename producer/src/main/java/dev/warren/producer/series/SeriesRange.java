@@ -1,6 +1,6 @@
 package dev.warren.producer.series;
 
-import dev.warren.engine.store.jdbc.TaskSeries;
+import dev.warren.engine.history.TaskSeries;
 import dev.warren.producer.web.Parameters;
 import java.time.Instant;
 import java.util.LinkedHashMap;

@@ -1,12 +1,12 @@
 package dev.warren.producer.series;
 
-import dev.warren.engine.store.TaskFilter;
-import dev.warren.engine.store.TaskFilter.Condition;
-import dev.warren.engine.store.TaskFilter.Field;
-import dev.warren.engine.store.TaskState;
-import dev.warren.engine.store.series.SeriesQuery.Dimension;
-import dev.warren.engine.store.series.SeriesQuery.Metric;
-import dev.warren.engine.store.series.TaskOutcome;
+import dev.warren.engine.search.TaskFilter;
+import dev.warren.engine.search.TaskFilter.Condition;
+import dev.warren.engine.search.TaskFilter.Field;
+import dev.warren.engine.task.TaskState;
+import dev.warren.engine.history.SeriesQuery.Dimension;
+import dev.warren.engine.history.SeriesQuery.Metric;
+import dev.warren.engine.task.TaskOutcome;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;

@@ -2,10 +2,10 @@ package dev.warren.producer.series;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
-import dev.warren.engine.store.series.Durations;
-import dev.warren.engine.store.series.SeriesQuery;
-import dev.warren.engine.store.series.SeriesQuery.Metric;
-import dev.warren.engine.store.series.SeriesQuery.Point;
+import dev.warren.engine.history.Durations;
+import dev.warren.engine.history.SeriesQuery;
+import dev.warren.engine.history.SeriesQuery.Metric;
+import dev.warren.engine.history.SeriesQuery.Point;
 import io.swagger.v3.oas.annotations.media.ArraySchema;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.Instant;

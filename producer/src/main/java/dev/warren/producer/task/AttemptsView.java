@@ -1,7 +1,7 @@
 package dev.warren.producer.task;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import dev.warren.engine.store.Attempt;
+import dev.warren.engine.task.Attempt;
 import dev.warren.producer.task.TaskView.ErrorView;
 import java.time.Instant;
 import java.util.List;

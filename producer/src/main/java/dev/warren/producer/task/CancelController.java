@@ -1,10 +1,10 @@
 package dev.warren.producer.task;
 
 import dev.warren.engine.result.Cancellations;
+import dev.warren.engine.result.Cancellations.Cancelled;
 import dev.warren.engine.result.TaskRevoker;
-import dev.warren.engine.store.ResultStore.Cancelled;
-import dev.warren.engine.store.StoredTask;
-import dev.warren.engine.store.TaskState;
+import dev.warren.engine.task.StoredTask;
+import dev.warren.engine.task.TaskState;
 import dev.warren.producer.audit.AuditNote;
 import dev.warren.producer.audit.Audited;
 import dev.warren.producer.web.CancelsWork;

@@ -2,7 +2,7 @@ package dev.warren.producer.task;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
-import dev.warren.engine.store.flow.Flow;
+import dev.warren.engine.task.Flow;
 import dev.warren.schedule.DurationText;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.List;

@@ -1,20 +1,20 @@
 package dev.warren.producer.task;
 
+import dev.warren.engine.accept.NewTask;
+import dev.warren.engine.accept.OptionsBody;
+import dev.warren.engine.accept.Resubmission;
+import dev.warren.engine.accept.Submitted;
+import dev.warren.engine.accept.TaskReader;
+import dev.warren.engine.durable.DurableTasks;
 import dev.warren.engine.request.FieldErrors;
 import dev.warren.engine.request.RequestBinder;
-import dev.warren.engine.step.DurableTasks;
-import dev.warren.engine.store.Idempotency;
-import dev.warren.engine.store.StoredTask;
-import dev.warren.engine.store.SubmissionStore;
-import dev.warren.engine.store.SubmissionStore.Content;
-import dev.warren.engine.store.TaskOptions;
-import dev.warren.engine.store.TaskOrigin;
-import dev.warren.engine.store.jdbc.KnownSecrets;
-import dev.warren.engine.submit.NewTask;
-import dev.warren.engine.submit.OptionsBody;
-import dev.warren.engine.submit.Resubmission;
-import dev.warren.engine.submit.Submitted;
-import dev.warren.engine.submit.TaskReader;
+import dev.warren.engine.search.KnownSecrets;
+import dev.warren.engine.search.QueryStore;
+import dev.warren.engine.task.Content;
+import dev.warren.engine.task.Idempotency;
+import dev.warren.engine.task.StoredTask;
+import dev.warren.engine.task.TaskOptions;
+import dev.warren.engine.task.TaskOrigin;
 import dev.warren.producer.web.ReadLimiter;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.media.Schema.AdditionalPropertiesValue;
@@ -31,7 +31,7 @@ import tools.jackson.databind.node.ObjectNode;
 final class RetryBodyReader {
 
   private final TaskReader reader;
-  private final SubmissionStore store;
+  private final QueryStore store;
   private final DurableTasks durable;
   private final ReadLimiter readLimiter;
   private final JsonMapper json;
@@ -39,7 +39,7 @@ final class RetryBodyReader {
 
   RetryBodyReader(
       TaskReader reader,
-      SubmissionStore store,
+      QueryStore store,
       DurableTasks durable,
       ReadLimiter readLimiter,
       JsonMapper json,

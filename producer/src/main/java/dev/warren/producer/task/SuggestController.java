@@ -1,6 +1,6 @@
 package dev.warren.producer.task;
 
-import dev.warren.engine.store.jdbc.KnownValues;
+import dev.warren.engine.search.KnownValues;
 import dev.warren.producer.web.Parameters;
 import dev.warren.producer.web.ReadLimiter;
 import dev.warren.producer.web.SharedRead;

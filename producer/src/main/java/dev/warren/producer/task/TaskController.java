@@ -2,10 +2,9 @@ package dev.warren.producer.task;
 
 import dev.warren.engine.ProducerProperties;
 import dev.warren.engine.result.TaskWatch;
-import dev.warren.engine.store.QueryStore;
-import dev.warren.engine.store.StoredTask;
-import dev.warren.engine.store.SubmissionStore;
-import dev.warren.engine.store.jdbc.KnownSecrets;
+import dev.warren.engine.search.KnownSecrets;
+import dev.warren.engine.search.QueryStore;
+import dev.warren.engine.task.StoredTask;
 import dev.warren.producer.web.LongPolls;
 import dev.warren.producer.web.Parameters;
 import dev.warren.producer.web.ProblemException;
@@ -32,7 +31,7 @@ final class TaskController {
   static final String PATH = "/api/v1/tasks";
 
   private final QueryStore store;
-  private final SubmissionStore submissions;
+
   private final ReadLimiter readLimiter;
   private final TaskLookup tasks;
   private final ObservedLookup observed;
@@ -42,7 +41,6 @@ final class TaskController {
 
   TaskController(
       QueryStore store,
-      SubmissionStore submissions,
       ReadLimiter readLimiter,
       TaskLookup tasks,
       ObservedLookup observed,
@@ -50,7 +48,7 @@ final class TaskController {
       TaskWatch taskWatch,
       ProducerProperties properties) {
     this.store = store;
-    this.submissions = submissions;
+
     this.readLimiter = readLimiter;
     this.tasks = tasks;
     this.observed = observed;
@@ -96,7 +94,7 @@ final class TaskController {
       return observed.arguments(task);
     }
     return readLimiter
-        .call(() -> submissions.content(known.id()))
+        .call(() -> store.content(known.id()))
         .map(content -> secrets.hide(known, content))
         .map(content -> new ArgumentsView(content.args(), content.kwargs()))
         .orElseThrow(() -> RetryController.argumentsRemoved(task));

@@ -1,7 +1,7 @@
 package dev.warren.producer.task;
 
-import dev.warren.engine.store.QueryStore;
-import dev.warren.engine.store.StoredTask;
+import dev.warren.engine.search.QueryStore;
+import dev.warren.engine.task.StoredTask;
 import dev.warren.producer.web.Problem;
 import dev.warren.producer.web.ProblemException;
 import dev.warren.producer.web.ReadLimiter;
@@ -33,7 +33,7 @@ public final class TaskLookup {
 
   /** As {@link #find}; empty if the task is unknown. */
   public Optional<StoredTask> known(UUID id) {
-    return readLimiter.call(() -> store.find(id)).or(() -> alias(id).flatMap(this::known));
+    return readLimiter.call(() -> store.find(id));
   }
 
   /** The task that an id leads to, if its call was a duplicate. */

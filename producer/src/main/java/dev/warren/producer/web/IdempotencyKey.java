@@ -1,6 +1,6 @@
 package dev.warren.producer.web;
 
-import dev.warren.engine.store.Idempotency;
+import dev.warren.engine.task.Idempotency;
 import jakarta.servlet.http.HttpServletRequest;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;

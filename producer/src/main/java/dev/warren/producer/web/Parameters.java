@@ -1,7 +1,7 @@
 package dev.warren.producer.web;
 
 import dev.warren.engine.request.RequestBinder;
-import dev.warren.engine.store.TaskState;
+import dev.warren.engine.task.TaskState;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;

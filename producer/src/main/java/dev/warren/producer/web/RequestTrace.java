@@ -1,6 +1,6 @@
 package dev.warren.producer.web;
 
-import dev.warren.engine.submit.CallerTrace;
+import dev.warren.engine.accept.CallerTrace;
 import dev.warren.telemetry.WarrenTelemetry;
 import dev.warren.wire.TraceHeaders;
 import org.jspecify.annotations.Nullable;

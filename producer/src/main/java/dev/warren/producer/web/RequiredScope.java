@@ -1,6 +1,6 @@
 package dev.warren.producer.web;
 
-import dev.warren.engine.store.TaskFilter;
+import dev.warren.engine.search.TaskFilter;
 import dev.warren.producer.security.Scope;
 
 /** Checks scopes that depend on what a request contains, not only on its path. */

@@ -2,8 +2,8 @@ package dev.warren.producer.why;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
-import dev.warren.engine.store.QueryStore;
-import dev.warren.engine.store.StoredTask;
+import dev.warren.engine.search.QueryStore;
+import dev.warren.engine.task.StoredTask;
 import dev.warren.producer.task.TaskLookup;
 import dev.warren.producer.web.Parameters;
 import dev.warren.producer.web.Problem;

@@ -1,6 +1,6 @@
 package dev.warren.producer.why;
 
-import dev.warren.engine.store.StoredTask;
+import dev.warren.engine.task.StoredTask;
 import dev.warren.producer.task.TaskLookup;
 import dev.warren.producer.web.Parameters;
 import dev.warren.producer.web.Problem;

@@ -3,8 +3,8 @@ package dev.warren.producer.audit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.engine.Await;
-import dev.warren.engine.store.AuditEntry;
-import dev.warren.engine.store.StoreUnavailableException;
+import dev.warren.engine.history.AuditEntry;
+import dev.warren.engine.db.StoreUnavailableException;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;

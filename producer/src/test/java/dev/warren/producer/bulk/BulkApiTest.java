@@ -3,8 +3,8 @@ package dev.warren.producer.bulk;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.engine.Await;
-import dev.warren.engine.store.BulkOperation;
-import dev.warren.engine.store.jdbc.BulkOperations;
+import dev.warren.engine.bulk.BulkOperation;
+import dev.warren.engine.bulk.BulkOperations;
 import dev.warren.producer.web.ApiTest;
 import dev.warren.producer.web.Http;
 import dev.warren.producer.web.Http.Answer;

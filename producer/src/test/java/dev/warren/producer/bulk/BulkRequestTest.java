@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.warren.WarrenException;
 import dev.warren.engine.request.FieldErrors;
-import dev.warren.engine.store.BulkOperation.Action;
-import dev.warren.engine.store.BulkOperation.Matches;
-import dev.warren.engine.submit.RequestFixture;
+import dev.warren.engine.bulk.BulkOperation.Action;
+import dev.warren.engine.bulk.BulkOperation.Matches;
+import dev.warren.engine.accept.RequestFixture;
 import dev.warren.producer.web.ProblemAdvice;
 import java.time.Duration;
 import java.time.Instant;

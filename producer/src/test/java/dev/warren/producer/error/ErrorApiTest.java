@@ -2,18 +2,19 @@ package dev.warren.producer.error;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.warren.engine.store.NewRow;
-import dev.warren.engine.store.StoreIds;
-import dev.warren.engine.store.StoredTask;
-import dev.warren.engine.store.TaskOptions;
-import dev.warren.engine.store.TaskStore;
-import dev.warren.engine.store.state.Updates;
+import dev.warren.engine.TaskStore;
+import dev.warren.engine.task.NewRow;
+import dev.warren.engine.task.StoreIds;
+import dev.warren.engine.task.StoredTask;
+import dev.warren.engine.task.TaskOptions;
+import dev.warren.engine.task.Updates;
 import dev.warren.producer.web.ApiTest;
 import dev.warren.producer.web.Http;
 import dev.warren.producer.web.Http.Answer;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.time.Instant;
 import java.util.List;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
@@ -29,9 +30,9 @@ class ErrorApiTest {
   private final TaskStore store;
 
   @Autowired
-  ErrorApiTest(@LocalServerPort int port, TaskStore store) {
+  ErrorApiTest(@LocalServerPort int port, DataSource source) {
     this.http = new Http(port);
-    this.store = store;
+    this.store = new TaskStore(source);
   }
 
   private StoredTask failedTask() {

@@ -3,12 +3,12 @@ package dev.warren.producer.group;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.engine.Await;
+import dev.warren.engine.TaskStore;
 import dev.warren.engine.result.GroupWatch;
-import dev.warren.engine.store.GroupPart;
-import dev.warren.engine.store.StoredTask;
-import dev.warren.engine.store.TaskStore;
-import dev.warren.engine.store.TaskUpdate;
-import dev.warren.engine.store.state.Updates;
+import dev.warren.engine.task.GroupPart;
+import dev.warren.engine.task.StoredTask;
+import dev.warren.engine.task.TaskUpdate;
+import dev.warren.engine.task.Updates;
 import dev.warren.producer.web.Http;
 import dev.warren.producer.web.Http.Answer;
 import java.io.BufferedReader;
@@ -33,6 +33,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -78,13 +79,13 @@ class GroupApiTest {
   @Autowired
   GroupApiTest(
       @LocalServerPort int port,
-      TaskStore store,
+      DataSource source,
       GroupWatch watch,
       GroupStreams streams,
       GroupSubmitController submits) {
     this.http = new Http(port);
     this.port = port;
-    this.store = store;
+    this.store = new TaskStore(source);
     this.watch = watch;
     this.streams = streams;
     this.submits = submits;

@@ -3,10 +3,10 @@ package dev.warren.producer.group;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.engine.Tasks;
-import dev.warren.engine.store.GroupPart;
-import dev.warren.engine.store.StoredTask;
-import dev.warren.engine.store.TaskOptions;
-import dev.warren.engine.store.TaskState;
+import dev.warren.engine.task.GroupPart;
+import dev.warren.engine.task.StoredTask;
+import dev.warren.engine.task.TaskOptions;
+import dev.warren.engine.task.TaskState;
 import dev.warren.wire.TaskError;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;

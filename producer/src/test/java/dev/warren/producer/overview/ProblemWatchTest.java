@@ -3,9 +3,9 @@ package dev.warren.producer.overview;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.QueueStatus;
-import dev.warren.engine.store.Backlog;
-import dev.warren.engine.store.ProducerInstance;
-import dev.warren.engine.store.QueuePause;
+import dev.warren.engine.load.Backlog;
+import dev.warren.engine.console.ProducerInstance;
+import dev.warren.engine.queue.QueuePause;
 import dev.warren.engine.worker.KnownWorker;
 import dev.warren.engine.worker.WorkerEvent;
 import dev.warren.producer.overview.OverviewView.ProblemView;

@@ -3,7 +3,7 @@ package dev.warren.producer.schedule;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.engine.Await;
-import dev.warren.engine.store.ScheduleStore;
+import dev.warren.engine.schedule.ScheduleStore;
 import dev.warren.producer.web.ApiTest;
 import dev.warren.producer.web.Http;
 import dev.warren.producer.web.Http.Answer;

@@ -3,8 +3,8 @@ package dev.warren.producer.security;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.warren.engine.store.ConsoleSession;
-import dev.warren.engine.store.SessionStore;
+import dev.warren.engine.console.ConsoleSession;
+import dev.warren.engine.console.SessionStore;
 import dev.warren.producer.security.SecuritySettings.Key;
 import java.time.Clock;
 import java.time.Duration;

@@ -2,13 +2,13 @@ package dev.warren.producer.task;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.warren.engine.store.NewRow;
-import dev.warren.engine.store.StoreIds;
-import dev.warren.engine.store.StoredTask;
-import dev.warren.engine.store.TaskOptions;
-import dev.warren.engine.store.TaskOrigin;
-import dev.warren.engine.store.TaskStore;
-import dev.warren.engine.store.flow.Flow;
+import dev.warren.engine.TaskStore;
+import dev.warren.engine.task.Flow;
+import dev.warren.engine.task.NewRow;
+import dev.warren.engine.task.StoreIds;
+import dev.warren.engine.task.StoredTask;
+import dev.warren.engine.task.TaskOptions;
+import dev.warren.engine.task.TaskOrigin;
 import dev.warren.producer.web.ApiTest;
 import dev.warren.producer.web.Http;
 import java.time.Instant;
@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
@@ -29,9 +30,9 @@ class RelatedApiTest {
   private final TaskStore store;
 
   @Autowired
-  RelatedApiTest(@LocalServerPort int port, TaskStore store) {
+  RelatedApiTest(@LocalServerPort int port, DataSource source) {
     this.http = new Http(port);
-    this.store = store;
+    this.store = new TaskStore(source);
   }
 
   @Test

@@ -6,7 +6,7 @@ import dev.warren.engine.Await;
 import dev.warren.engine.MapTaskStore;
 import dev.warren.engine.Tasks;
 import dev.warren.engine.result.TaskWatch;
-import dev.warren.engine.store.StoredTask;
+import dev.warren.engine.task.StoredTask;
 import dev.warren.producer.web.ApiTest;
 import dev.warren.producer.web.Http;
 import dev.warren.producer.web.Http.Answer;

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.warren.engine.MapTaskStore;
 import dev.warren.engine.Tasks;
-import dev.warren.engine.capacity.NotAcceptedException.Reason;
-import dev.warren.engine.store.Idempotency;
-import dev.warren.engine.store.StoredTask;
-import dev.warren.engine.submit.Submitted;
+import dev.warren.engine.task.NotAcceptedException.Reason;
+import dev.warren.engine.task.Idempotency;
+import dev.warren.engine.task.StoredTask;
+import dev.warren.engine.accept.Submitted;
 import dev.warren.producer.web.Http.Answer;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.security.Principal;

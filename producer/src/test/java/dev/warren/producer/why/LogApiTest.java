@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.engine.MapTaskStore;
 import dev.warren.engine.Tasks;
-import dev.warren.engine.store.StoredTask;
+import dev.warren.engine.task.StoredTask;
 import dev.warren.producer.web.ApiTest;
 import dev.warren.producer.web.Http;
 import org.junit.jupiter.api.Test;

@@ -3,12 +3,12 @@ package dev.warren.producer.why;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.QueueStatus;
-import dev.warren.engine.store.QueuePause;
-import dev.warren.engine.store.StepState;
-import dev.warren.engine.store.StoredTask;
-import dev.warren.engine.store.TaskOptions;
-import dev.warren.engine.store.TaskPlace;
-import dev.warren.engine.store.TaskState;
+import dev.warren.engine.queue.QueuePause;
+import dev.warren.engine.task.StepState;
+import dev.warren.engine.task.StoredTask;
+import dev.warren.engine.task.TaskOptions;
+import dev.warren.engine.load.TaskPlace;
+import dev.warren.engine.task.TaskState;
 import dev.warren.producer.why.Facts.BrokerFacts;
 import dev.warren.producer.why.Facts.WorkerFacts;
 import dev.warren.rabbit.Broker;

@@ -1,10 +1,10 @@
 package dev.warren.test.memory;
 
-import dev.warren.engine.store.NewRow;
-import dev.warren.engine.store.StoredTask;
-import dev.warren.engine.store.flow.Flow;
-import dev.warren.engine.store.jdbc.UniqueKeys;
-import dev.warren.engine.store.state.TaskBuilder;
+import dev.warren.engine.task.NewRow;
+import dev.warren.engine.task.StoredTask;
+import dev.warren.engine.task.Flow;
+import dev.warren.engine.flow.UniqueKeys;
+import dev.warren.engine.task.TaskBuilder;
 import dev.warren.test.memory.MemoryStore.Row;
 import java.time.Instant;
 import java.util.HashMap;

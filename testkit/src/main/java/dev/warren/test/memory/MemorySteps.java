@@ -1,11 +1,11 @@
 package dev.warren.test.memory;
 
-import dev.warren.engine.store.NewRow;
-import dev.warren.engine.store.StepTables;
-import dev.warren.engine.store.StepTables.Held;
-import dev.warren.engine.store.StoredTask;
-import dev.warren.engine.store.SubmissionStore;
-import dev.warren.engine.store.TaskGroup;
+import dev.warren.engine.durable.StepTables;
+import dev.warren.engine.durable.StepTables.Held;
+import dev.warren.engine.task.Content;
+import dev.warren.engine.task.NewRow;
+import dev.warren.engine.task.StoredTask;
+import dev.warren.engine.task.TaskGroup;
 import dev.warren.wire.step.StepRecord;
 import java.time.Instant;
 import java.util.Collection;
@@ -100,9 +100,8 @@ final class MemorySteps implements StepTables {
   }
 
   @Override
-  public Optional<SubmissionStore.Content> content(UUID task) {
-    return Optional.ofNullable(tasks.added(task))
-        .map(row -> new SubmissionStore.Content(row.args(), row.kwargs()));
+  public Optional<Content> content(UUID task) {
+    return Optional.ofNullable(tasks.added(task)).map(row -> new Content(row.args(), row.kwargs()));
   }
 
   /** Groups come over REST, which this store does not have. */

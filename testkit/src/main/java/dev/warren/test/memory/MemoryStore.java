@@ -14,8 +14,15 @@ import dev.warren.client.stored.EntryWriter;
 import dev.warren.client.stored.Intake;
 import dev.warren.client.stored.ReportedStatus;
 import dev.warren.engine.SchedulesProperties;
+import dev.warren.engine.accept.NewTask;
+import dev.warren.engine.accept.Resubmission;
+import dev.warren.engine.accept.TaskReader;
+import dev.warren.engine.dispatch.TaskMessages;
+import dev.warren.engine.durable.PlanMachine;
+import dev.warren.engine.durable.StepEnds;
+import dev.warren.engine.durable.StepMachine;
+import dev.warren.engine.flow.FlowRules;
 import dev.warren.engine.intake.StatusReport;
-import dev.warren.engine.outbox.TaskMessages;
 import dev.warren.engine.request.RefusalException;
 import dev.warren.engine.request.RequestBinder;
 import dev.warren.engine.request.StrictJson;
@@ -23,21 +30,14 @@ import dev.warren.engine.result.UpdateReader;
 import dev.warren.engine.schedule.ScheduleDefinition;
 import dev.warren.engine.schedule.ScheduleReader;
 import dev.warren.engine.schedule.TickTasks;
-import dev.warren.engine.store.Claim;
-import dev.warren.engine.store.FollowUp;
-import dev.warren.engine.store.NewRow;
-import dev.warren.engine.store.StoredTask;
-import dev.warren.engine.store.SubmissionStore;
-import dev.warren.engine.store.TaskState;
-import dev.warren.engine.store.TaskUpdate;
-import dev.warren.engine.store.state.PlanMachine;
-import dev.warren.engine.store.state.StepEnds;
-import dev.warren.engine.store.state.StepMachine;
-import dev.warren.engine.store.state.TaskStateMachine;
-import dev.warren.engine.submit.FlowRules;
-import dev.warren.engine.submit.NewTask;
-import dev.warren.engine.submit.Resubmission;
-import dev.warren.engine.submit.TaskReader;
+import dev.warren.engine.task.Claim;
+import dev.warren.engine.task.Content;
+import dev.warren.engine.task.FollowUp;
+import dev.warren.engine.task.NewRow;
+import dev.warren.engine.task.StoredTask;
+import dev.warren.engine.task.TaskState;
+import dev.warren.engine.task.TaskStateMachine;
+import dev.warren.engine.task.TaskUpdate;
 import dev.warren.wire.ReplyMessage;
 import dev.warren.wire.TaskIds;
 import dev.warren.wire.TurnNote;
@@ -538,10 +538,7 @@ final class MemoryStore implements StoredTasks, Intake, FlowRules {
     UUID next = UUID.fromString(TaskIds.next());
     NewRow again =
         Resubmission.row(
-            next,
-            row.task,
-            new SubmissionStore.Content(row.added.args(), row.added.kwargs()),
-            broker.now());
+            next, row.task, new Content(row.added.args(), row.added.kwargs()), broker.now());
     UUID taken;
     synchronized (steps) {
       taken = add(again).task.id();

@@ -14,7 +14,7 @@ import dev.warren.WarrenException.QueueFullException;
 import dev.warren.WarrenSettings;
 import dev.warren.WorkerPool;
 import dev.warren.client.submit.Interceptors;
-import dev.warren.engine.admit.LimitSettings;
+import dev.warren.engine.flow.LimitSettings;
 import dev.warren.engine.request.RefusalException;
 import dev.warren.rabbit.KnownQueues;
 import dev.warren.wire.WireFormat;

@@ -1,0 +1,31 @@
+package dev.warren.engine.accept;
+
+import dev.warren.engine.request.ErrorDetail;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.media.Schema.AdditionalPropertiesValue;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Pattern;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+/** The body of a posted task. {@link TaskReader} applies the defaults and the remaining rules. */
+@Schema(name = "NewTask", additionalProperties = AdditionalPropertiesValue.FALSE)
+public record NewTaskBody(
+    @NotNull(message = "is required")
+        @Pattern(regexp = NAME)
+        @ErrorDetail(NAME_RULE)
+        @Schema(example = "text.word_count")
+        @Nullable String task,
+    @Schema(description = "positional arguments") @Nullable List<JsonNode> args,
+    @Schema(description = "keyword arguments") @Nullable Map<String, JsonNode> kwargs,
+    @Nullable JsonNode queue,
+    @Nullable OptionsBody options) {
+
+  /** The form of a task's name. */
+  public static final String NAME = "[A-Za-z_][\\w.\\-]{0,254}";
+
+  public static final String NAME_RULE =
+      "must be a name of 1 to 255 letters, digits, '_', '.', '-' that begins with a letter or '_'";
+}

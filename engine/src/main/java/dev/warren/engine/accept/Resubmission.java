@@ -1,0 +1,55 @@
+package dev.warren.engine.accept;
+
+import dev.warren.engine.db.DatabaseTime;
+import dev.warren.engine.task.Content;
+import dev.warren.engine.task.NewRow;
+import dev.warren.engine.task.StoredTask;
+import dev.warren.engine.task.TaskOptions;
+import dev.warren.engine.task.TaskOrigin;
+import java.time.Instant;
+import java.util.UUID;
+
+/** A call that is submitted once more keeps its options, except those for its timing. */
+public final class Resubmission {
+
+  private Resubmission() {}
+
+  /** The same call as a new task, which the outbox publishes. */
+  public static NewRow row(UUID id, StoredTask earlier, Content content, Instant now) {
+    Instant submitted = DatabaseTime.micros(now);
+    return new NewRow(
+        StoredTask.submitted(
+            id, earlier.task(), earlier.queue(), options(earlier), submitted, null),
+        content.args(),
+        content.kwargs(),
+        submitted,
+        true,
+        null);
+  }
+
+  /** Why a call does not run again. */
+  public static String duplicateOf(UUID holder) {
+    return "task %s holds its unique key; wait for that task, or cancel it".formatted(holder);
+  }
+
+  /** The options of a task that runs again now. */
+  public static TaskOptions options(StoredTask task) {
+    return untimed(task.options(), new TaskOrigin(null, null, task.id()));
+  }
+
+  /** The same options without a start and an expiry. */
+  public static TaskOptions untimed(TaskOptions earlier, TaskOrigin origin) {
+    return new TaskOptions(
+        earlier.priority(),
+        null,
+        null,
+        earlier.softTimeLimit(),
+        earlier.timeLimit(),
+        earlier.maxRetries(),
+        earlier.labels(),
+        earlier.headers(),
+        earlier.onFailure(),
+        earlier.flow().undebounced(),
+        origin);
+  }
+}

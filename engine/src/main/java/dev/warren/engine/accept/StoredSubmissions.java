@@ -1,0 +1,228 @@
+package dev.warren.engine.accept;
+
+import dev.warren.WarrenException.BrokerUnavailableException;
+import dev.warren.engine.FailPoint;
+import dev.warren.engine.accept.TaskInserts.Earlier;
+import dev.warren.engine.db.DatabaseTime;
+import dev.warren.engine.dispatch.OutboxRelay;
+import dev.warren.engine.dispatch.TaskPublisher;
+import dev.warren.engine.task.Claim;
+import dev.warren.engine.task.Content;
+import dev.warren.engine.task.Flow;
+import dev.warren.engine.task.Idempotency;
+import dev.warren.engine.task.NewRow;
+import dev.warren.engine.task.NotAcceptedException;
+import dev.warren.engine.task.NotAcceptedException.Reason;
+import dev.warren.engine.task.StoreIds;
+import dev.warren.engine.task.StoredTask;
+import dev.warren.engine.task.TaskOptions;
+import dev.warren.engine.task.TaskState;
+import dev.warren.rabbit.Broker;
+import dev.warren.wire.codec.WireMessage;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Accepts tasks: stores them, publishes them, answers.
+ *
+ * <ol>
+ *   <li><b>I1</b> A task is committed, with its place in the outbox, before it is published (G1).
+ *   <li><b>I2</b> A caller learns "not accepted" only after the removal of the task is committed,
+ *       and only if nobody but {@link FirstPublish} has published it (G2).
+ *   <li><b>I3</b> A task that the broker has neither confirmed nor refused stays, and the {@link
+ *       OutboxRelay} publishes it again.
+ *   <li><b>I4</b> A task of a paused queue, or with flow control, is stored and not published:
+ *       neither the broker nor the queue's bound has a say.
+ *   <li><b>I5</b> A caller waits no longer than the limits of the database and of {@link
+ *       FirstPublish}.
+ * </ol>
+ */
+public final class StoredSubmissions implements Submissions, AutoCloseable {
+
+  private static final long REPEATED_NANOS = FirstPublish.TIMEOUT.toNanos() / 2;
+  private static final Executor LATER =
+      CompletableFuture.delayedExecutor(50, TimeUnit.MILLISECONDS);
+
+  private final Supplier<Broker.State> broker;
+  private final TaskPublisher publisher;
+  private final FirstPublish firstPublish;
+  private final AsyncSubmissionStore store;
+  private final Predicate<String> isPaused;
+  private final JsonMapper json;
+  private final Clock clock;
+  private final Supplier<@Nullable String> trace;
+  private volatile boolean draining;
+
+  /**
+   * @param trace the trace of the calling thread, see {@link TaskOptions#traceParent}
+   */
+  public StoredSubmissions(
+      Supplier<Broker.State> broker,
+      TaskPublisher publisher,
+      FirstPublish firstPublish,
+      AsyncSubmissionStore store,
+      Predicate<String> isPaused,
+      JsonMapper json,
+      Clock clock,
+      Supplier<@Nullable String> trace) {
+    this.broker = broker;
+    this.publisher = publisher;
+    this.firstPublish = firstPublish;
+    this.store = store;
+    this.isPaused = isPaused;
+    this.json = json;
+    this.clock = clock;
+    this.trace = trace;
+  }
+
+  @Override
+  public CompletableFuture<Submitted> submit(
+      NewTask task, @Nullable Idempotency idempotency, Consumer<UUID> created) {
+    try {
+      FailPoint.S1_RECEIVED.hit();
+      requireOpen();
+      Content content =
+          new Content(json.writeValueAsString(task.args()), json.writeValueAsString(task.kwargs()));
+      TaskOptions options = task.options().tracedBy(trace.get());
+      return begin(new Call(task.task(), task.queue(), options, content), idempotency, created);
+    } catch (RuntimeException e) {
+      return CompletableFuture.failedFuture(e);
+    }
+  }
+
+  @Override
+  public CompletableFuture<@Nullable Submitted> again(
+      StoredTask finished, @Nullable Idempotency idempotency) {
+    TaskOptions options = Resubmission.options(finished).tracedBy(trace.get());
+    return store
+        .content(finished.id())
+        .thenCompose(
+            content -> {
+              if (content.isEmpty()) {
+                return CompletableFuture.completedFuture(null);
+              }
+              requireOpen();
+              return begin(
+                  new Call(finished.task(), finished.queue(), options, content.get()),
+                  idempotency,
+                  id -> {});
+            });
+  }
+
+  /** From now on no task is accepted. */
+  public void drain() {
+    draining = true;
+  }
+
+  /** Completes what has begun: first the store, whose tasks are then still published. */
+  @Override
+  public void close() {
+    draining = true;
+    store.close();
+    firstPublish.close();
+  }
+
+  private void requireOpen() {
+    if (draining) {
+      throw new NotAcceptedException(Reason.DRAINING, "this producer is shutting down");
+    }
+    store.requireRoom();
+  }
+
+  private record Call(String task, String queue, TaskOptions options, Content content) {}
+
+  private CompletableFuture<Submitted> begin(
+      Call call, @Nullable Idempotency idempotency, Consumer<UUID> created) {
+    Instant now = DatabaseTime.micros(clock.instant());
+    UUID id = StoreIds.next(now.toEpochMilli());
+    StoredTask task =
+        StoredTask.submitted(id, call.task(), call.queue(), call.options(), now, null);
+    Instant laterAt =
+        task.state() == TaskState.SCHEDULED
+            ? task.dueAt()
+            : isPaused.test(call.queue()) || !call.options().flow().equals(Flow.NONE) ? now : null;
+    boolean isLater = laterAt != null;
+    if (!isLater) {
+      requireBroker();
+    }
+    Content content = call.content();
+    Claim claim = new Claim(task, content.args(), content.kwargs(), publisher.leaseEnd());
+    WireMessage message = publisher.message(claim); // before it is stored: it may be too large
+    Instant publishAt = isLater ? laterAt : claim.leaseUntil();
+    NewRow row =
+        new NewRow(task, content.args(), content.kwargs(), publishAt, isLater, idempotency);
+    created.accept(id);
+    return add(row, System.nanoTime() + REPEATED_NANOS)
+        .thenCompose(
+            earlier -> {
+              if (earlier.isPresent()) {
+                return repeated(earlier.get(), row);
+              }
+              return isLater
+                  ? CompletableFuture.completedFuture(new Submitted(task, false))
+                  : firstPublish.publish(claim, message);
+            });
+  }
+
+  private void requireBroker() {
+    switch (broker.get()) {
+      case UP -> {}
+      case DOWN ->
+          throw new BrokerUnavailableException("the broker is not connected", (Throwable) null);
+      case BLOCKED ->
+          throw new BrokerUnavailableException("the broker is short of memory or disk", true);
+    }
+  }
+
+  // --- repeated requests -------------------------------------------------------------------------
+
+  /** While the outcome of the first request is open, a repeated one tries again. */
+  private CompletableFuture<Optional<Earlier>> add(NewRow row, long deadline) {
+    return store
+        .add(row)
+        .thenCompose(
+            earlier ->
+                earlier.filter(first -> isOpen(first, row)).isEmpty()
+                        || System.nanoTime() - deadline >= 0
+                    ? CompletableFuture.completedFuture(earlier)
+                    : CompletableFuture.runAsync(() -> {}, LATER)
+                        .thenCompose(ignored -> add(row, deadline)));
+  }
+
+  private static boolean isOpen(Earlier first, NewRow row) {
+    return !first.accepted() && isSame(first, row);
+  }
+
+  private static boolean isSame(Earlier first, NewRow row) {
+    return row.idempotency() != null && first.fingerprint().equals(row.idempotency().fingerprint());
+  }
+
+  private static CompletableFuture<Submitted> repeated(Earlier earlier, NewRow row) {
+    if (earlier.isDuplicate() && row.task().options().origin().retryOf() != null) {
+      return refused(Reason.DUPLICATE, Resubmission.duplicateOf(earlier.id()));
+    }
+    if (!earlier.isDuplicate() && !isSame(earlier, row)) {
+      return refused(
+          Reason.IDEMPOTENCY_MISMATCH, "this Idempotency-Key was used with another request");
+    }
+    StoredTask task = earlier.task();
+    return earlier.accepted() && task != null
+        ? CompletableFuture.completedFuture(new Submitted(task, true))
+        : refused(
+            Reason.IN_PROGRESS, "another request with this Idempotency-Key has no outcome yet");
+  }
+
+  private static CompletableFuture<Submitted> refused(Reason reason, String message) {
+    return CompletableFuture.failedFuture(new NotAcceptedException(reason, message));
+  }
+}

@@ -1,0 +1,390 @@
+package dev.warren.engine.accept;
+
+import dev.warren.engine.FailPoint;
+import dev.warren.engine.accept.TaskInserts.Earlier;
+import dev.warren.engine.db.Database;
+import dev.warren.engine.db.ParameterBinder;
+import dev.warren.engine.db.SqlValues;
+import dev.warren.engine.flow.TurnRequests;
+import dev.warren.engine.flow.TurnRequests.Kind;
+import dev.warren.engine.flow.TurnRequests.Request;
+import dev.warren.engine.flow.UniqueKeys;
+import dev.warren.engine.task.AfterCommit;
+import dev.warren.engine.task.CountedTask;
+import dev.warren.engine.task.Idempotency;
+import dev.warren.engine.task.NewRow;
+import dev.warren.engine.task.Relatives;
+import dev.warren.engine.task.StoredTask;
+import dev.warren.engine.task.TaskOutcome;
+import dev.warren.engine.task.TaskReads;
+import dev.warren.engine.task.TaskRows;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Inserts tasks with their idempotency keys. Every door ends here. Thread-safe.
+ *
+ * <ol>
+ *   <li><b>I1</b> The row of a key decides. The transaction that inserts the row also inserts the
+ *       task. Other transactions with the same key wait for its commit, and then find the task.
+ *   <li><b>I2</b> A task and its place in the outbox ({@code publish_at}) are stored in one
+ *       transaction. While a task has a place, some engine will publish it.
+ *   <li><b>I3</b> An accepted task is never withdrawn.
+ * </ol>
+ */
+public final class TaskInserts {
+
+  private static final String INSERT_KEY =
+      "insert into idempotency (request_key, fingerprint, task_id) values (?, ?, ?)"
+          + " on conflict do nothing";
+
+  private static final String HOLDERS =
+      "select request_key, task_id from idempotency where request_key = any(:keys)";
+
+  private static final String EARLIER =
+      "select k.request_key, k.fingerprint, k.task_id, t.accepted from idempotency k"
+          + " left join task t on t.id = k.task_id where k.request_key = any(:keys)";
+
+  private static final String MARK_RETRIED = "update task set retried_as = ? where id = ?";
+
+  /** A withdrawn retry does not count, but another retry of the same task does. */
+  private static final String UNMARK_RETRIED =
+      "update task set retried_as = (select later.id from task later where later.retry_of = task.id limit 1)"
+          + " where id = any(:earlier) and retried_as = any(:ids)";
+
+  private final Database database;
+  private final TaskReads reads;
+
+  private final AfterCommit after;
+  private final Relatives relatives;
+
+  public TaskInserts(Database database, AfterCommit after, Relatives relatives) {
+    this.database = database;
+    this.reads = new TaskReads(database);
+    this.after = after;
+    this.relatives = relatives;
+  }
+
+  /**
+   * Adds tasks. A row whose idempotency key is already known is skipped; the others are added.
+   *
+   * @return for each row, in the same order: the earlier request with its key, or null if the row
+   *     was added
+   */
+  public List<@Nullable Earlier> add(List<NewRow> rows) {
+    return database.write(
+        () -> {
+          List<@Nullable Earlier> earlier = addNow(rows);
+          FailPoint.S1_BEFORE_COMMIT.hit();
+          return earlier;
+        });
+  }
+
+  /** As {@link #add}, within a transaction. */
+  public List<@Nullable Earlier> addNow(List<NewRow> rows) {
+    Set<NewRow> repeated = repeated(rows);
+    List<NewRow> added = rows.stream().filter(row -> !repeated.contains(row)).toList();
+    Map<UUID, UUID> duplicates = insert(added);
+    List<@Nullable Earlier> earlier = earlier(rows, repeated);
+    for (int i = 0; i < rows.size() && !duplicates.isEmpty(); i++) {
+      UUID holder = duplicates.get(rows.get(i).task().id());
+      if (holder != null) {
+        earlier.set(i, duplicate(rows.get(i), holder));
+      }
+    }
+    return earlier;
+  }
+
+  /** A repeated request finds the same task. A refused retry may be repeated later. */
+  private Earlier duplicate(NewRow row, UUID holder) {
+    Idempotency key = row.idempotency();
+    if (key != null && row.task().options().origin().retryOf() != null) {
+      database.sql("delete from idempotency where request_key = ?").param(key.key()).update();
+    } else if (key != null) {
+      database
+          .sql("update idempotency set task_id = ? where request_key = ?")
+          .params(holder, key.key())
+          .update();
+    }
+    return new Earlier(Earlier.DUPLICATE, holder, reads.find(holder).orElse(null), true);
+  }
+
+  /**
+   * Adds tasks whose ids may exist already, within a transaction that no other one with the same
+   * ids runs beside.
+   *
+   * @return the tasks that were added
+   */
+  public List<NewRow> addMissing(List<NewRow> rows) {
+    Set<UUID> known =
+        new HashSet<>(
+            database
+                .sql("select id from task where id = any(:ids)")
+                .param("ids", SqlValues.ids(rows.stream().map(row -> row.task().id()).toList()))
+                .query(UUID.class)
+                .list());
+    List<NewRow> added = rows.stream().filter(row -> !known.contains(row.task().id())).toList();
+    Map<UUID, UUID> duplicates = insert(added);
+    return added.stream().filter(row -> !duplicates.containsKey(row.task().id())).toList();
+  }
+
+  /**
+   * A task that may still be withdrawn is counted by its publisher, and a part by the release of
+   * its group.
+   *
+   * @return the duplicates, which are not added, and the task that each leads to
+   */
+  public Map<UUID, UUID> insert(List<NewRow> rows) {
+    UniqueKeys.Sifted sifted = new UniqueKeys(database, reads).sift(rows);
+    insertUnsifted(sifted.rows());
+    return sifted.duplicates();
+  }
+
+  /** Inserts tasks that neither take a unique key nor yield to one. */
+  public void insertUnsifted(List<NewRow> added) {
+    database.batchAtOnce(TaskRows.INSERT, added, TaskRows::bindInsert);
+    database.batchAtOnce(TaskRows.INSERT_CONTENT, added, TaskRows::bindContent);
+    insertLabels(added);
+    markRetried(added);
+    relatives.added(added);
+    after.added(added.size());
+    if (added.stream().anyMatch(NewRow::isDue)) {
+      after.wakeRelay();
+    }
+    after.count(
+        added.stream()
+            .filter(row -> row.accepted() && row.publishAt() != null)
+            .map(row -> CountedTask.of(row.task(), TaskOutcome.SUBMITTED))
+            .toList());
+    TurnRequests.add(
+        database,
+        after,
+        added.stream()
+            .filter(row -> row.publishAt() != null && row.task().takesTurns())
+            .map(row -> Request.of(row.task().id(), Kind.TURN, row.task().dueAt()))
+            .toList());
+  }
+
+  private void markRetried(List<NewRow> added) {
+    Map<UUID, UUID> retries = new TreeMap<>(); // sorted, which prevents deadlocks
+    for (NewRow row : added) {
+      UUID earlier = row.task().options().origin().retryOf();
+      if (earlier != null) {
+        retries.put(earlier, row.task().id());
+      }
+    }
+    database.batch(
+        MARK_RETRIED,
+        List.copyOf(retries.entrySet()),
+        (to, one) -> to.id(one.getValue()).id(one.getKey()));
+  }
+
+  /** Tasks without labels need no statement. */
+  private void insertLabels(List<NewRow> rows) {
+    List<Label> labels =
+        rows.stream()
+            .map(NewRow::task)
+            .flatMap(
+                task ->
+                    task.options().labels().entrySet().stream()
+                        .map(label -> new Label(task.id(), label.getKey(), label.getValue())))
+            .toList();
+    database.batch(
+        TaskRows.INSERT_LABEL,
+        labels,
+        (to, label) -> to.text(label.name()).text(label.value()).id(label.task()));
+  }
+
+  private record Label(UUID task, String name, String value) {}
+
+  /** Inserts the keys, and returns the rows whose key belongs to another task. */
+  private Set<NewRow> repeated(List<NewRow> rows) {
+    List<NewRow> keyed =
+        rows.stream()
+            .filter(row -> row.idempotency() != null)
+            .sorted(
+                Comparator.comparing(row -> key(row).key())) // prevents deadlocks between producers
+            .toList();
+    if (keyed.isEmpty()) {
+      return Set.of();
+    }
+    database.batch(INSERT_KEY, keyed, (to, row) -> bindKey(to, key(row), row.task().id()));
+    Map<String, UUID> holders = new HashMap<>();
+    database
+        .sql(HOLDERS)
+        .param("keys", SqlValues.texts(keys(keyed)))
+        .query(
+            row -> {
+              holders.put(TaskRows.text(row, "request_key"), TaskRows.uuid(row, "task_id"));
+            });
+    return keyed.stream()
+        .filter(row -> !row.task().id().equals(holders.get(key(row).key())))
+        .collect(Collectors.toSet());
+  }
+
+  private List<@Nullable Earlier> earlier(List<NewRow> rows, Set<NewRow> repeated) {
+    Map<String, Earlier> known = repeated.isEmpty() ? Map.of() : known(repeated);
+    List<@Nullable Earlier> all = new ArrayList<>(rows.size());
+    for (NewRow row : rows) {
+      Earlier earlier = repeated.contains(row) ? known.get(key(row).key()) : null;
+      if (repeated.contains(row)
+          && (earlier == null || earlier.task() == null && !earlier.accepted())) {
+        throw withdrawn();
+      }
+      all.add(earlier);
+    }
+    return all;
+  }
+
+  private Map<String, Earlier> known(Collection<NewRow> repeated) {
+    List<Known> found =
+        database
+            .sql(EARLIER)
+            .param("keys", SqlValues.texts(keys(repeated)))
+            .query(Known::of)
+            .list();
+    Map<UUID, StoredTask> tasks = new HashMap<>();
+    reads
+        .findAll(found.stream().map(Known::task).toList())
+        .forEach(task -> tasks.put(task.id(), task));
+    Map<String, Earlier> earlier = new HashMap<>();
+    for (Known key : found) {
+      StoredTask task = tasks.get(key.task());
+      earlier.put(key.key(), new Earlier(key.fingerprint(), key.task(), task, key.accepted()));
+    }
+    return earlier;
+  }
+
+  private static List<String> keys(Collection<NewRow> rows) {
+    return rows.stream().map(row -> key(row).key()).distinct().toList();
+  }
+
+  private static RuntimeException withdrawn() {
+    return Database.lostRace("the earlier request was withdrawn meanwhile");
+  }
+
+  /** The task or group of a key. A pruned task and a group were accepted. */
+  private record Known(String key, String fingerprint, UUID task, boolean accepted) {
+    static Known of(ResultSet row, int index) throws SQLException {
+      return new Known(
+          TaskRows.text(row, "request_key"),
+          TaskRows.text(row, "fingerprint"),
+          TaskRows.uuid(row, "task_id"),
+          !Boolean.FALSE.equals(row.getObject("accepted", Boolean.class)));
+    }
+  }
+
+  private static Idempotency key(NewRow row) {
+    Idempotency key = row.idempotency();
+    if (key == null) {
+      throw new IllegalArgumentException("a row without an idempotency key");
+    }
+    return key;
+  }
+
+  private static void bindKey(ParameterBinder to, Idempotency key, UUID task) throws SQLException {
+    to.text(key.key()).text(key.fingerprint()).id(task);
+  }
+
+  /**
+   * Inserts the key of a group, within a transaction.
+   *
+   * @return the group that has the key already, or null if it is this one's now
+   */
+  public @Nullable EarlierGroup claim(Idempotency key, UUID group) {
+    if (database.sql(INSERT_KEY).params(key.key(), key.fingerprint(), group).update() > 0) {
+      return null;
+    }
+    Known known =
+        database
+            .sql(EARLIER)
+            .param("keys", SqlValues.texts(List.of(key.key())))
+            .query(Known::of)
+            .optional()
+            .orElseThrow(TaskInserts::withdrawn);
+    return new EarlierGroup(known.fingerprint(), known.task());
+  }
+
+  /**
+   * Removes tasks that the broker certainly did not take, with their idempotency keys. Tasks that
+   * have been accepted meanwhile stay (I3).
+   *
+   * @return the ids of the removed tasks
+   */
+  public Set<UUID> withdraw(Collection<UUID> ids) {
+    return database.write(
+        () -> {
+          List<UUID> sorted = ids.stream().distinct().sorted().toList();
+          List<UUID> earlier =
+              database
+                  .sql("select retry_of from task where id = any(:ids) and retry_of is not null")
+                  .param("ids", SqlValues.ids(sorted))
+                  .query(UUID.class)
+                  .list();
+          List<UUID> removed =
+              database.changed(
+                  "delete from task where id = ? and accepted = false",
+                  sorted,
+                  ParameterBinder::id);
+          after.added(-removed.size());
+          for (String table : List.of("task_content", "idempotency")) {
+            database
+                .sql("delete from " + table + " where task_id = any(:ids)")
+                .param("ids", SqlValues.ids(removed))
+                .update();
+          }
+          if (!earlier.isEmpty()) {
+            TaskRows.removeSteps(database, removed);
+            database
+                .sql(UNMARK_RETRIED)
+                .param("earlier", SqlValues.ids(earlier))
+                .param("ids", SqlValues.ids(removed))
+                .update();
+          }
+          return new HashSet<>(removed);
+        });
+  }
+
+  /** Marks tasks as accepted, although it is unknown whether the broker has their messages. */
+  public void accept(Collection<UUID> ids) {
+    List<UUID> sorted = ids.stream().distinct().sorted().toList();
+    database.write(
+        () ->
+            database.batch(
+                "update task set accepted = true where id = ? and accepted = false",
+                sorted,
+                ParameterBinder::id));
+  }
+
+  /**
+   * An earlier request with the same idempotency key.
+   *
+   * @param fingerprint of the earlier request
+   * @param task its task; null if the task has been pruned
+   * @param accepted whether the earlier request was accepted; false while its outcome is open
+   */
+  public record Earlier(String fingerprint, UUID id, @Nullable StoredTask task, boolean accepted) {
+
+    /** In place of a fingerprint: the task holds the unique key of the request. */
+    public static final String DUPLICATE = "duplicate";
+
+    public boolean isDuplicate() {
+      return fingerprint.equals(DUPLICATE);
+    }
+  }
+
+  /** An earlier group with the same idempotency key. */
+  public record EarlierGroup(String fingerprint, UUID id) {}
+}

@@ -1,0 +1,265 @@
+package dev.warren.engine.accept;
+
+import dev.warren.engine.flow.FlowRules;
+import dev.warren.WarrenSettings;
+import dev.warren.engine.request.FieldErrors;
+import dev.warren.engine.request.RefusalException;
+import dev.warren.engine.request.RequestBinder;
+import dev.warren.engine.task.FollowUp;
+import dev.warren.engine.task.TaskOptions;
+import dev.warren.engine.task.Flow;
+import dev.warren.rabbit.KnownQueues;
+import dev.warren.wire.ChordMessage;
+import dev.warren.wire.TraceHeaders;
+import dev.warren.wire.Turn;
+import dev.warren.wire.TurnRule;
+import java.time.Clock;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.stereotype.Component;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Turns a {@link NewTaskBody} into a task. Applies the defaults, and the rules that need settings,
+ * the clock or several members. Thread-safe.
+ */
+@Component
+public final class TaskReader {
+
+  private static final String OWN = ChordMessage.TASK;
+
+  /** It is read with each change of its task. */
+  private static final int LONGEST_FOLLOW_UP = 16_384;
+
+  /** Celery's tasks that run another task for each of many items. */
+  private static final Set<String> CHUNKS = Set.of("celery.map", "celery.starmap");
+
+  private final WarrenSettings settings;
+  private final KnownQueues queues;
+  private final RequestBinder binder;
+  private final Clock clock;
+  private final FlowRules flows;
+
+  /** Creates a reader that takes any limit. */
+  public TaskReader(
+      WarrenSettings settings, KnownQueues queues, RequestBinder binder, Clock clock) {
+    this(settings, queues, binder, clock, FlowRules.ANY);
+  }
+
+  @Autowired
+  public TaskReader(
+      WarrenSettings settings,
+      KnownQueues queues,
+      RequestBinder binder,
+      Clock clock,
+      FlowRules flows) {
+    this.flows = flows;
+    this.settings = settings;
+    this.queues = queues;
+    this.binder = binder;
+    this.clock = clock;
+  }
+
+  /** Returns this reader without the check that limits exist. */
+  public TaskReader takingAnyLimit() {
+    return new TaskReader(settings, queues, binder, clock);
+  }
+
+  /**
+   * Reads a task.
+   *
+   * @throws RefusalException {@code invalid-task} that names each wrong field by a JSON pointer
+   */
+  public NewTask read(JsonNode body) {
+    FieldErrors errors = new FieldErrors();
+    NewTask task = read(body, errors);
+    errors.raise();
+    return task;
+  }
+
+  /**
+   * Reads a task.
+   *
+   * @param errors receives the errors
+   * @return the task, whose wrong fields are empty
+   */
+  public NewTask read(JsonNode body, FieldErrors errors) {
+    return read(body, clock.instant(), errors);
+  }
+
+  /**
+   * Reads an entry of the intake, which may have waited on its way here.
+   *
+   * @throws RefusalException as {@link #read(JsonNode)}
+   */
+  public NewTask readEntry(ObjectNode entry, Instant now) {
+    ObjectNode body = entry.objectNode().setAll(entry);
+    body.remove("id");
+    JsonNode trace = body.remove(TraceHeaders.PARENT);
+    FieldErrors errors = new FieldErrors();
+    NewTask task = read(body, asOf(body, now), errors);
+    errors.raise();
+    return trace == null
+        ? task
+        : new NewTask(
+            task.task(),
+            task.args(),
+            task.kwargs(),
+            task.queue(),
+            task.options().tracedBy(TraceHeaders.valid(trace.asString(""))));
+  }
+
+  /** A task that has expired on its way was in order when it was sent. It ends as expired. */
+  private static Instant asOf(JsonNode body, Instant now) {
+    JsonNode given = body.path("options").path("expires");
+    if (!given.isString()) {
+      return now;
+    }
+    try {
+      Instant expires = OffsetDateTime.parse(given.asString()).toInstant();
+      return expires.isAfter(now) ? now : expires.minusMillis(1);
+    } catch (DateTimeException e) {
+      return now;
+    }
+  }
+
+  private NewTask read(JsonNode body, Instant asOf, FieldErrors errors) {
+
+    NewTaskBody call = binder.bind(body, NewTaskBody.class, errors);
+    String name = name(call.task(), errors);
+    List<JsonNode> args = Objects.requireNonNullElse(call.args(), List.of());
+    Map<String, JsonNode> kwargs = Objects.requireNonNullElse(call.kwargs(), Map.of());
+    TurnRule rule = flows.declared(name);
+    NewTask task =
+        new NewTask(
+            name,
+            args,
+            kwargs,
+            queue(call.queue(), errors),
+            FlowOptions.completed(
+                call.options() == null ? TaskOptions.NONE : call.options().toOptions(asOf, errors),
+                rule == null ? null : rule.of(args, kwargs),
+                flows,
+                errors));
+    FlowOptions.requireKeys(task, rule, errors);
+    requireNoChunkOfChunks(task, errors);
+    JsonNode onFailure = call.options() == null ? null : call.options().onFailure();
+    return onFailure == null ? task : followed(task, onFailure, errors);
+  }
+
+  private NewTask followed(NewTask task, JsonNode body, FieldErrors errors) {
+    String pointer = "/options/onFailure";
+    if (!body.isObject()
+        || body.toString().length() > LONGEST_FOLLOW_UP
+        || Stream.of("onFailure", "countdown", "eta", "expires")
+            .anyMatch(body.path("options")::has)) {
+      errors.add(
+          pointer,
+          "must be a task of at most %d characters, without countdown, eta, expires and onFailure"
+              .formatted(LONGEST_FOLLOW_UP));
+      return task;
+    }
+    FieldErrors its = new FieldErrors();
+    NewTask call =
+        read(
+            body.has("queue") ? body : ((ObjectNode) body).deepCopy().put("queue", task.queue()),
+            its);
+    errors.addAll(pointer, its);
+    TaskOptions options = call.options();
+    JsonMapper json = JsonMapper.shared();
+    FollowUp followUp =
+        new FollowUp(
+            call.task(),
+            call.queue(),
+            json.writeValueAsString(call.args()),
+            json.writeValueAsString(call.kwargs()),
+            options.priority(),
+            options.softTimeLimit(),
+            options.timeLimit(),
+            options.maxRetries(),
+            options.labels(),
+            options.headers(),
+            options.flow());
+    return new NewTask(
+        task.task(), task.args(), task.kwargs(), task.queue(), task.options().followedBy(followUp));
+  }
+
+  /** The name of a group's task. The task runs in chunks, so it cannot be a chunk itself. */
+  public static String itemsTask(@Nullable String task, FieldErrors errors) {
+    String name = name(task, errors);
+    if (CHUNKS.contains(name)) {
+      errors.add("/task", "must be the task that runs each item, not " + name);
+    }
+    return name;
+  }
+
+  private static String name(@Nullable String name, FieldErrors errors) {
+    if (OWN.equals(name)) {
+      errors.add("/task", "must not be '" + OWN + "': that task is Warren's own");
+    }
+    return name == null ? "" : name;
+  }
+
+  /** A chunk of chunks would bypass the isolation and the limits of the innermost task. */
+  private static void requireNoChunkOfChunks(NewTask task, FieldErrors errors) {
+    if (!CHUNKS.contains(task.task())) {
+      return;
+    }
+    JsonNode signature = task.kwargs().get("task");
+    boolean isNamed = signature != null;
+    if (!isNamed && !task.args().isEmpty()) {
+      signature = task.args().get(0);
+    }
+    String inner = signature == null ? "" : signature.path("task").asString("");
+    if (CHUNKS.contains(inner) || inner.equals(OWN)) {
+      errors.add(
+          isNamed ? "/kwargs/task/task" : "/args/0/task",
+          "must be the task that runs each item, not " + inner);
+    }
+  }
+
+  /** The options of a group. */
+  public TaskOptions options(String task, @Nullable OptionsBody options, FieldErrors errors) {
+    if (options != null && options.onFailure() != null) {
+      errors.add("/options/onFailure", "is only for a single task");
+    }
+    TaskOptions read =
+        options == null ? TaskOptions.NONE : options.toOptions(clock.instant(), errors);
+    Flow.Uniqueness unique = read.flow().unique();
+    if (read.flow().debounce() != null) {
+      errors.add("/options/debounce", "is only for a single task");
+    }
+    if (unique != null && (unique.key() == null || unique.untilStarted())) {
+      errors.add(
+          "/options/unique",
+          "must have a key for a group, which holds it until it has finished, or within a time");
+    }
+    TurnRule rule = flows.declared(task);
+    return FlowOptions.completed(
+        read, rule == null ? null : new Turn("", rule.limits()), flows, errors);
+  }
+
+  /** The queue's name. The error text lists the known queues, also for a wrong type. */
+  public String queue(@Nullable JsonNode queue, FieldErrors errors) {
+    if (queue == null) {
+      return settings.defaultQueue();
+    }
+    if (!queue.isString() || !queues.accepts(queue.asString())) {
+      errors.add(
+          "/queue",
+          "must be one of the queues that this producer knows (warren.queues.<name>.max-length): "
+              + String.join(", ", queues.names()));
+    }
+    return queue.asString("");
+  }
+}

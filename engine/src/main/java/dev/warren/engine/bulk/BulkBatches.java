@@ -1,0 +1,239 @@
+package dev.warren.engine.bulk;
+
+import dev.warren.engine.FailPoint;
+import dev.warren.engine.accept.TaskInserts;
+import dev.warren.engine.bulk.BulkOperation.Action;
+import dev.warren.engine.bulk.BulkOperation.Progress;
+import dev.warren.engine.bulk.BulkOperation.State;
+import dev.warren.engine.db.Database;
+import dev.warren.engine.db.SqlValues;
+import dev.warren.engine.result.CancelStatements;
+import dev.warren.engine.result.Cancellations.Cancelled;
+import dev.warren.engine.retention.Retention;
+import dev.warren.engine.search.FoundTasks;
+import dev.warren.engine.search.TaskFilter;
+import dev.warren.engine.search.TaskQuery.Place;
+import dev.warren.engine.search.TaskWalk;
+import dev.warren.engine.task.Content;
+import dev.warren.engine.task.NewRow;
+import dev.warren.engine.task.StoredTask;
+import dev.warren.engine.task.TaskReads;
+import dev.warren.engine.task.TaskRows;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Handles the tasks of bulk operations in batches, each within a transaction. */
+final class BulkBatches {
+
+  private static final int MOST_TASKS = 100;
+
+  /** A batch ends early once it has read this many characters of arguments. */
+  private static final int MOST_CHARACTERS = 8_000_000;
+
+  private static final String PART = "part-of-group";
+  private static final String RETRIED = "retried";
+  private static final String DUPLICATE = "duplicate";
+  private static final String FINISHED = "finished";
+  private static final String WITHOUT_ARGUMENTS = "arguments-removed";
+
+  /** Else the same failure would run again, also if its retry has succeeded. */
+  private static final String NOT_RETRIED = " and retried_as is null";
+
+  private final Database database;
+  private final TaskWalk walk;
+  private final TaskReads reads;
+  private final TaskInserts inserts;
+  private final CancelStatements cancels;
+  private final Retention retention;
+
+  BulkBatches(
+      Database database, TaskInserts inserts, CancelStatements cancels, Retention retention) {
+    this.database = database;
+    this.walk = new TaskWalk(database, "task", TaskRows.BRIEF, Set.of(), TaskRows::task);
+    this.reads = new TaskReads(database);
+    this.inserts = inserts;
+    this.cancels = cancels;
+    this.retention = retention;
+  }
+
+  /** What became of the tasks of a batch. */
+  private static final class Effect {
+    private final Map<String, Long> skipped = new TreeMap<>();
+
+    private int done;
+
+    /** The last task that was handled, if the batch ends before its last task. */
+    private @Nullable StoredTask last;
+
+    void skip(String reason) {
+      skipped.merge(reason, 1L, Long::sum);
+    }
+  }
+
+  /**
+   * Finds the next tasks that an action applies to.
+   *
+   * @param before only tasks behind this place
+   */
+  FoundTasks find(Action action, TaskFilter filter, Place before, int limit) {
+    String more = action == Action.RETRY ? NOT_RETRIED : "";
+    return walk.step(action.states(filter), filter, more, before, limit);
+  }
+
+  /** Handles the next tasks of an operation whose row is locked. */
+  BulkOperation next(
+      BulkOperation operation,
+      TaskFilter filter,
+      Instant now,
+      BiFunction<StoredTask, Content, NewRow> again,
+      Consumer<List<StoredTask>> revoke) {
+    Action action = operation.order().action();
+    int rate = operation.order().rate();
+    FoundTasks step = find(action, filter, operation.progress().next(), Math.min(MOST_TASKS, rate));
+    Effect effect =
+        switch (action) {
+          case CANCEL -> cancel(step.tasks(), now, revoke);
+          case RETRY -> retry(step.tasks(), again);
+          case DELETE -> delete(step.tasks());
+        };
+    Place next = effect.last == null ? step.next() : Place.of(effect.last);
+    Instant dueAt = now.plus(Duration.ofSeconds(step.tasks().size()).dividedBy(rate));
+    BulkOperation after = after(operation, effect, next, dueAt, now);
+    write(after);
+    FailPoint.BULK_BEFORE_COMMIT.hit();
+    return after;
+  }
+
+  private static BulkOperation after(
+      BulkOperation before, Effect effect, @Nullable Place next, Instant dueAt, Instant now) {
+    Progress progress = before.progress();
+    Map<String, Long> skipped = new TreeMap<>(progress.skipped());
+    effect.skipped.forEach((reason, count) -> skipped.merge(reason, count, Long::sum));
+    return new BulkOperation(
+        before.id(),
+        before.order(),
+        before.matches(),
+        next == null ? State.DONE : State.RUNNING,
+        new Progress(
+            next == null ? progress.next() : next, dueAt, progress.done() + effect.done, skipped),
+        null,
+        before.startedAt(),
+        next == null ? now : null);
+  }
+
+  private void write(BulkOperation after) {
+    Progress progress = after.progress();
+    Instant ended = after.endedAt();
+    database
+        .sql(
+            "update bulk_operation set state = :state, next_submitted_at = :time, next_id = :next,"
+                + " due_at = :due, done = :done, skipped = :skipped, ended_at = :ended"
+                + " where id = :id")
+        .param("state", after.state().name())
+        .param("time", SqlValues.time(progress.next().submittedAt()))
+        .param("next", progress.next().id())
+        .param("due", SqlValues.time(progress.dueAt()))
+        .param("done", progress.done())
+        .param(
+            "skipped",
+            progress.skipped().entrySet().stream()
+                .map(entry -> entry.getKey() + " " + entry.getValue())
+                .collect(Collectors.joining("\n")))
+        .param("ended", ended == null ? null : SqlValues.time(ended))
+        .param("id", after.id())
+        .update();
+  }
+
+  private Effect cancel(List<StoredTask> tasks, Instant now, Consumer<List<StoredTask>> revoke) {
+    Effect effect = new Effect();
+    List<Cancelled> cancelled = cancels.cancelNow(ids(tasks), now);
+    for (Cancelled one : cancelled) {
+      if (one.ended() || one.requested()) {
+        effect.done++;
+      } else {
+        effect.skip(FINISHED);
+      }
+    }
+    revoke.accept(
+        cancelled.stream()
+            .filter(one -> one.ended() || one.requested())
+            .map(Cancelled::task)
+            .toList());
+    return effect;
+  }
+
+  private Effect retry(List<StoredTask> tasks, BiFunction<StoredTask, Content, NewRow> again) {
+    Effect effect = new Effect();
+    List<NewRow> retried = new ArrayList<>();
+    int characters = 0;
+    Set<UUID> own = // of two operations, the second waits here and then finds the task retried
+        database
+            .sql(
+                "select id from task where id = any(:ids)"
+                    + NOT_RETRIED
+                    + " order by id for update")
+            .param("ids", SqlValues.ids(ids(tasks)))
+            .query(UUID.class)
+            .set();
+    for (StoredTask task : tasks) {
+      if (task.part() != null) {
+        effect.skip(PART);
+        continue;
+      }
+      if (!own.contains(task.id())) {
+        effect.skip(RETRIED);
+        continue;
+      }
+      Optional<Content> content = reads.content(task.id());
+      if (content.isEmpty()) {
+        effect.skip(WITHOUT_ARGUMENTS);
+        continue;
+      }
+      retried.add(again.apply(task, content.get()));
+      characters += content.get().args().length() + content.get().kwargs().length();
+      if (characters > MOST_CHARACTERS) {
+        effect.last = task;
+        break;
+      }
+    }
+    List<NewRow> added = inserts.addMissing(retried);
+    for (NewRow row : retried) {
+      if (row.task().options().flow().mayBeDuplicate() && !added.contains(row)) {
+        effect.skip(DUPLICATE);
+      } else {
+        effect.done++;
+      }
+    }
+
+    return effect;
+  }
+
+  private Effect delete(List<StoredTask> tasks) {
+    Effect effect = new Effect();
+    List<StoredTask> deleted = new ArrayList<>();
+    for (StoredTask task : tasks) {
+      if (task.part() == null) {
+        deleted.add(task);
+      } else {
+        effect.skip(PART);
+      }
+    }
+    effect.done = retention.remove(ids(deleted));
+    return effect;
+  }
+
+  private static List<UUID> ids(List<StoredTask> tasks) {
+    return tasks.stream().map(StoredTask::id).toList();
+  }
+}

@@ -1,0 +1,79 @@
+package dev.warren.engine.bulk;
+
+import dev.warren.engine.search.TaskFilter;
+import dev.warren.engine.task.TaskState;
+import dev.warren.engine.search.TaskQuery.Place;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An action on all tasks that match a filter. Producers take turns to execute it in batches.
+ *
+ * @param id it begins with the time of its dry run
+ * @param error why it has failed; null unless it is {@link State#FAILED}
+ * @param endedAt null while it runs
+ */
+public record BulkOperation(
+    UUID id,
+    Order order,
+    Matches matches,
+    State state,
+    Progress progress,
+    @Nullable String error,
+    Instant startedAt,
+    @Nullable Instant endedAt) {
+
+  /** What happens to each task. */
+  public enum Action {
+    /** Cancel unfinished tasks. */
+    CANCEL,
+    /** Submit the calls of finished tasks again, as new tasks. */
+    RETRY,
+    /** Delete finished tasks. */
+    DELETE;
+
+    /** The states of the tasks that match a filter and that the action applies to. */
+    public Set<TaskState> states(TaskFilter filter) {
+      Set<TaskState> states = filter.states();
+      states.removeIf(state -> state.isFinished() == (this == CANCEL));
+      return states;
+    }
+  }
+
+  /** The life of an operation. All states but the first are final. */
+  public enum State {
+    RUNNING,
+    DONE,
+    STOPPED,
+    FAILED
+  }
+
+  /**
+   * What a caller has ordered.
+   *
+   * @param filter in the language of searches
+   * @param asOf the timestamp that durations in the filter refer to
+   * @param rate the most tasks in a second
+   */
+  public record Order(Action action, String filter, Instant asOf, int rate, String caller) {}
+
+  /**
+   * How many tasks matched before the start.
+   *
+   * @param exact false if there are more
+   */
+  public record Matches(long value, boolean exact) {}
+
+  /**
+   * How far an operation is.
+   *
+   * @param next only matches behind this place are still to be handled
+   * @param dueAt when the next batch may begin
+   * @param done how many tasks the action has changed
+   * @param skipped how many tasks it has not changed, by reason
+   */
+  public record Progress(Place next, Instant dueAt, long done, Map<String, Long> skipped) {}
+}

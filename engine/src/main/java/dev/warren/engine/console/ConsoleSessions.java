@@ -1,0 +1,81 @@
+package dev.warren.engine.console;
+
+import dev.warren.engine.db.Database;
+import dev.warren.engine.db.OldRows;
+import dev.warren.engine.db.SqlValues;
+import dev.warren.engine.task.TaskRows;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** The table of the console's sessions. */
+public final class ConsoleSessions implements SessionStore, OldRows {
+
+  private final Database database;
+
+  /** Uses a database that has its tables. */
+  public ConsoleSessions(Database database) {
+    this.database = database;
+  }
+
+  @Override
+  public void add(ConsoleSession session) {
+    database.write(
+        () -> {
+          database
+              .sql(
+                  "insert into console_session (id, caller, key_hash, scopes, expires_at)"
+                      + " values (:id, :caller, :keyHash, :scopes, :expiresAt)")
+              .param("id", session.id())
+              .param("caller", session.caller())
+              .param("keyHash", session.keyHash())
+              .param("scopes", String.join(",", session.scopes()))
+              .param("expiresAt", SqlValues.time(session.expiresAt()))
+              .update();
+        });
+  }
+
+  @Override
+  public Optional<ConsoleSession> find(String id) {
+    return database.read(
+        () ->
+            database
+                .sql("select * from console_session where id = :id")
+                .param("id", id)
+                .query(ConsoleSessions::session)
+                .optional());
+  }
+
+  @Override
+  public void delete(String id) {
+    database.write(
+        () -> {
+          database.sql("delete from console_session where id = :id").param("id", id).update();
+        });
+  }
+
+  /** Deletes all sessions that have expired. People sign in, so there are few. */
+  @Override
+  public boolean prune(Instant now) {
+    database.write(
+        () -> {
+          database
+              .sql("delete from console_session where expires_at <= :now")
+              .param("now", SqlValues.time(now))
+              .update();
+        });
+    return false;
+  }
+
+  private static ConsoleSession session(ResultSet row, int index) throws SQLException {
+    String scopes = TaskRows.text(row, "scopes");
+    return new ConsoleSession(
+        TaskRows.text(row, "id"),
+        TaskRows.text(row, "caller"),
+        row.getString("key_hash"),
+        scopes.isEmpty() ? List.of() : List.of(scopes.split(",")),
+        TaskRows.present(TaskRows.timestamp(row, "expires_at")));
+  }
+}

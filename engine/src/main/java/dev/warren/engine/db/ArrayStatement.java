@@ -1,0 +1,101 @@
+package dev.warren.engine.db;
+
+import dev.warren.engine.db.ParameterBinder.SqlType;
+import java.sql.Array;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.time.OffsetDateTime;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A statement about one row, made into one of PostgreSQL about many: each parameter becomes an
+ * array. The server then opens the table and its indexes once, not for each row.
+ *
+ * <p>It takes {@code insert … values (…)}, which may end in {@code on conflict do nothing}, and
+ * {@code update … where id = ?}, which may have further conditions.
+ */
+final class ArrayStatement {
+
+  private static final Pattern INSERT = Pattern.compile("(?s)(insert .*)values \\((.*)\\)(.*)");
+  private static final Pattern UPDATE =
+      Pattern.compile("(?s)(update .*)(where id = u\\.c(\\d+).*)");
+
+  private final String sql;
+  private final List<SqlType> types;
+  private final int ids; // the column that an update needs twice; else -1
+
+  /** The types are those that a binding gives its first item. */
+  <T> ArrayStatement(String ofOneRow, Database.ItemBinding<T> binding, T first) {
+    List<SqlType> found = new ArrayList<>();
+    try {
+      binding.bind(new ParameterBinder((index, type, value) -> found.add(type)), first);
+    } catch (SQLException e) {
+      throw new IllegalStateException(e); // no statement is involved
+    }
+    types = List.copyOf(found);
+    List<String> columns = IntStream.range(0, types.size()).mapToObj(i -> "c" + i).toList();
+    String named = ofOneRow.replace("?", "u.%s").formatted(columns.toArray());
+    String rows =
+        types.stream()
+            .map(ArrayStatement::array)
+            .collect(
+                Collectors.joining(
+                    ", ", " from unnest(", ") as u (" + String.join(", ", columns) + ") "));
+    Matcher insert = INSERT.matcher(named);
+    Matcher update = UPDATE.matcher(named);
+    if (insert.matches()) {
+      ids = -1;
+      sql = insert.group(1) + "select " + insert.group(2) + rows + insert.group(3);
+    } else if (update.matches()) {
+      ids = Integer.parseInt(update.group(3));
+      // Without the last condition, a plan that was made for an empty table would read all of it.
+      sql = update.group(1) + rows + update.group(2) + " and id = any(" + array(SqlType.UUID) + ")";
+    } else {
+      throw new IllegalArgumentException("neither an insert nor an update by id: " + ofOneRow);
+    }
+  }
+
+  /** The planner cannot see into a subquery, so one plan serves arrays of any length. */
+  private static String array(SqlType type) {
+    return "(select ?::%1$s[])::%1$s[]".formatted(type);
+  }
+
+  String sql() {
+    return sql;
+  }
+
+  <T> void bind(PreparedStatement statement, List<T> items, Database.ItemBinding<T> binding)
+      throws SQLException {
+    @Nullable String[][] columns = new String[types.size()][items.size()];
+    for (int i = 0; i < items.size(); i++) {
+      int row = i;
+      binding.bind(
+          new ParameterBinder((index, type, value) -> columns[index - 1][row] = text(value)),
+          items.get(i));
+    }
+    Connection connection = statement.getConnection();
+    for (int i = 0; i < columns.length; i++) {
+      Array column = connection.createArrayOf("varchar", columns[i]);
+      statement.setArray(i + 1, column);
+      if (i == ids) {
+        statement.setArray(columns.length + 1, column);
+      }
+    }
+  }
+
+  /** PostgreSQL reads years of five digits without their sign. */
+  private static @Nullable String text(@Nullable Object value) {
+    if (value instanceof OffsetDateTime time) {
+      String text = time.toString();
+      return text.startsWith("+") ? text.substring(1) : text;
+    }
+    return value == null ? null : value.toString();
+  }
+}

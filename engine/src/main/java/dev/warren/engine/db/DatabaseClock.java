@@ -1,0 +1,84 @@
+package dev.warren.engine.db;
+
+import dev.warren.rabbit.connection.ReferenceClock;
+import dev.warren.rabbit.connection.Threads;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The clock of the database, which all its producers share. Leases, due times and retention
+ * therefore do not depend on the clock of a producer's machine.
+ *
+ * <p>The clock queries the database every {@link #ASK_EVERY}. The error is half of a query's round
+ * trip. The shortest one of {@link #QUESTIONS} counts, because the first query of a JVM takes tens
+ * of milliseconds.
+ */
+public final class DatabaseClock extends ReferenceClock implements AutoCloseable {
+
+  private static final Duration ASK_EVERY = Duration.ofSeconds(10);
+
+  private static final int QUESTIONS = 5;
+
+  /** A slower answer is too imprecise, and ignored. */
+  private static final Duration LONGEST_ROUND_TRIP = Duration.ofMillis(500);
+
+  private static final Logger log = LoggerFactory.getLogger(DatabaseClock.class);
+
+  private final Supplier<Instant> database;
+  private final ScheduledExecutorService asking = Threads.scheduler("warren-database-clock");
+
+  /**
+   * @param database queries the time of the database; blocks, and throws if it is unavailable
+   */
+  public DatabaseClock(Supplier<Instant> database) {
+    this(database, Clock.systemUTC(), System::nanoTime);
+  }
+
+  public DatabaseClock(Supplier<Instant> database, Clock machine, LongSupplier nanos) {
+    super("database", machine, nanos);
+    this.database = database;
+  }
+
+  /** Queries now and then periodically. If the database is unavailable, a later query succeeds. */
+  void start() {
+    ask();
+    asking.scheduleWithFixedDelay(
+        this::ask, ASK_EVERY.toMillis(), ASK_EVERY.toMillis(), TimeUnit.MILLISECONDS);
+  }
+
+  /** Queries the database. */
+  void ask() {
+    try {
+      long shortest = LONGEST_ROUND_TRIP.toNanos();
+      Instant best = null;
+      long bestAt = 0;
+      for (int i = 0; i < QUESTIONS; i++) {
+        long before = nanoTime();
+        Instant time = database.get();
+        long roundTrip = nanoTime() - before;
+        if (roundTrip <= shortest) {
+          shortest = roundTrip;
+          best = time;
+          bestAt = before + roundTrip / 2;
+        }
+      }
+      if (best != null) {
+        set(best, bestAt);
+      }
+    } catch (RuntimeException e) {
+      log.debug("Failed to query the time of the database; the last answer stays valid", e);
+    }
+  }
+
+  @Override
+  public void close() {
+    asking.shutdown(); // no interrupt: in the middle of a statement it would close H2's file
+  }
+}

@@ -1,0 +1,117 @@
+package dev.warren.engine.db;
+
+import dev.warren.rabbit.connection.BackgroundLoop;
+import dev.warren.rabbit.connection.Gathering;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+
+/**
+ * Group commit: all requests that arrive while a transaction runs share the next one. Thread-safe;
+ * one thread of its own does the work, and {@link #add} never blocks.
+ *
+ * @param <T> the requests
+ * @param <R> their outcomes
+ */
+public final class GroupCommit<T, R> implements AutoCloseable {
+
+  private static final int MOST_WAITING = 20_000;
+  private static final int IDLE_MILLIS = 200;
+  private static final Duration CLOSE_LIMIT = Duration.ofSeconds(5);
+
+  private final String name;
+  private final int most;
+  private final Function<List<T>, List<R>> work;
+  private final BlockingQueue<Entry<T, R>> waiting = new ArrayBlockingQueue<>(MOST_WAITING);
+  private final BackgroundLoop loop;
+  private final Gathering gathering = new Gathering(Gathering.FOR_CALLERS); // the thread's
+  private volatile boolean ended; // written by the thread, at its end
+
+  private record Entry<T, R>(T item, CompletableFuture<R> outcome) {}
+
+  /**
+   * @param most how many requests one transaction may have
+   * @param work performs requests, and returns the outcome of each in the same order
+   */
+  public GroupCommit(String name, int most, Function<List<T>, List<R>> work) {
+    this.name = name;
+    this.most = most;
+    this.work = work;
+    this.loop = new BackgroundLoop(name, this::performNext, this::performRest);
+    loop.start();
+  }
+
+  /** Adds a request. The future completes on this class's thread, which must not be blocked. */
+  public CompletableFuture<R> add(T item) {
+    Entry<T, R> entry = new Entry<>(item, new CompletableFuture<>());
+    if (loop.isStopping() || !waiting.offer(entry)) {
+      refuse(entry);
+    }
+    if (ended) { // meanwhile, so that the thread will not take the entry
+      refuseWaiting();
+    }
+    return entry.outcome;
+  }
+
+  private void refuse(Entry<T, R> entry) {
+    entry.outcome.completeExceptionally(
+        new StoreUnavailableException(
+            loop.isStopping() || ended
+                ? name + " has ended"
+                : MOST_WAITING + " requests wait for the database",
+            null,
+            true));
+  }
+
+  private void refuseWaiting() {
+    for (Entry<T, R> entry = waiting.poll(); entry != null; entry = waiting.poll()) {
+      refuse(entry);
+    }
+  }
+
+  private void performNext() throws InterruptedException {
+    Entry<T, R> first = waiting.poll(IDLE_MILLIS, TimeUnit.MILLISECONDS);
+    if (first != null) {
+      performFrom(first);
+    }
+  }
+
+  private void performRest() {
+    try {
+      while (!waiting.isEmpty()) {
+        performFrom(waiting.remove());
+      }
+    } finally {
+      ended = true; // first: a later add sees it, an earlier one is refused here
+      refuseWaiting();
+    }
+  }
+
+  private void performFrom(Entry<T, R> first) {
+    List<Entry<T, R>> batch = new ArrayList<>(List.of(first));
+    gathering.fill(batch, waiting);
+    waiting.drainTo(batch, most - batch.size());
+    List<R> outcomes;
+    try {
+      outcomes = work.apply(batch.stream().map(Entry::item).toList());
+    } catch (Throwable e) { // also an Error: no caller may wait forever
+      batch.forEach(entry -> entry.outcome.completeExceptionally(e));
+      return;
+    }
+    gathering.ended(Math.min(most, batch.size() + waiting.size()), 0);
+    for (int i = 0; i < batch.size(); i++) {
+      batch.get(i).outcome.complete(outcomes.get(i));
+    }
+  }
+
+  /** Performs the waiting requests and stops. Waits for that for a few seconds. */
+  @Override
+  public void close() {
+    loop.finish(CLOSE_LIMIT);
+  }
+}

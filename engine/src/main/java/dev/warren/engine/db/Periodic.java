@@ -1,0 +1,61 @@
+package dev.warren.engine.db;
+
+import dev.warren.rabbit.connection.Threads;
+import java.time.Duration;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Repeats jobs on one thread. A job that fails takes its next turn as usual. Thread-safe. */
+public final class Periodic implements AutoCloseable {
+  private static final Logger log = LoggerFactory.getLogger(Periodic.class);
+
+  private final String name;
+  private final ScheduledExecutorService thread;
+
+  public Periodic(String name) {
+    this.name = name;
+    this.thread = Threads.scheduler(name);
+  }
+
+  /** Adds a job, which first runs after one period. */
+  public Periodic every(Duration period, Runnable job) {
+    return whileBusy(
+        period,
+        () -> {
+          job.run();
+          return false;
+        });
+  }
+
+  /**
+   * Adds a job that returns whether it has more to do. It then takes its next turn without a pause.
+   */
+  public Periodic whileBusy(Duration period, BooleanSupplier job) {
+    Threads.later(thread, period.toMillis(), () -> turn(period, job));
+    return this;
+  }
+
+  private void turn(Duration period, BooleanSupplier job) {
+    if (!thread.isShutdown()) {
+      Threads.later(thread, guarded(job) ? 0 : period.toMillis(), () -> turn(period, job));
+    }
+  }
+
+  private boolean guarded(BooleanSupplier job) {
+    try {
+      return job.getAsBoolean();
+    } catch (StoreUnavailableException e) {
+      log.debug("Database unavailable; {} continues later", name, e);
+    } catch (Throwable e) {
+      log.error("A job of {} failed; retrying later", name, e);
+    }
+    return false;
+  }
+
+  @Override
+  public void close() {
+    thread.shutdown(); // an interrupt in the middle of a write would close H2's file
+  }
+}

@@ -1,0 +1,40 @@
+package dev.warren.engine.db;
+
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
+import java.util.Collection;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.support.SqlArrayValue;
+
+/** Values of named parameters, in the types that H2 and PostgreSQL both accept. */
+public final class SqlValues {
+
+  /**
+   * Follows a column of timestamps, in place of {@code is not null}. Only with a lower bound does
+   * H2 skip the nulls in an index, and each finished task has left one there.
+   */
+  public static final String IS_SET = ">= timestamp with time zone '1970-01-01 00:00:00+00'";
+
+  private SqlValues() {}
+
+  public static OffsetDateTime time(Instant timestamp) {
+    return DatabaseTime.micros(timestamp).atOffset(ZoneOffset.UTC);
+  }
+
+  /** PostgreSQL has no NUL in texts. */
+  public static @Nullable String text(@Nullable String text) {
+    return text == null ? null : text.replace('\0', '\uFFFD');
+  }
+
+  /** For {@code = any(:ids)}: one statement for any number of ids. */
+  public static SqlArrayValue ids(Collection<UUID> ids) {
+    return new SqlArrayValue("uuid", ids.toArray());
+  }
+
+  /** For {@code = any(:texts)}. */
+  public static SqlArrayValue texts(Collection<String> texts) {
+    return new SqlArrayValue("varchar", texts.toArray());
+  }
+}

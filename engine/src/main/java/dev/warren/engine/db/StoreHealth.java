@@ -1,0 +1,117 @@
+package dev.warren.engine.db;
+
+import com.zaxxer.hikari.HikariDataSource;
+import dev.warren.rabbit.connection.OncePerMinute;
+import dev.warren.rabbit.connection.Threads;
+import java.sql.SQLException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.boot.health.contributor.Health;
+import org.springframework.boot.health.contributor.HealthIndicator;
+import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.core.JdbcTemplate;
+
+/**
+ * Checks that the database accepts a write to the store's tables within 2 s, and logs why it does
+ * not. Concurrent callers share one statement, so that a database that hangs blocks one thread and
+ * one connection. Thread-safe.
+ */
+public final class StoreHealth implements HealthIndicator, AutoCloseable {
+
+  /** The SQL state of a write to a server or database that is read-only. */
+  public static final String READ_ONLY = "25006";
+
+  private static final Logger log = LoggerFactory.getLogger(StoreHealth.class);
+  private static final long CHECK_SECONDS = 5;
+  private static final long ANSWER_MILLIS = 2000;
+
+  private final JdbcTemplate jdbc;
+  private final AtomicReference<@Nullable FutureTask<Boolean>> asking = new AtomicReference<>();
+
+  private final HikariDataSource pool;
+  private final ScheduledExecutorService timer = Threads.scheduler("warren-store-check");
+  private final OncePerMinute logLimit = new OncePerMinute();
+  private volatile @Nullable String refusal; // written by the one thread that asks
+
+  public StoreHealth(HikariDataSource pool) {
+    this.pool = pool;
+    this.jdbc = new JdbcTemplate(pool);
+  }
+
+  /** Also checks while nobody asks for the health. */
+  @SuppressWarnings("FutureReturnValueIgnored") // a check logs its own failure
+  void start() {
+    timer.scheduleWithFixedDelay(this::question, CHECK_SECONDS, CHECK_SECONDS, TimeUnit.SECONDS);
+  }
+
+  /** Why the database refused the last check; null if it accepted it. Never blocks. */
+  public @Nullable String refusal() {
+    return refusal;
+  }
+
+  @Override
+  public void close() {
+    timer.shutdownNow();
+  }
+
+  @Override
+  public Health health() {
+    try {
+      question().get(ANSWER_MILLIS, TimeUnit.MILLISECONDS);
+      return Health.up().build();
+    } catch (TimeoutException e) {
+      return Health.down().withDetail("database", "does not answer").build();
+    } catch (ExecutionException e) {
+      return Health.down(e.getCause() == null ? e : e.getCause()).build();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return Health.unknown().build();
+    }
+  }
+
+  private FutureTask<Boolean> question() {
+    FutureTask<Boolean> mine = new FutureTask<>(this::ask);
+    FutureTask<Boolean> asked =
+        asking.updateAndGet(known -> known == null || known.isDone() ? mine : known);
+    if (asked == mine) {
+      Thread thread = new Thread(mine, "warren-store-health");
+      thread.setDaemon(true);
+      thread.start();
+    }
+    return asked == null ? mine : asked;
+  }
+
+  private boolean ask() {
+    try {
+      jdbc.update("update task_group set items = items where 1 = 0");
+    } catch (DataAccessException e) {
+      refused(e.getMostSpecificCause());
+      throw e;
+    }
+    if (refusal != null) {
+      log.info("The database accepts writes again");
+    }
+    refusal = null;
+    return true;
+  }
+
+  private void refused(Throwable cause) {
+    boolean isReadOnly = cause instanceof SQLException sql && READ_ONLY.equals(sql.getSQLState());
+    String why = isReadOnly ? "The database is read-only" : "The database accepts no writes";
+    refusal = why;
+    if (logLimit.tryAcquire(why)) {
+      log.warn(
+          "{} ({}); tasks are refused, and replies wait on the broker", why, cause.getMessage());
+    }
+    if (isReadOnly) { // after a failover, only a new connection reaches the new primary
+      pool.getHikariPoolMXBean().softEvictConnections();
+    }
+  }
+}

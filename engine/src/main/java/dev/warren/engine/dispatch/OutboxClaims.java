@@ -1,0 +1,331 @@
+package dev.warren.engine.dispatch;
+
+import dev.warren.engine.db.Database;
+import dev.warren.engine.db.DatabaseTime;
+import dev.warren.engine.db.SqlValues;
+import dev.warren.engine.dispatch.OutboxClaims.Silent;
+import dev.warren.engine.task.AfterCommit;
+import dev.warren.engine.task.Claim;
+import dev.warren.engine.task.Claim.Lease;
+import dev.warren.engine.task.CountedTask;
+import dev.warren.engine.task.Relatives;
+import dev.warren.engine.task.StoreIds;
+import dev.warren.engine.task.StoredTask;
+import dev.warren.engine.task.TaskOutcome;
+import dev.warren.engine.task.TaskReads;
+import dev.warren.engine.task.TaskRows;
+import dev.warren.engine.task.TaskStateMachine;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Provides tasks for publishing, and records which the broker has.
+ *
+ * <ol>
+ *   <li><b>I1</b> {@code publish_at} is the outbox. It is null if the broker has the message, the
+ *       task is finished, or its group is not released.
+ *   <li><b>I2</b> A lease is a {@code publish_at} in the future. Only its holder knows the exact
+ *       end. Each operation on a lease names that end, and has no effect on the lease of another
+ *       producer.
+ * </ol>
+ */
+public final class OutboxClaims {
+
+  /** The most bytes of arguments that are claimed at a time, unless a single task has more. */
+  private static final long MOST_CLAIMED_BYTES = 4_000_000;
+
+  /** A producer that does not know the column {@code content_bytes} leaves its default of 4. */
+  private static final String DUE =
+      "select id, publish_at, case when content_bytes <> 4 then content_bytes else"
+          + " (select octet_length(args) + octet_length(kwargs) from task_content"
+          + " where task_id = task.id) end as bytes from task"
+          + " where publish_at > :from and publish_at <= :now%s"
+          + " order by publish_at limit :limit for update skip locked";
+
+  public static final String SILENT =
+      """
+      select id, queue, heard_at, generation, state from task
+      where queue = :queue and heard_at %s and heard_at < :before and publish_at is null
+      order by queue, heard_at limit :limit
+      """
+          .formatted(SqlValues.IS_SET);
+
+  private static final int MOST_SCANS = 1000;
+
+  private final Database database;
+  private final AfterCommit after;
+  private final Relatives relatives;
+
+  /** By the queues that a search leaves out, or by its only queue. */
+  private final Map<Object, DueScan> scans = new ConcurrentHashMap<>();
+
+  /** A task that can be claimed. */
+  private record Due(UUID id, Instant publishAt, long bytes) {}
+
+  /** Claimed tasks. No other due task has an earlier {@code publish_at} than {@code reached}. */
+  private record Claimed(List<Claim> claims, Instant reached) {}
+
+  public OutboxClaims(Database database, AfterCommit after, Relatives relatives) {
+    this.database = database;
+    this.after = after;
+    this.relatives = relatives;
+  }
+
+  /**
+   * Claims tasks whose {@code publish_at} has passed, the earliest first; fewer than {@code limit}
+   * if their arguments are large. Claimed tasks are accepted.
+   *
+   * @param leaseUntil no other producer claims them before
+   * @param except queues to skip
+   */
+  public List<Claim> claimDue(Instant now, Instant leaseUntil, int limit, Set<String> except) {
+    return except.isEmpty()
+        ? claim("", null, new DueScan(), now, leaseUntil, limit)
+        : claim(
+            " and not queue = any(:queue)",
+            SqlValues.texts(except),
+            scan(Set.copyOf(except)),
+            now,
+            leaseUntil,
+            limit);
+  }
+
+  /** As {@link #claimDue}, for one queue. */
+  public List<Claim> claimDueOf(String queue, Instant now, Instant leaseUntil, int limit) {
+    return claim(" and queue = :queue", queue, scan(queue), now, leaseUntil, limit);
+  }
+
+  private DueScan scan(Object queues) {
+    if (scans.size() > MOST_SCANS) {
+      scans.clear(); // each then reads all once more
+    }
+    return scans.computeIfAbsent(queues, first -> new DueScan());
+  }
+
+  private List<Claim> claim(
+      String condition,
+      @Nullable Object queue,
+      DueScan scan,
+      Instant now,
+      Instant leaseUntil,
+      int limit) {
+    Instant until = DatabaseTime.micros(leaseUntil);
+    Instant from = scan.from(now);
+    Claimed claimed =
+        database.write(
+            () -> {
+              List<Due> due =
+                  database
+                      .sql(DUE.formatted(condition))
+                      .param("from", SqlValues.time(from))
+                      .param("now", SqlValues.time(now))
+                      .param("queue", queue)
+                      .param("limit", limit)
+                      .query(OutboxClaims::due)
+                      .list();
+              List<Due> fitting = fitting(due);
+              boolean isAll = due.size() < limit && fitting.size() == due.size();
+              return new Claimed(
+                  new TaskReads(database).leased(fitting.stream().map(Due::id).toList(), until),
+                  isAll ? now : fitting.get(fitting.size() - 1).publishAt());
+            });
+    scan.reached(claimed.reached()); // not before the commit
+    return claimed.claims();
+  }
+
+  private static Due due(ResultSet row, int index) throws SQLException {
+    return new Due(
+        TaskRows.uuid(row, "id"),
+        TaskRows.present(TaskRows.timestamp(row, "publish_at")),
+        row.getLong("bytes"));
+  }
+
+  /** The first tasks whose arguments fit into memory; at least one. */
+  private static List<Due> fitting(List<Due> due) {
+    List<Due> fitting = new ArrayList<>();
+    long size = 0;
+    for (Due one : due) {
+      size += one.bytes();
+      if (size > MOST_CLAIMED_BYTES && !fitting.isEmpty()) {
+        break;
+      }
+      fitting.add(one);
+    }
+    return fitting;
+  }
+
+  /** Extends leases, and returns those that were still held, with their new end. */
+  public List<Lease> renew(Collection<Lease> leases, Instant leaseUntil) {
+    Instant until = DatabaseTime.micros(leaseUntil);
+    return move(leases, until).stream().map(lease -> new Lease(lease.id(), until)).toList();
+  }
+
+  /**
+   * Makes tasks due again later, because their queue is full or the broker is unavailable. Leases
+   * that are no longer held are skipped.
+   */
+  public void postpone(Collection<Lease> leases, Instant until) {
+    move(leases, until);
+  }
+
+  private List<Lease> move(Collection<Lease> leases, Instant until) {
+    return change("update task set publish_at = ? where id = ? and publish_at = ?", leases, until);
+  }
+
+  /**
+   * The broker has these tasks: SCHEDULED → QUEUED. Leases that are no longer held are skipped. A
+   * short task has replied by now, and so costs no update.
+   */
+  public void sent(Collection<Lease> leases, Instant now) {
+    Set<Lease> held =
+        leases.stream()
+            .map(lease -> new Lease(lease.id(), DatabaseTime.micros(lease.until())))
+            .collect(Collectors.toSet());
+    database.writeAroundLocks(skips -> sent(held, now, skips ? " skip locked" : ""));
+  }
+
+  /** The expression keeps the planner from the index of the outbox, which has all leases. */
+  private List<UUID> sent(Set<Lease> leases, Instant now, String how) {
+    List<UUID> held =
+        database
+            .sql(
+                "select id, publish_at from task where id = any(:ids) and case when publish_at is not null then true end order by id for update"
+                    + how,
+                leases.stream().map(Lease::id).toList())
+            .query(
+                (row, index) ->
+                    new Lease(
+                        TaskRows.uuid(row, "id"),
+                        TaskRows.present(TaskRows.timestamp(row, "publish_at"))))
+            .list()
+            .stream()
+            .filter(leases::contains)
+            .map(Lease::id)
+            .toList();
+    if (!held.isEmpty()) {
+      database
+          .sql(
+              """
+              update task set publish_at = null, heard_at = :now, due_at = null, accepted = true,
+                state = case when state = 'SCHEDULED' then 'QUEUED' else state end
+              where id = any(:ids)
+              """,
+              held)
+          .param("now", SqlValues.time(now))
+          .update();
+    }
+    return held;
+  }
+
+  /** Returns the leases that were held. A row that stays locked is left out, and its lease ends. */
+  private List<Lease> change(String sql, Collection<Lease> leases, Instant timestamp) {
+    List<Lease> sorted = leases.stream().sorted(Comparator.comparing(Lease::id)).toList();
+    Database.ItemBinding<Lease> binding =
+        (to, lease) -> to.timestamp(timestamp).id(lease.id()).timestamp(lease.until());
+    return database.writeAroundLocks(
+        skips -> database.changed(sql, skips ? lockFree(sorted) : sorted, binding));
+  }
+
+  private List<Lease> lockFree(List<Lease> leases) {
+    Set<UUID> free =
+        database
+            .sql("select id from task where id = any(:ids) for update skip locked")
+            .param("ids", SqlValues.ids(leases.stream().map(Lease::id).toList()))
+            .query(UUID.class)
+            .set();
+    return leases.stream().filter(lease -> free.contains(lease.id())).toList();
+  }
+
+  /**
+   * Tasks of a queue that the broker has and of which no reply has arrived since a timestamp, the
+   * longest silent first.
+   */
+  public List<Silent> silent(String queue, Instant before, int limit) {
+    return database.read(
+        () ->
+            database
+                .sql(SILENT)
+                .param("queue", queue)
+                .param("before", SqlValues.time(before))
+                .param("limit", limit)
+                .query(OutboxClaims::silent)
+                .list());
+  }
+
+  private static Silent silent(ResultSet row, int index) throws SQLException {
+    UUID id = TaskRows.uuid(row, "id");
+    return new Silent(
+        id,
+        StoreIds.inMessage(id, row.getInt("generation")),
+        TaskRows.text(row, "queue"),
+        TaskRows.present(TaskRows.timestamp(row, "heard_at")),
+        TaskRows.text(row, "state").equals("RETRYING"));
+  }
+
+  /**
+   * Puts lost tasks back into the outbox. Tasks that have finished or replied meanwhile are
+   * skipped.
+   *
+   * @return the ids of the tasks that will be published again
+   */
+  public Set<UUID> republish(Collection<Silent> lost, Instant now) {
+    List<Silent> sorted = lost.stream().sorted(Comparator.comparing(Silent::id)).toList();
+    return database.write(
+        () -> {
+          // a lost task that was cancelled while it ran is revoked
+          List<Silent> revoked =
+              database.changed(
+                  """
+                  update task set state = 'REVOKED', finished_at = ?, heard_at = null, due_at = null,
+                    error_type = ?, error_message = ?, error_trace = null
+                  where id = ? and heard_at = ? and publish_at is null and cancel_requested = true
+                  """,
+                  sorted,
+                  (to, task) ->
+                      to.timestamp(now)
+                          .text(TaskStateMachine.CANCELLED.type())
+                          .text(TaskStateMachine.CANCELLED.message())
+                          .id(task.id())
+                          .timestamp(task.since()));
+          TaskReads reads = new TaskReads(database);
+          List<StoredTask> ended = reads.findAll(revoked.stream().map(Silent::id).toList());
+          after.count(
+              ended.stream().map(task -> CountedTask.of(task, TaskOutcome.REVOKED)).toList());
+          after.changed(ended);
+          relatives.changed(ended, now);
+          Set<UUID> again = new HashSet<>();
+          database
+              .changed(
+                  "update task set publish_at = ?, dispatch = dispatch + 1, run_state = null"
+                      + " where id = ? and heard_at = ?"
+                      + " and publish_at is null",
+                  sorted,
+                  (to, task) -> to.timestamp(now).id(task.id()).timestamp(task.since()))
+              .forEach(task -> again.add(task.id()));
+          after.count(reads.counted(again, TaskOutcome.LOST));
+          after.wakeRelay();
+          return again;
+        });
+  }
+
+  /**
+   * A task that was sent and is not finished.
+   *
+   * @param messageId the id in its message
+   * @param since when it was sent, or its last reply arrived
+   * @param isRetrying whether it waits for another attempt, which a worker may have delayed
+   */
+  public record Silent(UUID id, UUID messageId, String queue, Instant since, boolean isRetrying) {}
+}

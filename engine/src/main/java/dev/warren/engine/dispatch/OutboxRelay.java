@@ -1,0 +1,289 @@
+package dev.warren.engine.dispatch;
+
+import dev.warren.WarrenException.EncodingException;
+import dev.warren.engine.db.StoreUnavailableException;
+import dev.warren.engine.task.Claim;
+import dev.warren.engine.task.StoredTask;
+import dev.warren.rabbit.Broker;
+import dev.warren.rabbit.connection.BackgroundLoop;
+import dev.warren.rabbit.connection.OncePerMinute;
+import dev.warren.rabbit.connection.Threads;
+import dev.warren.rabbit.publish.PublishOutcome;
+import dev.warren.wire.TaskError;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Publishes the tasks that are due in the store. These are tasks with an eta, retries, parts of
+ * groups, and tasks whose producer died or did not receive the broker's answer.
+ *
+ * <ol>
+ *   <li><b>I1</b> An accepted task is published until the broker has it. After a full queue refuses
+ *       a task, the relay leaves it alone for {@link #FULL_PAUSE} and then tries a few tasks. So
+ *       other queues are not delayed.
+ *   <li><b>I2</b> At most {@value #MOST_IN_FLIGHT_KB} kB wait for a confirm.
+ *   <li><b>I3</b> While the broker is unavailable or blocked, no task is claimed. No task of a
+ *       paused queue is claimed.
+ * </ol>
+ *
+ * One thread. Several producers may each run a relay on the same database.
+ */
+public final class OutboxRelay implements AutoCloseable {
+
+  private static final Duration PAUSE = Duration.ofMillis(200);
+  private static final Duration FULL_PAUSE = Duration.ofMillis(250);
+  private static final Duration TRY_AGAIN = Duration.ofSeconds(1);
+  private static final Duration CLOSE_LIMIT = Duration.ofSeconds(2);
+  private static final int BATCH = 500;
+  private static final int MOST_IN_FLIGHT_KB = 16_384;
+
+  /**
+   * How many tasks a queue that was full receives next; the number grows with each accepted task.
+   */
+  private static final int FIRST_OFFER = 8;
+
+  private static final Logger log = LoggerFactory.getLogger(OutboxRelay.class);
+
+  private final OncePerMinute logLimit = new OncePerMinute();
+
+  private final Supplier<Broker.State> broker;
+  private final Supplier<Set<String>> paused;
+  private final Consumer<String> missingQueue;
+  private final TaskPublisher publisher;
+  private final PublishedMarker marker;
+  private final OutboxClaims store;
+  private final TaskTerminator ends;
+  private final Clock clock;
+  private final Semaphore room = new Semaphore(MOST_IN_FLIGHT_KB); // in kB
+  private final Map<String, Long> fullSince = new ConcurrentHashMap<>(); // on nanoTime's clock
+
+  /** How many tasks each queue that was full recently may receive next. */
+  private final Map<String, Integer> offers = new ConcurrentHashMap<>();
+
+  // Not the loop's unpark: a wait for the database or for room would consume that permit.
+  private final Semaphore wake = new Semaphore(0);
+  private final BackgroundLoop loop = new BackgroundLoop("warren-relay", this::round);
+  private boolean databaseAway; // the thread's
+
+  public OutboxRelay(
+      Supplier<Broker.State> broker,
+      Supplier<Set<String>> paused,
+      Consumer<String> missingQueue,
+      TaskPublisher publisher,
+      PublishedMarker marker,
+      OutboxClaims store,
+      TaskTerminator ends,
+      Clock clock) {
+    this.broker = broker;
+    this.paused = paused;
+    this.missingQueue = missingQueue;
+    this.publisher = publisher;
+    this.marker = marker;
+    this.store = store;
+    this.ends = ends;
+    this.clock = clock;
+  }
+
+  /** Starts the thread. */
+  public void start() {
+    loop.start();
+  }
+
+  /**
+   * Returns the end of the lease for a new task that its writer passes to {@link #publishNew}; null
+   * if the task has to wait for its turn in the store.
+   */
+  public @Nullable Instant leaseFor(String queue) {
+    boolean isFree =
+        broker.get() == Broker.State.UP
+            && !offers.containsKey(queue)
+            && !paused.get().contains(queue);
+    return isFree ? publisher.leaseEnd() : null;
+  }
+
+  /**
+   * Publishes committed tasks, which saves claiming them. Blocks while too much awaits its confirm.
+   */
+  public void publishNew(List<Claim> claims) throws InterruptedException {
+    publishAll(claims);
+  }
+
+  /** Wakes the thread, because a task is due. Never blocks. */
+  public void wake() {
+    wake.release();
+  }
+
+  /**
+   * Stops, and waits briefly for pending confirms, so that the next producer does not publish these
+   * tasks again.
+   */
+  @Override
+  public void close() {
+    loop.stop();
+    wake();
+    loop.join(CLOSE_LIMIT);
+    try {
+      if (room.tryAcquire(MOST_IN_FLIGHT_KB, CLOSE_LIMIT.toMillis(), TimeUnit.MILLISECONDS)) {
+        log.debug("All published tasks are confirmed or refused");
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private void round() throws InterruptedException {
+    try {
+      boolean more = broker.get() == Broker.State.UP && publishDue();
+      databaseAway = false;
+      if (!more) {
+        wake.tryAcquire(PAUSE.toMillis(), TimeUnit.MILLISECONDS);
+        wake.drainPermits();
+      }
+    } catch (StoreUnavailableException e) {
+      waitForDatabase(e);
+    }
+  }
+
+  /** Whether more tasks may be due right now. */
+  private boolean publishDue() throws InterruptedException {
+    Set<String> full = fullQueues();
+    full.addAll(paused.get());
+    Set<String> slow = new HashSet<>(offers.keySet());
+    Set<String> except = new HashSet<>(slow);
+    except.addAll(full);
+    int claimed = publishAll(store.claimDue(clock.instant(), publisher.leaseEnd(), BATCH, except));
+    for (String queue : slow) {
+      if (!full.contains(queue)) {
+        int offer = Math.min(BATCH, offers.getOrDefault(queue, BATCH));
+        int found =
+            publishAll(store.claimDueOf(queue, clock.instant(), publisher.leaseEnd(), offer));
+        if (found == 0) { // nothing waits, so new tasks overtake none
+          offers.remove(queue, offer);
+        }
+      }
+    }
+    return claimed > 0;
+  }
+
+  private int publishAll(List<Claim> claims) throws InterruptedException {
+    for (Claim claim : claims) {
+      if (!publisher.adopts(claim.lease())) {
+        publishGuarded(claim);
+      }
+    }
+    return claims.size();
+  }
+
+  /**
+   * A task that cannot be published does not delay the others. Its lease ends, and it is tried
+   * again.
+   */
+  private void publishGuarded(Claim claim) throws InterruptedException {
+    try {
+      publish(claim);
+    } catch (StoreUnavailableException e) {
+      throw e;
+    } catch (RuntimeException e) {
+      log.error("Failed to publish task {}; retrying later", claim.task().id(), e);
+    }
+  }
+
+  private Set<String> fullQueues() {
+    long now = System.nanoTime();
+    fullSince.values().removeIf(since -> now - since > FULL_PAUSE.toNanos());
+    return new HashSet<>(fullSince.keySet());
+  }
+
+  private void publish(Claim claim) throws InterruptedException {
+    StoredTask task = claim.task();
+    Instant expires = task.options().expires();
+    if (expires != null && expires.isBefore(clock.instant())) {
+      ends.expired(task);
+      return;
+    }
+    if (fullSince.containsKey(task.queue())) {
+      marker.postponed(claim.lease(), soon());
+      return;
+    }
+    int size = kilobytes(claim);
+    room.acquire(size);
+    if (!clock.instant().isBefore(claim.leaseUntil())) {
+      room.release(size); // the lease has ended; another claim follows
+      return;
+    }
+    try {
+      publisher
+          .publish(claim.lease(), task.queue(), publisher.message(claim))
+          .whenComplete(
+              (answer, impossible) -> {
+                room.release(size);
+                settle(task, answer);
+              });
+    } catch (EncodingException e) { // the limit was lowered since
+      room.release(size);
+      tooLarge(task, e);
+    } catch (RuntimeException e) {
+      room.release(size);
+      throw e;
+    }
+  }
+
+  private void tooLarge(StoredTask task, EncodingException e) {
+    ends.failed(task, new TaskError("EncodingException", String.valueOf(e.getMessage()), null));
+  }
+
+  private void settle(StoredTask task, TaskPublisher.Answer answer) {
+    PublishOutcome outcome = answer.outcome();
+    if (outcome == PublishOutcome.ACCEPTED) {
+      marker.sent(answer.lease());
+      offers.computeIfPresent(task.queue(), (queue, offer) -> offer >= BATCH ? null : offer + 1);
+    } else if (outcome == PublishOutcome.FULL) {
+      fullSince.put(task.queue(), System.nanoTime());
+      offers.put(task.queue(), FIRST_OFFER);
+      marker.postponed(answer.lease(), soon());
+    } else if (outcome == PublishOutcome.UNROUTABLE) {
+      if (logLimit.tryAcquire("no queue")) {
+        log.warn("The broker has no queue '{}'; its tasks wait in the store", task.queue());
+      }
+      missingQueue.accept(task.queue());
+      marker.postponed(answer.lease(), clock.instant().plus(TRY_AGAIN));
+    } else if (answer.failure() instanceof EncodingException e) { // above the broker's own limit
+      // Not on this thread, which publishes for everybody.
+      ForkJoinPool.commonPool().execute(Threads.guarded("warren-relay", () -> tooLarge(task, e)));
+    } else if (outcome == null) {
+      marker.postponed(answer.lease(), clock.instant().plus(TRY_AGAIN));
+    } // UNKNOWN: the lease ends, and the relay tries again
+  }
+
+  /** The share of a task in the limit: its arguments, and a fixed part for the rest. */
+  private static int kilobytes(Claim claim) {
+    long characters = (long) claim.args().length() + claim.kwargs().length();
+    return (int) Math.min(MOST_IN_FLIGHT_KB, 4 + characters / 1024);
+  }
+
+  private Instant soon() {
+    return clock.instant().plus(FULL_PAUSE);
+  }
+
+  private void waitForDatabase(StoreUnavailableException e) throws InterruptedException {
+    if (!databaseAway) {
+      log.warn("Database unavailable; the relay waits for it: {}", e.getMessage());
+      databaseAway = true;
+    }
+    Thread.sleep(TRY_AGAIN.toMillis());
+  }
+}

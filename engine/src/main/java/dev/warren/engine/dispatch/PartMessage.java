@@ -1,0 +1,38 @@
+package dev.warren.engine.dispatch;
+
+import dev.warren.engine.task.Claim;
+import dev.warren.engine.task.GroupPart;
+import dev.warren.engine.task.StoreIds;
+import dev.warren.engine.task.StoredTask;
+import dev.warren.wire.ChunkMessage;
+import dev.warren.wire.TaskMessage;
+import java.util.ArrayList;
+import java.util.List;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** What a part of a group is sent as: the items that have no outcome yet. */
+public final class PartMessage {
+
+  private PartMessage() {}
+
+  /**
+   * The message of a part. With one remaining item it is the plain task, otherwise a chunk, which
+   * reports the values before a failed item. Its id contains the part's generation.
+   */
+  public static TaskMessage of(Claim claim, GroupPart part, JsonMapper mapper) {
+    StoredTask task = claim.task();
+    String id = StoreIds.inMessage(task.id(), part.generation()).toString();
+    List<JsonNode> left = left(mapper.readTree(claim.args()), part);
+    TaskMessage message = ChunkMessage.of(id, task.task(), left, part.star());
+    return left.size() == 1 ? message : message.wantingPartial();
+  }
+
+  private static List<JsonNode> left(JsonNode items, GroupPart part) {
+    List<JsonNode> left = new ArrayList<>(part.left());
+    for (int i = part.done(); i < items.size(); i++) {
+      left.add(items.get(i));
+    }
+    return left;
+  }
+}

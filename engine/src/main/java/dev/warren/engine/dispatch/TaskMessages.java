@@ -1,0 +1,170 @@
+package dev.warren.engine.dispatch;
+
+import dev.warren.engine.task.Claim;
+import dev.warren.engine.task.FollowUp;
+import dev.warren.engine.task.GroupPart;
+import dev.warren.engine.task.ScheduledTick;
+import dev.warren.engine.task.StepState;
+import dev.warren.engine.task.StoredTask;
+import dev.warren.engine.task.TaskOptions;
+import dev.warren.wire.ItemPlace;
+import dev.warren.wire.RetryBudget;
+import dev.warren.wire.TaskMessage;
+import dev.warren.wire.TraceHeaders;
+import dev.warren.wire.Turn;
+import dev.warren.wire.WireFormat;
+import dev.warren.wire.celery.Canvas;
+import dev.warren.wire.celery.CustomHeaders;
+import dev.warren.wire.codec.WireMessage;
+import dev.warren.wire.step.Ticket;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+/** Writes the messages of stored tasks. Thread-safe. */
+public final class TaskMessages {
+
+  /**
+   * Clocks that differ by at most this much count as equal, because the broker reports whole
+   * seconds.
+   */
+  private static final Duration SAME_TIME = Duration.ofSeconds(2);
+
+  private static final Duration LONGEST_TRACE = Duration.ofHours(1);
+
+  private final WireFormat wire;
+  private final Supplier<String> replyQueue;
+  private final Clock clock;
+  private final Clock brokerClock;
+
+  /**
+   * Creates a writer for the tasks of one store.
+   *
+   * @param clock the store's time
+   * @param brokerClock the time by which workers judge what has expired
+   */
+  public TaskMessages(
+      WireFormat wire, Supplier<String> replyQueue, Clock clock, Clock brokerClock) {
+    this.wire = wire;
+    this.replyQueue = replyQueue;
+    this.clock = clock;
+    this.brokerClock = brokerClock;
+  }
+
+  /**
+   * Returns the message of a task.
+   *
+   * @throws dev.warren.WarrenException.EncodingException if it is too large
+   */
+  public WireMessage of(Claim claim) {
+    StoredTask task = claim.task();
+    TaskMessage message =
+        task.part() == null ? plain(claim) : PartMessage.of(claim, task.part(), wire.mapper());
+    TaskOptions options = task.options();
+    Map<String, @Nullable Object> headers = headers(task);
+    if (headers.remove(FollowUp.PARENT) instanceof String failed) {
+      message = message.in(new Canvas(failed, failed, null, null, List.of(), List.of(), List.of()));
+    }
+    StepState.ParentStep parent = task.steps().parent();
+    if (parent != null && task.part() == null) {
+      String id = parent.task().toString();
+      message = message.in(new Canvas(id, id, null, null, List.of(), List.of(), List.of()));
+    }
+    WireMessage written =
+        wire.writeTask(
+            message
+                .withHeaders(headers)
+                .replyingTo(replyQueue.get())
+                .expiringAt(byTheBroker(options.expires()))
+                .withPriority(options.priority())
+                .softlyLimitedTo(options.softTimeLimit())
+                .limitedTo(options.timeLimit())
+                .retriedTimes(task.attempts())
+                .trackingStart()
+                .bundlingReplies());
+    Map<String, Object> more = new LinkedHashMap<>();
+    if (options.eta() != null && task.attempts() == 0) {
+      // lets the worker measure how long the task waits from now on
+      more.put(WireFormat.DUE, options.eta().toEpochMilli());
+    }
+    if (task.takesTurns()) {
+      more.put(Turn.HEADER, options.flow().turn().text());
+    }
+    if (task.steps().current() > 0) {
+      more.put(Ticket.DISPATCH, task.steps().current());
+    }
+    ScheduledTick scheduled = options.origin().scheduled();
+    if (scheduled != null) {
+      more.put(WireFormat.SCHEDULE, scheduled.schedule());
+      more.put(WireFormat.SCHEDULED_FOR, scheduled.tick().toString());
+    }
+    return more.isEmpty() ? written : with(written, more);
+  }
+
+  private static WireMessage with(WireMessage message, Map<String, Object> more) {
+    Map<String, @Nullable Object> headers = new LinkedHashMap<>(message.headers());
+    headers.putAll(more);
+    return message.withHeaders(headers);
+  }
+
+  /** The caller's headers, the trace, the retries, and the request for the log of the attempts. */
+  private Map<String, @Nullable Object> headers(StoredTask task) {
+    Map<String, @Nullable Object> headers = new LinkedHashMap<>(trace(task));
+    String own = task.options().headers();
+    if (own != null) {
+      wire.mapper()
+          .readTree(own)
+          .forEachEntry((name, value) -> headers.putIfAbsent(name, CustomHeaders.plain(value)));
+    }
+    if (task.options().maxRetries() > 0 || task.takesTurns()) { // a back-off holds no permit
+      headers.put(
+          RetryBudget.HEADER, new RetryBudget(task.retries(), task.options().maxRetries()).text());
+    }
+    GroupPart part = task.part();
+    if (part != null) {
+      headers.put(ItemPlace.HEADER, new ItemPlace(task.id().toString(), part.done()).text());
+    }
+    headers.put(WireFormat.WANTS_LOG, true);
+    return headers;
+  }
+
+  /**
+   * The trace that the task belongs to. A task that is sent much later than it was accepted begins
+   * a trace with a link. Tracing systems do not expect spans of an old trace.
+   */
+  private Map<String, @Nullable Object> trace(StoredTask task) {
+    String parent = task.options().origin().traceParent();
+    if (parent == null) {
+      return Map.of();
+    }
+    boolean isLate = clock.instant().isAfter(task.submittedAt().plus(LONGEST_TRACE));
+    return Map.of(isLate ? TraceHeaders.PREVIOUS : TraceHeaders.PARENT, parent);
+  }
+
+  /** The same time by the broker's clock, if that is another one. */
+  private @Nullable Instant byTheBroker(@Nullable Instant expires) {
+    if (expires == null) {
+      return null;
+    }
+    Duration ahead = Duration.between(clock.instant(), brokerClock.instant());
+    return ahead.abs().compareTo(SAME_TIME) <= 0 ? expires : expires.plus(ahead);
+  }
+
+  private TaskMessage plain(Claim claim) {
+    List<JsonNode> args = new ArrayList<>();
+    wire.mapper().readTree(claim.args()).forEach(args::add);
+    Map<String, JsonNode> kwargs = new LinkedHashMap<>();
+    wire.mapper()
+        .readTree(claim.kwargs())
+        .properties()
+        .forEach(field -> kwargs.put(field.getKey(), field.getValue()));
+    return TaskMessage.of(claim.task().id().toString(), claim.task().task(), args, kwargs);
+  }
+}

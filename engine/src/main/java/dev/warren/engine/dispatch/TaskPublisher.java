@@ -1,0 +1,183 @@
+package dev.warren.engine.dispatch;
+
+import dev.warren.engine.FailPoint;
+import dev.warren.engine.db.DatabaseTime;
+import dev.warren.engine.db.Failures;
+import dev.warren.engine.db.Periodic;
+import dev.warren.engine.task.Claim;
+import dev.warren.engine.task.Claim.Lease;
+import dev.warren.rabbit.TaskSender;
+import dev.warren.rabbit.publish.PublishOutcome;
+import dev.warren.wire.WireFormat;
+import dev.warren.wire.codec.WireMessage;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentMap;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Publishes tasks of the store, and tracks those whose confirm is pending. Thread-safe.
+ *
+ * <p>The publisher of a task holds a lease on it. Leases are short, so that another producer takes
+ * over soon after a crash. While the broker is slow to confirm, leases are renewed, so that no task
+ * is published twice only because of that.
+ */
+public final class TaskPublisher implements AutoCloseable {
+
+  /** How long after the death of a producer another one takes over its tasks. */
+  static final Duration LEASE = Duration.ofSeconds(4);
+
+  private static final Duration RENEW_EVERY = Duration.ofMillis(500);
+  private static final Duration RENEW_BEFORE = Duration.ofMillis(2500);
+
+  private static final Logger log = LoggerFactory.getLogger(TaskPublisher.class);
+
+  /** Writes a message to a queue, as {@link TaskSender#send(String, WireMessage)} does. */
+  @FunctionalInterface
+  public interface Sender {
+    CompletableFuture<PublishOutcome> send(String queue, WireMessage message);
+  }
+
+  private final Sender sender;
+  private final TaskMessages messages;
+  private final OutboxClaims store;
+  private final Clock clock;
+  private final ConcurrentMap<UUID, Lease> inFlight = new ConcurrentHashMap<>();
+  private final Periodic renewing = new Periodic("warren-leases");
+  private volatile Renewal renewal =
+      new Renewal(Set.of(), CompletableFuture.completedFuture(Map.of()));
+
+  /**
+   * @param clock the store's time
+   * @param brokerClock the time by which workers judge what has expired
+   */
+  public TaskPublisher(
+      Sender sender,
+      WireFormat wire,
+      Supplier<String> replyQueue,
+      OutboxClaims store,
+      Clock clock,
+      Clock brokerClock) {
+    this.sender = sender;
+    this.messages = new TaskMessages(wire, replyQueue, clock, brokerClock);
+    this.store = store;
+    this.clock = clock;
+  }
+
+  /** Starts to renew leases. */
+  void start() {
+    renewing.every(RENEW_EVERY, this::renew);
+  }
+
+  @Override
+  public void close() {
+    renewing.close();
+  }
+
+  /** The end of a lease that begins now. */
+  public Instant leaseEnd() {
+    return DatabaseTime.micros(clock.instant().plus(LEASE));
+  }
+
+  /** As {@link TaskMessages#of}. */
+  public WireMessage message(Claim claim) {
+    return messages.of(claim);
+  }
+
+  /**
+   * Publishes a task whose lease is held.
+   *
+   * @return the broker's answer with the current lease; fails as {@link TaskSender#send} does
+   */
+  public CompletableFuture<Answer> publish(Lease lease, String queue, WireMessage message) {
+    inFlight.put(lease.id(), lease);
+    CompletableFuture<PublishOutcome> answered;
+    try {
+      answered = sender.send(queue, message);
+    } catch (RuntimeException e) {
+      answered = CompletableFuture.failedFuture(e);
+    }
+    FailPoint.S3_PUBLISHED.hit();
+    return answered
+        .handle(
+            (outcome, failure) -> {
+              Lease now = inFlight.remove(lease.id());
+              return new Answer(now == null ? lease : now, outcome, Failures.cause(failure));
+            })
+        .thenCompose(this::afterRenewal);
+  }
+
+  /**
+   * An answer that arrives while its lease is being renewed belongs to the renewed lease. This only
+   * applies to the same lease: the task may have been published again under a later one.
+   */
+  private CompletableFuture<Answer> afterRenewal(Answer answer) {
+    Renewal now = renewal;
+    return now.leases().contains(answer.lease())
+        ? now.renewed().thenApply(renewed -> answer.under(renewed))
+        : CompletableFuture.completedFuture(answer);
+  }
+
+  /**
+   * Leases that are being renewed.
+   *
+   * @param renewed completes with the new lease of each renewed one; never fails
+   */
+  private record Renewal(Set<Lease> leases, CompletableFuture<Map<Lease, Lease>> renewed) {}
+
+  /**
+   * The outcome of a publish.
+   *
+   * @param lease the lease, which may have been renewed
+   * @param outcome the broker's answer; null if there is a failure
+   * @param failure why nothing was written; null if there is an outcome
+   */
+  public record Answer(Lease lease, @Nullable PublishOutcome outcome, @Nullable Throwable failure) {
+
+    private Answer under(Map<Lease, Lease> renewed) {
+      return new Answer(renewed.getOrDefault(lease, lease), outcome, failure);
+    }
+  }
+
+  /**
+   * Whether this producer is still publishing the task, and only renewed its lease late. It then
+   * continues with the new lease.
+   */
+  boolean adopts(Lease lease) {
+    return inFlight.computeIfPresent(lease.id(), (id, old) -> lease) != null;
+  }
+
+  /** Renews the leases that end soon. Runs on the timer's thread, or on that of a test. */
+  void renew() {
+    Instant soon = clock.instant().plus(RENEW_BEFORE);
+    Map<UUID, Lease> ending = new HashMap<>(inFlight);
+    ending.values().removeIf(lease -> !lease.until().isBefore(soon));
+    if (ending.isEmpty()) {
+      return;
+    }
+    Renewal now = new Renewal(Set.copyOf(ending.values()), new CompletableFuture<>());
+    renewal = now; // before the next line: an answer is removed there, or sees this
+    Map<Lease, Lease> renewed = new HashMap<>();
+    try {
+      ending.keySet().retainAll(inFlight.keySet());
+      log.debug("{} tasks wait for the broker's confirm; their leases are renewed", ending.size());
+      for (Lease lease : store.renew(ending.values(), leaseEnd())) {
+        Lease before = ending.get(lease.id());
+        renewed.put(before, lease);
+        inFlight.replace(lease.id(), before, lease); // leaves the lease of a later publish alone
+      }
+    } finally {
+      now.renewed().complete(renewed);
+    }
+  }
+}

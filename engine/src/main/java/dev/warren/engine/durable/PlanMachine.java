@@ -1,0 +1,267 @@
+package dev.warren.engine.durable;
+
+import dev.warren.engine.task.Content;
+import dev.warren.engine.task.ExactJson;
+import dev.warren.engine.task.StoredTask;
+import dev.warren.engine.task.TaskGroup;
+import dev.warren.engine.task.TaskState;
+import dev.warren.engine.task.TaskStateMachine;
+import dev.warren.engine.task.TaskUpdate;
+import dev.warren.wire.TaskError;
+import dev.warren.wire.TaskStatus;
+import dev.warren.wire.step.PlanFormat;
+import dev.warren.wire.step.StepRecord;
+import dev.warren.wire.step.StepRecord.Kind;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.StringJoiner;
+import java.util.UUID;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Runs the tasks of {@link PlanFormat} in place of a worker: each call takes one to its next wait,
+ * within one transaction. Running it again is harmless. Not thread-safe.
+ */
+public final class PlanMachine {
+  private static final String INVALID = "InvalidWorkflow";
+  private static final Set<String> MEMBERS = Set.of("call", "calls", "takes", "name");
+
+  private static final int PARTS_AT_ONCE = 50;
+  private static final int MOST_RESULTS = 16 * 1024 * 1024;
+
+  private final StepTables tables;
+  private final StepMachine steps;
+  private final Instant now;
+
+  /** A stage with the names of its steps, the first of which has a number. */
+  private record Stage(
+      List<String> names, List<JsonNode> calls, int number, boolean isGroup, boolean takes) {}
+
+  public PlanMachine(StepTables tables, StepMachine.CallRules calls, Instant now) {
+    this.tables = tables;
+    this.steps = new StepMachine(tables, calls, now);
+    this.now = now;
+  }
+
+  /** Returns the reply that ends the task, which the caller applies; null if there is none yet. */
+  public @Nullable TaskUpdate advance(UUID id) {
+    StoredTask task =
+        tables.lock(List.of(id)).stream().map(StepTables.Held::task).findFirst().orElse(null);
+    if (task == null || task.state().isFinished() || task.waitsFor() != null) {
+      return null;
+    }
+    try {
+      Content plan = tables.content(id).orElseThrow();
+      List<Stage> stages = stages(ExactJson.read(plan.args()));
+      JsonNode group = ExactJson.read(plan.kwargs()).path(GroupEnd.GROUP);
+      return group.isMissingNode()
+          ? advance(task, stages, () -> "null", null)
+          : afterGroup(task, stages, UUID.fromString(group.asString("")));
+    } catch (IllegalArgumentException e) {
+      return end(
+          task,
+          TaskStatus.FAILURE,
+          null,
+          new TaskError(INVALID, String.valueOf(e.getMessage()), null));
+    }
+  }
+
+  /** Runs the stage for the way in which a group has ended. */
+  private @Nullable TaskUpdate afterGroup(StoredTask task, List<Stage> stages, UUID id) {
+    TaskGroup group =
+        tables
+            .group(id)
+            .filter(found -> found.finishedAt() != null)
+            .orElseThrow(
+                () ->
+                    new IllegalArgumentException(
+                        "group " + id + " is not known, or has not finished"));
+    if (group.parts().getOrDefault(TaskState.REVOKED, 0) > 0) {
+      return end(task, TaskStatus.REVOKED, null, TaskStateMachine.CANCELLED);
+    }
+    boolean hasSucceeded =
+        group.failed() == 0
+            && group.parts().getOrDefault(TaskState.SUCCEEDED, 0)
+                == group.parts().values().stream().mapToInt(Integer::intValue).sum();
+    String name = hasSucceeded ? GroupEnd.THEN : GroupEnd.ON_FAILURE;
+    return advance(
+        task,
+        stages.stream().filter(stage -> stage.names.contains(name)).toList(),
+        () -> results(group),
+        hasSucceeded
+            ? null
+            : new TaskError(
+                "GroupFailed", "not all items of group " + id + " have succeeded", null));
+  }
+
+  private String results(TaskGroup group) {
+    StringJoiner values = new StringJoiner(",", "[", "]");
+    for (int item = 0; item < group.items(); ) {
+      List<StoredTask> parts = tables.parts(group.id(), item, PARTS_AT_ONCE);
+      if (parts.isEmpty() || parts.stream().anyMatch(part -> part.result() == null)) {
+        throw new IllegalArgumentException(
+            "the store has removed results of the group (warren.producer.max-finished-bytes)");
+      }
+      for (StoredTask part : parts) {
+        ExactJson.read(String.valueOf(part.result()))
+            .forEach(outcome -> values.add(ExactJson.write(outcome.path("v"))));
+        item += Objects.requireNonNull(part.part()).items();
+      }
+      if (values.length() > MOST_RESULTS) {
+        throw new IllegalArgumentException(
+            "the results of the group do not fit a message; use thenOnly, and read them over REST");
+      }
+    }
+    return values.toString();
+  }
+
+  /**
+   * Runs stages in turn.
+   *
+   * @param input what the first stage takes
+   * @param failed how the task ends if all stages succeed; null for with their result
+   */
+  private @Nullable TaskUpdate advance(
+      StoredTask task, List<Stage> stages, Supplier<String> input, @Nullable TaskError failed) {
+    boolean runsAll = task.task().equals(PlanFormat.UNDO);
+    Map<String, StepRecord> known = new HashMap<>();
+    tables.outline(task.id()).forEach(step -> known.put(step.name(), step));
+    if (known.isEmpty() && !runsAll) {
+      stages.forEach(stage -> check(task, stage));
+    }
+    Supplier<String> before = input;
+    TaskError failure = null;
+    for (Stage stage : stages) {
+      start(task, stage, before, known);
+      List<StepRecord> its =
+          stage.names.stream().map(name -> Objects.requireNonNull(known.get(name))).toList();
+      BitSet open = new BitSet();
+      its.stream().filter(step -> step.endedAt() == null).forEach(step -> open.set(step.number()));
+      if (!open.isEmpty()) {
+        steps.awaitChildren(task, open, open.cardinality());
+        return null;
+      }
+      if (failure == null) {
+        failure =
+            its.stream().map(StepRecord::error).filter(Objects::nonNull).findFirst().orElse(null);
+      }
+      if (failure != null && !runsAll) {
+        break;
+      }
+      before = () -> result(task, stage);
+    }
+    failure = failure == null ? failed : failure;
+    return failure == null
+        ? end(task, TaskStatus.SUCCESS, runsAll || stages.isEmpty() ? null : before.get(), null)
+        : end(task, TaskStatus.FAILURE, null, failure);
+  }
+
+  /** Nothing runs of a plan with a call that would be refused later. */
+  private void check(StoredTask task, Stage stage) {
+    for (int i = 0; i < stage.calls.size(); i++) {
+      try {
+        steps.read(task, task.id(), ExactJson.write(stage.calls.get(i)));
+      } catch (IllegalArgumentException e) {
+        throw new IllegalArgumentException(
+            "the call of step '%s' is refused: %s".formatted(stage.names.get(i), e.getMessage()),
+            e);
+      }
+    }
+  }
+
+  private void start(
+      StoredTask task, Stage stage, Supplier<String> before, Map<String, StepRecord> known) {
+    if (known.keySet().containsAll(stage.names)) {
+      return;
+    }
+    JsonNode first = stage.takes ? ExactJson.read(before.get()) : null;
+    List<StepRecord> calls = new ArrayList<>();
+    for (int i = 0; i < stage.names.size(); i++) {
+      JsonNode call = stage.calls.get(i);
+      if (first != null && call instanceof ObjectNode object) {
+        object.withArrayProperty("args").insert(0, first);
+      }
+      StepRecord step =
+          new StepRecord(
+              stage.names.get(i),
+              stage.number + i,
+              Kind.CHILD,
+              ExactJson.write(call),
+              null,
+              null,
+              now,
+              null);
+      if (known.putIfAbsent(step.name(), step) == null) {
+        calls.add(step);
+      }
+    }
+    steps.start(task, calls).forEach(refused -> known.put(refused.name(), refused));
+  }
+
+  private String result(StoredTask task, Stage stage) {
+    String values =
+        tables.steps(task.id(), stage.names).stream()
+            .sorted(Comparator.comparingInt(StepRecord::number))
+            .map(step -> String.valueOf(step.value()))
+            .collect(Collectors.joining(","));
+    return stage.isGroup ? "[" + values + "]" : values;
+  }
+
+  private TaskUpdate end(
+      StoredTask task, TaskStatus status, @Nullable String result, @Nullable TaskError error) {
+    return new TaskUpdate(
+        task.id(),
+        0,
+        status,
+        result,
+        error,
+        null,
+        task.attempts() + 1,
+        null,
+        now,
+        new TaskUpdate.Extras(null, null, true));
+  }
+
+  private static List<Stage> stages(JsonNode plan) {
+    List<Stage> stages = new ArrayList<>();
+    Set<String> used = new HashSet<>();
+    for (JsonNode stage : plan) {
+      boolean isGroup = stage.path("calls").isArray();
+      if (isGroup == stage.has("call") || !MEMBERS.containsAll(stage.propertyNames())) {
+        throw new IllegalArgumentException(
+            "stage %d must have 'call' or a list 'calls', and may have 'takes' and 'name'"
+                .formatted(stages.size() + 1));
+      }
+      String name =
+          StepRecord.requireName(
+              "stage", stage.path("name").asString(String.valueOf(stages.size() + 1)));
+      List<JsonNode> calls =
+          isGroup ? List.copyOf(stage.path("calls").values()) : List.of(stage.path("call"));
+      List<String> names =
+          IntStream.range(0, calls.size())
+              .mapToObj(i -> isGroup ? name + "[" + i + "]" : name)
+              .toList();
+      stages.add(
+          new Stage(names, calls, used.size() + 1, isGroup, stage.path("takes").asBoolean(false)));
+      if (!names.stream().allMatch(used::add) || used.size() > StepRecord.MOST) {
+        throw new IllegalArgumentException(
+            "a workflow has at most %d calls, and its stages have different names"
+                .formatted(StepRecord.MOST));
+      }
+    }
+    return stages;
+  }
+}

@@ -1,0 +1,388 @@
+package dev.warren.engine.durable;
+
+import dev.warren.engine.accept.TaskInserts;
+import dev.warren.engine.db.Database;
+import dev.warren.engine.db.ParameterBinder;
+import dev.warren.engine.db.SqlValues;
+import dev.warren.engine.durable.StepTables.Held;
+import dev.warren.engine.flow.TurnRequests;
+import dev.warren.engine.result.CancelStatements;
+import dev.warren.engine.task.AfterCommit;
+import dev.warren.engine.task.Content;
+import dev.warren.engine.task.GroupRows;
+import dev.warren.engine.task.NewRow;
+import dev.warren.engine.task.Relatives;
+import dev.warren.engine.task.StoredTask;
+import dev.warren.engine.task.TaskBuilder;
+import dev.warren.engine.task.TaskGroup;
+import dev.warren.engine.task.TaskReads;
+import dev.warren.engine.task.TaskRows;
+import dev.warren.engine.task.TaskState;
+import dev.warren.wire.TaskError;
+import dev.warren.wire.step.StepRecord;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The tables {@code task_step} and {@code task_signal}, within one transaction. Writes are
+ * collected, so that a batch of requests needs few statements: call {@link #flush} before the
+ * commit.
+ */
+final class StepRows implements StepTables {
+  private static final int PAGE = 2000;
+  private static final int PAGE_BYTES = 512 * 1024;
+
+  private static final String WITHOUT_VALUE =
+      "name, step_number, kind, bytes, error_type, error_message, child_id, started_at, ended_at";
+  private static final String WHOLE =
+      "select " + WITHOUT_VALUE + ", step_value from task_step where task_id = :task";
+
+  private static final String INSERT =
+      "insert into task_step (task_id, "
+          + WITHOUT_VALUE
+          + ", step_value) values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?) on conflict do nothing";
+
+  private static final String END =
+      "update task_step set step_value = ?, bytes = ?, error_type = ?, error_message = ?, ended_at = ?"
+          + " where task_id = ? and name = ? and ended_at is null";
+
+  private static final String MOVE =
+      """
+      update task set state = ?, attempts = ?, due_at = ?, publish_at = ?, heard_at = ?, worker = ?,
+        started_at = ?, dispatch = ?, run_state = ?, expires = null, progress_current = null,
+        progress_total = null, error_type = null, error_message = null, accepted = true
+      where id = ?
+      """;
+
+  private record OfTask(UUID task, StepRecord step) {}
+
+  private final Database database;
+  private final AfterCommit after;
+  private final Relatives relatives;
+  private final TaskReads reads;
+  private final Instant now;
+  private final List<OfTask> added = new ArrayList<>();
+  private final List<OfTask> ended = new ArrayList<>();
+  private final List<NewRow> newTasks = new ArrayList<>();
+  private final Map<UUID, StoredTask> moved = new LinkedHashMap<>();
+  private final Map<UUID, StoredTask> noted = new LinkedHashMap<>();
+
+  StepRows(Database database, AfterCommit after, Relatives relatives, Instant now) {
+    this.database = database;
+    this.after = after;
+    this.relatives = relatives;
+    this.reads = new TaskReads(database);
+    this.now = now;
+  }
+
+  /** Writes all that is collected. */
+  void flush() {
+    flushSteps();
+    List<StoredTask> tasks = List.copyOf(moved.values());
+    database.batch( // the deadline of a wait that a signal ends must not end a later one
+        "delete from turn_request where task_id = ? and due_at = (select due_at from task where id = ?)",
+        tasks.stream()
+            .filter(task -> task.takesTurns() && task.state() == TaskState.QUEUED)
+            .toList(),
+        (to, task) -> to.id(task.id()).id(task.id()));
+    database.batchAtOnce(MOVE, tasks, this::bindMove);
+    askForTurns(tasks);
+    database.batch(
+        "update task set dispatch = ?, run_state = ? where id = ?",
+        List.copyOf(noted.values()),
+        (to, task) ->
+            to.count(task.steps().dispatch()).text(task.steps().run().text()).id(task.id()));
+    if (!newTasks.isEmpty()) {
+      new TaskInserts(database, after, relatives).addMissing(newTasks);
+    }
+    if (!tasks.isEmpty()) {
+      after.changed(tasks.stream().map(StepRows::shown).toList());
+    }
+    if (tasks.stream().anyMatch(task -> task.state() == TaskState.QUEUED)) {
+      after.wakeRelay();
+    }
+    moved.clear();
+    noted.clear();
+    newTasks.clear();
+  }
+
+  /**
+   * A task that waits is parked, which frees its permits. It asks for them again when it is due.
+   */
+  private void askForTurns(List<StoredTask> tasks) {
+    List<StoredTask> inTurn = tasks.stream().filter(StoredTask::takesTurns).toList();
+    TurnRequests.insert(
+        database,
+        inTurn.stream()
+            .filter(task -> task.dueAt() != null)
+            .map(
+                task ->
+                    TurnRequests.Request.of(task.id(), TurnRequests.Kind.TURN, shown(task).dueAt()))
+            .toList());
+    if (!inTurn.isEmpty()) {
+      after.wakeAdmission(false);
+    }
+  }
+
+  /** A task that is woken is due at once, which is no eta. */
+  private static StoredTask shown(StoredTask task) {
+    TaskBuilder draft = new TaskBuilder(task);
+    draft.dueAt = task.state() == TaskState.QUEUED ? null : task.dueAt();
+    return draft.done();
+  }
+
+  private void bindMove(ParameterBinder to, StoredTask task) throws SQLException {
+    to.text(task.state().name()).count(task.attempts());
+    to.timestamp(shown(task).dueAt()).timestamp(task.takesTurns() ? null : task.dueAt());
+    to.timestamp(task.state() == TaskState.STARTED ? now : null);
+    to.text(task.worker()).timestamp(task.startedAt());
+    to.count(task.steps().dispatch()).text(task.steps().run().text()).id(task.id());
+  }
+
+  private void flushSteps() {
+    database.batchAtOnce(
+        INSERT,
+        added,
+        (to, one) -> {
+          StepRecord step = one.step;
+          to.id(one.task).text(step.name()).count(step.number()).text(step.kind().name());
+          bindError(to.count(bytes(step)), step.error());
+          to.id(step.child())
+              .timestamp(step.startedAt())
+              .timestamp(step.endedAt())
+              .text(step.value());
+        });
+    database.batch(
+        END,
+        ended,
+        (to, one) -> {
+          bindError(to.text(one.step.value()).count(bytes(one.step)), one.step.error());
+          to.timestamp(one.step.endedAt()).id(one.task).text(one.step.name());
+        });
+    added.clear();
+    ended.clear();
+  }
+
+  private static void bindError(ParameterBinder to, @Nullable TaskError error) throws SQLException {
+    to.text(error == null ? null : error.type()).text(error == null ? null : error.message());
+  }
+
+  private static int bytes(StepRecord step) {
+    return StepRecord.bytes(step.error() == null ? step.value() : step.error().message());
+  }
+
+  // --- tasks -------------------------------------------------------------------------------------
+
+  @Override
+  public List<Held> lock(Collection<UUID> tasks) {
+    flush();
+    return reads.lock(tasks).stream()
+        .map(row -> new Held(row.task(), row.cancelRequested()))
+        .toList();
+  }
+
+  @Override
+  public void claimed(StoredTask task) {
+    noted.remove(task.id());
+    moved.put(task.id(), task);
+  }
+
+  @Override
+  public void released(StoredTask task) {
+    noted.remove(task.id());
+    moved.put(task.id(), task);
+  }
+
+  @Override
+  public void noted(StoredTask task) {
+    noted.put(task.id(), task);
+  }
+
+  @Override
+  public void add(NewRow task) {
+    newTasks.add(task);
+  }
+
+  @Override
+  public void add(UUID task, StepRecord step) {
+    added.add(new OfTask(task, step));
+  }
+
+  @Override
+  public void cancel(Collection<UUID> tasks, Instant time) {
+    flush();
+    new CancelStatements(database, after, relatives).cancelNow(List.copyOf(tasks), time);
+  }
+
+  @Override
+  public Optional<Content> content(UUID task) {
+    return reads.content(task);
+  }
+
+  @Override
+  public Optional<TaskGroup> group(UUID id) {
+    return new GroupRows(database).find(id);
+  }
+
+  @Override
+  public List<StoredTask> parts(UUID group, int from, int limit) {
+    return reads.parts(group, from, limit);
+  }
+
+  // --- steps -------------------------------------------------------------------------------------
+
+  @Override
+  public List<StepRecord> outline(UUID task) {
+    flushSteps();
+    return database
+        .sql(
+            "select "
+                + WITHOUT_VALUE
+                + ", case when step_value is not null then '' end as step_value"
+                + " from task_step where task_id = :task order by step_number")
+        .param("task", task)
+        .query(StepRows::step)
+        .list();
+  }
+
+  @Override
+  public List<StepRecord> steps(UUID task, Collection<String> names) {
+    flushSteps();
+    return database
+        .sql(WHOLE + " and name = any(:names)")
+        .param("task", task)
+        .param("names", SqlValues.texts(names))
+        .query(StepRows::step)
+        .list();
+  }
+
+  /** Reads only as many values as fit: the sizes come first. */
+  @Override
+  public StepPage page(UUID task, String after) {
+    flushSteps();
+    List<Map.Entry<String, Integer>> sizes =
+        database
+            .sql(
+                "select name, bytes from task_step where task_id = :task and name > :after order by task_id, name limit :limit")
+            .param("task", task)
+            .param("after", after)
+            .param("limit", PAGE)
+            .query((row, index) -> Map.entry(TaskRows.text(row, "name"), row.getInt("bytes")))
+            .list();
+    int fitting = 0;
+    for (long bytes = 0; fitting < sizes.size() && bytes < PAGE_BYTES; fitting++) {
+      bytes += sizes.get(fitting).getValue();
+    }
+    if (fitting == 0) {
+      return new StepPage(List.of(), false);
+    }
+    List<StepRecord> steps =
+        database
+            .sql(WHOLE + " and name > :after and name <= :last order by task_id, name")
+            .param("task", task)
+            .param("after", after)
+            .param("last", sizes.get(fitting - 1).getKey())
+            .query(StepRows::step)
+            .list();
+    return new StepPage(steps, fitting < sizes.size() || fitting == PAGE);
+  }
+
+  private static StepRecord step(ResultSet row, int index) throws SQLException {
+    String error = row.getString("error_type");
+    return new StepRecord(
+        TaskRows.text(row, "name"),
+        row.getInt("step_number"),
+        StepRecord.Kind.valueOf(TaskRows.text(row, "kind")),
+        row.getString("step_value"),
+        error == null ? null : new TaskError(error, TaskRows.text(row, "error_message"), null),
+        row.getObject("child_id", UUID.class),
+        TaskRows.present(TaskRows.timestamp(row, "started_at")),
+        TaskRows.timestamp(row, "ended_at"));
+  }
+
+  @Override
+  public void end(UUID task, StepRecord step) {
+    ended.add(new OfTask(task, step));
+  }
+
+  @Override
+  public void removeFailed(UUID task, String name) {
+    flushSteps();
+    database
+        .sql(
+            "delete from task_step where task_id = :task and name = :name and error_type is not null and kind in ('STEP', 'ATTEMPT')")
+        .param("task", task)
+        .param("name", name)
+        .update();
+  }
+
+  @Override
+  public void copy(UUID from, UUID to, Collection<String> names) {
+    database
+        .sql(
+            "insert into task_step (task_id, "
+                + WITHOUT_VALUE
+                + ", step_value) select cast(:to as uuid), "
+                + WITHOUT_VALUE
+                + ", step_value from task_step where task_id = :from and name = any(:names)")
+        .param("to", to)
+        .param("from", from)
+        .param("names", SqlValues.texts(names))
+        .update();
+  }
+
+  // --- signals -----------------------------------------------------------------------------------
+
+  @Override
+  public Inbox inbox(UUID task, UUID key) {
+    return database
+        .sql(
+            "select count(*), coalesce(sum(octet_length(signal_value)), 0), count(case when signal_key = :key then 1 end)"
+                + " from task_signal where task_id = :task")
+        .param("task", task)
+        .param("key", key)
+        .query((row, index) -> new Inbox(row.getInt(1), row.getLong(2), row.getInt(3) > 0))
+        .single();
+  }
+
+  @Override
+  public void addSignal(UUID task, UUID key, int arrival, String name, @Nullable String value) {
+    database.batch(
+        "insert into task_signal (task_id, signal_key, arrival, name, signal_value) values (?, ?, ?, ?, ?)",
+        List.of(task),
+        (to, id) -> to.id(id).id(key).count(arrival).text(name).text(value));
+  }
+
+  @Override
+  public @Nullable String takeSignal(UUID task, String name) {
+    Optional<Map.Entry<UUID, String>> oldest =
+        database
+            .sql(
+                "select signal_key, signal_value from task_signal where task_id = :task and name = :name"
+                    + " and signal_value is not null order by arrival limit 1")
+            .param("task", task)
+            .param("name", name)
+            .query(
+                (row, index) ->
+                    Map.entry(TaskRows.uuid(row, "signal_key"), TaskRows.text(row, "signal_value")))
+            .optional();
+    oldest.ifPresent(
+        signal ->
+            database
+                .sql(
+                    "update task_signal set signal_value = null where task_id = :task and signal_key = :key")
+                .param("task", task)
+                .param("key", signal.getKey())
+                .update());
+    return oldest.map(Map.Entry::getValue).orElse(null);
+  }
+}

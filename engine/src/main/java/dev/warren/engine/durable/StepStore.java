@@ -1,0 +1,188 @@
+package dev.warren.engine.durable;
+
+import dev.warren.engine.FailPoint;
+import dev.warren.engine.accept.TaskInserts;
+import dev.warren.engine.accept.TaskInserts.Earlier;
+import dev.warren.engine.db.Database;
+import dev.warren.engine.db.SqlValues;
+import dev.warren.engine.task.AfterCommit;
+import dev.warren.engine.task.NewRow;
+import dev.warren.engine.task.Relatives;
+import dev.warren.engine.task.StepState;
+import dev.warren.engine.task.StoredTask;
+import dev.warren.engine.task.TaskReads;
+import dev.warren.engine.task.TaskRows;
+import dev.warren.wire.step.StepRecord;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Function;
+
+/**
+ * The transactions of durable tasks. Thread-safe. Each call is one transaction, and throws {@link
+ * dev.warren.engine.db.StoreUnavailableException} if that fails.
+ */
+public final class StepStore implements Relatives {
+  /** Steps count as a finished task's arguments, and are removed with them. */
+  private static final String COUNT_BYTES =
+      "update task set content_bytes = content_bytes + (select coalesce(sum(bytes), 0) from task_step where task_id = task.id) where id = any(:ids)";
+
+  private final Database database;
+  private final AfterCommit after;
+
+  /**
+   * Steps with what their children are now.
+   *
+   * @param children by their ids, without results; a child that is pruned is missing
+   */
+  public record Timeline(List<StepRecord> steps, Map<UUID, StoredTask> children, boolean hasMore) {}
+
+  public StepStore(Database database, AfterCommit after) {
+    this.database = database;
+    this.after = after;
+  }
+
+  private StepRows rows(Instant now) {
+    return new StepRows(database, after, this, now);
+  }
+
+  /** Applies {@link StepEnds}. Tasks without steps and parent cost no statement. */
+  @Override
+  public void changed(List<StoredTask> written, Instant now) {
+    List<StoredTask> tasks = written.stream().filter(StepEnds::concerns).toList();
+    StepRows rows = rows(now);
+    new StepEnds(rows, now).changed(tasks);
+    rows.flush();
+    List<UUID> over =
+        tasks.stream()
+            .filter(task -> task.state().isFinished() && task.steps().isDurable())
+            .map(StoredTask::id)
+            .toList();
+    if (!over.isEmpty()) {
+      database.sql(COUNT_BYTES, over).update();
+    }
+  }
+
+  /** Links new children to their parents, and gives the retries of durable tasks their steps. */
+  @Override
+  public void added(List<NewRow> added) {
+    database.batch(
+        "update task set dispatch = ?, run_state = ?, parent_id = ?, parent_step = ? where id = ?",
+        added.stream()
+            .map(NewRow::task)
+            .filter(task -> !task.steps().equals(StepState.NONE))
+            .toList(),
+        (to, task) -> {
+          StepState.ParentStep parent = task.steps().parent();
+          to.count(task.steps().dispatch()).text(task.steps().run().text());
+          to.id(parent == null ? null : parent.task())
+              .text(parent == null ? null : parent.step())
+              .id(task.id());
+        });
+    Map<UUID, List<NewRow>> retries = new HashMap<>();
+    for (NewRow row : added) {
+      UUID earlier = row.task().options().origin().retryOf();
+      if (earlier != null) {
+        retries.computeIfAbsent(earlier, first -> new ArrayList<>()).add(row);
+      }
+    }
+    for (StoredTask earlier : new TaskReads(database).findAll(retries.keySet())) {
+      for (NewRow retry :
+          earlier.steps().isDurable()
+              ? retries.getOrDefault(earlier.id(), List.of())
+              : List.<NewRow>of()) {
+        Instant now = retry.task().submittedAt();
+        StepRows rows = rows(now);
+        new StepEnds(rows, now).inherit(earlier, retry);
+        rows.flush();
+      }
+    }
+  }
+
+  /** Runs rules on the tables. They run again after a conflict with another transaction. */
+  public <T> T write(Instant now, Function<StepTables, T> rules) {
+    return database.write(
+        () -> {
+          StepRows rows = rows(now);
+          T result = rules.apply(rows);
+          rows.flush();
+          FailPoint.STEP_BEFORE_COMMIT.hit();
+          return result;
+        });
+  }
+
+  /**
+   * Adds the retry of a task, which has the steps before one.
+   *
+   * @return the task of an earlier request with the same idempotency key, if there is one
+   * @throws IllegalArgumentException if the task has no such step
+   */
+  public Optional<Earlier> retry(StoredTask earlier, NewRow retry, String from) {
+    Instant now = retry.task().submittedAt();
+    return write(
+        now,
+        rows -> {
+          Earlier first = new TaskInserts(database, after, this).addNow(List.of(retry)).get(0);
+          if (first == null) {
+            TaskRows.removeSteps(database, List.of(retry.task().id())); // those of a plain retry
+            new StepEnds(rows, now).inheritBefore(earlier, retry, from);
+          }
+          return Optional.ofNullable(first);
+        });
+  }
+
+  /**
+   * The steps of a task after a number, in their order.
+   *
+   * @param withValues whether to read the values; the list then ends early once they are large
+   */
+  public Timeline timeline(UUID task, int after, int limit, boolean withValues) {
+    return database.read(
+        () -> {
+          StepRows rows = rows(Instant.EPOCH);
+          List<StepRecord> all =
+              rows.outline(task).stream().filter(step -> step.number() > after).toList();
+          List<StepRecord> steps = all.subList(0, Math.min(limit, all.size()));
+          if (withValues) {
+            steps = valued(rows, task, steps);
+          }
+          Map<UUID, StoredTask> children = new HashMap<>();
+          database
+              .sql("select " + TaskRows.BRIEF + " from task where id = any(:ids)")
+              .param(
+                  "ids",
+                  SqlValues.ids(
+                      steps.stream().map(StepRecord::child).filter(Objects::nonNull).toList()))
+              .query(TaskRows::task)
+              .list()
+              .forEach(child -> children.put(child.id(), child));
+          return new Timeline(steps, children, steps.size() < all.size());
+        });
+  }
+
+  private static List<StepRecord> valued(StepRows rows, UUID task, List<StepRecord> steps) {
+    int atOnce = 20;
+    List<StepRecord> whole = new ArrayList<>();
+    long characters = 0;
+    for (int from = 0;
+        from < steps.size() && characters < 4L * StepRecord.MOST_BYTES;
+        from += atOnce) {
+      List<String> names =
+          steps.subList(from, Math.min(steps.size(), from + atOnce)).stream()
+              .map(StepRecord::name)
+              .toList();
+      for (StepRecord step : rows.steps(task, names)) {
+        whole.add(step);
+        characters += step.value() == null ? 0 : step.value().length();
+      }
+    }
+    whole.sort(Comparator.comparingInt(StepRecord::number));
+    return whole;
+  }
+}

@@ -1,0 +1,95 @@
+package dev.warren.engine.durable;
+
+import dev.warren.engine.task.Content;
+import dev.warren.engine.task.NewRow;
+import dev.warren.engine.task.StoredTask;
+import dev.warren.engine.task.TaskGroup;
+import dev.warren.wire.step.StepRecord;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The rows that the rules of durable tasks read and write, within one transaction. Not thread-safe.
+ * A task's steps and signals change only while its row is locked.
+ */
+public interface StepTables {
+  /**
+   * A task whose row is locked.
+   *
+   * @param isCancelled whether it was cancelled while it ran
+   */
+  record Held(StoredTask task, boolean isCancelled) {}
+
+  /** Steps in the order of their names, and whether more follow. */
+  record StepPage(List<StepRecord> steps, boolean hasMore) {}
+
+  /**
+   * The signals that a task has got.
+   *
+   * @param bytes of those that no wait has taken
+   * @param hasKey whether one of them has the key that was asked for
+   */
+  record Inbox(int signals, long bytes, boolean hasKey) {}
+
+  /** Locks the tasks that exist. */
+  List<Held> lock(Collection<UUID> tasks);
+
+  /** Writes a task that a run has claimed. Its expiry no longer applies. */
+  void claimed(StoredTask task);
+
+  /**
+   * Writes a task that has no run. It is published at its {@link StoredTask#dueAt}, if it has one.
+   */
+  void released(StoredTask task);
+
+  /** Writes only a task's {@link StoredTask#steps}. */
+  void noted(StoredTask task);
+
+  /** Adds a task with its place in the outbox, unless its id exists. */
+  void add(NewRow task);
+
+  /** Cancels tasks, and tells their parents and children. */
+  void cancel(Collection<UUID> tasks, Instant now);
+
+  /** The arguments of a task; empty if they are removed. */
+  Optional<Content> content(UUID task);
+
+  /** A group with its counts. */
+  Optional<TaskGroup> group(UUID id);
+
+  /** The parts of a group from the one that has an item on, with their results. */
+  List<StoredTask> parts(UUID group, int from, int limit);
+
+  /** All steps of a task by their numbers. Each value is left out, or an empty text. */
+  List<StepRecord> outline(UUID task);
+
+  /** The steps that exist of these. */
+  List<StepRecord> steps(UUID task, Collection<String> names);
+
+  /** The steps after a name; the first ones for an empty name. */
+  StepPage page(UUID task, String after);
+
+  /** Adds a step, unless its name exists. */
+  void add(UUID task, StepRecord step);
+
+  /** Writes the end of a step that has none. */
+  void end(UUID task, StepRecord step);
+
+  /** Removes a step if it is code that has failed. */
+  void removeFailed(UUID task, String name);
+
+  /** Gives a task these steps of another. */
+  void copy(UUID from, UUID to, Collection<String> names);
+
+  Inbox inbox(UUID task, UUID key);
+
+  /** Adds a signal; one without a value is taken already. */
+  void addSignal(UUID task, UUID key, int arrival, String name, @Nullable String value);
+
+  /** Takes the oldest signal of a name, and returns its value; null if there is none. */
+  @Nullable String takeSignal(UUID task, String name);
+}

@@ -1,0 +1,155 @@
+package dev.warren.engine.flow;
+
+import dev.warren.engine.FailPoint;
+import dev.warren.engine.db.StoreUnavailableException;
+import dev.warren.engine.dispatch.OutboxRelay;
+import dev.warren.engine.worker.KnownWorker;
+import dev.warren.engine.worker.WorkerRegistry;
+import dev.warren.rabbit.connection.BackgroundLoop;
+import dev.warren.rabbit.connection.Deadline;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs rounds of the admission, and publishes what they admit. One thread in each engine.
+ *
+ * <p>The transaction that submits or ends a task wakes this thread. It also looks twice a second,
+ * for new workers and for what another engine has left.
+ *
+ * <p>The broker's queue knows no fairness. So only about twice as many admitted tasks wait there as
+ * the queue has slots, and as many more as have finished in the last 100 ms.
+ */
+final class Admission implements AdmissionRound.Queues, AutoCloseable {
+
+  private static final Duration LOOK_EVERY = Duration.ofMillis(500);
+  private static final Duration CLOSE_LIMIT = Duration.ofSeconds(2);
+  private static final double RECENT_NANOS = 100e6;
+  private static final int FEWEST_SLOTS = 2;
+
+  private static final Logger log = LoggerFactory.getLogger(Admission.class);
+
+  private final AdmissionRound rounds;
+  private final Limits limits;
+  private final OutboxRelay relay;
+  private final Predicate<String> isOpen;
+  private final WorkerRegistry workers;
+  private final Clock clock;
+  private final Semaphore wake = new Semaphore(0);
+  private final BackgroundLoop loop = new BackgroundLoop("warren-admission", this::round);
+
+  private volatile boolean awaitsStarts = true; // written by the thread
+
+  // The thread's.
+  private final Map<String, Double> recent = new HashMap<>();
+  private final Map<String, Integer> slots = new HashMap<>();
+  private long recentAt = System.nanoTime();
+  private Deadline slotsKnown = Deadline.in(Duration.ZERO);
+  private Instant next = Instant.EPOCH;
+
+  /**
+   * Creates an admission that is not started.
+   *
+   * @param isOpen whether tasks can go to a queue now
+   */
+  Admission(
+      AdmissionRound rounds,
+      Limits limits,
+      OutboxRelay relay,
+      Predicate<String> isOpen,
+      WorkerRegistry workers,
+      Clock clock) {
+    this.rounds = rounds;
+    this.limits = limits;
+    this.relay = relay;
+    this.isOpen = isOpen;
+    this.workers = workers;
+    this.clock = clock;
+  }
+
+  void start() {
+    loop.start();
+  }
+
+  /** Never blocks. */
+  void wake(boolean onlyStarts) {
+    if (!onlyStarts || awaitsStarts) {
+      wake.release();
+    }
+  }
+
+  private void round() throws InterruptedException {
+    Duration wait = Duration.between(clock.instant(), next);
+    boolean isDue = wait.compareTo(LOOK_EVERY) <= 0;
+    boolean isWoken =
+        wake.tryAcquire(
+            wait.isNegative() ? 0 : (isDue ? wait : LOOK_EVERY).toNanos(), TimeUnit.NANOSECONDS);
+    wake.drainPermits();
+    try {
+      limits.declare();
+      if (!isWoken && !isDue) {
+        next = rounds.next(clock.instant());
+      }
+      if (!loop.isStopping() && (isWoken || !next.isAfter(clock.instant()))) {
+        admit();
+      }
+    } catch (StoreUnavailableException e) {
+      log.debug("Database unavailable; tasks wait for their turns", e);
+      next = clock.instant().plus(LOOK_EVERY);
+    }
+  }
+
+  private void admit() throws InterruptedException {
+    AdmissionRound.Admitted admitted = rounds.run(clock, this);
+    if (!admitted.claims().isEmpty()) {
+      FailPoint.ADMISSION_COMMITTED.hit();
+    }
+    next = admitted.next();
+    awaitsStarts = admitted.awaitsStarts();
+    relay.publishNew(admitted.claims());
+
+    long now = System.nanoTime();
+    double left = Math.exp((recentAt - now) / RECENT_NANOS);
+    recentAt = now;
+    recent.replaceAll((queue, tasks) -> tasks * left);
+    recent.values().removeIf(tasks -> tasks < 0.1);
+    admitted.freed().forEach((queue, tasks) -> recent.merge(queue, (double) tasks, Double::sum));
+  }
+
+  @Override
+  public int window(String queue) {
+    if (slotsKnown.hasPassed()) {
+      slotsKnown = Deadline.in(LOOK_EVERY);
+      slots.clear();
+      for (KnownWorker worker : workers.live()) {
+        int its = Objects.requireNonNullElse(worker.event().slots(), FEWEST_SLOTS);
+        worker.event().queues().keySet().forEach(name -> slots.merge(name, its, Integer::sum));
+      }
+    }
+    return isOpen.test(queue)
+        ? 2 * Math.max(FEWEST_SLOTS, slots.getOrDefault(queue, 0))
+            + recent.getOrDefault(queue, 0.0).intValue()
+        : 0;
+  }
+
+  @Override
+  public @Nullable Instant lease(String queue) {
+    return relay.leaseFor(queue);
+  }
+
+  @Override
+  public void close() {
+    loop.stop();
+    wake(false);
+    loop.join(CLOSE_LIMIT);
+  }
+}

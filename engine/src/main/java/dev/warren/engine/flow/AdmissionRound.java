@@ -1,0 +1,240 @@
+package dev.warren.engine.flow;
+
+import dev.warren.engine.FailPoint;
+import dev.warren.engine.db.Database;
+import dev.warren.engine.db.DatabaseTime;
+import dev.warren.engine.db.SqlValues;
+import dev.warren.engine.flow.TurnRequests.Request;
+import dev.warren.engine.task.AfterCommit;
+import dev.warren.engine.task.Claim;
+import dev.warren.engine.task.TaskReads;
+import dev.warren.engine.task.TaskRows;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Admits tasks: one transaction that frees permits, fills lanes, and puts the next tasks into the
+ * outbox. Thread-safe; blocks, and throws {@link dev.warren.engine.db.StoreUnavailableException}.
+ *
+ * <ol>
+ *   <li><b>I1</b> The rounds of all engines follow each other, under one lock. Submissions and
+ *       replies never take that lock.
+ *   <li><b>I2</b> A task gets its permit and its place in the outbox together.
+ *   <li><b>I3</b> A round reads the admitted tasks, and a bounded number of requests and lanes. It
+ *       reads no waiting task that it does not admit.
+ * </ol>
+ */
+public final class AdmissionRound {
+
+  private static final int MOST_REQUESTS = 1000;
+  private static final int MOST_ADMITTED = 500;
+
+  /** The relay claims larger tasks, because it bounds the memory for them. */
+  private static final int MOST_LEASED_BYTES = 8192;
+
+  private static final String NEXT =
+      """
+      select least(
+        coalesce((select due_at from turn_request order by due_at, seq limit 1), :never),
+        coalesce((select not_before from lane where not_before %s order by not_before limit 1), :never))
+      """
+          .formatted(SqlValues.IS_SET);
+
+  /**
+   * Most rows of these tables are dead. Only a plain index scan marks their entries, so that the
+   * next one skips them.
+   */
+  private static final String PLAIN_INDEX_SCANS =
+      "set_config('enable_bitmapscan', 'off', true), set_config('enable_seqscan', 'off', true), set_config('jit', 'off', true)";
+
+  private static final Duration NEVER = Duration.ofDays(1);
+
+  private final Database database;
+  private final TurnRows turns;
+  private final LimitRows limits;
+  private final AfterCommit after;
+
+  /** What the queues take. */
+  public interface Queues {
+
+    /** How many admitted tasks of a queue may wait for a slot. */
+    int window(String queue);
+
+    /** The end of a lease for a task that the caller publishes; null leaves it to the relay. */
+    @Nullable Instant lease(String queue);
+  }
+
+  /**
+   * What a round has done.
+   *
+   * @param claims the tasks that the caller is to publish
+   * @param freed how many permits were freed, by queue
+   * @param next when another round has work, unless tasks change before
+   * @param awaitsStarts whether the start of a task may admit another one
+   */
+  public record Admitted(
+      List<Claim> claims, Map<String, Integer> freed, Instant next, boolean awaitsStarts) {}
+
+  private record Parked(UUID id, String queue, long bytes) {}
+
+  public AdmissionRound(Database database, AfterCommit after) {
+    this.database = database;
+    this.after = after;
+    this.turns = new TurnRows(database);
+    this.limits = new LimitRows(database, after);
+  }
+
+  static void lock(Database database) {
+    database
+        .sql(
+            "select %s from admission_lock where one = 1 for update"
+                .formatted(database.isPostgres() ? PLAIN_INDEX_SCANS : "one"))
+        .query(row -> {});
+  }
+
+  /** When a round may have work. Takes no lock. */
+  public Instant next(Instant now) {
+    return database.read(
+        () ->
+            database
+                    .sql(
+                        "select 1 from admission_lock where exists (select 1 from lane_set) or exists (select 1 from turn where admitted = true)")
+                    .query(Integer.class)
+                    .list()
+                    .isEmpty()
+                ? nextTimer(now)
+                : now);
+  }
+
+  private Instant nextTimer(Instant now) {
+    return database
+        .sql(NEXT)
+        .param("never", SqlValues.time(now.plus(NEVER)))
+        .query((row, index) -> row.getObject(1, OffsetDateTime.class).toInstant())
+        .single();
+  }
+
+  /** Runs a round. */
+  public Admitted run(Clock clock, Queues queues) {
+    return database.write(
+        () -> {
+          lock(database);
+          Instant now = DatabaseTime.micros(clock.instant());
+          // First, so that the permit of a task that asks again is seen as free.
+          List<Request> requests = TurnRequests.due(database, now, MOST_REQUESTS);
+          Gates gates = limits.gates(now);
+          LaneRows lanes = new LaneRows(database);
+          TurnChanges changes = new TurnChanges(database, lanes, gates, now);
+          changes.countPermits();
+          changes.take(requests);
+          lanes.wake(now);
+          boolean hasDue = changes.write();
+          TurnRequests.delete(database, requests);
+
+          Choice choice =
+              new Choice(
+                  gates, lanes::ready, queue -> queues.window(queue) - changes.unstarted(queue));
+          List<UUID> admitted = heads(choice.of(lanes.sets(), MOST_ADMITTED));
+          turns.admit(admitted);
+          lanes.write();
+          lanes.writeSets();
+          limits.write(gates);
+          List<Parked> parked = lockParked(admitted);
+          List<Claim> claims = publish(parked, queues, now);
+          if (hasDue || claims.size() < parked.size()) {
+            after.wakeRelay();
+          }
+          Instant next = choice.hasMore() || parked.size() < admitted.size() ? now : nextTimer(now);
+          FailPoint.ADMISSION_BEFORE_COMMIT.hit();
+          return new Admitted(
+              claims,
+              changes.freed(),
+              choice.next() != null && choice.next().isBefore(next) ? choice.next() : next,
+              choice.awaitsStarts());
+        });
+  }
+
+  private List<UUID> heads(Map<Lane, Integer> chosen) {
+    Map<UUID, String> firsts =
+        turns.heads(
+            chosen.entrySet().stream()
+                .filter(one -> one.getValue() == 1)
+                .map(one -> one.getKey().id)
+                .toList(),
+            "task_id");
+    List<UUID> heads = new ArrayList<>();
+    chosen.forEach(
+        (lane, count) -> {
+          List<UUID> its =
+              count > 1
+                  ? turns.heads(lane.id, count)
+                  : Stream.ofNullable(firsts.get(lane.id)).map(UUID::fromString).toList();
+          heads.addAll(its);
+          if (lane.isOrdered && !its.isEmpty()) {
+            lane.holder = its.get(0);
+          }
+        });
+    return heads;
+  }
+
+  /** The others have finished meanwhile, and the next round frees their permits. */
+  private List<Parked> lockParked(List<UUID> ids) {
+    Map<UUID, Parked> parked = new HashMap<>();
+    if (!ids.isEmpty()) {
+      database
+          .sql(
+              "select id, queue, content_bytes, finished_at is null and %s as parked from task where id = any(:ids) order by id for update"
+                  .formatted(TaskRows.PARKED))
+          .param("ids", SqlValues.ids(ids))
+          .query(
+              row -> {
+                UUID id = TaskRows.uuid(row, "id");
+                if (row.getBoolean("parked")) {
+                  parked.put(
+                      id,
+                      new Parked(id, TaskRows.text(row, "queue"), row.getLong("content_bytes")));
+                }
+              });
+    }
+    return ids.stream().map(parked::get).filter(Objects::nonNull).toList();
+  }
+
+  private List<Claim> publish(List<Parked> parked, Queues queues, Instant now) {
+    List<UUID> leased = new ArrayList<>();
+    List<UUID> due = new ArrayList<>();
+    Instant until = now;
+    for (Parked task : parked) {
+      Instant lease = task.bytes <= MOST_LEASED_BYTES ? queues.lease(task.queue) : null;
+      (lease == null ? due : leased).add(task.id);
+      until = lease == null ? until : lease;
+    }
+    database.batch(
+        "update task set publish_at = ? where id = ?", due, (to, id) -> to.timestamp(now).id(id));
+    return new TaskReads(database).leased(leased, DatabaseTime.micros(until));
+  }
+
+  /** Lets the ordered key of a failed task go on. Returns whether that task had stopped it. */
+  public boolean skip(UUID failed, Instant now) {
+    return database.write(
+        () -> {
+          lock(database);
+          LaneRows lanes = new LaneRows(database);
+          TurnChanges changes = new TurnChanges(database, lanes, limits.gates(now), now);
+          boolean hadStopped = changes.skip(failed);
+          changes.write();
+          lanes.writeSets();
+          after.wakeAdmission(false);
+          return hadStopped;
+        });
+  }
+}

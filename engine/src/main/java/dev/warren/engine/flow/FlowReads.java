@@ -1,0 +1,201 @@
+package dev.warren.engine.flow;
+
+import dev.warren.engine.db.Database;
+import dev.warren.engine.task.AfterCommit;
+import dev.warren.engine.task.Flow;
+import dev.warren.engine.task.StoredTask;
+import dev.warren.engine.task.TaskReads;
+import dev.warren.engine.task.TaskRows;
+import dev.warren.wire.Turn;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads what the admission holds back, and why. Thread-safe; takes no lock. Blocks, and throws
+ * {@link dev.warren.engine.db.StoreUnavailableException}.
+ */
+public final class FlowReads {
+
+  /** How many tasks are counted, where each costs a row. */
+  private static final int MOST_COUNTED = 10_000;
+
+  /** Of a lane. Any ordered lane keeps its failed holder until the next round. */
+  private static final String STOPPED_AT =
+      """
+      (select finished_at from task where task.id = holder and state = 'FAILED'
+        and (select ordering from turn where turn.task_id = task.id) = 'STRICT')
+      """;
+
+  private static final String IS_STOPPED = "holder is not null and " + STOPPED_AT + " is not null";
+
+  private final Database database;
+  private final TurnRows turns;
+  private final LimitRows limits;
+
+  /**
+   * Why a task is not admitted.
+   *
+   * @param gates its gates that are not open
+   * @param holder the task that its ordered key waits for, or null
+   * @param ahead the tasks of its lane before it, counted up to 10,000
+   */
+  public record Held(String key, List<Gate> gates, @Nullable StoredTask holder, long ahead) {}
+
+  /**
+   * The use of a limit.
+   *
+   * @param closedUntil the time of its next token, if it has to wait for that
+   */
+  public record Use(Limit limit, int admitted, long waiting, @Nullable Instant closedUntil) {}
+
+  /**
+   * The waiting tasks of a key.
+   *
+   * @param stoppedBy the failed task that has stopped it, or null
+   * @param stoppedAt when that task has failed, or null
+   */
+  public record KeyBacklog(
+      String queue,
+      String key,
+      List<String> limits,
+      boolean inOrder,
+      long waiting,
+      @Nullable UUID stoppedBy,
+      @Nullable Instant stoppedAt) {}
+
+  public FlowReads(Database database) {
+    this.database = database;
+    this.turns = new TurnRows(database);
+    this.limits = new LimitRows(database, new AfterCommit());
+  }
+
+  private Gates gates(Instant now) {
+    Gates gates = limits.gates(now);
+    new TurnChanges(database, new LaneRows(database), gates, now).countPermits();
+    return gates;
+  }
+
+  /** Why a parked task waits. */
+  public Held held(StoredTask task, Instant now) {
+    Flow flow = task.options().flow();
+    UUID lane = Lane.id(task.queue(), flow);
+    return database.read(
+        () ->
+            new Held(
+                flow.key(),
+                gates(now).of(flow.limits(), flow.key()).stream()
+                    .filter(gate -> gate.block() != null)
+                    .toList(),
+                database
+                    .sql("select holder from lane where id = ? and holder <> ?")
+                    .params(lane, task.id())
+                    .query(UUID.class)
+                    .optional()
+                    .flatMap(new TaskReads(database)::find)
+                    .orElse(null),
+                Math.floorMod(
+                    turns.heads(lane, MOST_COUNTED).indexOf(task.id()), MOST_COUNTED + 1)));
+  }
+
+  /** By queue, the waiting tasks that only slots are missing for; counted up to 10,000. */
+  public Map<String, Long> admissible(Instant now) {
+    LaneRows lanes = new LaneRows(database);
+    Map<String, Long> counts = new HashMap<>();
+    Map<String, List<LaneSet>> byQueue =
+        lanes.sets().stream().collect(Collectors.groupingBy(set -> set.queue));
+    byQueue.forEach(
+        (queue, sets) ->
+            new Choice(gates(now), lanes::ready, any -> MOST_COUNTED)
+                .of(sets, MOST_COUNTED)
+                .values()
+                .forEach(count -> counts.merge(queue, (long) count, Long::sum)));
+    return counts;
+  }
+
+  /** The use of each limit, by name. Reads all lanes. */
+  public SortedMap<String, Use> uses(Instant now) {
+    return database.read(
+        () -> {
+          SortedMap<String, Limit> all = limits.read();
+          SortedMap<String, Use> uses = new TreeMap<>();
+          if (all.isEmpty()) {
+            return uses;
+          }
+          Map<String, Long> waiting = new HashMap<>();
+          database
+              .sql("select limits, sum(waiting) as tasks from lane group by limits")
+              .query(
+                  row -> {
+                    long tasks = row.getLong("tasks");
+                    Turn.names(TaskRows.text(row, "limits"))
+                        .forEach(name -> waiting.merge(name, tasks, Long::sum));
+                  });
+          for (Gate gate : gates(now).of(List.copyOf(all.keySet()), null)) {
+            String name = gate.id().limit();
+            uses.put(
+                name,
+                new Use(
+                    Objects.requireNonNull(all.get(name)),
+                    gate.admitted(),
+                    waiting.getOrDefault(name, 0L),
+                    gate.openAt().isAfter(now) ? gate.openAt() : null));
+          }
+          return uses;
+        });
+  }
+
+  /**
+   * The keys with the most waiting tasks. Reads all lanes.
+   *
+   * @param limit only keys under this limit; null for all
+   */
+  public List<KeyBacklog> longest(@Nullable String limit, boolean onlyStopped, int most) {
+    String condition =
+        (limit == null ? "true" : "position(:name in ',' || limits || ',') > 0")
+            + (onlyStopped ? " and " + IS_STOPPED : "");
+    return database.read(
+        () ->
+            database
+                .sql(
+                    """
+                    select l.*, %s as stopped_at
+                    from (select * from lane where %s order by waiting desc, id limit :most) l
+                    order by waiting desc, id
+                    """
+                        .formatted(STOPPED_AT, condition))
+                .param("name", "," + limit + ",")
+                .param("most", most)
+                .query(
+                    (row, index) -> {
+                      Lane lane = LaneRows.lane(row, index);
+                      Instant stoppedAt = TaskRows.timestamp(row, "stopped_at");
+                      return new KeyBacklog(
+                          lane.queue,
+                          lane.key,
+                          lane.limits,
+                          lane.isOrdered,
+                          lane.waiting,
+                          stoppedAt == null ? null : lane.holder,
+                          stoppedAt);
+                    })
+                .list());
+  }
+
+  /** How many keys a failed task has stopped. Reads all lanes. */
+  public long stoppedKeys() {
+    return database.read(
+        () ->
+            database
+                .sql("select count(*) from lane where " + IS_STOPPED)
+                .query(Long.class)
+                .single());
+  }
+}

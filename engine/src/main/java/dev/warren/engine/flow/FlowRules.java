@@ -1,0 +1,34 @@
+package dev.warren.engine.flow;
+
+import dev.warren.wire.TurnRule;
+import org.jspecify.annotations.Nullable;
+
+/** What the rules for new tasks need to know of flow control. */
+public interface FlowRules {
+
+  /** For a store that holds no limit, and so takes any. */
+  FlowRules ANY =
+      new FlowRules() {
+        @Override
+        public boolean hasLimit(String name) {
+          return true;
+        }
+
+        @Override
+        public @Nullable TurnRule declared(String task) {
+          return null;
+        }
+      };
+
+  /** Whether a limit exists. May block for the database. */
+  boolean hasLimit(String name);
+
+  /** What the code of a task declares, as far as its workers have told; or null. */
+  @Nullable TurnRule declared(String task);
+
+  /** Why a task cannot have a limit that does not exist. */
+  static String unknown(String limit) {
+    return "there is no limit '%1$s'; create it with PUT /api/v1/limits/%1$s, or as warren.limits.%1$s"
+        .formatted(limit);
+  }
+}

@@ -1,0 +1,130 @@
+package dev.warren.engine.flow;
+
+import dev.warren.wire.Turn;
+import dev.warren.wire.TurnNote;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** The gates of all limits during one round of the admission. Not thread-safe. */
+public final class Gates {
+
+  private final Map<String, Limit> limits;
+  private final Function<Set<Gate.Id>, Map<Gate.Id, Gate.Bucket>> buckets;
+  private final Instant now;
+  private final Map<Gate.Id, Gate> gates = new HashMap<>();
+
+  /**
+   * Creates gates that have admitted nothing.
+   *
+   * @param buckets reads those buckets that are stored
+   */
+  public Gates(
+      Map<String, Limit> limits,
+      Function<Set<Gate.Id>, Map<Gate.Id, Gate.Bucket>> buckets,
+      Instant now) {
+    this.limits = limits;
+    this.buckets = buckets;
+    this.now = now;
+  }
+
+  /** Reads the gates of many turns at once. */
+  public void load(Collection<Turn> turns) {
+    Set<Gate.Id> missing = new HashSet<>();
+    turns.forEach(turn -> missing.addAll(ids(turn.limits(), turn.key())));
+    read(missing);
+  }
+
+  private void read(Set<Gate.Id> ids) {
+    ids.removeIf(gates::containsKey);
+    Map<Gate.Id, Gate.Bucket> stored = ids.isEmpty() ? Map.of() : buckets.apply(ids);
+    for (Gate.Id id : ids) {
+      Limit limit = Objects.requireNonNull(limits.get(id.limit()));
+      gates.put(
+          id,
+          new Gate(
+              id,
+              id.key() == null ? limit.total() : limit.perKey(),
+              stored.getOrDefault(id, Gate.Bucket.FULL),
+              now));
+    }
+  }
+
+  /** A limit that was deleted has no gates. */
+  private List<Gate.Id> ids(List<String> names, @Nullable String key) {
+    List<Gate.Id> ids = new ArrayList<>();
+    for (String name : names) {
+      if (limits.containsKey(name)) {
+        ids.add(new Gate.Id(name, null));
+        if (key != null) {
+          ids.add(new Gate.Id(name, key));
+        }
+      }
+    }
+    return ids;
+  }
+
+  /**
+   * The gates that a task has to pass.
+   *
+   * @param key null for only those of the totals
+   */
+  public List<Gate> of(List<String> names, @Nullable String key) {
+    List<Gate.Id> ids = ids(names, key);
+    read(new HashSet<>(ids));
+    return ids.stream().map(gates::get).filter(Objects::nonNull).toList();
+  }
+
+  /** Whether one of these limits restricts the tasks of a key. */
+  boolean restrictKeys(List<String> names) {
+    return names.stream()
+        .map(limits::get)
+        .anyMatch(limit -> limit != null && !limit.perKey().equals(Limit.Rule.NONE));
+  }
+
+  /** Whether one of these limits pauses every key. */
+  boolean pauseKeys(List<String> names) {
+    return names.stream()
+        .map(limits::get)
+        .filter(Objects::nonNull)
+        .map(Limit::perKey)
+        .anyMatch(rule -> Objects.equals(rule.concurrent(), 0) || rule.perSecond() == 0);
+  }
+
+  /** Counts a task that an earlier round has admitted. */
+  public void hold(Turn turn, boolean hasStarted) {
+    of(turn.limits(), turn.key()).forEach(gate -> gate.hold(hasStarted));
+  }
+
+  /** Closes what the failure of a task asks for. A task closes only limits of its own. */
+  public void close(Turn turn, @Nullable TurnNote note) {
+    if (note != null && note.closes() != null && turn.limits().contains(note.closes())) {
+      for (Gate gate : of(List.of(note.closes()), turn.key())) {
+        if (note.keyOnly() == (gate.id().key() != null)) {
+          gate.close(now.plusMillis(note.millis()));
+        }
+      }
+    }
+  }
+
+  /** The gates that this round has looked at. */
+  public Collection<Gate> all() {
+    return gates.values();
+  }
+
+  /** How many keys have an admitted task under a limit. */
+  int busyKeys() {
+    return (int)
+        gates.values().stream()
+            .filter(gate -> gate.id().key() != null && gate.admitted() > 0)
+            .count();
+  }
+}

@@ -1,0 +1,186 @@
+package dev.warren.engine.flow;
+
+import dev.warren.engine.db.Database;
+import dev.warren.engine.db.OldRows;
+import dev.warren.engine.db.SqlValues;
+import dev.warren.engine.task.AfterCommit;
+import dev.warren.engine.task.TaskRows;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The limits and their buckets. Thread-safe. Each public call is one transaction, and throws {@link
+ * dev.warren.engine.db.StoreUnavailableException} if that fails.
+ */
+public final class LimitRows implements OldRows {
+
+  /** With the length of a name, this bounds what each round of the admission reads. */
+  public static final int MOST = 1000;
+
+  private static final String TOTAL = "";
+
+  private final Database database;
+  private final AfterCommit after;
+
+  public LimitRows(Database database, AfterCommit after) {
+    this.after = after;
+    this.database = database;
+  }
+
+  /** All limits by name. */
+  public SortedMap<String, Limit> all() {
+    return database.read(this::read);
+  }
+
+  SortedMap<String, Limit> read() {
+    SortedMap<String, Limit> all = new TreeMap<>();
+    database
+        .sql("select name, definition from flow_limit")
+        .query(
+            row -> {
+              all.put(TaskRows.text(row, "name"), Limit.read(TaskRows.text(row, "definition")));
+            });
+    return all;
+  }
+
+  /** Creates or replaces a limit, and returns whether it is new. */
+  public boolean put(String name, Limit limit) {
+    return database.write(
+        () -> {
+          AdmissionRound.lock(database);
+          return putNow(name, limit);
+        });
+  }
+
+  private boolean putNow(String name, Limit limit) {
+    Limit before = read().get(name);
+    if (!limit.equals(before)) {
+      database
+          .sql(
+              before == null
+                  ? "insert into flow_limit (definition, name) values (?, ?)"
+                  : "update flow_limit set definition = ? where name = ?")
+          .params(limit.text(), name)
+          .update();
+      changed(name, before == null || !before.hasRatesOf(limit));
+    }
+    return before == null;
+  }
+
+  /** The times in buckets and lanes belong to the rate that has set them. */
+  private void changed(String name, boolean hasNewRate) {
+    if (hasNewRate) {
+      database.sql("delete from gate where limit_name = ?").param(name).update();
+      database
+          .sql(
+              "update lane set not_before = :now where not_before > :now and position(:name in ',' || limits || ',') > 0")
+          .param("now", SqlValues.time(Instant.EPOCH))
+          .param("name", "," + name + ",")
+          .update();
+    }
+    after.wakeAdmission(false);
+  }
+
+  /** Stores the limits of the settings that differ from what the settings said before. */
+  public void declare(Map<String, Limit> limits) {
+    database.write(
+        () -> {
+          AdmissionRound.lock(database);
+          limits.forEach(this::declare);
+        });
+  }
+
+  private void declare(String name, Limit limit) {
+    boolean isKnown =
+        database
+            .sql("select declared from flow_limit where name = ? and declared is not null")
+            .param(name)
+            .query((row, index) -> Limit.read(TaskRows.text(row, "declared")))
+            .list()
+            .contains(limit);
+    if (!isKnown) {
+      putNow(name, limit);
+      database
+          .sql("update flow_limit set declared = ? where name = ?")
+          .params(limit.text(), name)
+          .update();
+    }
+  }
+
+  /** Deletes a limit, which frees its tasks. Returns whether it existed. */
+  public boolean delete(String name) {
+    return database.write(
+        () -> {
+          AdmissionRound.lock(database);
+          changed(name, true);
+          return database.sql("delete from flow_limit where name = ?").param(name).update() > 0;
+        });
+  }
+
+  /** The gates of all limits, which have admitted nothing. */
+  Gates gates(Instant now) {
+    return new Gates(read(), this::buckets, now);
+  }
+
+  private Map<Gate.Id, Gate.Bucket> buckets(Set<Gate.Id> ids) {
+    Map<Gate.Id, Gate.Bucket> buckets = new HashMap<>();
+    database
+        .sql("select * from gate where gate_key = any(:keys)")
+        .param("keys", SqlValues.texts(ids.stream().map(LimitRows::key).distinct().toList()))
+        .query(
+            row -> {
+              String key = TaskRows.text(row, "gate_key");
+              buckets.put(
+                  new Gate.Id(
+                      TaskRows.text(row, "limit_name"),
+                      key.equals(TOTAL) ? null : key.substring(1)),
+                  new Gate.Bucket(
+                      TaskRows.present(TaskRows.timestamp(row, "open_at")),
+                      row.getInt("unstarted")));
+            });
+    return buckets;
+  }
+
+  private static String key(Gate.Id id) {
+    return id.key() == null ? TOTAL : "=" + id.key();
+  }
+
+  void write(Gates gates) {
+    Database.ItemBinding<Gate> binding =
+        (to, gate) -> {
+          Gate.Bucket bucket = Objects.requireNonNull(gate.changed());
+          to.timestamp(bucket.openAt()).count(bucket.unstarted()).timestamp(gate.fullAt());
+          to.text(key(gate.id())).text(gate.id().limit());
+        };
+    List<Gate> changed =
+        new ArrayList<>(gates.all().stream().filter(gate -> gate.changed() != null).toList());
+    changed.removeAll(
+        database.changed(
+            "update gate set open_at = ?, unstarted = ?, full_at = ? where gate_key = ? and limit_name = ?",
+            changed,
+            binding));
+    database.batch(
+        "insert into gate (open_at, unstarted, full_at, gate_key, limit_name) values (?, ?, ?, ?, ?)",
+        changed,
+        binding);
+  }
+
+  /** Deletes full buckets. A round that has read one of them writes it anew. */
+  @Override
+  public boolean prune(Instant now) {
+    database.write(
+        () ->
+            database
+                .sql("delete from gate where full_at < :now and unstarted = 0")
+                .param("now", SqlValues.time(now))
+                .update());
+    return false;
+  }
+}

@@ -1,0 +1,115 @@
+package dev.warren.engine.flow;
+
+import dev.warren.engine.request.RefusalException;
+import dev.warren.engine.request.RefusalException.Refusal;
+import dev.warren.engine.worker.KnownWorker;
+import dev.warren.engine.worker.WorkerRegistry;
+import dev.warren.wire.TurnRule;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** The limits, and the tasks whose code declares some. Thread-safe; blocks for the database. */
+public final class Limits implements FlowRules {
+
+  private static final Duration KNOWN_FOR = Duration.ofSeconds(1);
+
+  /** A call with an unknown limit costs no query if another one just has. */
+  private static final Duration UNKNOWN_FOR = Duration.ofMillis(20);
+
+  private final LimitRows rows;
+  private final WorkerRegistry workers;
+  private final Map<String, Limit> ofSettings;
+  private volatile boolean isDeclared;
+  private volatile Read<Set<String>> names = new Read<>(Set.of(), KNOWN_FOR);
+  private volatile Read<Map<String, TurnRule>> rules = new Read<>(Map.of(), KNOWN_FOR);
+
+  private record Read<T>(T value, long at) {
+
+    Read(T value, Duration ago) {
+      this(value, System.nanoTime() - ago.toNanos());
+    }
+
+    boolean isOlderThan(Duration age) {
+      return System.nanoTime() - at >= age.toNanos();
+    }
+  }
+
+  Limits(LimitRows rows, WorkerRegistry workers, Map<String, Limit> ofSettings) {
+    this.rows = rows;
+    this.workers = workers;
+    this.ofSettings = ofSettings;
+    this.isDeclared = ofSettings.isEmpty();
+  }
+
+  /** Stores the limits of the settings, unless that is done. */
+  void declare() {
+    if (!isDeclared) {
+      rows.declare(ofSettings);
+      isDeclared = true;
+    }
+  }
+
+  @Override
+  public boolean hasLimit(String name) {
+    Read<Set<String>> read = names;
+    if (read.isOlderThan(read.value.contains(name) ? KNOWN_FOR : UNKNOWN_FOR)) {
+      declare();
+      read = readNames();
+    }
+    return read.value.contains(name);
+  }
+
+  private Read<Set<String>> readNames() {
+    Read<Set<String>> read = new Read<>(rows.all().keySet(), Duration.ZERO);
+    names = read;
+    return read;
+  }
+
+  /** Among workers that disagree, the one that has started last counts. */
+  @Override
+  public @Nullable TurnRule declared(String task) {
+    if (rules.isOlderThan(KNOWN_FOR)) {
+      Map<String, TurnRule> all = new HashMap<>();
+      workers.all().stream()
+          .filter(worker -> worker.status() == KnownWorker.Status.ONLINE)
+          .sorted(Comparator.comparingLong(worker -> -worker.event().warren("uptime").asLong(0)))
+          .forEach(
+              worker ->
+                  worker
+                      .event()
+                      .warren(TurnRule.MEMBER)
+                      .forEachEntry((name, rule) -> all.put(name, TurnRule.read(rule))));
+      rules = new Read<>(all, Duration.ZERO);
+    }
+    return rules.value.get(task);
+  }
+
+  /**
+   * Creates or replaces a limit, and returns whether it is new.
+   *
+   * @throws RefusalException {@code invalid-limit} if there are too many
+   */
+  public boolean put(String name, Limit limit) {
+    Set<String> known = readNames().value;
+    if (known.size() >= LimitRows.MOST && !known.contains(name)) {
+      throw new RefusalException(
+          Refusal.INVALID_LIMIT,
+          "there are %d limits already; delete one, or use one limit with perKey"
+              .formatted(known.size()));
+    }
+    boolean isNew = rows.put(name, limit);
+    readNames();
+    return isNew;
+  }
+
+  /** Deletes a limit, which frees its tasks. Returns whether it existed. */
+  public boolean delete(String name) {
+    boolean existed = rows.delete(name);
+    readNames();
+    return existed;
+  }
+}

@@ -1,0 +1,289 @@
+package dev.warren.engine.flow;
+
+import dev.warren.engine.db.Database;
+import dev.warren.engine.task.TaskRows;
+import dev.warren.engine.db.SqlValues;
+import dev.warren.engine.task.StoredTask;
+import dev.warren.engine.task.TaskState;
+import dev.warren.engine.task.Flow;
+import dev.warren.engine.flow.TurnRequests.Kind;
+import dev.warren.engine.flow.TurnRequests.Request;
+import dev.warren.engine.flow.TurnRows.Place;
+import dev.warren.engine.flow.TurnRows.Stage;
+import dev.warren.engine.flow.TurnRows.TurnOf;
+import dev.warren.wire.Turn;
+import dev.warren.wire.TurnNote;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The first half of a round of the admission: frees the permits of tasks that have finished or are
+ * parked, and puts the tasks that ask for a turn into their lanes. Not thread-safe.
+ *
+ * <ol>
+ *   <li><b>I1</b> A permit is an admitted turn whose task is unfinished and not parked. Nothing
+ *       counts permits, so none can leak or be freed twice, and none has a timer.
+ *   <li><b>I2</b> An ordered lane has at most one turn that does not wait: its holder.
+ * </ol>
+ */
+final class TurnChanges {
+
+  /** The relay, which ends expired tasks, may have a slightly different time. */
+  private static final Duration SURELY_EXPIRED = Duration.ofSeconds(1);
+
+  private static final int RETURNING = -1;
+
+  private final Database database;
+  private final TurnRows rows;
+  private final LaneRows lanes;
+  private final Gates gates;
+  private final Instant now;
+  private final Map<UUID, TurnOf> stored = new HashMap<>();
+  private final Map<UUID, TurnOf> turns = new HashMap<>();
+  private final Map<String, Integer> unstarted = new HashMap<>();
+  private final Map<String, Integer> freed = new HashMap<>();
+  private final List<Request> later = new ArrayList<>();
+  private final List<UUID> expired = new ArrayList<>();
+
+  /** Where a task is. */
+  private record Whereabouts(TaskState state, boolean isParked) {
+
+    static final Whereabouts DELETED = new Whereabouts(TaskState.REVOKED, true);
+
+    boolean isOut() {
+      return !state.isFinished() && !isParked;
+    }
+  }
+
+  TurnChanges(Database database, LaneRows lanes, Gates gates, Instant now) {
+    this.database = database;
+    this.rows = new TurnRows(database);
+    this.lanes = lanes;
+    this.gates = gates;
+    this.now = now;
+  }
+
+  /** Counts the permits in the gates, and frees the others. */
+  void countPermits() {
+    List<TurnOf> admitted = rows.admitted();
+    Map<UUID, Whereabouts> tasks = whereabouts(admitted.stream().map(TurnOf::task).toList());
+    gates.load(admitted.stream().map(TurnOf::turn).toList());
+    List<TurnOf> ended = new ArrayList<>();
+    for (TurnOf turn : admitted) {
+      stored.put(turn.task(), turn);
+      turns.put(turn.task(), turn);
+      Whereabouts task = tasks.getOrDefault(turn.task(), Whereabouts.DELETED);
+      if (task.isOut()) {
+        boolean hasStarted = task.state == TaskState.STARTED;
+        gates.hold(turn.turn(), hasStarted);
+        unstarted.merge(turn.queue(), hasStarted ? 0 : 1, Integer::sum);
+      } else {
+        ended.add(turn);
+        freed.merge(turn.queue(), 1, Integer::sum);
+      }
+    }
+    loadLanes(ended.stream().filter(turn -> turn.order() != Flow.Order.NONE));
+    ended.forEach(turn -> review(turn, tasks.getOrDefault(turn.task(), Whereabouts.DELETED)));
+  }
+
+  private void loadLanes(Stream<TurnOf> of) {
+    lanes.load(of.map(turn -> turn.place().lane()).toList());
+  }
+
+  private Map<UUID, Whereabouts> whereabouts(Collection<UUID> ids) {
+    Map<UUID, Whereabouts> tasks = new HashMap<>();
+    if (!ids.isEmpty()) {
+      database
+          .sql(
+              "select id, state, %s as parked from task where id = any(:ids)"
+                  .formatted(TaskRows.PARKED))
+          .param("ids", SqlValues.ids(ids))
+          .query(
+              row -> {
+                tasks.put(TaskRows.uuid(row, "id"), whereabouts(row));
+              });
+    }
+    return tasks;
+  }
+
+  private static Whereabouts whereabouts(ResultSet row) throws SQLException {
+    return new Whereabouts(
+        TaskState.valueOf(TaskRows.text(row, "state")), row.getBoolean("parked"));
+  }
+
+  /** Brings a turn in line with its task. */
+  private void review(TurnOf turn, Whereabouts task) {
+    boolean waits = turn.stage() == Stage.WAITING;
+    if (task.state.isFinished()) {
+      if (!waits && task.state == TaskState.FAILED && turn.order() == Flow.Order.STRICT) {
+        turns.put(turn.task(), turn.at(Stage.HOLDING));
+      } else {
+        remove(turn);
+      }
+    } else if (!waits && turn.order() != Flow.Order.NONE) {
+      turns.put(turn.task(), turn.at(task.isParked ? Stage.HOLDING : Stage.ADMITTED));
+    } else if (!waits && task.isParked) {
+      remove(turn);
+    }
+  }
+
+  private void remove(TurnOf turn) {
+    turns.remove(turn.task());
+    if (turn.stage() == Stage.WAITING) {
+      lanes.of(turn).waiting--;
+    } else if (turn.order() != Flow.Order.NONE) {
+      lanes.of(turn).holder = null;
+    }
+  }
+
+  /** Carries out requests, in their order. */
+  void take(List<Request> requests) {
+    if (requests.isEmpty()) {
+      return;
+    }
+    Set<UUID> ids = requests.stream().map(Request::task).collect(Collectors.toSet());
+    Map<UUID, StoredTask> tasks = new HashMap<>();
+    Map<UUID, Whereabouts> places = new HashMap<>();
+    database
+        .sql(
+            "select %s, %s as parked from task where id = any(:ids)"
+                .formatted(TaskRows.BRIEF, TaskRows.PARKED))
+        .param("ids", SqlValues.ids(ids))
+        .query(
+            row -> {
+              StoredTask task = TaskRows.task(row, 0);
+              tasks.put(task.id(), task);
+              places.put(task.id(), whereabouts(row));
+            });
+    load(ids, tasks.values());
+    for (Request request : requests) {
+      StoredTask task = tasks.get(request.task());
+      Whereabouts place = places.getOrDefault(request.task(), Whereabouts.DELETED);
+      TurnOf turn = turns.get(request.task());
+      if (turn != null) {
+        review(turn, place);
+      }
+      if (task != null) {
+        gates.close(task.options().flow().turn(), TurnNote.read(request.closing()));
+        if (place.isParked && !place.state.isFinished()) {
+          takeParked(request, task);
+        }
+      }
+    }
+  }
+
+  private void load(Set<UUID> ids, Collection<StoredTask> tasks) {
+    Stream<UUID> retried =
+        tasks.stream().map(task -> task.options().origin().retryOf()).filter(Objects::nonNull);
+    for (TurnOf turn : rows.of(Stream.concat(ids.stream(), retried).toList())) {
+      if (stored.putIfAbsent(turn.task(), turn) == null) {
+        turns.put(turn.task(), turn);
+      }
+    }
+    lanes.load(
+        Stream.concat(
+                turns.values().stream()
+                    .filter(turn -> turn.stage() != Stage.ADMITTED || ids.contains(turn.task()))
+                    .map(turn -> turn.place().lane()),
+                tasks.stream().map(task -> Lane.id(task.queue(), task.options().flow())))
+            .toList());
+  }
+
+  private void takeParked(Request request, StoredTask task) {
+    TurnOf turn = turns.get(task.id());
+    boolean waits = turn != null && turn.stage() == Stage.WAITING;
+    Instant expires = task.options().expires();
+    Instant end = expires == null ? null : expires.plus(SURELY_EXPIRED);
+    if (request.kind() == Kind.REVIEW) {
+      if (turn != null && waits && end != null && !end.isAfter(now)) {
+        remove(turn);
+        expired.add(task.id());
+      }
+    } else if (task.dueAt() != null && task.dueAt().isAfter(now)) {
+      later.add(Request.of(task.id(), Kind.TURN, task.dueAt()));
+    } else if (!waits) {
+      enter(task, request.seq());
+      if (end != null) {
+        later.add(Request.of(task.id(), Kind.REVIEW, end));
+      }
+    }
+  }
+
+  /** A task that holds its key, or the retry of one, stays the first of its lane. */
+  private void enter(StoredTask task, long seq) {
+    Flow flow = task.options().flow();
+    TurnOf holder = turns.getOrDefault(task.id(), turns.get(task.options().origin().retryOf()));
+    boolean returns = holder != null && holder.stage() == Stage.HOLDING;
+    if (holder != null && returns) {
+      remove(holder);
+    }
+    int priority = Objects.requireNonNullElse(task.options().priority(), 0);
+    int rank = flow.order() == Flow.Order.NONE ? -priority : returns ? RETURNING : 0;
+    TurnOf turn =
+        new TurnOf(
+            task.id(),
+            task.queue(),
+            flow.turn(),
+            flow.order(),
+            new Place(Lane.id(task.queue(), flow), rank, seq),
+            Stage.WAITING);
+    turns.put(task.id(), turn);
+    Lane lane = lanes.of(turn);
+    if (lane.waiting++ == 0 || returns) {
+      lane.limits = flow.limits();
+    }
+    lane.weight = flow.weight();
+  }
+
+  /** Lets the key of a failed task go on. Returns whether that task had stopped it. */
+  boolean skip(UUID failed) {
+    List<TurnOf> stopping =
+        rows.of(List.of(failed)).stream().filter(turn -> turn.stage() != Stage.WAITING).toList();
+    loadLanes(stopping.stream());
+    stopping.forEach(turn -> stored.put(failed, turn));
+    stopping.forEach(this::remove);
+    return stopping.stream().anyMatch(turn -> turn.order() == Flow.Order.STRICT);
+  }
+
+  /** Writes turns and lanes. Returns whether tasks are due in the outbox. */
+  boolean write() {
+    rows.delete(
+        stored.keySet().stream()
+            .filter(id -> !Objects.equals(stored.get(id), turns.get(id)))
+            .toList());
+    rows.insert(
+        turns.values().stream().filter(turn -> !turn.equals(stored.get(turn.task()))).toList());
+    List<Lane> ordered = lanes.changedHeads();
+    Map<UUID, String> limits = rows.heads(ordered.stream().map(lane -> lane.id).toList(), "limits");
+    ordered.forEach(lane -> lane.limits = Turn.names(limits.getOrDefault(lane.id, "")));
+    lanes.write();
+    TurnRequests.insert(database, later);
+    database.batch(
+        "update task set publish_at = ? where id = ? and finished_at is null",
+        expired,
+        (to, id) -> to.timestamp(now).id(id));
+    return !expired.isEmpty();
+  }
+
+  /** The admitted tasks of a queue that have not started. */
+  int unstarted(String queue) {
+    return unstarted.getOrDefault(queue, 0);
+  }
+
+  /** How many permits were freed, by queue. */
+  Map<String, Integer> freed() {
+    return freed;
+  }
+}

@@ -1,0 +1,129 @@
+package dev.warren.engine.flow;
+
+import dev.warren.engine.db.Database;
+import dev.warren.engine.db.SqlValues;
+import dev.warren.engine.task.Flow;
+import dev.warren.engine.task.TaskRows;
+import dev.warren.wire.Turn;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+
+/** The statements on the table {@code turn}. It has no joins, whose plans depend on statistics. */
+public final class TurnRows {
+
+  private static final String HEAD =
+      "select %s from turn where waits_in = %s order by waits_in, turn_rank, seq limit %s";
+
+  private final Database database;
+
+  enum Stage {
+    WAITING,
+    ADMITTED,
+    /** It holds its ordered key and no permit: it backs off, sleeps, or has stopped the key. */
+    HOLDING
+  }
+
+  /** The place of a task in its lane. Lower ranks go first, and within a rank lower numbers. */
+  record Place(UUID lane, int rank, long seq) {}
+
+  /** A row. */
+  public record TurnOf(
+      UUID task, String queue, Turn turn, Flow.Order order, Place place, Stage stage) {
+
+    TurnOf at(Stage other) {
+      return new TurnOf(task, queue, turn, order, place, other);
+    }
+  }
+
+  public TurnRows(Database database) {
+    this.database = database;
+  }
+
+  List<TurnOf> admitted() {
+    return database.sql("select * from turn where admitted = true").query(TurnRows::turn).list();
+  }
+
+  public List<TurnOf> of(Collection<UUID> tasks) {
+    return tasks.isEmpty()
+        ? List.of()
+        : database
+            .sql("select * from turn where task_id = any(:ids)")
+            .param("ids", SqlValues.ids(tasks))
+            .query(TurnRows::turn)
+            .list();
+  }
+
+  private static TurnOf turn(ResultSet row, int index) throws SQLException {
+    return new TurnOf(
+        TaskRows.uuid(row, "task_id"),
+        TaskRows.text(row, "queue"),
+        new Turn(TaskRows.text(row, "lane_key"), Turn.names(TaskRows.text(row, "limits"))),
+        Flow.Order.valueOf(TaskRows.text(row, "ordering")),
+        new Place(TaskRows.uuid(row, "lane_id"), row.getInt("turn_rank"), row.getLong("seq")),
+        row.getBoolean("admitted")
+            ? Stage.ADMITTED
+            : row.getObject("waits_in") == null ? Stage.HOLDING : Stage.WAITING);
+  }
+
+  /** The first waiting tasks of a lane. */
+  List<UUID> heads(UUID lane, int count) {
+    return database
+        .sql(HEAD.formatted("task_id", ":lane", ":count"))
+        .param("lane", lane)
+        .param("count", count)
+        .query((row, index) -> TaskRows.uuid(row, "task_id"))
+        .list();
+  }
+
+  /** A column of the first waiting task of each lane that has one, as text. */
+  Map<UUID, String> heads(List<UUID> lanes, String column) {
+    Map<UUID, String> heads = new HashMap<>();
+    if (!lanes.isEmpty()) {
+      database
+          .sql(
+              "select id, (%s) as head from lane where id = any(:ids)"
+                  .formatted(HEAD.formatted(column, "lane.id", 1)))
+          .param("ids", SqlValues.ids(lanes))
+          .query(
+              row -> {
+                String head = row.getString("head");
+                if (head != null) {
+                  heads.put(TaskRows.uuid(row, "id"), head);
+                }
+              });
+    }
+    return heads;
+  }
+
+  void insert(Collection<TurnOf> turns) {
+    database.batch(
+        "insert into turn (task_id, lane_id, queue, lane_key, limits, ordering, turn_rank, seq, waits_in, admitted) values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
+        List.copyOf(turns),
+        (to, one) -> {
+          to.id(one.task).id(one.place.lane).text(one.queue).text(one.turn.key());
+          to.text(String.join(",", one.turn.limits())).text(one.order.name());
+          to.count(one.place.rank).number(one.place.seq);
+          to.id(one.stage == Stage.WAITING ? one.place.lane : null);
+          to.flag(one.stage == Stage.ADMITTED ? Boolean.TRUE : null);
+        });
+  }
+
+  void admit(Collection<UUID> tasks) {
+    change("update turn set waits_in = null, admitted = true where task_id = any(:ids)", tasks);
+  }
+
+  void delete(Collection<UUID> tasks) {
+    change("delete from turn where task_id = any(:ids)", tasks);
+  }
+
+  private void change(String sql, Collection<UUID> tasks) {
+    if (!tasks.isEmpty()) {
+      database.sql(sql).param("ids", SqlValues.ids(tasks)).update();
+    }
+  }
+}

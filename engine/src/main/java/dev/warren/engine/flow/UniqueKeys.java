@@ -1,0 +1,230 @@
+package dev.warren.engine.flow;
+
+import dev.warren.engine.db.Database;
+import dev.warren.engine.db.SqlValues;
+import dev.warren.engine.task.Flow;
+import dev.warren.engine.task.NewRow;
+import dev.warren.engine.task.StoredTask;
+import dev.warren.engine.task.TaskReads;
+import dev.warren.engine.task.TaskRows;
+import dev.warren.schedule.Hash;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.cfg.JsonNodeFeature;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Finds the duplicates among new tasks, within their transaction.
+ *
+ * <ol>
+ *   <li><b>I1</b> The row of a key is locked until the commit, so its calls follow each other.
+ *   <li><b>I2</b> Nothing gives a key back. The state of the task that took it says whether it is
+ *       held, and that state never returns.
+ *   <li><b>I3</b> A debounced task changes only while it is parked and has not run.
+ * </ol>
+ */
+public final class UniqueKeys {
+
+  private static final UUID KEYS = UUID.fromString("e3a9415d-6c08-47b2-b1f7-90d52c7a8e64");
+  private static final JsonMapper CANONICAL =
+      JsonMapper.builder().enable(JsonNodeFeature.WRITE_PROPERTIES_SORTED).build();
+
+  private static final String UNADMITTED =
+      "attempts = 0 and finished_at is null and " + TaskRows.PARKED;
+
+  private final Database database;
+  private final TaskReads reads;
+
+  /**
+   * New tasks without their duplicates.
+   *
+   * @param duplicates the task that each duplicate leads to
+   */
+  public record Sifted(List<NewRow> rows, Map<UUID, UUID> duplicates) {}
+
+  private record Holder(UUID id, @Nullable Instant until) {}
+
+  public UniqueKeys(Database database, TaskReads reads) {
+    this.database = database;
+    this.reads = reads;
+  }
+
+  public Sifted sift(List<NewRow> rows) {
+    Map<UUID, List<NewRow>> byKey = new TreeMap<>(); // sorted, which prevents deadlocks
+    for (NewRow row : rows) {
+      if (row.task().part() == null && row.task().options().flow().mayBeDuplicate()) {
+        byKey.computeIfAbsent(hash(row), first -> new ArrayList<>()).add(row);
+      }
+    }
+    if (byKey.isEmpty()) {
+      return new Sifted(rows, Map.of());
+    }
+    Map<UUID, Holder> holders = lock(byKey.keySet());
+    Map<UUID, StoredTask> tasks = new HashMap<>();
+    reads
+        .findAll(holders.values().stream().map(Holder::id).toList())
+        .forEach(one -> tasks.put(one.id(), one));
+    Map<UUID, NewRow> kept = new LinkedHashMap<>();
+    rows.forEach(row -> kept.put(row.task().id(), row));
+    Map<UUID, UUID> duplicates = new HashMap<>();
+    Map<UUID, Holder> taken = new HashMap<>();
+    byKey.forEach(
+        (key, calls) -> {
+          NewRow newest = calls.get(calls.size() - 1);
+          Holder holder = Objects.requireNonNull(holders.get(key));
+          StoredTask task = tasks.get(holder.id);
+          StoredTask first = calls.get(0).task();
+          boolean isHeld = task != null && isHeld(task, holder, newest);
+          UUID winner = isHeld ? holder.id : first.id();
+          for (NewRow call : calls.subList(isHeld ? 0 : 1, calls.size())) {
+            kept.remove(call.task().id());
+            duplicates.put(call.task().id(), winner);
+          }
+          if (!isHeld) {
+            taken.put(key, holder(winner, first));
+            if (first.options().flow().debounce() != null) {
+              kept.computeIfPresent(
+                  winner, (id, row) -> row.calling(newest.args(), newest.kwargs()));
+            }
+          }
+        });
+    take(taken);
+    return new Sifted(List.copyOf(kept.values()), duplicates);
+  }
+
+  /** The same for two unique or debounced calls if one may be the duplicate of the other. */
+  public static UUID hash(NewRow row) {
+    Flow flow = row.task().options().flow();
+    String task = row.task().task();
+    if (flow.debounce() != null) {
+      return hash("debounce", task, flow.debounce().key());
+    }
+    String key = Objects.requireNonNull(flow.unique()).key();
+    return key != null
+        ? hash("key", task, key)
+        : hash(
+            "arguments",
+            task,
+            CANONICAL.writeValueAsString(
+                CANONICAL
+                    .reader()
+                    .with(JsonNodeFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+                    .readTree("[" + row.args() + "," + row.kwargs() + "]")));
+  }
+
+  /** Neither a kind nor a task's name has a line break. */
+  private static UUID hash(String kind, String task, String key) {
+    return Hash.uuid(KEYS, kind + "\n" + task + "\n" + key);
+  }
+
+  private static Holder holder(UUID id, StoredTask task) {
+    Flow.Uniqueness unique = task.options().flow().unique();
+    Duration within = unique == null ? null : unique.within();
+    return new Holder(id, within == null ? null : task.submittedAt().plus(within));
+  }
+
+  /** A new row names no task: its own hash stands in. */
+  private Map<UUID, Holder> lock(Set<UUID> keys) {
+    database.batch(
+        "insert into task_key (hash, task_id) values (?, ?) on conflict do nothing",
+        List.copyOf(keys),
+        (to, key) -> to.id(key).id(key));
+    Map<UUID, Holder> holders = new HashMap<>();
+    database
+        .sql("select * from task_key where hash = any(:keys) order by hash for update")
+        .param("keys", SqlValues.ids(keys))
+        .query(
+            row -> {
+              holders.put(
+                  TaskRows.uuid(row, "hash"),
+                  new Holder(TaskRows.uuid(row, "task_id"), TaskRows.timestamp(row, "held_until")));
+            });
+    if (holders.size() < keys.size()) {
+      throw Database.lostRace("a key was deleted with its task meanwhile");
+    }
+    return holders;
+  }
+
+  private void take(Map<UUID, Holder> taken) {
+    database.batch(
+        "update task_key set task_id = ?, held_until = ? where hash = ?",
+        List.copyOf(taken.entrySet()),
+        (to, one) -> to.id(one.getValue().id).timestamp(one.getValue().until).id(one.getKey()));
+  }
+
+  /** Whether a task holds its key against a call. A debounced one then has the call's arguments. */
+  private boolean isHeld(StoredTask task, Holder holder, NewRow call) {
+    if (call.task().options().flow().debounce() != null) {
+      return joins(task, call);
+    }
+    if (holder.until != null) {
+      return holder.until.isAfter(call.task().submittedAt());
+    }
+    Flow.Uniqueness unique = task.options().flow().unique();
+    if (unique == null || !unique.untilStarted()) {
+      return !task.state().isFinished();
+    }
+    // The store hears of a start too late. The lock keeps the admission behind this call.
+    return database
+        .sql("select id from task where id = ? and " + UNADMITTED + " for update")
+        .param(task.id())
+        .query(UUID.class)
+        .optional()
+        .isPresent();
+  }
+
+  private boolean joins(StoredTask task, NewRow call) {
+    Flow.Debounce debounce = Objects.requireNonNull(call.task().options().flow().debounce());
+    Instant next =
+        debounce.dueAfterCall(task.dueAt(), task.submittedAt(), call.task().submittedAt());
+    boolean isOpen =
+        !database
+            .changed(
+                "update task set due_at = ?, content_bytes = ? where id = ? and " + UNADMITTED,
+                List.of(task.id()),
+                (to, id) ->
+                    to.timestamp(next).number(TaskRows.bytes(call.args(), call.kwargs())).id(id))
+            .isEmpty();
+    if (isOpen) {
+      database.batch(
+          "update task_content set args = ?, kwargs = ? where task_id = ?",
+          List.of(task.id()),
+          (to, id) -> to.text(call.args()).text(call.kwargs()).id(id));
+    }
+    return isOpen;
+  }
+
+  /** Returns the group that makes one that is about to be sealed a duplicate, or null. */
+  public @Nullable UUID earlierGroup(UUID group) {
+    StoredTask part = reads.parts(group, 0, 1).stream().findFirst().orElse(null);
+    Flow.Uniqueness unique = part == null ? null : part.options().flow().unique();
+    if (part == null || unique == null) {
+      return null;
+    }
+    UUID key = hash("group", part.task(), String.valueOf(unique.key()));
+    Holder holder = Objects.requireNonNull(lock(Set.of(key)).get(key));
+    boolean isHeld =
+        holder.until != null
+            ? holder.until.isAfter(part.submittedAt())
+            : database
+                .sql("select id from task where group_id = ? and finished_at is null limit 1")
+                .param(holder.id)
+                .query(UUID.class)
+                .optional()
+                .isPresent();
+    if (!isHeld) {
+      take(Map.of(key, holder(group, part)));
+    }
+    return isHeld ? holder.id : null;
+  }
+}

@@ -1,0 +1,54 @@
+package dev.warren.engine.group;
+
+import dev.warren.engine.GroupProperties;
+import dev.warren.engine.ProducerProperties;
+import dev.warren.engine.accept.CallerTrace;
+import dev.warren.engine.db.Periodic;
+import dev.warren.engine.result.GroupWatch;
+import dev.warren.engine.search.QueryStore;
+import dev.warren.engine.task.TaskCapacity;
+import dev.warren.rabbit.Broker;
+import dev.warren.wire.WireFormat;
+import java.time.Clock;
+import java.time.Duration;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/** Wires what takes groups. */
+@Configuration(proxyBeanMethods = false)
+@EnableConfigurationProperties(GroupProperties.class)
+class GroupConfiguration {
+
+  @Bean
+  Groups groups(
+      GroupLifecycle store,
+      QueryStore queries,
+      TaskCapacity capacity,
+      WireFormat wire,
+      Broker broker,
+      Clock clock,
+      ObjectProvider<CallerTrace> trace) {
+    int maxMessageBytes = broker.settings().maxMessageBytes();
+    return new Groups(
+        store,
+        queries,
+        capacity,
+        wire,
+        maxMessageBytes,
+        clock,
+        trace.getIfAvailable(() -> () -> null));
+  }
+
+  @Bean(destroyMethod = "close")
+  Periodic groupReleases(GroupLifecycle groups, Clock clock) {
+    return new Periodic("warren-group-releases")
+        .every(Duration.ofSeconds(1), () -> groups.releaseForgotten(clock.instant()));
+  }
+
+  @Bean
+  GroupWatch groupWatch(ProducerProperties properties, QueryStore store) {
+    return new GroupWatch(properties.maxWaiters(), store);
+  }
+}

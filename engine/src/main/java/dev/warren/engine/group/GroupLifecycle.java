@@ -1,0 +1,220 @@
+package dev.warren.engine.group;
+
+import dev.warren.engine.accept.TaskInserts;
+import dev.warren.engine.accept.TaskInserts.Earlier;
+import dev.warren.engine.accept.TaskInserts.EarlierGroup;
+import dev.warren.engine.db.Database;
+import dev.warren.engine.db.SqlValues;
+import dev.warren.engine.db.StoreUnavailableException;
+import dev.warren.engine.flow.TurnRequests;
+import dev.warren.engine.flow.TurnRequests.Kind;
+import dev.warren.engine.flow.TurnRequests.Request;
+import dev.warren.engine.flow.UniqueKeys;
+import dev.warren.engine.retention.Retention;
+import dev.warren.engine.task.AfterCommit;
+import dev.warren.engine.task.Idempotency;
+import dev.warren.engine.task.NewRow;
+import dev.warren.engine.task.TaskOutcome;
+import dev.warren.engine.task.TaskReads;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Opens, seals, releases and drops groups. A group may have 100,000 parts, so each step works in
+ * batches, and any producer can complete it.
+ *
+ * <ol>
+ *   <li><b>I1</b> One statement accepts a group: OPEN → SEALED. Then its parts are put into the
+ *       outbox, by the producer that sealed it or, if that one died, by any other.
+ *   <li><b>I2</b> No part of a group is in the outbox before the group is SEALED.
+ *   <li><b>I3</b> A DROPPED group is invisible, and its parts are in no outbox. Pruning removes
+ *       them.
+ * </ol>
+ */
+public final class GroupLifecycle {
+
+  private static final Logger log = LoggerFactory.getLogger(GroupLifecycle.class);
+
+  private static final int BATCH = 2000;
+
+  /** A running producer puts the parts of a group into the outbox in less time. */
+  private static final Duration SEALER_IS_DEAD = Duration.ofSeconds(3);
+
+  /** A part with flow control may stay parked, so it is accepted only by its release. */
+  private static final String UNRELEASED =
+      "group_id = :group and publish_at is null and heard_at is null"
+          + " and state in ('SCHEDULED', 'QUEUED') and (flow is null or accepted = false)";
+
+  private final Database database;
+  private final AfterCommit after;
+  private final TaskInserts intake;
+  private final Retention retention;
+
+  public GroupLifecycle(
+      Database database, AfterCommit after, TaskInserts intake, Retention retention) {
+    this.after = after;
+    this.database = database;
+    this.intake = intake;
+    this.retention = retention;
+  }
+
+  /** Opens a group. Its parts are added with {@link #add}, and wait until the group is sealed. */
+  public void open(UUID id, String task, String queue, int chunkSize, Instant now) {
+    database.write(
+        () ->
+            database
+                .sql(
+                    "insert into task_group (id, task, queue, stage, items, chunk_size,"
+                        + " submitted_at) values (:id, :task, :queue, 'OPEN', 0, :chunkSize, :now)")
+                .param("id", id)
+                .param("task", task)
+                .param("queue", queue)
+                .param("chunkSize", chunkSize)
+                .param("now", SqlValues.time(now))
+                .update());
+  }
+
+  /**
+   * Accepts a group with all its parts, which are published from now on.
+   *
+   * @param follower the task that waits for the group, or null
+   * @return the earlier group with this key, in which case this group is removed; null if this
+   *     group is sealed
+   */
+  public @Nullable EarlierGroup seal(
+      UUID id, int items, @Nullable Idempotency key, @Nullable NewRow follower, Instant now) {
+    EarlierGroup earlier =
+        database.write(
+            () -> {
+              EarlierGroup known = key == null ? null : intake.claim(key, id);
+              known = known == null ? duplicated(id) : known;
+              if (known == null) {
+                int sealed =
+                    database
+                        .sql(
+                            "update task_group set stage = 'SEALED', items = :items,"
+                                + " submitted_at = :now where id = :id and stage = 'OPEN'")
+                        .param("items", items)
+                        .param("now", SqlValues.time(now))
+                        .param("id", id)
+                        .update();
+                if (sealed == 0) {
+                  throw new IllegalStateException("group " + id + " is not open");
+                }
+                if (follower != null) {
+                  intake.insert(List.of(follower));
+                }
+              }
+              return known;
+            });
+    if (earlier == null) {
+      releaseSealed(id, now);
+    } else {
+      drop(id);
+    }
+    return earlier;
+  }
+
+  private @Nullable EarlierGroup duplicated(UUID id) {
+    UUID holder = new UniqueKeys(database, new TaskReads(database)).earlierGroup(id);
+    return holder == null ? null : new EarlierGroup(Earlier.DUPLICATE, holder);
+  }
+
+  /** The group is accepted, even if this fails. */
+  private void releaseSealed(UUID id, Instant now) {
+    try {
+      release(id, now);
+    } catch (StoreUnavailableException e) {
+      log.warn("Failed to release group {}; retrying later", id, e);
+    }
+  }
+
+  /** Adds parts to an open group. */
+  public void add(List<NewRow> parts) {
+    intake.add(parts);
+  }
+
+  /** Releases groups that were sealed by a producer that died. */
+  public void releaseForgotten(Instant now) {
+    List<UUID> sealed =
+        database.read(
+            () ->
+                database
+                    .sql(
+                        "select id from task_group where stage = 'SEALED'"
+                            + " and submitted_at < :before")
+                    .param("before", SqlValues.time(now.minus(SEALER_IS_DEAD)))
+                    .query(UUID.class)
+                    .list());
+    sealed.forEach(id -> release(id, now));
+  }
+
+  private void release(UUID group, Instant now) {
+    while (database.write(() -> releaseSome(group, now)) > 0) {
+      // continue with the next batch
+    }
+    database.write(
+        () ->
+            database
+                .sql(
+                    "update task_group set stage = 'RELEASED' where id = :group"
+                        + " and stage = 'SEALED' and not exists (select 1 from task where "
+                        + UNRELEASED
+                        + ")")
+                .param("group", group)
+                .update());
+  }
+
+  private int releaseSome(UUID group, Instant now) {
+    List<UUID> parts =
+        database
+            .sql(
+                "select id from task where "
+                    + UNRELEASED
+                    + " order by first_item limit :limit for update")
+            .param("group", group)
+            .param("limit", BATCH)
+            .query(UUID.class)
+            .list();
+    after.count(new TaskReads(database).counted(parts, TaskOutcome.SUBMITTED));
+    if (!parts.isEmpty()) {
+      after.wakeRelay();
+    }
+    if (!parts.isEmpty() && new TaskReads(database).find(parts.get(0)).orElseThrow().takesTurns()) {
+      TurnRequests.add(
+          database, after, parts.stream().map(part -> Request.of(part, Kind.TURN, null)).toList());
+      return database
+          .sql("update task set accepted = true where id = any(:ids)")
+          .param("ids", SqlValues.ids(parts))
+          .update();
+    }
+    return database
+        .sql(
+            "update task set publish_at = greatest(coalesce(due_at, :now), :now), accepted = true"
+                + " where id = any(:ids)")
+        .param("now", SqlValues.time(now))
+        .param("ids", SqlValues.ids(parts))
+        .update();
+  }
+
+  /** Removes an open group. Pruning removes what remains. */
+  public void drop(UUID group) {
+    int dropped =
+        database.write(
+            () ->
+                database
+                    .sql(
+                        "update task_group set stage = 'DROPPED'"
+                            + " where id = :id and stage = 'OPEN'")
+                    .param("id", group)
+                    .update());
+    if (dropped > 0) {
+      retention.removeGroup(group);
+    }
+  }
+}

@@ -1,0 +1,226 @@
+package dev.warren.engine.history;
+
+import dev.warren.engine.db.Database;
+import dev.warren.engine.db.SqlValues;
+import dev.warren.engine.history.ErrorGroup.Failures;
+import dev.warren.engine.history.ErrorGroup.Status;
+import dev.warren.engine.task.ErrorFingerprint;
+import dev.warren.engine.task.TaskRows;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The groups of equal failures, shared by all producers. Thread-safe; blocks for the database, and
+ * throws {@link dev.warren.engine.db.StoreUnavailableException} if that fails.
+ */
+public final class ErrorGroups {
+
+  /** Groups that were not seen for so long are forgotten, and the oldest of too many. */
+  private static final Duration KEPT = Duration.ofDays(30);
+
+  private static final int MOST_GROUPS = 10_000;
+
+  /** Many equal failures change their group's row no more often than this. */
+  private static final Duration PRECISION = Duration.ofSeconds(1);
+
+  /** The status as it is now: the time of an ignored group may have passed. */
+  private static final String STATUS =
+      "case when status = 'IGNORED' and ignored_until <= :now then 'OPEN' else status end";
+
+  private static final String SELECT =
+      "select fingerprint, error_type, error_message, frames, ignored_until, first_seen,"
+          + " last_seen, "
+          + STATUS
+          + " as status_now from error_group g where ";
+
+  private static final String SEEN =
+      """
+      update error_group set last_seen = ?,
+        status = case when status = 'RESOLVED' then 'REGRESSED' else status end
+      where fingerprint = ?
+      """;
+
+  /** No reply waits for a group that another transaction changes. */
+  private static final String OUTDATED =
+      """
+      select fingerprint from error_group
+      where fingerprint = any(:ids) and (last_seen < :before or status = 'RESOLVED')
+      for update skip locked
+      """;
+
+  private static final String INSERT =
+      """
+      insert into error_group (fingerprint, error_type, error_message, frames, status, first_seen,
+        last_seen)
+      values (?, ?, ?, ?, 'OPEN', ?, ?) on conflict do nothing
+      """;
+
+  private static final String FORGET_OLD = "delete from error_group where last_seen < :before";
+
+  private static final String FORGET_MANY =
+      """
+      delete from error_group where last_seen < (
+        select last_seen from error_group order by last_seen desc offset :most rows
+        fetch first 1 rows only)
+      """;
+
+  private final Database database;
+
+  public ErrorGroups(Database database) {
+    this.database = database;
+  }
+
+  // --- failures ----------------------------------------------------------------------------------
+
+  /** Records failures in their groups, within the caller's transaction. */
+  public void add(Collection<ErrorFingerprint> failures, Instant now) {
+    if (failures.isEmpty()) {
+      return;
+    }
+    TreeMap<String, ErrorFingerprint> distinct = new TreeMap<>(); // the order prevents deadlocks
+    failures.forEach(failure -> distinct.put(failure.id(), failure));
+    List<ErrorFingerprint> all = List.copyOf(distinct.values());
+    Set<String> known =
+        Set.copyOf(
+            database
+                .sql("select fingerprint from error_group where fingerprint = any(:ids)")
+                .param("ids", SqlValues.texts(distinct.keySet()))
+                .query(String.class)
+                .list());
+    List<String> outdated =
+        database
+            .sql(OUTDATED)
+            .param("ids", SqlValues.texts(known))
+            .param("before", SqlValues.time(now.minus(PRECISION)))
+            .query(String.class)
+            .list();
+    database.batch(SEEN, outdated, (to, id) -> to.timestamp(now).text(id));
+    database.batch(
+        INSERT,
+        all.stream().filter(one -> !known.contains(one.id())).toList(),
+        (to, one) ->
+            to.text(one.id())
+                .text(one.type())
+                .text(one.message())
+                .text(String.join("\n", one.frames()))
+                .timestamp(now)
+                .timestamp(now));
+    if (known.size() < all.size()) {
+      database.sql(FORGET_OLD).param("before", SqlValues.time(now.minus(KEPT))).update();
+      database.sql(FORGET_MANY).param("most", MOST_GROUPS).update();
+    }
+  }
+
+  // --- reading -----------------------------------------------------------------------------------
+
+  /**
+   * Groups, those that were seen last first.
+   *
+   * @param statuses only groups in one of these; empty for all
+   * @param task only groups with a failed task of this name, or null
+   * @param queue only groups with a failed task of this queue, or null
+   */
+  public List<ErrorGroup> list(
+      Set<Status> statuses, @Nullable String task, @Nullable String queue, int limit, Instant now) {
+    String failed = " and exists (select 1 from task t where t.error_fingerprint = g.fingerprint";
+    return database.read(
+        () ->
+            database
+                .sql(
+                    SELECT
+                        + STATUS
+                        + " = any(:statuses)"
+                        + (task == null ? "" : failed + " and t.task = :task)")
+                        + (queue == null ? "" : failed + " and t.queue = :queue)")
+                        + " order by last_seen desc, fingerprint desc limit :limit")
+                .param("now", SqlValues.time(now))
+                .param(
+                    "statuses",
+                    SqlValues.texts(
+                        (statuses.isEmpty() ? Set.of(Status.values()) : statuses)
+                            .stream().map(Status::name).toList()))
+                .param("task", task)
+                .param("queue", queue)
+                .param("limit", limit)
+                .query(ErrorGroups::group)
+                .list());
+  }
+
+  /** The group with a fingerprint. */
+  public Optional<ErrorGroup> find(String fingerprint, Instant now) {
+    return database.read(
+        () ->
+            database
+                .sql(SELECT + "fingerprint = :fingerprint")
+                .param("now", SqlValues.time(now))
+                .param("fingerprint", fingerprint)
+                .query(ErrorGroups::group)
+                .optional());
+  }
+
+  /** The group of a failed task; empty if the task has not failed. */
+  public Optional<ErrorGroup> ofTask(UUID task, Instant now) {
+    return database.read(
+        () ->
+            database
+                .sql(SELECT + "fingerprint = (select error_fingerprint from task where id = :task)")
+                .param("now", SqlValues.time(now))
+                .param("task", task)
+                .query(ErrorGroups::group)
+                .optional());
+  }
+
+  private static ErrorGroup group(ResultSet row, int index) throws SQLException {
+    Status status = Status.valueOf(TaskRows.text(row, "status_now"));
+    return new ErrorGroup(
+        new ErrorFingerprint(
+            TaskRows.text(row, "fingerprint"),
+            TaskRows.text(row, "error_type"),
+            TaskRows.text(row, "error_message"),
+            TaskRows.text(row, "frames").lines().toList()),
+        status,
+        status == Status.IGNORED ? TaskRows.timestamp(row, "ignored_until") : null,
+        TaskRows.present(TaskRows.timestamp(row, "first_seen")),
+        TaskRows.present(TaskRows.timestamp(row, "last_seen")));
+  }
+
+  /**
+   * The failed tasks of groups, by fingerprint. Reads at most {@link Failures#MOST_COUNTED} of each
+   * group.
+   */
+  public Map<String, Failures> failures(Collection<String> fingerprints, Instant now) {
+    return database.read(() -> GroupFailures.read(database, fingerprints, now));
+  }
+
+  // --- decisions ---------------------------------------------------------------------------------
+
+  /**
+   * Records what an operator has decided.
+   *
+   * @param until when an ignored group is open again; null for never
+   * @return false if there is no such group
+   */
+  public boolean decide(String fingerprint, Status status, @Nullable Instant until) {
+    return database.write(
+        () ->
+            database
+                    .sql(
+                        "update error_group set status = :status, ignored_until = :until"
+                            + " where fingerprint = :fingerprint")
+                    .param("status", status.name())
+                    .param("until", until == null ? null : SqlValues.time(until))
+                    .param("fingerprint", fingerprint)
+                    .update()
+                == 1);
+  }
+}

@@ -1,0 +1,160 @@
+package dev.warren.engine.history;
+
+import dev.warren.engine.db.Database;
+import dev.warren.engine.task.TaskRows;
+import dev.warren.engine.db.SqlValues;
+import dev.warren.engine.history.ErrorGroup.Example;
+import dev.warren.engine.history.ErrorGroup.Failures;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.simple.JdbcClient;
+
+/** Collects the failed tasks of one group of equal failures. For one thread. */
+final class GroupFailures {
+
+  private static final int HOURS = 24;
+
+  /** Most groups have fewer failures, so that one statement reads them all. */
+  private static final int NEWEST = 100;
+
+  /** The number of larger groups that one statement counts. It would take too long for more. */
+  private static final int BATCH = 10;
+
+  private static final String HOURS_AGO =
+      "error_fingerprint as fingerprint, floor(extract(epoch from"
+          + " (cast(:now as timestamp(6) with time zone) - finished_at)) / 3600) as hours";
+
+  /** The newest failures of a group, in the order of the index. */
+  private static final String OF_GROUP =
+      " from task where error_fingerprint = :f%d"
+          + " order by error_fingerprint desc, finished_at desc limit :most) as newest%<d";
+
+  private static final String LATEST =
+      "select * from (select id, task, queue, worker, finished_at, left(error_message, 300) as message, "
+          + HOURS_AGO
+          + OF_GROUP;
+
+  /** Reads the index only. */
+  private static final String BY_HOUR =
+      "select fingerprint, hours, count(*) as failures from (select "
+          + HOURS_AGO
+          + OF_GROUP
+          + " group by fingerprint, hours";
+
+  private final Map<Integer, Integer> byHour = new HashMap<>(); // by the hours since then
+  private final TreeSet<String> tasks = new TreeSet<>();
+  private final TreeSet<String> queues = new TreeSet<>();
+  private final TreeSet<String> workers = new TreeSet<>();
+  private OffsetDateTime exampleAt = OffsetDateTime.MIN;
+  private @Nullable Example example;
+  private int read; // how many of the newest failures there are
+
+  private GroupFailures() {}
+
+  /**
+   * Reads the failures of groups: with one statement, and one more for each {@value #BATCH} groups
+   * that have at least {@value #NEWEST} failures.
+   */
+  static Map<String, Failures> read(
+      Database database, Collection<String> fingerprints, Instant now) {
+    Map<String, GroupFailures> groups = new HashMap<>();
+    fingerprints.forEach(fingerprint -> groups.put(fingerprint, new GroupFailures()));
+    if (!groups.isEmpty()) {
+      ofEach(database, LATEST, List.copyOf(groups.keySet()), NEWEST, now)
+          .query(
+              row -> {
+                of(groups, row).add(row);
+              });
+    }
+    List<String> large = new ArrayList<>();
+    groups.forEach(
+        (fingerprint, group) -> {
+          if (group.read == NEWEST) {
+            group.byHour.clear(); // the next statement counts them all
+            large.add(fingerprint);
+          }
+        });
+    for (int from = 0; from < large.size(); from += BATCH) {
+      List<String> some = large.subList(from, Math.min(large.size(), from + BATCH));
+      ofEach(database, BY_HOUR, some, Failures.MOST_COUNTED, now)
+          .query(
+              row -> {
+                of(groups, row).count(row, row.getInt("failures"));
+              });
+    }
+    return groups.entrySet().stream()
+        .collect(Collectors.toMap(Map.Entry::getKey, group -> group.getValue().sum()));
+  }
+
+  /** One statement that reads the same of each group. */
+  private static JdbcClient.StatementSpec ofEach(
+      Database database, String sql, List<String> fingerprints, int most, Instant now) {
+    JdbcClient.StatementSpec statement =
+        database
+            .sql(
+                IntStream.range(0, fingerprints.size())
+                    .mapToObj(sql::formatted)
+                    .collect(Collectors.joining(" union all ")))
+            .param("now", SqlValues.time(now))
+            .param("most", most);
+    for (int i = 0; i < fingerprints.size(); i++) {
+      statement = statement.param("f" + i, fingerprints.get(i));
+    }
+    return statement;
+  }
+
+  private static GroupFailures of(Map<String, GroupFailures> groups, ResultSet row)
+      throws SQLException {
+    return TaskRows.present(groups.get(TaskRows.text(row, "fingerprint")));
+  }
+
+  private void add(ResultSet row) throws SQLException {
+    read++;
+    tasks.add(TaskRows.text(row, "task"));
+    queues.add(TaskRows.text(row, "queue"));
+    String worker = row.getString("worker");
+    if (worker != null) {
+      workers.add(worker);
+    }
+    OffsetDateTime finished = row.getObject("finished_at", OffsetDateTime.class);
+    if (finished != null && finished.isAfter(exampleAt)) {
+      exampleAt = finished;
+      example =
+          new Example(
+              row.getObject("id", UUID.class),
+              TaskRows.text(row, "task"),
+              Objects.toString(row.getString("message"), ""));
+    }
+    count(row, 1);
+  }
+
+  private void count(ResultSet row, int failures) throws SQLException {
+    int ago = Math.max(0, row.getInt("hours")); // this clock may be behind
+    byHour.merge(ago, failures, Integer::sum);
+  }
+
+  private Failures sum() {
+    return new Failures(
+        byHour.values().stream().mapToInt(Integer::intValue).sum(),
+        IntStream.rangeClosed(1, HOURS)
+            .mapToObj(hour -> byHour.getOrDefault(HOURS - hour, 0))
+            .toList(),
+        List.copyOf(tasks),
+        List.copyOf(queues),
+        List.copyOf(workers),
+        example);
+  }
+}

@@ -1,0 +1,196 @@
+package dev.warren.engine.intake;
+
+import dev.warren.engine.FailPoint;
+import dev.warren.engine.accept.TaskInserts;
+import dev.warren.engine.db.Database;
+import dev.warren.engine.db.SqlValues;
+import dev.warren.engine.result.ResultUpdates;
+import dev.warren.engine.retention.Retention;
+import dev.warren.engine.task.Content;
+import dev.warren.engine.task.Flow;
+import dev.warren.engine.task.Identity;
+import dev.warren.engine.task.NewRow;
+import dev.warren.engine.task.TaskRows;
+import dev.warren.engine.task.TaskUpdate;
+import dev.warren.wire.IntakeFormat;
+import dev.warren.wire.TaskError;
+import dev.warren.wire.TaskStatus;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.springframework.dao.DuplicateKeyException;
+
+/**
+ * Stores tasks whose ids their callers have chosen. Thread-safe. Each call is one transaction, and
+ * throws {@link dev.warren.engine.db.StoreUnavailableException} if that fails.
+ *
+ * <ol>
+ *   <li><b>I1</b> The first task with an id stays. Only a refused call makes way for another.
+ *   <li><b>I2</b> A refused call is a failed task, with its arguments as far as they can be read.
+ * </ol>
+ */
+public final class IntakeRows {
+
+  private final Database database;
+  private final Identity identity;
+  private final Retention retention;
+  private final TaskInserts inserts;
+  private final ResultUpdates results;
+
+  /**
+   * A task from the intake.
+   *
+   * @param refusal why it must not run, or null
+   */
+  public record Arrival(NewRow row, @Nullable Recipient recipient, @Nullable String refusal) {
+
+    public UUID id() {
+      return row.task().id();
+    }
+  }
+
+  /**
+   * A task whose id the store had before, with its arguments unless they are removed; or a call
+   * that leads to another task, because it is a duplicate.
+   */
+  public record Known(String task, @Nullable Content content, @Nullable UUID duplicateOf) {
+
+    public Known(String task, @Nullable Content content) {
+      this(task, content, null);
+    }
+  }
+
+  public IntakeRows(
+      Database database, TaskInserts inserts, ResultUpdates results, Retention retention) {
+    this.database = database;
+    this.identity = new Identity(database);
+    this.inserts = inserts;
+    this.results = results;
+    this.retention = retention;
+  }
+
+  /**
+   * Adds tasks with different ids.
+   *
+   * @return the tasks that were not added, because their id is in use
+   */
+  public Map<UUID, Known> add(List<Arrival> arrivals, Instant now) {
+    return database.write(
+        () -> {
+          Map<UUID, Known> known = known(arrivals);
+          List<Arrival> added =
+              arrivals.stream().filter(one -> !known.containsKey(one.id())).toList();
+          Map<UUID, UUID> duplicates;
+          try {
+            duplicates = inserts.insert(rows(added, false));
+            inserts.insertUnsifted(rows(added, true));
+            identity.addAliases(duplicates);
+          } catch (DuplicateKeyException e) {
+            throw Database.lostRace("another engine has stored one of the tasks meanwhile");
+          }
+          Recipients.add(database, added, duplicates);
+          noteDuplicates(added, duplicates, known);
+          List<TaskUpdate> refusals =
+              added.stream()
+                  .filter(one -> one.refusal != null)
+                  .map(one -> refusal(one, now))
+                  .toList();
+          if (!refusals.isEmpty()) {
+            results.applyNow(refusals, now, false);
+          }
+          FailPoint.INTAKE_BEFORE_COMMIT.hit();
+          return known;
+        });
+  }
+
+  private static List<NewRow> rows(List<Arrival> arrivals, boolean refused) {
+    return arrivals.stream()
+        .filter(one -> (one.refusal != null) == refused)
+        .map(Arrival::row)
+        .toList();
+  }
+
+  private static void noteDuplicates(
+      List<Arrival> arrivals, Map<UUID, UUID> duplicates, Map<UUID, Known> known) {
+    for (Arrival one : arrivals) {
+      if (duplicates.containsKey(one.id())) {
+        known.put(one.id(), new Known(one.row.task().task(), null, duplicates.get(one.id())));
+      }
+    }
+  }
+
+  private Map<UUID, Known> known(List<Arrival> arrivals) {
+    Map<UUID, Known> known = new HashMap<>();
+    noteDuplicates(
+        arrivals,
+        identity.aliases(
+            arrivals.stream()
+                .filter(one -> one.row.task().options().flow().mayBeDuplicate())
+                .map(Arrival::id)
+                .toList()),
+        known);
+    List<UUID> refused = new ArrayList<>();
+    database
+        .sql(
+            "select id, task, error_type, worker, flow, args, kwargs from task left join task_content on task_id = id where id = any(:ids)",
+            arrivals.stream().map(Arrival::id).toList())
+        .query(
+            row -> {
+              UUID id = TaskRows.uuid(row, "id");
+              // Later calls of its series replace the arguments of a debounced task.
+              boolean mayDiffer = Flow.read(row.getString("flow")).debounce() != null;
+              String args = mayDiffer ? null : row.getString("args");
+              if (IntakeFormat.REFUSED.equals(row.getString("error_type"))
+                  && row.getString("worker") == null) {
+                refused.add(id);
+              } else {
+                known.put(
+                    id,
+                    new Known(
+                        TaskRows.text(row, "task"),
+                        args == null ? null : new Content(args, TaskRows.text(row, "kwargs"))));
+              }
+            });
+    if (!refused.isEmpty() && lockRefused(refused) < refused.size()) {
+      throw Database.lostRace("another engine has replaced a refused call meanwhile");
+    }
+    retention.remove(refused);
+    return known;
+  }
+
+  private int lockRefused(List<UUID> ids) {
+    return database
+        .sql(
+            "select id from task where id = any(:ids) and error_type = :type and worker is null order by id for update")
+        .param("ids", SqlValues.ids(ids))
+        .param("type", IntakeFormat.REFUSED)
+        .query(UUID.class)
+        .list()
+        .size();
+  }
+
+  private static TaskUpdate refusal(Arrival arrival, Instant now) {
+    TaskError why = new TaskError(IntakeFormat.REFUSED, String.valueOf(arrival.refusal), null);
+    return new TaskUpdate(
+        arrival.id(),
+        0,
+        TaskStatus.FAILURE,
+        null,
+        why,
+        null,
+        1,
+        null,
+        now,
+        new TaskUpdate.Extras(null, null, true));
+  }
+
+  /** Whether the store has no task at all. */
+  public boolean isEmpty() {
+    return database.read(
+        () -> database.sql("select id from task limit 1").query(UUID.class).list().isEmpty());
+  }
+}

@@ -1,0 +1,183 @@
+package dev.warren.engine.load;
+
+import dev.warren.engine.db.Database;
+import dev.warren.engine.db.SqlValues;
+import dev.warren.engine.flow.FlowReads;
+import dev.warren.engine.task.StoredTask;
+import dev.warren.engine.task.TaskRows;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+
+/**
+ * Counts what waits in the outbox, for the load of queues. Thread-safe; blocks for a statement, and
+ * throws {@link dev.warren.engine.db.StoreUnavailableException} if that fails.
+ */
+public final class Backlogs {
+
+  private static final Duration SOON = Duration.ofMinutes(1);
+
+  /**
+   * A task with a later {@code publish_at} is being published now. One that a full queue has
+   * refused has an earlier one.
+   */
+  private static final Duration NEXT_ATTEMPT = Duration.ofSeconds(1);
+
+  private static final String IS_DUE =
+      "(due_at is null or due_at <= :now) and publish_at <= :attempt";
+
+  public static final String COUNTS =
+      """
+      select queue,
+        count(case when %s then 1 end) as due,
+        count(case when due_at > :now and due_at <= :soon then 1 end) as soon,
+        count(case when due_at > :now then 1 end) as later,
+        min(case when %s then coalesce(due_at, submitted_at) end) as oldest
+      from task where publish_at %s group by queue
+      """
+          .formatted(IS_DUE, IS_DUE, SqlValues.IS_SET);
+
+  public static final String OLDEST =
+      """
+      select case when eta > submitted_at then eta else submitted_at end as due from task
+      where queue = :queue and publish_at is null and heard_at %s and state = 'QUEUED'
+      order by queue, heard_at limit 1
+      """
+          .formatted(SqlValues.IS_SET);
+
+  /**
+   * The request of a task that was cancelled stays until it is due. Such tasks have no queue here.
+   */
+  private static final String DELAYED_TURNS =
+      """
+      select queue, count(case when due_at <= :soon then 1 end) as soon, count(*) as later
+      from (select (select queue from task where task.id = r.task_id and finished_at is null) as queue, due_at
+        from turn_request r where due_at > :now and kind = 'TURN') delayed
+      group by queue
+      """;
+
+  private static final String EARLIER =
+      "select count(*) from (select 1 from task where queue = :queue and publish_at < :than"
+          + " limit :most) earlier";
+
+  private static final String LATER =
+      "select count(*) from (select 1 from task where queue = :queue and heard_at > :than"
+          + " and publish_at is null and state = 'QUEUED' limit :most) later";
+
+  private static final int MOST_COUNTED = 10_000;
+
+  private final Database database;
+
+  /** Counts in a database that has its tables. */
+  public Backlogs(Database database) {
+    this.database = database;
+  }
+
+  /**
+   * The tasks that the broker does not have yet, by queue. Queues without such tasks are left out.
+   */
+  public Map<String, Backlog> byQueue(Instant now) {
+    Map<String, Backlog> backlogs = new HashMap<>();
+    database.read(
+        () -> {
+          database
+              .sql(COUNTS)
+              .param("now", SqlValues.time(now))
+              .param("attempt", SqlValues.time(now.plus(NEXT_ATTEMPT)))
+              .param("soon", SqlValues.time(now.plus(SOON)))
+              .query(
+                  row -> {
+                    backlogs.put(TaskRows.text(row, "queue"), backlog(row));
+                  });
+          addTurns(backlogs, now);
+          return null;
+        });
+    return backlogs;
+  }
+
+  /**
+   * A task that a limit holds back needs no slot, so it is no load. The others add no age: they are
+   * no lag of the outbox, and those before them have it in {@link #oldestPublished}.
+   */
+  private void addTurns(Map<String, Backlog> backlogs, Instant now) {
+    database
+        .sql(DELAYED_TURNS)
+        .param("now", SqlValues.time(now))
+        .param("soon", SqlValues.time(now.plus(SOON)))
+        .query(
+            row -> {
+              String queue = row.getString("queue");
+              if (queue != null) {
+                backlogs.merge(
+                    queue,
+                    new Backlog(0, row.getLong("soon"), row.getLong("later"), null),
+                    Backlog::plus);
+              }
+            });
+    new FlowReads(database)
+        .admissible(now)
+        .forEach(
+            (queue, tasks) -> backlogs.merge(queue, new Backlog(tasks, 0, 0, null), Backlog::plus));
+  }
+
+  private static Backlog backlog(ResultSet row) throws SQLException {
+    return new Backlog(
+        row.getLong("due"),
+        row.getLong("soon"),
+        row.getLong("later"),
+        TaskRows.timestamp(row, "oldest"));
+  }
+
+  /** Since when the oldest task is due that was published to a queue and has not begun. */
+  public Optional<Instant> oldestPublished(String queue) {
+    return database.read(
+        () ->
+            database
+                .sql(OLDEST)
+                .param("queue", queue)
+                .query((row, index) -> TaskRows.present(TaskRows.timestamp(row, "due")))
+                .optional());
+  }
+
+  /** As {@link FlowReads#held}. */
+  public FlowReads.Held held(StoredTask task, Instant now) {
+    return new FlowReads(database).held(task, now);
+  }
+
+  /** Where an unfinished task waits; empty if it has finished. */
+  public Optional<TaskPlace> place(UUID task, String queue) {
+    return database.read(
+        () ->
+            database
+                .sql(
+                    "select publish_at, heard_at from task where id = :id"
+                        + " and (publish_at is not null or heard_at is not null)")
+                .param("id", task)
+                .query((row, index) -> place(row, queue))
+                .optional());
+  }
+
+  private TaskPlace place(ResultSet row, String queue) throws SQLException {
+    Instant next = TaskRows.timestamp(row, "publish_at");
+    if (next != null) {
+      return new TaskPlace(false, next, count(EARLIER, queue, next), 0);
+    }
+    Instant heard = TaskRows.present(TaskRows.timestamp(row, "heard_at"));
+    return new TaskPlace(true, heard, 0, count(LATER, queue, heard));
+  }
+
+  private long count(String sql, String queue, Instant than) {
+    return database
+        .sql(sql)
+        .param("queue", queue)
+        .param("than", SqlValues.time(than))
+        .param("most", MOST_COUNTED)
+        .query(Long.class)
+        .single();
+  }
+}

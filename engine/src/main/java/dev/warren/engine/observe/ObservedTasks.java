@@ -1,0 +1,272 @@
+package dev.warren.engine.observe;
+
+import dev.warren.engine.db.Database;
+import dev.warren.engine.db.OldRows;
+import dev.warren.engine.db.SqlValues;
+import dev.warren.engine.search.FoundTasks;
+import dev.warren.engine.search.TaskFilter.Field;
+import dev.warren.engine.search.TaskListing;
+import dev.warren.engine.search.TaskQuery;
+import dev.warren.engine.task.AfterCommit;
+import dev.warren.engine.task.Content;
+import dev.warren.engine.task.CountedTask;
+import dev.warren.engine.task.ObservedTask;
+import dev.warren.engine.task.StoreIds;
+import dev.warren.engine.task.StoredTask;
+import dev.warren.engine.task.TaskRows;
+import dev.warren.engine.task.TaskState;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.springframework.dao.DuplicateKeyException;
+
+/**
+ * The tasks that other programs have submitted, as the events of workers describe them, shared by
+ * all producers. Thread-safe; blocks for the database, and throws {@link
+ * dev.warren.engine.db.StoreUnavailableException} if that fails.
+ */
+public final class ObservedTasks implements OldRows {
+
+  /** What events do not say about a task. */
+  public static final Set<Field> UNKNOWN_FIELDS =
+      Set.of(Field.GROUP, Field.SCHEDULE, Field.LABEL, Field.TRACE, Field.ARGS, Field.KWARGS);
+
+  /** How long a task is kept after its first event. */
+  private static final Duration KEPT = Duration.ofDays(1);
+
+  /** Of more tasks, the oldest are deleted. */
+  private static final int MOST = 200_000;
+
+  private static final int PRUNE_AT_ONCE = 5_000;
+
+  private static final String FORGET =
+      "delete from observed_task where id in (select id from observed_task"
+          + " where submitted_at < :before order by submitted_at limit :limit)";
+
+  private final Database database;
+  private final AfterCommit after;
+  private final TaskListing listing;
+
+  /** Uses a database that has its tables. */
+  public ObservedTasks(Database database, AfterCommit after) {
+    this.database = database;
+    this.after = after;
+    this.listing =
+        new TaskListing(
+            database, "observed_task", ObservedRows.BRIEF, UNKNOWN_FIELDS, ObservedRows::asStored);
+  }
+
+  // --- events ------------------------------------------------------------------------------------
+
+  /**
+   * Adds what new events say, and counts the changes for the charts. Tasks that a producer has
+   * submitted are ignored.
+   *
+   * @param tasks each task once
+   * @param skipped what was known before about tasks that are not stored
+   * @param isWanted whether to store a task that is not stored yet
+   * @return the tasks that were not wanted
+   */
+  public List<ObservedTask> add(
+      Collection<ObservedTask> tasks,
+      Map<UUID, ObservedTask> skipped,
+      Predicate<ObservedTask> isWanted) {
+    List<ObservedTask> sorted =
+        tasks.stream().sorted(Comparator.comparing(ObservedTask::id)).toList(); // no deadlocks
+    return database.write(() -> addSorted(sorted, skipped, isWanted));
+  }
+
+  private List<ObservedTask> addSorted(
+      List<ObservedTask> tasks, Map<UUID, ObservedTask> skipped, Predicate<ObservedTask> isWanted) {
+    Set<UUID> submitted = submittedHere(tasks);
+    Map<UUID, ObservedTask> known = known(tasks);
+    List<ObservedTask> fresh = new ArrayList<>();
+    List<ObservedTask> changed = new ArrayList<>();
+    List<ObservedTask> unwanted = new ArrayList<>();
+    List<CountedTask> counted = new ArrayList<>();
+    for (ObservedTask task : tasks) {
+      ObservedTask before = known.get(task.id());
+      if (before != null) {
+        ObservedTask merged = before.merge(task);
+        if (!merged.equals(before)) {
+          changed.add(merged);
+          counted.addAll(CountedTask.observed(before, merged));
+        }
+      } else if (!submitted.contains(StoreIds.inStore(task.id()))) {
+        (isWanted.test(task) ? fresh : unwanted).add(task);
+        counted.addAll(CountedTask.observed(skipped.get(task.id()), task));
+      }
+    }
+    database.batch(ObservedRows.UPDATE, changed, ObservedRows::bind);
+    try {
+      database.batch(ObservedRows.INSERT, fresh, ObservedRows::bind);
+    } catch (DuplicateKeyException e) {
+      throw Database.lostRace("another producer has stored the same task");
+    }
+    after.count(counted);
+    return unwanted;
+  }
+
+  private Set<UUID> submittedHere(List<ObservedTask> tasks) {
+    return new HashSet<>(
+        database
+            .sql("select id from task where id = any(:ids)")
+            .param(
+                "ids",
+                SqlValues.ids(tasks.stream().map(one -> StoreIds.inStore(one.id())).toList()))
+            .query(UUID.class)
+            .list());
+  }
+
+  private Map<UUID, ObservedTask> known(List<ObservedTask> tasks) {
+    Map<UUID, ObservedTask> known = new HashMap<>();
+    database
+        .sql("select * from observed_task where id = any(:ids) order by id for update")
+        .param("ids", SqlValues.ids(tasks.stream().map(ObservedTask::id).toList()))
+        .query(ObservedRows::task)
+        .list()
+        .forEach(task -> known.put(task.id(), task));
+    return known;
+  }
+
+  // --- reading -----------------------------------------------------------------------------------
+
+  /** The task as it is now; empty if it is unknown or has been deleted. */
+  public Optional<StoredTask> find(UUID id) {
+    return database.read(
+        () ->
+            database
+                .sql("select * from observed_task where id = :id")
+                .param("id", id)
+                .query(ObservedRows::asStored)
+                .optional());
+  }
+
+  /** The ids that callers chose for these tasks, where they are not the texts of the UUIDs. */
+  public Map<UUID, String> messageIds(List<UUID> ids) {
+    Map<UUID, String> found = new HashMap<>();
+    if (!ids.isEmpty()) {
+      database.read(
+          () -> {
+            database
+                .sql(
+                    "select id, message_id from observed_task where id = any(:ids) and message_id is not null")
+                .param("ids", SqlValues.ids(ids))
+                .query(
+                    row -> {
+                      found.put(TaskRows.uuid(row, "id"), TaskRows.text(row, "message_id"));
+                    });
+            return null;
+          });
+    }
+    return found;
+  }
+
+  /** The arguments of a task as Python writes them; each is empty if it is unknown. */
+  public Optional<Content> arguments(UUID id) {
+    return database.read(
+        () ->
+            database
+                .sql("select args, kwargs from observed_task where id = :id")
+                .param("id", id)
+                .query(
+                    (row, index) ->
+                        new Content(
+                            Objects.requireNonNullElse(row.getString("args"), ""),
+                            Objects.requireNonNullElse(row.getString("kwargs"), "")))
+                .optional());
+  }
+
+  /**
+   * Tasks, newest first, without results and traces. A long search may end with fewer tasks than
+   * the limit, and a place from which to continue.
+   */
+  public FoundTasks list(TaskQuery query) {
+    return database.read(() -> listing.list(query));
+  }
+
+  /**
+   * The tasks around a task of a chain or chord, without results; oldest first.
+   *
+   * @param parent the task that has submitted it; null if that task is unknown
+   * @param children up to 20 tasks that it has submitted
+   * @param root up to 79 tasks with the same root, also the task itself
+   */
+  public record Workflow(
+      @Nullable StoredTask parent, List<StoredTask> children, List<StoredTask> root) {}
+
+  /** The workflow of a task; its lists are empty if the task is unknown. */
+  public Workflow workflow(UUID id) {
+    String sameRoot = "root_id = (select root_id from observed_task where id = :id)";
+    return database.read(
+        () ->
+            new Workflow(
+                where("id = (select parent_id from observed_task where id = :id)", id, 1).stream()
+                    .findFirst()
+                    .orElse(null),
+                where(sameRoot + " and parent_id = :id", id, 20),
+                where(sameRoot, id, 79)));
+  }
+
+  private List<StoredTask> where(String condition, UUID id, int limit) {
+    return database
+        .sql(
+            "select %s from observed_task where %s order by root_id, submitted_at limit %d"
+                .formatted(ObservedRows.BRIEF, condition, limit))
+        .param("id", id)
+        .query(ObservedRows::asStored)
+        .list();
+  }
+
+  /** How many tasks are in each state; from a limit on an estimate, which is at least the limit. */
+  public Map<TaskState, Integer> counts(int limit) {
+    return database.read(() -> listing.counts(limit));
+  }
+
+  // --- retention ---------------------------------------------------------------------------------
+
+  /** Deletes tasks that are older than a day, and the oldest of more than 200,000. */
+  @Override
+  public boolean prune(Instant now) {
+    forgetBefore(now.minus(KEPT));
+    database
+        .read(
+            () ->
+                database
+                    .sql(
+                        "select submitted_at from observed_task order by submitted_at desc"
+                            + " offset :most rows fetch first 1 rows only")
+                    .param("most", MOST)
+                    .query(
+                        (row, index) -> TaskRows.present(TaskRows.timestamp(row, "submitted_at")))
+                    .optional())
+        .ifPresent(last -> forgetBefore(last.plusNanos(1_000)));
+    return false;
+  }
+
+  private void forgetBefore(Instant before) {
+    int deleted;
+    do {
+      deleted =
+          database.write(
+              () ->
+                  database
+                      .sql(FORGET)
+                      .param("before", SqlValues.time(before))
+                      .param("limit", PRUNE_AT_ONCE)
+                      .update());
+    } while (deleted == PRUNE_AT_ONCE);
+  }
+}

@@ -1,0 +1,45 @@
+package dev.warren.engine.queue;
+
+import java.time.Clock;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * The paused queues as this producer last read them from the database. Thread-safe; never blocks.
+ */
+public final class PausedQueues {
+
+  private final Clock clock;
+  private volatile Map<String, QueuePause> latest = Map.of();
+
+  /** No queue is paused. */
+  public PausedQueues(Clock clock) {
+    this.clock = clock;
+  }
+
+  /** Replaces all that is known. */
+  public void set(Collection<QueuePause> pauses) {
+    latest =
+        pauses.stream()
+            .collect(Collectors.toUnmodifiableMap(QueuePause::queue, Function.identity()));
+  }
+
+  /** The pause of a queue; empty if it is not paused. */
+  public Optional<QueuePause> find(String queue) {
+    return Optional.ofNullable(latest.get(queue)).filter(pause -> pause.pausesAt(clock.instant()));
+  }
+
+  /** Whether a queue is paused. */
+  public boolean isPaused(String queue) {
+    return !latest.isEmpty() && find(queue).isPresent();
+  }
+
+  /** The names of all paused queues. */
+  public Set<String> names() {
+    return latest.keySet().stream().filter(this::isPaused).collect(Collectors.toUnmodifiableSet());
+  }
+}

@@ -1,0 +1,108 @@
+package dev.warren.engine.result;
+
+import dev.warren.engine.db.Database;
+import dev.warren.engine.db.DatabaseTime;
+import dev.warren.engine.flow.TurnRequests;
+import dev.warren.engine.flow.TurnRequests.Kind;
+import dev.warren.engine.result.Cancellations.Cancelled;
+import dev.warren.engine.task.AfterCommit;
+import dev.warren.engine.task.CountedTask;
+import dev.warren.engine.task.Identity;
+import dev.warren.engine.task.Relatives;
+import dev.warren.engine.task.StoredTask;
+import dev.warren.engine.task.TaskBuilder;
+import dev.warren.engine.task.TaskOutcome;
+import dev.warren.engine.task.TaskReads;
+import dev.warren.engine.task.TaskReads.Locked;
+import dev.warren.engine.task.TaskRows;
+import dev.warren.engine.task.TaskState;
+import dev.warren.engine.task.TaskStateMachine;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+
+/** Revokes tasks that have not started, and marks running ones as to be cancelled. */
+public final class CancelStatements {
+
+  private static final int BATCH = 500;
+
+  private final Database database;
+  private final TaskReads reads;
+
+  private final AfterCommit after;
+  private final Relatives relatives;
+
+  public CancelStatements(Database database, AfterCommit after, Relatives relatives) {
+    this.database = database;
+    this.reads = new TaskReads(database);
+    this.after = after;
+    this.relatives = relatives;
+  }
+
+  /** Returns empty if the task is unknown. */
+  public Optional<Cancelled> cancel(UUID id, Instant now) {
+    return database.write(() -> cancelNow(List.of(new Identity(database).own(id)), now)).stream()
+        .findFirst();
+  }
+
+  /** Uses one transaction per batch, because a group may have many parts. */
+  public List<Cancelled> cancelGroup(UUID group, Instant now) {
+    List<UUID> parts =
+        database.read(
+            () ->
+                database
+                    .sql(
+                        "select id from task where group_id = :group and state in "
+                            + TaskRows.UNFINISHED)
+                    .param("group", group)
+                    .query(UUID.class)
+                    .list());
+    List<Cancelled> cancelled = new ArrayList<>(parts.size());
+    for (int from = 0; from < parts.size(); from += BATCH) {
+      cancelled.addAll(cancel(parts.subList(from, Math.min(parts.size(), from + BATCH)), now));
+    }
+    return cancelled;
+  }
+
+  private List<Cancelled> cancel(List<UUID> ids, Instant now) {
+    return database.write(() -> cancelNow(ids, now));
+  }
+
+  /** Cancels tasks within a transaction. */
+  public List<Cancelled> cancelNow(List<UUID> ids, Instant timestamp) {
+    Instant now = DatabaseTime.micros(timestamp);
+    List<Cancelled> all = reads.lock(ids).stream().map(row -> cancelled(row, now)).toList();
+    List<StoredTask> ended = all.stream().filter(Cancelled::ended).map(Cancelled::task).toList();
+    database.batch(
+        TaskRows.UPDATE, ended, (to, task) -> TaskRows.bindUpdate(to, task, null, null, null));
+    database.batch(
+        "update task set cancel_requested = true where id = ?",
+        all.stream().filter(Cancelled::requested).toList(),
+        (to, requested) -> to.id(requested.task().id()));
+    TurnRequests.add(database, after, Kind.REVIEW, ended);
+    after.count(ended.stream().map(task -> CountedTask.of(task, TaskOutcome.REVOKED)).toList());
+    after.changed(ended);
+    after.stop(
+        all.stream().filter(one -> one.ended() || one.requested()).map(Cancelled::task).toList());
+    relatives.changed(ended, now);
+    return all;
+  }
+
+  private static Cancelled cancelled(Locked row, Instant now) {
+    StoredTask task = row.task();
+    if (task.state().isFinished()) {
+      return new Cancelled(task, false, false);
+    }
+    if (task.state() == TaskState.STARTED) {
+      return new Cancelled(task, false, true);
+    }
+    TaskBuilder draft = new TaskBuilder(task);
+    draft.state = TaskState.REVOKED;
+    draft.finishedAt = now;
+    draft.dueAt = null;
+    draft.error = TaskStateMachine.CANCELLED;
+    return new Cancelled(draft.done(), true, false);
+  }
+}

@@ -1,0 +1,79 @@
+package dev.warren.engine.retention;
+
+import dev.warren.engine.db.Periodic;
+import dev.warren.engine.task.TaskCapacity;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Counts unfinished tasks and deletes old ones, a few rows at a time so that no other transaction
+ * waits for long. A job that has more to do takes its next turn without a pause. Several producers
+ * may do so on the same database.
+ */
+public final class Housekeeping implements AutoCloseable {
+
+  private static final Duration COUNT_EVERY = Duration.ofSeconds(5);
+  private static final Duration PRUNE_EVERY = Duration.ofSeconds(30);
+
+  /** Every group whose request is still arriving is younger than this. */
+  private static final Duration OPEN_GROUP = Duration.ofHours(1);
+
+  private static final int PRUNE_AT_ONCE = 1000;
+  private static final Logger log = LoggerFactory.getLogger(Housekeeping.class);
+
+  private final Retention store;
+  private final TaskCapacity capacity;
+  private final FinishedBytes finished;
+  private final List<Predicate<Instant>> others;
+  private final Duration retention;
+  private final Clock clock;
+  private final Periodic jobs = new Periodic("warren-housekeeping");
+
+  /**
+   * @param others delete what else is old at a timestamp, some rows at a time, and return whether
+   *     more are left
+   */
+  public Housekeeping(
+      Retention store,
+      TaskCapacity capacity,
+      FinishedBytes finished,
+      List<Predicate<Instant>> others,
+      Duration retention,
+      Clock clock) {
+    this.store = store;
+    this.capacity = capacity;
+    this.finished = finished;
+    this.others = List.copyOf(others);
+    this.retention = retention;
+    this.clock = clock;
+  }
+
+  /** Starts with a count, so that the limit applies to the first request. */
+  public void start() {
+    capacity.count();
+    Duration period = retention.compareTo(PRUNE_EVERY) < 0 ? retention : PRUNE_EVERY;
+    jobs.every(COUNT_EVERY, capacity::count)
+        .whileBusy(period, this::prune)
+        .every(PRUNE_EVERY, finished::bound);
+    others.forEach(other -> jobs.whileBusy(period, () -> other.test(clock.instant())));
+  }
+
+  @Override
+  public void close() {
+    jobs.close();
+  }
+
+  private boolean prune() {
+    Instant now = clock.instant();
+    int deleted = store.prune(now.minus(retention), now.minus(OPEN_GROUP), PRUNE_AT_ONCE);
+    if (deleted > 0) {
+      log.debug("Deleted {} tasks that finished more than {} ago", deleted, retention);
+    }
+    return deleted == PRUNE_AT_ONCE;
+  }
+}

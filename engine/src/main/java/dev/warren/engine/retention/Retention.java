@@ -1,0 +1,301 @@
+package dev.warren.engine.retention;
+
+import dev.warren.engine.db.Database;
+import dev.warren.engine.db.SqlValues;
+import dev.warren.engine.flow.TurnRequests;
+import dev.warren.engine.flow.TurnRequests.Kind;
+import dev.warren.engine.flow.TurnRequests.Request;
+import dev.warren.engine.flow.TurnRows;
+import dev.warren.engine.retention.Retention.Removed;
+import dev.warren.engine.search.TaskQuery.Place;
+import dev.warren.engine.task.AfterCommit;
+import dev.warren.engine.task.TaskRows;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.annotation.Autowired;
+
+/**
+ * Deletes old tasks and groups. Several producers may do so at a time: each locks a batch, and
+ * skips the rows that another one has locked.
+ */
+public final class Retention {
+
+  /** One statement checks groups until they have this many parts. */
+  private static final int PARTS_LOOKED_AT = 100_000;
+
+  private static final int GROUPS = 200;
+  private static final int BATCH = 1000;
+
+  private static final int SLICE = 100_000;
+  private static final OffsetDateTime BEFORE_ALL = OffsetDateTime.parse("1969-01-01T00:00Z");
+  private static final OffsetDateTime AFTER_ALL = OffsetDateTime.parse("9999-12-31T12:00Z");
+
+  private final Database database;
+  private final AfterCommit afterCommit;
+  private final int slice;
+
+  /**
+   * Earlier tasks have no contents left to remove. Written by the thread that counts and removes.
+   */
+  private volatile OffsetDateTime emptyBefore = BEFORE_ALL;
+
+  @Autowired
+  public Retention(Database database, AfterCommit after) {
+    this(database, after, SLICE);
+  }
+
+  public Retention(Database database, AfterCommit afterCommit, int slice) {
+    this.afterCommit = afterCommit;
+    this.database = database;
+    this.slice = slice;
+  }
+
+  /**
+   * Deletes tasks that finished before a timestamp, with their attempts, idempotency keys and
+   * groups, and groups that were opened before a timestamp and never sealed.
+   *
+   * @param limit the most tasks to delete
+   * @return how many tasks were deleted: call again while it is {@code limit}
+   */
+  public int prune(Instant finishedBefore, Instant openBefore, int limit) {
+    int pruned = database.write(() -> pruneTasks(finishedBefore, limit));
+    database.write(() -> dropOpenGroups(openBefore));
+    Place checked = new Place(Instant.EPOCH, new UUID(0, 0));
+    while (pruned < limit) {
+      int room = limit - pruned;
+      Integer parts = database.<@Nullable Integer>write(() -> pruneParts(room));
+      if (parts != null) {
+        pruned += parts;
+      } else {
+        Place after = checked;
+        checked = database.<@Nullable Place>write(() -> dropGroups(finishedBefore, after));
+        if (checked == null) {
+          break;
+        }
+      }
+    }
+    return pruned;
+  }
+
+  /**
+   * Bytes of the arguments, results, traces and logs of finished tasks. It reads them in slices, so
+   * that no statement times out in a large store.
+   */
+  public long finishedBytes() {
+    return database.read(this::sumOfSlices);
+  }
+
+  private long sumOfSlices() {
+    long bytes = 0;
+    OffsetDateTime empty = BEFORE_ALL;
+    for (OffsetDateTime after = BEFORE_ALL; !after.equals(AFTER_ALL); ) {
+      OffsetDateTime until =
+          database
+              .sql(
+                  "select finished_at from task where finished_at > :after order by finished_at limit 1 offset :rows")
+              .param("after", after)
+              .param("rows", slice)
+              .query(OffsetDateTime.class)
+              .optional()
+              .orElse(AFTER_ALL);
+      bytes +=
+          database
+              .sql(
+                  "select coalesce(sum(content_bytes + result_bytes), 0) from task where finished_at > :after and finished_at <= :until")
+              .param("after", after)
+              .param("until", until)
+              .query((row, index) -> row.getLong(1))
+              .single();
+      empty = bytes == 0 && !until.equals(AFTER_ALL) ? until : empty;
+      after = until;
+    }
+    emptyBefore = empty;
+    return bytes;
+  }
+
+  /**
+   * Removes arguments, results, traces and logs, those of the tasks that finished first, until
+   * enough bytes are free. The tasks stay: one that succeeded then has no result.
+   */
+  public Removed removeContents(long bytes, int limit) {
+    return database.write(() -> removeOldest(bytes, limit));
+  }
+
+  private Removed removeOldest(long bytes, int limit) {
+    Map<UUID, Long> oldest = new LinkedHashMap<>();
+    List<OffsetDateTime> ends = new ArrayList<>();
+    database
+        .sql(
+            "select id, finished_at, content_bytes + result_bytes as bytes from task"
+                + " where finished_at >= :from and content_bytes + result_bytes > 0"
+                + " order by finished_at limit :limit for update skip locked")
+        .param("from", emptyBefore)
+        .param("limit", limit)
+        .query(
+            row -> {
+              ends.add(row.getObject("finished_at", OffsetDateTime.class));
+              oldest.put(TaskRows.uuid(row, "id"), row.getLong("bytes"));
+            });
+    emptyBefore = ends.isEmpty() ? emptyBefore : ends.get(0);
+    List<UUID> ids = new ArrayList<>();
+    long removed = 0;
+    for (Map.Entry<UUID, Long> task : oldest.entrySet()) {
+      if (removed < bytes) {
+        ids.add(task.getKey());
+        removed += task.getValue();
+      }
+    }
+    update("delete from task_content where task_id = any(:ids)", ids);
+    update("delete from task_log where task_id = any(:ids)", ids);
+    TaskRows.removeSteps(database, ids);
+    update(
+        "update task set result = null, error_trace = null, content_bytes = 0, result_bytes = 0"
+            + " where id = any(:ids)",
+        ids);
+    return new Removed(ids.size(), removed);
+  }
+
+  private void dropOpenGroups(Instant openBefore) {
+    database
+        .sql(
+            "update task_group set stage = 'DROPPED' where stage = 'OPEN'"
+                + " and submitted_at < :before")
+        .param("before", SqlValues.time(openBefore))
+        .update();
+  }
+
+  private record OldGroup(Place place, int parts) {}
+
+  /**
+   * Drops the next groups whose last part is old enough. A group is deleted as a whole.
+   *
+   * @return the last group that was checked; null if none was left
+   */
+  private @Nullable Place dropGroups(Instant finishedBefore, Place after) {
+    List<OldGroup> next =
+        database
+            .sql(
+                """
+                select id, submitted_at, items / greatest(chunk_size, 1) as parts from task_group
+                where stage = 'RELEASED' and submitted_at < :before
+                  and submitted_at >= :time and (submitted_at > :time or id > :after)
+                order by stage, submitted_at, id limit :limit
+                """)
+            .param("before", SqlValues.time(finishedBefore))
+            .param("time", SqlValues.time(after.submittedAt()))
+            .param("after", after.id())
+            .param("limit", GROUPS)
+            .query(
+                (row, index) ->
+                    new OldGroup(
+                        new Place(
+                            TaskRows.present(TaskRows.timestamp(row, "submitted_at")),
+                            TaskRows.uuid(row, "id")),
+                        row.getInt("parts")))
+            .list();
+    if (next.isEmpty()) {
+      return null;
+    }
+    List<UUID> ids = new ArrayList<>();
+    for (long parts = 0; ids.size() < next.size() && parts < PARTS_LOOKED_AT; ) {
+      OldGroup group = next.get(ids.size());
+      ids.add(group.place().id());
+      parts += group.parts();
+    }
+    List<UUID> old =
+        database
+            .sql(
+                """
+                select g.id from task_group g
+                where g.id = any(:ids) and not exists (
+                  select 1 from task t where t.group_id = g.id
+                    and (t.finished_at is null or t.finished_at >= :before))
+                """)
+            .param("before", SqlValues.time(finishedBefore))
+            .param("ids", SqlValues.ids(ids))
+            .query(UUID.class)
+            .list();
+    update("update task_group set stage = 'DROPPED' where id = any(:ids)", old);
+    return next.get(ids.size() - 1).place();
+  }
+
+  private int pruneTasks(Instant finishedBefore, int limit) {
+    return remove(
+        database
+            .sql(
+                "select id from task where finished_at < :before and group_id is null"
+                    + " order by finished_at limit :limit for update skip locked")
+            .param("before", SqlValues.time(finishedBefore))
+            .param("limit", limit)
+            .query(UUID.class)
+            .list());
+  }
+
+  /** Returns how many parts of dropped groups it has deleted; null if there is no such group. */
+  private @Nullable Integer pruneParts(int limit) {
+    List<UUID> dropped =
+        database
+            .sql(
+                "select id from task_group where stage = 'DROPPED' order by stage, id limit :limit"
+                    + " for update skip locked")
+            .param("limit", GROUPS)
+            .query(UUID.class)
+            .list();
+    return dropped.isEmpty() ? null : removeParts(dropped, limit);
+  }
+
+  /** Removes a group that is DROPPED. */
+  public void removeGroup(UUID group) {
+    while (database.write(() -> removeParts(List.of(group), BATCH)) == BATCH) {
+      // continue with the next batch
+    }
+  }
+
+  private int removeParts(List<UUID> groups, int limit) {
+    List<UUID> parts =
+        database
+            .sql("select id from task where group_id = any(:groups) limit :limit for update")
+            .param("groups", SqlValues.ids(groups))
+            .param("limit", limit)
+            .query(UUID.class)
+            .list();
+    if (parts.size() < limit) {
+      remove(groups);
+    }
+    return remove(parts);
+  }
+
+  private int update(String sql, List<UUID> ids) {
+    return database.sql(sql).param("ids", SqlValues.ids(ids)).update();
+  }
+
+  /** Deletes tasks, or a group, with the rows that belong to them. */
+  public int remove(List<UUID> ids) {
+    if (ids.isEmpty()) {
+      return 0;
+    }
+    update("delete from task_content where task_id = any(:ids)", ids);
+    update("delete from task_attempt where task_id = any(:ids)", ids);
+    update("delete from task_log where task_id = any(:ids)", ids);
+    TaskRows.removeSteps(database, ids);
+    update("delete from idempotency where task_id = any(:ids)", ids);
+    update("delete from task_key where task_id = any(:ids)", ids);
+    update("delete from task_alias where task_id = any(:ids)", ids);
+    TurnRequests.add(
+        database,
+        afterCommit,
+        new TurnRows(database)
+            .of(ids).stream().map(turn -> Request.of(turn.task(), Kind.REVIEW, null)).toList());
+    update("delete from task_group where id = any(:ids)", ids);
+    return update("delete from task where id = any(:ids)", ids);
+  }
+
+  /** From how many tasks something was removed, and how much. */
+  public record Removed(int tasks, long bytes) {}
+}

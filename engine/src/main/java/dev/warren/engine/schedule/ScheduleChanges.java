@@ -1,0 +1,269 @@
+package dev.warren.engine.schedule;
+
+import dev.warren.engine.FailPoint;
+import dev.warren.engine.accept.TaskInserts;
+import dev.warren.engine.accept.TaskInserts.Earlier;
+import dev.warren.engine.db.Database;
+import dev.warren.engine.db.SqlValues;
+import dev.warren.engine.result.CancelStatements;
+import dev.warren.engine.schedule.ScheduleRun.Kind;
+import dev.warren.engine.schedule.ScheduleRun.RunKey;
+import dev.warren.engine.schedule.ScheduleStore.Fired;
+import dev.warren.engine.schedule.ScheduleStore.LockedSchedule;
+import dev.warren.engine.schedule.ScheduleStore.ScheduleChange;
+import dev.warren.engine.task.NewRow;
+import dev.warren.engine.task.TaskRows;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Changes schedules, whose rows it locks before. */
+final class ScheduleChanges {
+
+  private static final int MOST_RUNS = 1000;
+
+  /** Surplus runs are removed once in this many changes. */
+  private static final int TRIM_EACH = 50;
+
+  private static final String DUE =
+      "select * from schedule where status = 'ACTIVE' and next_at <= :now"
+          + " order by case when held_since is null then 0 else 1 end, next_at limit :limit for update skip locked";
+
+  private static final String WAITING =
+      "select * from schedule where buffered > 0 and status = 'ACTIVE' and not exists (select 1"
+          + " from task where schedule_id = schedule.id and finished_at is null)"
+          + " limit :limit for update skip locked";
+
+  private static final String BACKFILLED =
+      "select * from schedule where id in (select distinct schedule_id from schedule_run"
+          + " where outcome = 'BUFFERED' and kind = 'BACKFILL') and not exists (select 1"
+          + " from task where schedule_id = schedule.id and finished_at is null)"
+          + " limit :limit for update skip locked";
+
+  private final Database database;
+  private final TaskInserts inserts;
+  private final CancelStatements cancels;
+  private final ScheduleSituations situations;
+
+  /** A run, with its schedule. */
+  private record RunOf(String schedule, ScheduleRun run) {}
+
+  /** The key of a run, with its schedule. */
+  private record RunKeyOf(String schedule, RunKey key) {}
+
+  ScheduleChanges(Database database, TaskInserts inserts, CancelStatements cancels) {
+    this.database = database;
+
+    this.inserts = inserts;
+    this.cancels = cancels;
+    this.situations = new ScheduleSituations(database);
+  }
+
+  int change(String id, Function<@Nullable LockedSchedule, @Nullable ScheduleChange> decide) {
+    return database.write(
+        () -> {
+          List<StoredSchedule> found =
+              database
+                  .sql("select * from schedule where id = :id for update")
+                  .param("id", id)
+                  .query(ScheduleRows::schedule)
+                  .list();
+          LockedSchedule locked = found.isEmpty() ? null : situations.of(found).get(0);
+          ScheduleChange change = decide.apply(locked);
+          return change == null ? 0 : write(id, locked != null, change);
+        });
+  }
+
+  private int write(String id, boolean exists, ScheduleChange change) {
+    StoredSchedule schedule = change.schedule();
+    if (schedule == null) {
+      database.sql("delete from schedule where id = :id").param("id", id).update();
+      database
+          .sql("delete from schedule_run where schedule_id = :id and outcome = 'BUFFERED'")
+          .param("id", id)
+          .update();
+    } else if (exists) {
+      ScheduleRows.bind(database.sql(ScheduleRows.UPDATE), schedule).update();
+    } else if (ScheduleRows.bind(database.sql(ScheduleRows.INSERT), schedule).update() == 0) {
+      throw Database.lostRace("another caller has created the schedule meanwhile");
+    }
+    return writeRuns(Map.of(id, change));
+  }
+
+  Fired fire(Instant now, int limit, Function<List<LockedSchedule>, List<ScheduleChange>> decide) {
+    Fired fired =
+        database.write(
+            () -> {
+              Map<String, StoredSchedule> found = new LinkedHashMap<>();
+              for (String sql : List.of(DUE, WAITING, BACKFILLED)) {
+                database
+                    .sql(sql)
+                    .param("now", SqlValues.time(now))
+                    .param("limit", limit)
+                    .query(ScheduleRows::schedule)
+                    .list()
+                    .forEach(schedule -> found.putIfAbsent(schedule.id(), schedule));
+              }
+              return found.isEmpty()
+                  ? new Fired(0, 0, 0)
+                  : fire(now, List.copyOf(found.values()), decide);
+            });
+    if (fired.found() > 0) {
+      FailPoint.S0_COMMITTED.hit();
+    }
+    return fired;
+  }
+
+  private Fired fire(
+      Instant now,
+      List<StoredSchedule> found,
+      Function<List<LockedSchedule>, List<ScheduleChange>> decide) {
+    Map<String, ScheduleChange> changes = new LinkedHashMap<>();
+    for (ScheduleChange change : decide.apply(situations.of(found))) {
+      changes.put(Objects.requireNonNull(change.schedule()).id(), change);
+    }
+    database.batch(
+        ScheduleRows.UPDATE_PROGRESS,
+        changes.values().stream().map(change -> Objects.requireNonNull(change.schedule())).toList(),
+        ScheduleRows::bindProgress);
+    cancels.cancelNow(cancelledBy(changes), now);
+    int tasks = writeRuns(changes);
+    FailPoint.S0_BEFORE_COMMIT.hit();
+    return new Fired(found.size(), changes.size(), tasks);
+  }
+
+  private List<UUID> cancelledBy(Map<String, ScheduleChange> changes) {
+    Set<String> cancelling = new HashSet<>();
+    changes.forEach(
+        (id, change) -> {
+          if (change.cancelsRunning()) {
+            cancelling.add(id);
+          }
+        });
+    return cancelling.isEmpty()
+        ? List.of()
+        : database
+            .sql(
+                "select id from task where schedule_id = any(:ids) and finished_at is null"
+                    + " and cancel_requested = false")
+            .param("ids", SqlValues.texts(cancelling))
+            .query(UUID.class)
+            .list();
+  }
+
+  /** Writes runs with their tasks, and returns how many tasks were added. */
+  private int writeRuns(Map<String, ScheduleChange> changes) {
+    List<RunKeyOf> replaced = new ArrayList<>();
+    List<RunOf> runs = new ArrayList<>();
+    List<NewRow> tasks = new ArrayList<>();
+    changes.forEach(
+        (id, change) -> {
+          change.replaced().forEach(key -> replaced.add(new RunKeyOf(id, key)));
+          change.runs().forEach(run -> runs.add(new RunOf(id, run)));
+          tasks.addAll(change.tasks());
+        });
+    database.batch(
+        "delete from schedule_run where schedule_id = ? and tick = ? and kind = ?",
+        replaced,
+        (to, run) -> to.text(run.schedule).timestamp(run.key.tick()).text(run.key.kind().name()));
+    Map<UUID, RunOf> recorded = new HashMap<>();
+    Set<UUID> ran = new HashSet<>(); // tasks of earlier runs, which may have been pruned
+    for (RunOf run : addRuns(runs, ran)) {
+      if (run.run.task() != null) {
+        recorded.put(run.run.task(), run);
+      }
+    }
+    tasks.removeIf(row -> ran.contains(row.task().id()));
+    int added = addTasks(tasks, recorded);
+    trimRuns(
+        changes.keySet().stream()
+            .filter(id -> ThreadLocalRandom.current().nextInt(TRIM_EACH) == 0)
+            .toList());
+    return added;
+  }
+
+  /** Adds the runs that are not there yet, and returns them. */
+  private List<RunOf> addRuns(List<RunOf> runs, Set<UUID> ran) {
+    if (runs.isEmpty()) {
+      return runs;
+    }
+    Set<RunKeyOf> known = new HashSet<>();
+    database
+        .sql(
+            "select schedule_id, tick, kind, task_id from schedule_run where schedule_id = any(:ids)"
+                + " and tick between :first and :last")
+        .param("ids", SqlValues.texts(runs.stream().map(RunOf::schedule).distinct().toList()))
+        .param("first", SqlValues.time(Collections.min(ticks(runs))))
+        .param("last", SqlValues.time(Collections.max(ticks(runs))))
+        .query(
+            row -> {
+              ran.add(row.getObject("task_id", UUID.class));
+              known.add(
+                  new RunKeyOf(
+                      TaskRows.text(row, "schedule_id"),
+                      new RunKey(
+                          TaskRows.present(TaskRows.timestamp(row, "tick")),
+                          Kind.valueOf(TaskRows.text(row, "kind")))));
+            });
+    List<RunOf> added =
+        runs.stream()
+            .filter(of -> !known.contains(new RunKeyOf(of.schedule, of.run.key())))
+            .toList();
+    database.batch(
+        ScheduleRows.INSERT_RUN,
+        added,
+        (to, run) -> ScheduleRows.bindRun(to, run.schedule, run.run));
+    return added;
+  }
+
+  private static List<Instant> ticks(List<RunOf> runs) {
+    return runs.stream().map(of -> of.run.tick()).toList();
+  }
+
+  /** Adds the tasks whose runs are new. */
+  private int addTasks(List<NewRow> tasks, Map<UUID, RunOf> recorded) {
+    List<NewRow> added =
+        inserts.addMissing(
+            tasks.stream().filter(row -> recorded.containsKey(row.task().id())).toList());
+    added.forEach(row -> recorded.remove(row.task().id()));
+    database.batch(
+        "update schedule_run set outcome = 'DUPLICATE'"
+            + " where schedule_id = ? and tick = ? and kind = ?",
+        List.copyOf(recorded.values()),
+        (to, run) -> to.text(run.schedule).timestamp(run.run.tick()).text(run.run.kind().name()));
+    return added.size();
+  }
+
+  @Nullable Earlier submit(String schedule, ScheduleRun run, NewRow task) {
+    return database.write(
+        () -> {
+          Earlier earlier = inserts.addNow(List.of(task)).get(0);
+          if (earlier == null) {
+            addRuns(List.of(new RunOf(schedule, run)), new HashSet<>());
+          }
+          return earlier;
+        });
+  }
+
+  private void trimRuns(List<String> schedules) {
+    database.batch(
+        "delete from schedule_run where schedule_id = ? and outcome <> 'BUFFERED' and tick <"
+            + " (select tick from schedule_run where schedule_id = ? order by tick desc"
+            + " limit 1 offset "
+            + MOST_RUNS
+            + ")",
+        schedules,
+        (to, id) -> to.text(id).text(id));
+  }
+}

@@ -1,0 +1,161 @@
+package dev.warren.engine.schedule;
+
+import dev.warren.engine.db.ParameterBinder;
+import dev.warren.engine.task.TaskRows;
+import dev.warren.engine.db.SqlValues;
+import dev.warren.engine.schedule.ScheduleRun.Kind;
+import dev.warren.engine.schedule.ScheduleRun.Outcome;
+import dev.warren.engine.schedule.ScheduleStore.RunOfTask;
+import dev.warren.engine.schedule.StoredSchedule.Declaration;
+import dev.warren.engine.schedule.StoredSchedule.Definition;
+import dev.warren.engine.schedule.StoredSchedule.Progress;
+import dev.warren.engine.schedule.StoredSchedule.Revision;
+import dev.warren.engine.schedule.StoredSchedule.Status;
+import dev.warren.engine.task.TaskState;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
+
+/** Maps schedules and their runs to rows. */
+final class ScheduleRows {
+
+  static final String INSERT =
+      """
+      insert into schedule (task, definition, time_zone_data, declared, build, declared_at, binding,
+        version, created_at, updated_at, status, note, next_tick, next_at, last_tick, fired,
+        buffered, active_since, held_since, id)
+      values (:task, :definition, :timeZoneData, :declared, :build, :declaredAt, :binding,
+        :version, :createdAt, :updatedAt, :status, :note, :nextTick, :nextAt, :lastTick, :fired,
+        :buffered, :activeSince, :heldSince, :id)
+      on conflict do nothing
+      """;
+
+  static final String UPDATE =
+      """
+      update schedule set task = :task, definition = :definition, time_zone_data = :timeZoneData,
+        declared = :declared, build = :build, declared_at = :declaredAt, binding = :binding,
+        version = :version, created_at = :createdAt, updated_at = :updatedAt, status = :status,
+        note = :note, next_tick = :nextTick, next_at = :nextAt, last_tick = :lastTick,
+        fired = :fired, buffered = :buffered, active_since = :activeSince, held_since = :heldSince
+      where id = :id
+      """;
+
+  /** Writes the columns that a tick changes. */
+  static final String UPDATE_PROGRESS =
+      """
+      update schedule set status = ?, note = ?, next_tick = ?, next_at = ?, last_tick = ?,
+        fired = ?, buffered = ?, active_since = ?, held_since = ?
+      where id = ?
+      """;
+
+  static final String INSERT_RUN =
+      """
+      insert into schedule_run (schedule_id, tick, kind, fired_at, outcome, reason, task_id, ticks,
+        last_tick)
+      values (?, ?, ?, ?, ?, ?, ?, ?, ?)
+      """;
+
+  private ScheduleRows() {}
+
+  /** For {@link #INSERT} and {@link #UPDATE}. */
+  static StatementSpec bind(StatementSpec statement, StoredSchedule schedule) {
+    Definition definition = schedule.definition();
+    Declaration declaration = schedule.declaration();
+    Revision revision = schedule.revision();
+    Progress progress = schedule.progress();
+    return statement
+        .param("id", schedule.id())
+        .param("task", definition.task())
+        .param("definition", definition.json())
+        .param("timeZoneData", definition.timeZoneData())
+        .param("declared", declaration == null ? null : declaration.json())
+        .param("build", declaration == null ? null : time(declaration.build()))
+        .param("declaredAt", declaration == null ? null : time(declaration.seenAt()))
+        .param("binding", declaration != null && declaration.isBinding())
+        .param("version", revision.number())
+        .param("createdAt", time(revision.createdAt()))
+        .param("updatedAt", time(revision.updatedAt()))
+        .param("status", schedule.status().name())
+        .param("note", SqlValues.text(schedule.note()))
+        .param("nextTick", time(progress.nextTick()))
+        .param("nextAt", time(progress.nextAt()))
+        .param("lastTick", time(progress.lastTick()))
+        .param("fired", progress.fired())
+        .param("buffered", progress.buffered())
+        .param("activeSince", time(progress.activeSince()))
+        .param("heldSince", time(progress.heldSince()));
+  }
+
+  private static @Nullable OffsetDateTime time(@Nullable Instant timestamp) {
+    return timestamp == null ? null : SqlValues.time(timestamp);
+  }
+
+  /** For {@link #UPDATE_PROGRESS}. */
+  static void bindProgress(ParameterBinder to, StoredSchedule schedule) throws SQLException {
+    Progress progress = schedule.progress();
+    to.text(schedule.status().name()).text(schedule.note());
+    to.timestamp(progress.nextTick()).timestamp(progress.nextAt()).timestamp(progress.lastTick());
+    to.count(progress.fired()).count(progress.buffered());
+    to.timestamp(progress.activeSince()).timestamp(progress.heldSince()).text(schedule.id());
+  }
+
+  static void bindRun(ParameterBinder to, String schedule, ScheduleRun run) throws SQLException {
+    to.text(schedule).timestamp(run.tick()).text(run.kind().name()).timestamp(run.at());
+    to.text(run.outcome().name()).text(run.reason()).id(run.task());
+    to.count(run.count()).timestamp(run.until());
+  }
+
+  static StoredSchedule schedule(ResultSet row, int index) throws SQLException {
+    return new StoredSchedule(
+        TaskRows.text(row, "id"),
+        new Definition(
+            TaskRows.text(row, "task"),
+            TaskRows.text(row, "definition"),
+            TaskRows.text(row, "time_zone_data")),
+        Status.valueOf(TaskRows.text(row, "status")),
+        row.getString("note"),
+        new Progress(
+            TaskRows.timestamp(row, "next_tick"),
+            TaskRows.timestamp(row, "next_at"),
+            TaskRows.timestamp(row, "last_tick"),
+            row.getInt("fired"),
+            row.getInt("buffered"),
+            TaskRows.present(TaskRows.timestamp(row, "active_since")),
+            TaskRows.timestamp(row, "held_since")),
+        declaration(row),
+        new Revision(
+            row.getLong("version"),
+            TaskRows.present(TaskRows.timestamp(row, "created_at")),
+            TaskRows.present(TaskRows.timestamp(row, "updated_at"))));
+  }
+
+  private static @Nullable Declaration declaration(ResultSet row) throws SQLException {
+    String declared = row.getString("declared");
+    return declared == null
+        ? null
+        : new Declaration(
+            declared,
+            TaskRows.present(TaskRows.timestamp(row, "build")),
+            TaskRows.present(TaskRows.timestamp(row, "declared_at")),
+            row.getBoolean("binding"));
+  }
+
+  static RunOfTask run(ResultSet row, int index) throws SQLException {
+    String state = row.getString("state");
+    return new RunOfTask(
+        new ScheduleRun(
+            TaskRows.present(TaskRows.timestamp(row, "tick")),
+            Kind.valueOf(TaskRows.text(row, "kind")),
+            TaskRows.present(TaskRows.timestamp(row, "fired_at")),
+            Outcome.valueOf(TaskRows.text(row, "outcome")),
+            row.getString("reason"),
+            row.getObject("task_id", UUID.class),
+            row.getObject("ticks", Integer.class),
+            TaskRows.present(TaskRows.timestamp(row, "last_tick"))),
+        state == null ? null : TaskState.valueOf(state));
+  }
+}

@@ -1,0 +1,82 @@
+package dev.warren.engine.schedule;
+
+import dev.warren.engine.db.Database;
+import dev.warren.engine.task.TaskRows;
+import dev.warren.engine.db.SqlValues;
+import dev.warren.engine.schedule.ScheduleStore.LockedSchedule;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Reads what a decision about locked schedules depends on. */
+final class ScheduleSituations {
+
+  private final Database database;
+
+  ScheduleSituations(Database database) {
+    this.database = database;
+  }
+
+  /** Adds what a decision about schedules depends on. */
+  List<LockedSchedule> of(List<StoredSchedule> schedules) {
+    Collection<String> ids = schedules.stream().map(StoredSchedule::id).toList();
+    Set<String> running =
+        new HashSet<>(
+            database
+                .sql(
+                    "select distinct schedule_id from task where schedule_id = any(:ids)"
+                        + " and finished_at is null")
+                .param("ids", SqlValues.texts(ids))
+                .query(String.class)
+                .list());
+    Map<String, List<Instant>> buffered =
+        schedules.stream().anyMatch(schedule -> schedule.progress().buffered() > 0)
+            ? buffered(ids)
+            : Map.of();
+    Map<String, ScheduleRun> backfills = backfills(ids);
+    return schedules.stream()
+        .map(
+            schedule ->
+                new LockedSchedule(
+                    schedule,
+                    running.contains(schedule.id()),
+                    buffered.getOrDefault(schedule.id(), List.of()),
+                    backfills.get(schedule.id())))
+        .toList();
+  }
+
+  private Map<String, ScheduleRun> backfills(Collection<String> ids) {
+    Map<String, ScheduleRun> oldest = new HashMap<>();
+    database
+        .sql(
+            "select r.*, cast(null as varchar) as state from schedule_run r"
+                + " where outcome = 'BUFFERED' and kind = 'BACKFILL' and schedule_id = any(:ids) order by tick desc")
+        .param("ids", SqlValues.texts(ids))
+        .query(
+            row -> {
+              oldest.put(TaskRows.text(row, "schedule_id"), ScheduleRows.run(row, 0).run());
+            });
+    return oldest;
+  }
+
+  private Map<String, List<Instant>> buffered(Collection<String> ids) {
+    Map<String, List<Instant>> buffered = new HashMap<>();
+    database
+        .sql(
+            "select schedule_id, tick from schedule_run where schedule_id = any(:ids)"
+                + " and outcome = 'BUFFERED' and kind = 'TICK' order by tick")
+        .param("ids", SqlValues.texts(ids))
+        .query(
+            row -> {
+              buffered
+                  .computeIfAbsent(TaskRows.text(row, "schedule_id"), id -> new ArrayList<>())
+                  .add(TaskRows.present(TaskRows.timestamp(row, "tick")));
+            });
+    return buffered;
+  }
+}

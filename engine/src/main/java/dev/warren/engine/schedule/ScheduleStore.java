@@ -1,0 +1,405 @@
+package dev.warren.engine.schedule;
+
+import dev.warren.engine.accept.TaskInserts;
+import dev.warren.engine.accept.TaskInserts.Earlier;
+import dev.warren.engine.db.Database;
+import dev.warren.engine.db.SqlValues;
+import dev.warren.engine.result.CancelStatements;
+import dev.warren.engine.schedule.ScheduleRun.RunKey;
+import dev.warren.engine.schedule.ScheduleStore.Fired;
+import dev.warren.engine.schedule.ScheduleStore.LockedSchedule;
+import dev.warren.engine.schedule.ScheduleStore.RunOfTask;
+import dev.warren.engine.schedule.ScheduleStore.ScheduleChange;
+import dev.warren.engine.schedule.StoredSchedule.Status;
+import dev.warren.engine.task.NewRow;
+import dev.warren.engine.task.TaskRows;
+import dev.warren.engine.task.TaskState;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The schedules in the database, shared by all producers. Thread-safe; blocks for the database.
+ *
+ * <ol>
+ *   <li><b>I1</b> Each change of a schedule locks its row first. So a tick has one outcome,
+ *       whichever producer handles it.
+ *   <li><b>I2</b> The outcome of a tick, its task and the progress of the schedule are written in
+ *       one transaction.
+ * </ol>
+ */
+public final class ScheduleStore {
+
+  private static final String RUNS =
+      "select r.*, t.state from schedule_run r left join task t on t.id = r.task_id where ";
+
+  private final Database database;
+  private final ScheduleChanges changes;
+
+  public ScheduleStore(Database database, TaskInserts inserts, CancelStatements cancels) {
+    this.database = database;
+    this.changes = new ScheduleChanges(database, inserts, cancels);
+  }
+
+  /** The schedule as it is now; empty if it is unknown. */
+  public Optional<StoredSchedule> find(String id) {
+    return database.read(
+        () ->
+            database
+                .sql("select * from schedule where id = :id")
+                .param("id", id)
+                .query(ScheduleRows::schedule)
+                .optional());
+  }
+
+  /**
+   * Schedules, sorted by id.
+   *
+   * @param text only those whose id or task contains it, or null
+   * @param status only those with it, or null
+   * @param after only those with greater ids, or null
+   */
+  public List<StoredSchedule> list(
+      @Nullable String text, @Nullable Status status, @Nullable String after, int limit) {
+    return database.read(
+        () ->
+            database
+                .sql(
+                    "select * from schedule where true"
+                        + (text == null
+                            ? ""
+                            : " and (position(:text in id) > 0 or position(:text in task) > 0)")
+                        + (status == null ? "" : " and status = :status")
+                        + (after == null ? "" : " and id > :after")
+                        + " order by id limit :limit")
+                .param("text", text)
+                .param("status", status == null ? null : status.name())
+                .param("after", after)
+                .param("limit", limit)
+                .query(ScheduleRows::schedule)
+                .list());
+  }
+
+  /** How many schedules there are. */
+  public int count() {
+    return database.read(
+        () -> database.sql("select count(*) from schedule").query(Integer.class).single());
+  }
+
+  /**
+   * The runs of a schedule, newest first.
+   *
+   * @param before only those behind this one in the list, or null
+   */
+  public List<RunOfTask> runs(String id, @Nullable RunKey before, int limit) {
+    return database.read(
+        () ->
+            database
+                .sql(
+                    RUNS
+                        + "r.schedule_id = :id"
+                        + (before == null
+                            ? ""
+                            : " and r.tick <= :tick and (r.tick < :tick or r.kind < :kind)")
+                        + " order by r.tick desc, r.kind desc limit :limit")
+                .param("id", id)
+                .param("tick", before == null ? null : SqlValues.time(before.tick()))
+                .param("kind", before == null ? null : before.kind().name())
+                .param("limit", limit)
+                .query(ScheduleRows::run)
+                .list());
+  }
+
+  /** The latest run of each schedule that has one. */
+  public Map<String, RunOfTask> latestRuns(Collection<String> ids) {
+    Map<String, RunOfTask> latest = new HashMap<>();
+    database.read(
+        () -> {
+          database
+              .sql(
+                  RUNS
+                      + "(r.schedule_id, r.tick) in (select schedule_id, max(tick)"
+                      + " from schedule_run where schedule_id = any(:ids) group by schedule_id)")
+              .param("ids", SqlValues.texts(ids))
+              .query(
+                  row -> {
+                    latest.put(TaskRows.text(row, "schedule_id"), ScheduleRows.run(row, 0));
+                  });
+          return null;
+        });
+    return latest;
+  }
+
+  /** How the tasks of each of these schedules fare. */
+  public Map<String, Standing> standings(Collection<String> ids) {
+    Map<String, TaskOfSchedule> last =
+        oneOfEach(ids, "finished_at is not null and state <> 'REVOKED' order by finished_at desc");
+    Map<String, TaskOfSchedule> waiting =
+        oneOfEach(ids, "finished_at is null and started_at is null order by submitted_at");
+    Map<String, Standing> standings = new HashMap<>();
+    ids.forEach(id -> standings.put(id, new Standing(last.get(id), waiting.get(id))));
+    return standings;
+  }
+
+  private Map<String, TaskOfSchedule> oneOfEach(Collection<String> ids, String first) {
+    Map<String, TaskOfSchedule> found = new HashMap<>();
+    database.read(
+        () -> {
+          List<UUID> tasks =
+              database
+                  .sql(
+                      "select (select id from task where schedule_id = s.id and "
+                          + first
+                          + " limit 1) from schedule s where s.id = any(:ids)")
+                  .param("ids", SqlValues.texts(ids))
+                  .query(UUID.class)
+                  .list()
+                  .stream()
+                  .filter(Objects::nonNull)
+                  .toList();
+          database
+              .sql(
+                  "select id, schedule_id, state, queue, submitted_at, error_type from task where id = any(:ids)")
+              .param("ids", SqlValues.ids(tasks))
+              .query(
+                  row -> {
+                    found.put(
+                        TaskRows.text(row, "schedule_id"),
+                        new TaskOfSchedule(
+                            TaskRows.uuid(row, "id"),
+                            TaskState.valueOf(TaskRows.text(row, "state")),
+                            TaskRows.text(row, "queue"),
+                            TaskRows.present(TaskRows.timestamp(row, "submitted_at")),
+                            row.getString("error_type")));
+                  });
+          return null;
+        });
+    return found;
+  }
+
+  /**
+   * The ticks among these that have run, or wait for their turn.
+   *
+   * @param ticks at least one, by the ids of their tasks
+   */
+  public Set<Instant> handled(String schedule, Map<UUID, Instant> ticks) {
+    Set<Instant> handled = new HashSet<>();
+    database.read(
+        () -> {
+          database
+              .sql("select id from task where id = any(:ids)")
+              .param("ids", SqlValues.ids(List.copyOf(ticks.keySet())))
+              .query(UUID.class)
+              .list()
+              .forEach(task -> handled.add(ticks.get(task)));
+          database
+              .sql(
+                  "select tick from schedule_run where schedule_id = :id and tick between :first and :last"
+                      + " and kind <> 'MANUAL' and outcome in ('FIRED', 'BUFFERED', 'DUPLICATE')")
+              .param("id", schedule)
+              .param("first", SqlValues.time(Collections.min(ticks.values())))
+              .param("last", SqlValues.time(Collections.max(ticks.values())))
+              .query(
+                  row -> {
+                    handled.add(TaskRows.present(TaskRows.timestamp(row, "tick")));
+                  });
+          return null;
+        });
+    return handled;
+  }
+
+  private record Ended(UUID id, TaskState state) {}
+
+  /**
+   * Whether the last tasks of a schedule have all failed. Cancelled and expired ones do not count.
+   *
+   * @param since only tasks that were submitted later count
+   * @return the id of the last one; null if one has succeeded, or if there are fewer
+   */
+  public @Nullable UUID lastOfFailures(String schedule, int failures, Instant since) {
+    List<Ended> last =
+        database.read(
+            () ->
+                database
+                    .sql(
+                        "select id, state from task where schedule_id = :schedule"
+                            + " and finished_at is not null and state in ('SUCCEEDED', 'FAILED')"
+                            + " and submitted_at > :since order by finished_at desc limit :limit")
+                    .param("schedule", schedule)
+                    .param("since", SqlValues.time(since))
+                    .param("limit", failures)
+                    .query(
+                        (row, index) ->
+                            new Ended(
+                                TaskRows.uuid(row, "id"),
+                                TaskState.valueOf(TaskRows.text(row, "state"))))
+                    .list());
+    return last.size() == failures
+            && last.stream().allMatch(task -> task.state() == TaskState.FAILED)
+        ? last.get(0).id()
+        : null;
+  }
+
+  /**
+   * Locks a schedule, and changes it.
+   *
+   * @param decide gets the schedule, or null if it is unknown, and returns the change, or null for
+   *     none. It may be called again after a conflict with another transaction
+   * @return how many tasks were added
+   */
+  public int change(
+      String id, Function<@Nullable LockedSchedule, @Nullable ScheduleChange> decide) {
+    return changes.change(id, decide);
+  }
+
+  /**
+   * Locks schedules that are due, or have ticks that can stop waiting, and changes them. Skips
+   * those that another transaction has locked.
+   *
+   * @param limit the most schedules of each of these two kinds
+   * @param decide returns the change of each schedule that it handles
+   */
+  public Fired fire(
+      Instant now, int limit, Function<List<LockedSchedule>, List<ScheduleChange>> decide) {
+    return changes.fire(now, limit, decide);
+  }
+
+  /**
+   * Adds a task that a caller asked for, with its run.
+   *
+   * @return the earlier request with the idempotency key of the task; null if the task was added
+   */
+  public @Nullable Earlier submit(String schedule, ScheduleRun run, NewRow task) {
+    return changes.submit(schedule, run, task);
+  }
+
+  /** Schedules whose next tick was computed with older time-zone data. */
+  public List<StoredSchedule> outdated(String timeZoneData, int limit) {
+    return database.read(
+        () ->
+            database
+                .sql(
+                    "select * from schedule where time_zone_data < :version order by id"
+                        + " limit :limit")
+                .param("version", timeZoneData)
+                .param("limit", limit)
+                .query(ScheduleRows::schedule)
+                .list());
+  }
+
+  /**
+   * The schedules that have missed ticks since a timestamp although they were not paused, and when
+   * that was noticed first.
+   */
+  public Map<String, Instant> missed(Instant since, int limit) {
+    Map<String, Instant> missed = new TreeMap<>();
+    database.read(
+        () -> {
+          database
+              .sql(
+                  "select schedule_id, min(fired_at) as noticed_at from schedule_run"
+                      + " where fired_at >= :since and outcome = 'MISSED'"
+                      + " and (reason is null or reason <> 'paused')"
+                      + " group by schedule_id order by schedule_id limit :limit")
+              .param("since", SqlValues.time(since))
+              .param("limit", limit)
+              .query(
+                  row -> {
+                    missed.put(
+                        TaskRows.text(row, "schedule_id"),
+                        TaskRows.present(TaskRows.timestamp(row, "noticed_at")));
+                  });
+          return null;
+        });
+    return missed;
+  }
+
+  /** Deletes old runs; returns how many. */
+  public int pruneRuns(Instant before, int limit) {
+    return database.write(
+        () ->
+            database
+                .sql(
+                    "delete from schedule_run where (schedule_id, tick, kind) in (select"
+                        + " schedule_id, tick, kind from schedule_run where fired_at < :before"
+                        + " and outcome <> 'BUFFERED' order by fired_at limit :limit)")
+                .param("before", SqlValues.time(before))
+                .param("limit", limit)
+                .update());
+  }
+
+  /**
+   * A run with the state of its task.
+   *
+   * @param state null without a task, or if the task has been pruned
+   */
+  public record RunOfTask(ScheduleRun run, @Nullable TaskState state) {}
+
+  /**
+   * How the tasks of a schedule fare.
+   *
+   * @param last the task that ended last; null if there is none. Cancelled tasks do not count
+   * @param waiting the oldest task that no worker has begun, or null
+   */
+  public record Standing(@Nullable TaskOfSchedule last, @Nullable TaskOfSchedule waiting) {}
+
+  /** A task of a schedule, in brief. */
+  public record TaskOfSchedule(
+      UUID id, TaskState state, String queue, Instant submittedAt, @Nullable String errorType) {}
+
+  /**
+   * A schedule whose row is locked.
+   *
+   * @param isRunning whether one of its tasks is unfinished
+   * @param buffered the ticks that wait for the end of a task, oldest first
+   * @param backfill the oldest run of a backfill that waits for its turn, or null
+   */
+  public record LockedSchedule(
+      StoredSchedule schedule,
+      boolean isRunning,
+      List<Instant> buffered,
+      @Nullable ScheduleRun backfill) {}
+
+  /**
+   * What a transaction writes.
+   *
+   * @param schedule the new state; null deletes the schedule
+   * @param replaced runs that are removed before others are added
+   * @param runs outcomes of ticks
+   * @param tasks the tasks of these runs. A task that exists already, or whose run does, is not
+   *     added, and its run is a {@link ScheduleRun.Outcome#DUPLICATE}
+   * @param cancelsRunning whether the unfinished tasks are cancelled
+   */
+  public record ScheduleChange(
+      @Nullable StoredSchedule schedule,
+      List<RunKey> replaced,
+      List<ScheduleRun> runs,
+      List<NewRow> tasks,
+      boolean cancelsRunning) {
+
+    /** A change that concerns no tick. */
+    public static ScheduleChange to(@Nullable StoredSchedule schedule) {
+      return new ScheduleChange(schedule, List.of(), List.of(), List.of(), false);
+    }
+  }
+
+  /**
+   * The effect of {@link #fire}.
+   *
+   * @param found how many schedules were due
+   * @param changed how many of them were handled
+   * @param tasks how many tasks were added
+   */
+  public record Fired(int found, int changed, int tasks) {}
+}

@@ -1,0 +1,210 @@
+package dev.warren.engine.schema;
+
+import dev.warren.engine.db.StoreHealth;
+import dev.warren.rabbit.connection.Backoff;
+import dev.warren.wire.codec.Causes;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.SQLTransientConnectionException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import javax.sql.DataSource;
+import org.flywaydb.core.Flyway;
+import org.flywaydb.core.api.FlywayException;
+import org.flywaydb.core.api.configuration.FluentConfiguration;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.DisposableBean;
+import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
+
+/**
+ * Migrates the tables to this version. If the database is unavailable, the producer starts without
+ * being ready, and retries. Wrong settings stop the start.
+ */
+final class Migration implements DisposableBean {
+
+  private static final Logger log = LoggerFactory.getLogger(Migration.class);
+
+  private static final Duration FIRST_PAUSE = Duration.ofMillis(500);
+  private static final Duration LONGEST_PAUSE = Duration.ofSeconds(5);
+
+  private static final long OPEN_TIMEOUT_NANOS = 10_000_000_000L;
+
+  private static final int H2_IN_USE = 90020;
+  private static final String NO_CONNECTION = "08";
+  private static final String STARTING_OR_STOPPING = "57P";
+  private static final String NOT_AUTHORIZED = "28";
+
+  private static final String NOT_PERMITTED = "42501";
+  private static final String NO_SUCH_DATABASE = "3D000";
+
+  private final String url;
+  private final String settings;
+  private final CountDownLatch closed = new CountDownLatch(1);
+
+  /**
+   * @param url the URL of the database, for messages
+   */
+  Migration(String url) {
+    this(url, "spring.datasource");
+  }
+
+  /**
+   * @param settings the prefix of the settings that name the database, for messages
+   */
+  Migration(String url, String settings) {
+    this.settings = settings;
+    this.url = url.replaceFirst("[?].*", "");
+  }
+
+  /** Adds the migrations: those for all databases, and those for this one. */
+  FluentConfiguration configure(FluentConfiguration flyway) {
+    return flyway
+        .locations(
+            "classpath:dev/warren/engine/migration",
+            "classpath:dev/warren/engine/migration-" + vendor())
+        .javaMigrations(new V22__sizes_and_error_groups());
+  }
+
+  private String vendor() {
+    return url.startsWith("jdbc:h2:") ? "h2" : "postgresql";
+  }
+
+  void migrate(Flyway flyway) {
+    long begin = System.nanoTime();
+    SQLException cause = tryOnce(flyway);
+    while (cause instanceof SQLTransientConnectionException
+        && System.nanoTime() - begin < OPEN_TIMEOUT_NANOS) {
+      cause = tryOnce(flyway); // a busy machine takes its time to open even a file
+    }
+    if (cause != null) {
+      log.warn("Database not available yet ({}); retrying", cause.getMessage());
+      Thread thread = new Thread(() -> retry(flyway), "warren-migration");
+      thread.setDaemon(true);
+      thread.start();
+    }
+  }
+
+  private void retry(Flyway flyway) {
+    try {
+      Backoff backoff = new Backoff(FIRST_PAUSE, LONGEST_PAUSE);
+      while (!closed.await(backoff.next().toMillis(), TimeUnit.MILLISECONDS)) {
+        if (tryOnce(flyway) == null) {
+          log.info("Database available");
+          return;
+        }
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } catch (RuntimeException e) {
+      log.error("Failed to migrate the database; the producer is not ready until restarted", e);
+    }
+  }
+
+  /** Returns null after a successful migration, or the reason for a retry. */
+  private @Nullable SQLException tryOnce(Flyway flyway) {
+    try {
+      migrateAndLog(flyway);
+      return null;
+    } catch (FlywayException e) {
+      SQLException cause = sqlCause(e);
+      if (cause == null) {
+        throw e;
+      }
+      String state = String.valueOf(cause.getSQLState());
+      if (cause.getErrorCode() == H2_IN_USE) {
+        throw wrongSetting(
+            "Another process has the file open. Only one producer at a time can use an H2 file:"
+                + " stop the other one, or set "
+                + (settings.startsWith("spring.")
+                    ? "warren.producer.data to another folder, or "
+                    : "")
+                + settings
+                + ".url to a PostgreSQL database, which several can share.");
+      }
+      if (state.startsWith(NOT_AUTHORIZED)) {
+        throw wrongSetting(
+            "The database refuses the user (%s). Check %s.username and %s.password."
+                .formatted(cause.getMessage(), settings, settings));
+      }
+      if (state.equals(NOT_PERMITTED)) {
+        throw wrongSetting(
+            ("The user may not create the store's schema or tables (%s). Create the schema with"
+                    + " this user as its owner, or set %s.username to another user.")
+                .formatted(cause.getMessage(), settings));
+      }
+      if (state.equals(NO_SUCH_DATABASE)) {
+        throw wrongSetting(
+            "The producer creates its tables, but not the database (%s). Create it first."
+                .formatted(cause.getMessage()));
+      }
+      if (cause instanceof SQLTransientConnectionException
+          || state.equals(StoreHealth.READ_ONLY)
+          || state.startsWith(NO_CONNECTION)
+          || state.startsWith(STARTING_OR_STOPPING)) {
+        return cause;
+      }
+      throw e;
+    }
+  }
+
+  /** SQL_ASCII keeps any bytes, so it holds every text as well. */
+  private void requireUnicode(DataSource source) {
+    try (Connection connection = source.getConnection();
+        Statement statement = connection.createStatement();
+        ResultSet row = statement.executeQuery("show server_encoding")) {
+      row.next();
+      String encoding = row.getString(1);
+      if (!Set.of("UTF8", "SQL_ASCII").contains(encoding)) {
+        throw wrongSetting(
+            "The database has the encoding %s, which cannot hold every text.".formatted(encoding)
+                + " Use one that was made with: create database warren template template0"
+                + " encoding 'UTF8'. pg_dump and psql move existing tasks there.");
+      }
+    } catch (SQLException e) {
+      throw new FlywayException(e);
+    }
+  }
+
+  private void migrateAndLog(Flyway flyway) {
+    if (vendor().equals("postgresql")) {
+      requireUnicode(flyway.getConfiguration().getDataSource());
+    }
+    int pending = flyway.info().pending().length;
+    if (pending > 0) {
+      log.info("Migrating the database's tables: {} steps; this may take a while", pending);
+    }
+    long began = System.nanoTime();
+    flyway.migrate();
+    if (pending > 0) {
+      log.info(
+          "Migrated the database's tables in {} s",
+          TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - began));
+    }
+  }
+
+  private InvalidConfigurationPropertyValueException wrongSetting(String why) {
+    return new InvalidConfigurationPropertyValueException(settings + ".url", url, why);
+  }
+
+  /** The innermost cause; the outer ones only say that there was no connection. */
+  private static @Nullable SQLException sqlCause(Throwable thrown) {
+    SQLException found = null;
+    for (Throwable t : Causes.of(thrown)) {
+      if (t instanceof SQLException sql) {
+        found = sql;
+      }
+    }
+    return found;
+  }
+
+  @Override
+  public void destroy() {
+    closed.countDown();
+  }
+}

@@ -1,0 +1,67 @@
+package dev.warren.engine.schema;
+
+import dev.warren.engine.db.DatabaseSettings;
+import com.zaxxer.hikari.HikariDataSource;
+import java.util.Objects;
+import javax.sql.DataSource;
+import org.flywaydb.core.Flyway;
+import org.flywaydb.core.api.configuration.FluentConfiguration;
+
+/** The pool and the migrations of an engine inside an application. Neither is a bean of it. */
+public final class OwnDatabase implements AutoCloseable {
+  private static final int CONNECTION_MILLIS = 2000;
+  private static final int VALIDATION_MILLIS = 1000;
+
+  private final HikariDataSource pool;
+  private final Migration migration;
+
+  private OwnDatabase(HikariDataSource pool) {
+    this.pool = pool;
+    this.migration = new Migration(pool.getJdbcUrl(), "warren.engine.datasource");
+  }
+
+  /**
+   * Starts a pool and migrates the tables. Blocks for that, unless the database is unavailable.
+   *
+   * @param pool has an address of H2 or PostgreSQL and a size, and has not been used
+   * @param schema for the tables and their history on PostgreSQL
+   */
+  public static OwnDatabase open(HikariDataSource pool, String schema) {
+    String url = pool.getJdbcUrl();
+    boolean isH2 = url.startsWith("jdbc:h2:");
+    pool.setJdbcUrl(isH2 ? DatabaseSettings.withNeeded(url) : inSchema(url, schema));
+    pool.setPoolName("warren-store");
+    pool.setConnectionTimeout(CONNECTION_MILLIS);
+    pool.setValidationTimeout(VALIDATION_MILLIS);
+    pool.setInitializationFailTimeout(-1);
+    OwnDatabase database = new OwnDatabase(pool);
+    try {
+      DatabaseSettings.apply(pool);
+      DataSource patient = DatabaseSettings.withoutTimeout(pool);
+      FluentConfiguration flyway =
+          Flyway.configure(OwnDatabase.class.getClassLoader())
+              .dataSource(Objects.requireNonNullElse(patient, pool));
+      database.migration.migrate(
+          database.migration.configure(isH2 ? flyway : flyway.schemas(schema)).load());
+      return database;
+    } catch (RuntimeException e) {
+      database.close();
+      throw e;
+    }
+  }
+
+  /** The driver takes the last value of a parameter. */
+  private static String inSchema(String url, String schema) {
+    return url + (url.contains("?") ? "&" : "?") + "currentSchema=" + schema;
+  }
+
+  public HikariDataSource pool() {
+    return pool;
+  }
+
+  @Override
+  public void close() {
+    migration.destroy();
+    pool.close();
+  }
+}

@@ -1,0 +1,131 @@
+package dev.warren.engine.search;
+
+import dev.warren.engine.db.Database;
+import dev.warren.engine.db.SqlValues;
+import dev.warren.engine.search.TaskFilter.Argument;
+import dev.warren.engine.search.TaskFilter.Condition;
+import dev.warren.engine.search.TaskFilter.Field;
+import dev.warren.engine.task.Content;
+import dev.warren.engine.task.StoredTask;
+import dev.warren.engine.task.TaskRows;
+import dev.warren.wire.SecretCalls;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.springframework.util.PatternMatchUtils;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.json.JsonReadFeature;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Conditions on arguments, which are JSON in a table of their own. H2 cannot search in JSON. */
+final class ArgumentSearch {
+
+  private static final JsonMapper JSON =
+      JsonMapper.builder()
+          .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+          .enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS)
+          .build();
+
+  private static final String NUMBER = "[+-]?[0-9]+(?:\\.[0-9]+)?(?:[eE][+-]?[0-9]{1,6})?";
+  private static final Pattern NUMBERS =
+      Pattern.compile("([<>]=?|(" + NUMBER + ")\\.\\.)?(" + NUMBER + ")");
+
+  /** A task may have a megabyte of arguments. */
+  private static final int MOST_AT_ONCE = 16;
+
+  private final Database database;
+  private final List<Condition> conditions;
+
+  ArgumentSearch(Database database, TaskFilter filter) {
+    this.database = database;
+    this.conditions = filter.ofArguments();
+  }
+
+  /** Returns the first tasks whose arguments match, in the same order. */
+  List<StoredTask> matching(List<StoredTask> tasks, int limit) {
+    List<StoredTask> matching = new ArrayList<>();
+    // A search for a secret would tell it, digit by digit.
+    SecretCalls secrets = KnownSecrets.read(database);
+    for (int from = 0; from < tasks.size() && matching.size() < limit; from += MOST_AT_ONCE) {
+      List<StoredTask> some = tasks.subList(from, Math.min(tasks.size(), from + MOST_AT_ONCE));
+      Set<UUID> found = new HashSet<>();
+      Map<UUID, StoredTask> byId = new HashMap<>();
+      some.forEach(task -> byId.put(task.id(), task));
+      database
+          .sql("select task_id, args, kwargs from task_content where task_id = any(:ids)")
+          .param("ids", SqlValues.ids(some.stream().map(StoredTask::id).toList()))
+          .query(
+              row -> {
+                StoredTask task = Objects.requireNonNull(byId.get(TaskRows.uuid(row, "task_id")));
+                Content content =
+                    new Content(TaskRows.text(row, "args"), TaskRows.text(row, "kwargs"));
+                if (matches(KnownSecrets.hide(secrets, task, content))) {
+                  found.add(task.id());
+                }
+              });
+      some.stream().filter(task -> found.contains(task.id())).forEach(matching::add);
+    }
+    return matching.size() <= limit ? matching : matching.subList(0, limit);
+  }
+
+  private boolean matches(Content content) {
+    return conditions.stream()
+        .allMatch(condition -> condition.isNegated() != matches(condition, content));
+  }
+
+  private static boolean matches(Condition condition, Content content) {
+    JsonNode all = read(condition.field() == Field.ARGS ? content.args() : content.kwargs());
+    return condition.values().stream()
+        .map(Argument.class::cast)
+        .anyMatch(
+            argument -> {
+              JsonNode at = all;
+              for (String step : argument.path()) {
+                at = at.isArray() ? at.path(index(step)) : at.path(step);
+              }
+              return at.isValueNode() && matches(at, argument.text());
+            });
+  }
+
+  private static boolean matches(JsonNode value, String wanted) {
+    Matcher numbers = NUMBERS.matcher(wanted);
+    if (!(value.isIntegralNumber() || value.isBigDecimal()) || !numbers.matches()) {
+      return PatternMatchUtils.simpleMatch(wanted, text(value));
+    }
+    int order = value.decimalValue().compareTo(new BigDecimal(numbers.group(3)));
+    return switch (Objects.requireNonNullElse(numbers.group(1), "")) {
+      case "" -> order == 0;
+      case ">" -> order > 0;
+      case ">=" -> order >= 0;
+      case "<" -> order < 0;
+      case "<=" -> order <= 0;
+      default -> order * value.decimalValue().compareTo(new BigDecimal(numbers.group(2))) <= 0;
+    };
+  }
+
+  private static JsonNode read(String json) {
+    try {
+      return JSON.readTree(json);
+    } catch (JacksonException e) { // arguments that were removed
+      return JSON.missingNode();
+    }
+  }
+
+  private static int index(String step) {
+    return step.matches("[0-9]{1,9}") ? Integer.parseInt(step) : -1;
+  }
+
+  private static String text(JsonNode value) {
+    return value.isNull() ? "null" : value.asString();
+  }
+}

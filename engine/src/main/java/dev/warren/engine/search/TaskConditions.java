@@ -1,0 +1,171 @@
+package dev.warren.engine.search;
+
+import dev.warren.engine.db.SqlValues;
+import dev.warren.engine.search.TaskFilter.Condition;
+import dev.warren.engine.search.TaskFilter.Field;
+import dev.warren.engine.search.TaskFilter.Value;
+import dev.warren.engine.task.TaskState;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * A search as SQL, without its conditions on the state: {@link TaskFilter#states} has them. All
+ * values are parameters.
+ */
+public final class TaskConditions {
+
+  private final Map<String, Object> parameters = new LinkedHashMap<>();
+  private final Set<Field> missing;
+  private final String indexed;
+  private final String others;
+  private final boolean isOfTrace;
+
+  public TaskConditions(TaskFilter filter) {
+    this(filter, Set.of());
+  }
+
+  /**
+   * @param missing fields that the table does not have; they match nothing
+   */
+  public TaskConditions(TaskFilter filter, Set<Field> missing) {
+    this.missing = missing;
+    this.indexed = sql(filter, true);
+    this.others = sql(filter, false);
+    this.isOfTrace =
+        filter.conditions().stream()
+            .anyMatch(one -> one.field() == Field.TRACE && !one.isNegated());
+  }
+
+  /**
+   * The condition on one state. H2 prefers the index of states to the range of a trace, and a cast
+   * hides that index. PostgreSQL sees through the cast.
+   */
+  public String in(TaskState state) {
+    return (isOfTrace ? "cast(state as text)" : "state") + " = '" + state + "'";
+  }
+
+  /** Conditions that an index answers; begins with {@code and}, or empty. */
+  public String indexed() {
+    return indexed;
+  }
+
+  /** Conditions that are checked row by row; begins with {@code and}, or empty. */
+  public String others() {
+    return others;
+  }
+
+  public Map<String, Object> parameters() {
+    return parameters;
+  }
+
+  private String sql(TaskFilter filter, boolean isIndexed) {
+    return filter.conditions().stream()
+        .filter(condition -> condition.field() != Field.STATE)
+        .filter(
+            condition -> !condition.field().isArguments() || missing.contains(condition.field()))
+        .filter(condition -> isIndexed(condition) == isIndexed)
+        .map(this::sql)
+        .collect(Collectors.joining());
+  }
+
+  private static boolean isIndexed(Condition condition) {
+    return switch (condition.field()) {
+      case SUBMITTED -> !condition.isNegated() && condition.values().size() == 1;
+      case ID, GROUP, FINGERPRINT, TRACE, LABEL -> !condition.isNegated();
+      case SCHEDULE ->
+          !condition.isNegated()
+              && condition.values().stream().allMatch(TaskFilter.Exact.class::isInstance);
+      default -> false;
+    };
+  }
+
+  /** A field without a value matches no value, and thus every negated condition. */
+  private String sql(Condition condition) {
+    if (missing.contains(condition.field())) {
+      return condition.isNegated() ? "" : " and false";
+    }
+    String column = column(condition.field());
+    String any =
+        condition.values().stream()
+            .map(value -> sql(column, value))
+            .collect(Collectors.joining(" or "));
+    if (condition.field() == Field.LABEL) {
+      // not IN: under NOT, PostgreSQL would read a long list of ids anew for each task
+      return (condition.isNegated() ? " and not" : " and")
+          + " exists (select 1 from task_label where task_id = id and ("
+          + any
+          + "))";
+    }
+    return condition.isNegated()
+        ? " and (" + column + " is null or not (" + any + "))"
+        : " and (" + any + ")";
+  }
+
+  private static String column(Field field) {
+    return switch (field) {
+      case ID, LABEL -> "id";
+      case ARGS, KWARGS -> throw new IllegalArgumentException("see ArgumentSearch");
+      case GROUP -> "group_id";
+      case STATE -> "state";
+      case TASK -> "task";
+      case QUEUE -> "queue";
+      case WORKER -> "worker";
+      case ERROR -> "error_type";
+      case SCHEDULE -> "schedule_id";
+      case FINGERPRINT -> "error_fingerprint";
+      case TRACE -> "trace_parent";
+      case SUBMITTED -> "submitted_at";
+      case STARTED -> "started_at";
+      case FINISHED -> "finished_at";
+      case DUE -> "due_at";
+      case RUN -> "extract(epoch from (finished_at - started_at))";
+      case WAIT -> "extract(epoch from (started_at - coalesce(due_at, submitted_at)))";
+      case ATTEMPTS -> "attempts";
+      case RETRIES -> "retries";
+    };
+  }
+
+  private String sql(String column, Value value) {
+    if (value instanceof TaskFilter.Both both) {
+      return sql(column, both.one()) + " and " + sql(column, both.other());
+    }
+    if (value instanceof TaskFilter.Text text) {
+      return column + " like " + parameter(like(text.pattern())) + " escape '\\'";
+    }
+    if (value instanceof TaskFilter.Exact exact) {
+      return column + " = " + parameter(exact.text());
+    }
+    if (value instanceof TaskFilter.TextRange range) {
+      return column + " between " + parameter(range.first()) + " and " + parameter(range.last());
+    }
+    if (value instanceof TaskFilter.Id id) {
+      return column + " = " + parameter(id.id());
+    }
+    if (value instanceof TaskFilter.Label label) {
+      return "name = "
+          + parameter(label.name())
+          + (label.value() == null ? "" : " and label_value = " + parameter(label.value()));
+    }
+    if (value instanceof TaskFilter.Time time) {
+      return column + (time.isAfter() ? " >= " : " < ") + parameter(SqlValues.time(time.limit()));
+    }
+    if (value instanceof TaskFilter.Length length) {
+      double seconds = length.limit().toMillis() / 1000.0;
+      return column + (length.isAbove() ? " > " : " < ") + parameter(seconds);
+    }
+    TaskFilter.Numbers numbers = (TaskFilter.Numbers) value;
+    return column + " between " + parameter(numbers.first()) + " and " + parameter(numbers.last());
+  }
+
+  private static String like(String pattern) {
+    return pattern.replace("\\", "\\\\").replace("%", "\\%").replace("_", "\\_").replace('*', '%');
+  }
+
+  private String parameter(Object value) {
+    String name = "filter" + parameters.size();
+    parameters.put(name, value);
+    return ":" + name;
+  }
+}

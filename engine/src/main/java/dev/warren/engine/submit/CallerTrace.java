@@ -1,7 +1,0 @@
-package dev.warren.engine.submit;
-
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
-
-/** Supplies the {@code traceparent} of the call on this thread; null if it has none. */
-public interface CallerTrace extends Supplier<@Nullable String> {}

@@ -1,0 +1,74 @@
+package dev.warren.engine.task;
+
+import dev.warren.engine.db.Database;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.IntConsumer;
+
+/**
+ * Collects what follows the commit of a transaction. Code inside a transaction only adds to it, so
+ * no caller has to pass anything on. Thread-safe. Receivers must not block.
+ */
+public final class AfterCommit {
+  // Each is set once, when its receiver is created.
+  private volatile Consumer<StoredTask> waiters = task -> {};
+  private volatile Consumer<List<StoredTask>> workers = tasks -> {};
+  private volatile Runnable relay = () -> {};
+  private volatile Consumer<Boolean> admission = onlyStarts -> {};
+  private volatile IntConsumer capacity = tasks -> {};
+  private volatile Consumer<CountedTask> series = task -> {};
+
+  /** Tells those who wait for these tasks. */
+  public void changed(List<StoredTask> tasks) {
+    Database.afterCommit(() -> tasks.forEach(waiters));
+  }
+
+  /** Asks the workers to skip or stop these tasks. */
+  public void stop(List<StoredTask> tasks) {
+    Database.afterCommit(() -> workers.accept(tasks));
+  }
+
+  /** Wakes the relay, because tasks are due. */
+  public void wakeRelay() {
+    Database.afterCommit(relay);
+  }
+
+  /** Wakes the admission, and tells it whether tasks have only started. */
+  public void wakeAdmission(boolean onlyStarts) {
+    Database.afterCommit(() -> admission.accept(onlyStarts));
+  }
+
+  /** Counts new tasks against the store's bound; a negative number removes them. */
+  public void added(int tasks) {
+    Database.afterCommit(() -> capacity.accept(tasks));
+  }
+
+  /** Counts outcomes for the charts. */
+  public void count(List<CountedTask> tasks) {
+    Database.afterCommit(() -> tasks.forEach(series));
+  }
+
+  public void onChanged(Consumer<StoredTask> receiver) {
+    waiters = receiver;
+  }
+
+  public void onStop(Consumer<List<StoredTask>> receiver) {
+    workers = receiver;
+  }
+
+  public void onDue(Runnable receiver) {
+    relay = receiver;
+  }
+
+  public void onTurns(Consumer<Boolean> receiver) {
+    admission = receiver;
+  }
+
+  public void onAdded(IntConsumer receiver) {
+    capacity = receiver;
+  }
+
+  public void onCounted(Consumer<CountedTask> receiver) {
+    series = receiver;
+  }
+}

@@ -1,0 +1,22 @@
+package dev.warren.engine.task;
+
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One execution of a task.
+ *
+ * @param number 1 is the first
+ * @param worker the worker's name, or null if it is unknown
+ * @param startedAt when it began, by the worker's clock; null if that is unknown
+ * @param endedAt when it ended; null if it is running or its end is unknown
+ * @param errorType why it failed; null if it has not failed
+ * @param errorMessage as errorType
+ */
+public record Attempt(
+    int number,
+    @Nullable String worker,
+    @Nullable Instant startedAt,
+    @Nullable Instant endedAt,
+    @Nullable String errorType,
+    @Nullable String errorMessage) {}

@@ -1,0 +1,24 @@
+package dev.warren.engine.task;
+
+import dev.warren.engine.dispatch.OutboxClaims;
+import java.time.Instant;
+
+/**
+ * A task that one producer is publishing. No other producer publishes it before the lease ends.
+ *
+ * @param task the task in its current state
+ * @param args positional arguments as JSON; for a part of a group, all its items
+ * @param kwargs keyword arguments as JSON
+ * @param leaseUntil the end of the lease, which is also its token: {@link OutboxClaims#sent} with
+ *     another one has no effect
+ */
+public record Claim(StoredTask task, String args, String kwargs, Instant leaseUntil) {
+
+  /** The lease as {@link OutboxClaims} knows it. */
+  public Lease lease() {
+    return new Lease(task.id(), leaseUntil);
+  }
+
+  /** A lease: the id of its task, and its end in whole microseconds. */
+  public record Lease(java.util.UUID id, Instant until) {}
+}

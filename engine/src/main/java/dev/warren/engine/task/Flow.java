@@ -1,0 +1,101 @@
+package dev.warren.engine.task;
+
+import dev.warren.wire.Turn;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * The options of flow control. The store keeps this record as JSON, so its components are only ever
+ * added to.
+ *
+ * @param key empty if there is none
+ * @param limits sorted names
+ */
+public record Flow(
+    String key,
+    int weight,
+    Order order,
+    List<String> limits,
+    @Nullable Uniqueness unique,
+    @Nullable Debounce debounce) {
+
+  public static final Flow NONE = new Flow("", 1, Order.NONE, List.of(), null, null);
+
+  /** Whether the tasks of a key run one after the other. */
+  public enum Order {
+    NONE,
+    /** The key goes on after a final failure. */
+    LOOSE,
+    /** The key stops at a final failure. */
+    STRICT
+  }
+
+  /**
+   * Which calls are duplicates.
+   *
+   * @param key null for calls with equal arguments
+   * @param within for how long after the first call; null if the task's state decides
+   */
+  public record Uniqueness(@Nullable String key, boolean untilStarted, @Nullable Duration within) {}
+
+  /** A series of calls that runs once. */
+  public record Debounce(String key, Duration quiet, Duration longest) {
+
+    /** When a series that began at a time is due after another call. One that is due stays so. */
+    public @Nullable Instant dueAfterCall(@Nullable Instant dueAt, Instant began, Instant now) {
+      return dueAt != null && dueAt.isAfter(now)
+          ? Collections.min(List.of(now.plus(quiet), began.plus(longest)))
+          : dueAt;
+    }
+  }
+
+  public Flow {
+    limits = limits.stream().distinct().sorted().toList();
+  }
+
+  public static Flow read(@Nullable String text) {
+    return text == null ? NONE : JsonMapper.shared().readValue(text, Flow.class);
+  }
+
+  public @Nullable String text() {
+    return equals(NONE) ? null : JsonMapper.shared().writeValueAsString(this);
+  }
+
+  /** Whether the task reaches the outbox only through the admission. */
+  public boolean takesTurns() {
+    return !key.isEmpty()
+        || !limits.isEmpty()
+        || debounce != null
+        || (unique != null && unique.untilStarted());
+  }
+
+  /** Whether another task can make this one a duplicate. */
+  public boolean mayBeDuplicate() {
+    return unique != null || debounce != null;
+  }
+
+  public Turn turn() {
+    return new Turn(key, limits);
+  }
+
+  /** These options with what the task's code declares. Its key wins, or a caller could choose. */
+  public Flow with(Turn declared) {
+    return new Flow(
+        declared.key().isEmpty() ? key : declared.key(),
+        weight,
+        order,
+        Stream.concat(limits.stream(), declared.limits().stream()).toList(),
+        unique,
+        debounce);
+  }
+
+  /** These options for a call that is to run now. */
+  public Flow undebounced() {
+    return new Flow(key, weight, order, limits, unique, null);
+  }
+}

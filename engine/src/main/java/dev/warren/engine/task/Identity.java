@@ -1,0 +1,43 @@
+package dev.warren.engine.task;
+
+import dev.warren.engine.db.Database;
+import dev.warren.engine.db.SqlValues;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+
+/**
+ * What an id means. The id of a duplicate leads to the task that holds its key, in every operation.
+ * Thread-safe; one statement a call.
+ */
+public record Identity(Database database) {
+  /** Returns the id of the task that an id leads to, if there is one; else the same id. */
+  public UUID own(UUID id) {
+    return aliases(List.of(id)).getOrDefault(id, id);
+  }
+
+  /** The tasks that those of the ids lead to whose calls were duplicates. */
+  public Map<UUID, UUID> aliases(Collection<UUID> ids) {
+    Map<UUID, UUID> tasks = new HashMap<>();
+    if (!ids.isEmpty()) {
+      database
+          .sql("select id, task_id from task_alias where id = any(:ids)")
+          .param("ids", SqlValues.ids(ids))
+          .query(
+              row -> {
+                tasks.put(TaskRows.uuid(row, "id"), TaskRows.uuid(row, "task_id"));
+              });
+    }
+    return tasks;
+  }
+
+  /** Lets the ids of duplicates lead to their tasks. */
+  public void addAliases(Map<UUID, UUID> duplicates) {
+    database.batch(
+        "insert into task_alias (id, task_id) values (?, ?)",
+        List.copyOf(duplicates.entrySet()),
+        (to, one) -> to.id(one.getKey()).id(one.getValue()));
+  }
+}

@@ -1,0 +1,96 @@
+package dev.warren.engine.task;
+
+import dev.warren.wire.TaskError;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.io.JsonStringEncoder;
+
+/**
+ * The outcomes of a part's items, as {@link StoredTask#result} of a part has them. They form a JSON
+ * array with an element for each item that has an outcome, in order. An element is {@code
+ * {"v":value}} or {@code {"e":{"type":…,"message":…,"trace":…}}}, where {@code trace} is optional.
+ *
+ * <p>Values are copied and never parsed. So numbers keep their digits, and the cost of a failing
+ * item does not grow with the number of items.
+ */
+public final class ItemOutcomes {
+
+  private ItemOutcomes() {}
+
+  /** Appends a value for each JSON text; null is an empty list. */
+  public static @Nullable String withValues(@Nullable String outcomes, List<String> values) {
+    List<String> elements = new ArrayList<>(values.size());
+    values.forEach(value -> elements.add("{\"v\":" + value + "}"));
+    return with(outcomes, elements);
+  }
+
+  /** Appends the same failure for a number of items; null is an empty list. */
+  public static @Nullable String withErrors(@Nullable String outcomes, TaskError error, int items) {
+    List<String> elements = new ArrayList<>(items);
+    for (int i = 0; i < items; i++) {
+      // the first one keeps the trace
+      elements.add(element(error, i == 0 ? error.trace() : null));
+    }
+    return with(outcomes, elements);
+  }
+
+  /** The JSON texts of the elements of a JSON list; null if the text is none. */
+  public static @Nullable List<String> elements(@Nullable String json) {
+    String text = json == null ? "" : json.strip();
+    int last = text.length() - 1;
+    if (last < 1 || text.charAt(0) != '[' || text.charAt(last) != ']') {
+      return null;
+    }
+    List<String> elements = new ArrayList<>();
+    int depth = 0;
+    int start = 1;
+    for (int i = 1; i < last; i++) {
+      switch (text.charAt(i)) {
+        case '"' -> i = endOfString(text, i);
+        case '[', '{' -> depth++;
+        case ']', '}' -> depth--;
+        case ',' -> {
+          if (depth == 0) {
+            elements.add(text.substring(start, i).strip());
+            start = i + 1;
+          }
+        }
+        default -> {}
+      }
+    }
+    String rest = text.substring(start, last).strip();
+    if (!rest.isEmpty()) {
+      elements.add(rest);
+    }
+    return elements;
+  }
+
+  private static int endOfString(String text, int quote) {
+    int i = quote + 1;
+    while (i < text.length() && text.charAt(i) != '"') {
+      i += text.charAt(i) == '\\' ? 2 : 1;
+    }
+    return i;
+  }
+
+  private static @Nullable String with(@Nullable String outcomes, List<String> elements) {
+    if (elements.isEmpty()) {
+      return outcomes;
+    }
+    String more = String.join(",", elements) + "]";
+    return outcomes == null
+        ? "[" + more
+        : outcomes.substring(0, outcomes.length() - 1) + "," + more;
+  }
+
+  private static String element(TaskError error, @Nullable String trace) {
+    String traceMember = trace == null ? "" : ",\"trace\":" + quoted(trace);
+    return "{\"e\":{\"type\":%s,\"message\":%s%s}}"
+        .formatted(quoted(error.type()), quoted(error.message()), traceMember);
+  }
+
+  private static String quoted(String text) {
+    return '"' + new String(JsonStringEncoder.getInstance().quoteAsCharArray(text)) + '"';
+  }
+}

@@ -1,0 +1,34 @@
+package dev.warren.engine.task;
+
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A new task, with its place in the outbox.
+ *
+ * @param task in state SCHEDULED or QUEUED
+ * @param args positional arguments, a JSON array; for a part of a group, its items
+ * @param kwargs keyword arguments, a JSON object
+ * @param publishAt when the relay may publish it. This is the end of the lease if the caller
+ *     publishes the task itself, and null if the task waits until its group is sealed
+ * @param accepted whether it can no longer be withdrawn; false while its caller has no answer
+ * @param idempotency identifies a repeated request, or null
+ */
+public record NewRow(
+    StoredTask task,
+    String args,
+    String kwargs,
+    @Nullable Instant publishAt,
+    boolean accepted,
+    @Nullable Idempotency idempotency) {
+
+  /** Returns this row with other arguments. */
+  public NewRow calling(String otherArgs, String otherKwargs) {
+    return new NewRow(task, otherArgs, otherKwargs, publishAt, accepted, idempotency);
+  }
+
+  /** Whether the relay can publish it at once. */
+  public boolean isDue() {
+    return publishAt != null && !publishAt.isAfter(task.submittedAt()) && !task.takesTurns();
+  }
+}

@@ -1,0 +1,141 @@
+package dev.warren.engine.task;
+
+import dev.warren.wire.TaskError;
+import java.time.Instant;
+import java.util.List;
+import java.util.function.DoubleSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Applies the replies to a part of a group; {@link TaskStateMachine} has the common rules. Pure
+ * functions.
+ *
+ * <ol>
+ *   <li><b>I1</b> Items get their outcomes in order, each once: {@link GroupPart#done} of them have
+ *       one, and {@link ItemOutcomes} has as many.
+ *   <li><b>I2</b> After an item has failed, the remaining items are sent as a new generation. So a
+ *       reply always belongs to the items that were sent.
+ *   <li><b>I3</b> Retries count for the item that fails, not for the part.
+ * </ol>
+ *
+ * A part with one remaining item is sent as the plain task, whose reply is the item's value. Any
+ * other part is sent as a chunk, whose reply is a list.
+ */
+final class PartStateMachine {
+
+  private static final String RESULT_LOST = "ResultLost";
+  private static final String ITEMS_FAILED = "ItemsFailed";
+  private static final int LONGEST_TRACE = 4000;
+
+  private PartStateMachine() {}
+
+  static StoredTask succeeded(
+      StoredTask task, GroupPart part, TaskUpdate update, Instant now, boolean mayRunAgain) {
+    String result = update.result() == null ? "null" : update.result();
+    List<String> values = part.left() == 1 ? List.of(result) : ItemOutcomes.elements(result);
+    TaskBuilder draft =
+        TaskStateMachine.heard(task, update, TaskStateMachine.attempt(task, update));
+    if (values != null && values.size() == part.left()) {
+      draft.result = ItemOutcomes.withValues(task.result(), values);
+      draft.part = part.withOutcomes(values.size(), 0);
+    } else {
+      TaskError lost =
+          new TaskError(
+              RESULT_LOST,
+              "a chunk of %d items came back with %s values"
+                  .formatted(part.left(), values == null ? "no" : values.size()),
+              null);
+      fail(draft, part, lost, part.left());
+    }
+    goOn(draft, now, mayRunAgain);
+    return draft.done();
+  }
+
+  static StoredTask failed(
+      StoredTask task,
+      GroupPart part,
+      TaskUpdate update,
+      Instant now,
+      DoubleSupplier jitter,
+      boolean mayRunAgain) {
+    List<String> before = valuesBefore(part, update);
+    boolean moved = before != null && !before.isEmpty();
+    TaskBuilder draft =
+        TaskStateMachine.heard(task, update, TaskStateMachine.attempt(task, update));
+    GroupPart reached = part;
+    if (before != null && moved) {
+      draft.result = ItemOutcomes.withValues(task.result(), before);
+      reached = part.withOutcomes(before.size(), 0);
+      draft.part = reached;
+    }
+    int retries = moved ? 0 : task.retries(); // I3
+    if (mayRunAgain && TaskStateMachine.isRetried(task, update, retries)) {
+      if (moved) {
+        sendAgain(draft, reached);
+      }
+      TaskStateMachine.retry(draft, update, retries, now, jitter);
+      return draft.done();
+    }
+    fail(draft, reached, brief(update.error()), before == null ? reached.left() : 1);
+    goOn(draft, now, mayRunAgain);
+    return draft.done();
+  }
+
+  /** The values of the items before the failed one; null if the reply does not have them. */
+  private static @Nullable List<String> valuesBefore(GroupPart part, TaskUpdate update) {
+    List<String> values = part.left() == 1 ? null : ItemOutcomes.elements(update.result());
+    return values == null || values.size() >= part.left() ? null : values;
+  }
+
+  private static void fail(TaskBuilder draft, GroupPart part, TaskError error, int items) {
+    draft.result = ItemOutcomes.withErrors(draft.result, error, items);
+    draft.part = part.withOutcomes(items, items);
+    draft.error = error;
+  }
+
+  /** Sends the remaining items, or finishes the part. */
+  private static void goOn(TaskBuilder draft, Instant now, boolean mayRunAgain) {
+    GroupPart part = draft.part;
+    if (part == null) {
+      return;
+    }
+    if (part.left() > 0 && mayRunAgain) {
+      sendAgain(draft, part);
+      draft.state = TaskState.QUEUED;
+      draft.retries = 0;
+      draft.dueAt = now;
+      draft.startedAt = null;
+      draft.error = null;
+    } else if (part.left() > 0) {
+      TaskStateMachine.finish(draft, TaskState.REVOKED, now);
+      draft.error = TaskStateMachine.CANCELLED;
+    } else if (part.failed() > 0) {
+      TaskStateMachine.finish(draft, TaskState.FAILED, now);
+      if (part.items() > 1) {
+        draft.error =
+            new TaskError(
+                ITEMS_FAILED, "%d of %d items failed".formatted(part.failed(), part.items()), null);
+      }
+    } else {
+      TaskStateMachine.finish(draft, TaskState.SUCCEEDED, now);
+    }
+  }
+
+  /** The next message has other items, and its attempts start at 1 again (I2). */
+  private static void sendAgain(TaskBuilder draft, GroupPart part) {
+    draft.part = part.sentAgain();
+    draft.attempts = 0;
+  }
+
+  private static TaskError brief(@Nullable TaskError error) {
+    TaskError whole = TaskStateMachine.whole(error);
+    if (whole == null) {
+      return new TaskError("Unknown", "the worker sent no reason", null);
+    }
+    String trace = whole.trace();
+    return new TaskError(
+        whole.type(),
+        TaskStateMachine.shortened(whole.message(), TaskStateMachine.LONGEST_NOTE),
+        trace == null ? null : TaskStateMachine.shortened(trace, LONGEST_TRACE));
+  }
+}

@@ -1,0 +1,16 @@
+package dev.warren.engine.task;
+
+import java.time.Instant;
+import java.util.List;
+
+/**
+ * What a write of tasks means for their parents, children and retries, in the same transaction.
+ * Those rules write tasks in turn, so the classes that write know only this interface.
+ */
+public interface Relatives {
+  /** These tasks are inserted. */
+  void added(List<NewRow> rows);
+
+  /** These tasks have changed, and are written. */
+  void changed(List<StoredTask> tasks, Instant now);
+}

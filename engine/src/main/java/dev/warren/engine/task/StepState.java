@@ -1,0 +1,88 @@
+package dev.warren.engine.task;
+
+import dev.warren.wire.step.Ticket;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * What the row of a durable task, or of a child, has beyond that of any other task.
+ *
+ * @param dispatch null until a run has claimed the task
+ * @param parent the task that waits for this one, or null
+ */
+public record StepState(@Nullable Integer dispatch, Run run, @Nullable ParentStep parent) {
+  public static final StepState NONE = new StepState(null, Run.NONE, null);
+
+  /** The step of a parent that a child belongs to. */
+  public record ParentStep(UUID task, String step) {}
+
+  /**
+   * The state of the current dispatch. The store keeps this record as JSON, so its components are
+   * only ever added to.
+   *
+   * @param turn of the highest ticket that has claimed; -1 before the first
+   * @param losses the lost workers that this ticket counts
+   * @param forgiven how many of them came before the last new step
+   */
+  public record Run(
+      int turn, @Nullable UUID owner, int losses, int forgiven, @Nullable Wait waits) {
+    public static final Run NONE = new Run(-1, null, 0, 0, null);
+
+    public static Run read(@Nullable String text) {
+      return text == null ? NONE : JsonMapper.shared().readValue(text, Run.class);
+    }
+
+    public @Nullable String text() {
+      return equals(NONE) ? null : JsonMapper.shared().writeValueAsString(this);
+    }
+  }
+
+  /**
+   * What a task waits for. Its deadline is the task's {@link StoredTask#dueAt}.
+   *
+   * @param step the step of a sleep or of a wait for a signal; null for children
+   * @param children the numbers of the awaited steps, see {@link StepRequest.Condition}
+   * @param open how many more of those children must end
+   */
+  public record Wait(
+      @Nullable String step, @Nullable String signal, @Nullable String children, int open) {
+    /** Returns {@code children}, {@code signal} or {@code sleep}. */
+    public String reason() {
+      return step == null ? "children" : signal == null ? "sleep" : "signal";
+    }
+  }
+
+  public boolean isDurable() {
+    return dispatch != null;
+  }
+
+  /** The dispatch that the task's next message has. */
+  public int current() {
+    return dispatch == null ? 0 : dispatch;
+  }
+
+  public StepState with(Run other) {
+    return new StepState(current(), other, parent);
+  }
+
+  /** Returns the next dispatch, which has no owner. */
+  public StepState next(@Nullable Wait waits) {
+    return new StepState(current() + 1, new Run(-1, null, 0, 0, waits), parent);
+  }
+
+  /**
+   * Whether a worker's reply counts. One without a ticket is of a first message that has not
+   * claimed.
+   */
+  public boolean accepts(@Nullable Long number) {
+    if (dispatch == null) {
+      return true;
+    }
+    if (number == null) {
+      return dispatch == 0;
+    }
+    Ticket ticket = Ticket.of(number);
+    return ticket.dispatch() == dispatch && ticket.turn() >= run.turn();
+  }
+}

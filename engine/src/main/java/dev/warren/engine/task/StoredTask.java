@@ -1,0 +1,115 @@
+package dev.warren.engine.task;
+
+import dev.warren.Progress;
+import dev.warren.wire.TaskError;
+import java.time.Instant;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The state of a task. {@link TaskStateMachine} defines how replies change it.
+ *
+ * @param task the registered name
+ * @param attempts how many executions have started, as far as workers have reported; 0 before the
+ *     first
+ * @param retries how many failed attempts have been, or will be, followed by another
+ * @param dueAt when it will be sent, for SCHEDULED and RETRYING; null otherwise
+ * @param worker the worker that sent the latest reply, or null
+ * @param submittedAt when it was accepted
+ * @param startedAt when the latest attempt began, by the worker's clock; null if that is unknown
+ * @param finishedAt when it reached its final state, by the database's clock; null before
+ * @param progress the latest progress of a running attempt, or null
+ * @param result the value as JSON text (a task that returned nothing has the text "null"). For a
+ *     part of a group, the outcomes of its items so far ({@link ItemOutcomes}); null if there is
+ *     none
+ * @param error why the task, or its latest attempt, has no result; null otherwise
+ * @param part which part of a group it is; null if it belongs to no group
+ * @param steps what a durable task or a child has more
+ */
+public record StoredTask(
+    UUID id,
+    String task,
+    String queue,
+    TaskOptions options,
+    TaskState state,
+    int attempts,
+    int retries,
+    @Nullable Instant dueAt,
+    @Nullable String worker,
+    Instant submittedAt,
+    @Nullable Instant startedAt,
+    @Nullable Instant finishedAt,
+    @Nullable Progress progress,
+    @Nullable String result,
+    @Nullable TaskError error,
+    @Nullable GroupPart part,
+    StepState steps) {
+
+  /** What a durable task waits for now, or null. */
+  public StepState.@Nullable Wait waitsFor() {
+    return state == TaskState.SCHEDULED ? steps.run().waits() : null;
+  }
+
+  /** The latest {@link GroupPart#generation} of its messages; 0 if it belongs to no group. */
+  public int generation() {
+    return part == null ? 0 : part.generation();
+  }
+
+  /** Whether it reaches the outbox only through the admission. */
+  public boolean takesTurns() {
+    return options.flow().takesTurns();
+  }
+
+  /** Returns this task with other options. */
+  public StoredTask with(TaskOptions others) {
+    return new StoredTask(
+        id,
+        task,
+        queue,
+        others,
+        state,
+        attempts,
+        retries,
+        dueAt,
+        worker,
+        submittedAt,
+        startedAt,
+        finishedAt,
+        progress,
+        result,
+        error,
+        part,
+        steps);
+  }
+
+  /** A new task: SCHEDULED if its eta is in the future, QUEUED otherwise. */
+  public static StoredTask submitted(
+      UUID id,
+      String task,
+      String queue,
+      TaskOptions options,
+      Instant now,
+      @Nullable GroupPart part) {
+    Flow.Debounce debounce = options.flow().debounce();
+    Instant eta = debounce == null ? options.eta() : now.plus(debounce.quiet());
+    boolean later = eta != null && eta.isAfter(now);
+    return new StoredTask(
+        id,
+        task,
+        queue,
+        options,
+        later ? TaskState.SCHEDULED : TaskState.QUEUED,
+        0,
+        0,
+        later ? eta : null,
+        null,
+        now,
+        null,
+        null,
+        null,
+        null,
+        null,
+        part,
+        StepState.NONE);
+  }
+}

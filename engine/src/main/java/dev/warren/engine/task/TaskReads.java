@@ -1,0 +1,210 @@
+package dev.warren.engine.task;
+
+import dev.warren.engine.db.Database;
+import dev.warren.engine.db.SqlValues;
+import dev.warren.wire.TaskError;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
+
+/** Reads tasks. */
+public final class TaskReads {
+
+  private static final int BATCH = 1000;
+
+  private final Database database;
+
+  public TaskReads(Database database) {
+    this.database = database;
+  }
+
+  public Optional<StoredTask> find(UUID id) {
+    return database
+        .sql("select " + TaskRows.COLUMNS + " from task where id = :id")
+        .param("id", id)
+        .query(TaskRows::task)
+        .optional();
+  }
+
+  public List<StoredTask> findAll(Collection<UUID> ids) {
+    List<UUID> all = List.copyOf(ids);
+    List<StoredTask> found = new ArrayList<>(all.size());
+    for (int from = 0; from < all.size(); from += BATCH) {
+      found.addAll(
+          database
+              .sql(
+                  "select " + TaskRows.COLUMNS + " from task where id = any(:ids)",
+                  all.subList(from, Math.min(all.size(), from + BATCH)))
+              .query(TaskRows::task)
+              .list());
+    }
+    return found;
+  }
+
+  public Optional<Content> content(UUID id) {
+    return database
+        .sql("select args, kwargs from task_content where task_id = :id")
+        .param("id", id)
+        .query(
+            (row, index) -> new Content(TaskRows.text(row, "args"), TaskRows.text(row, "kwargs")))
+        .optional();
+  }
+
+  public List<Attempt> attempts(StoredTask task) {
+    List<Attempt> attempts =
+        new ArrayList<>(
+            database
+                .sql(
+                    "select * from task_attempt where task_id = :id and generation = :generation"
+                        + " order by attempt")
+                .param("id", task.id())
+                .param("generation", task.generation())
+                .query(TaskReads::attempt)
+                .list());
+    int last = attempts.isEmpty() ? 0 : attempts.get(attempts.size() - 1).number();
+    if (task.attempts() > last) {
+      TaskError error = task.state() == TaskState.REVOKED ? null : task.error();
+      attempts.add(
+          new Attempt(
+              task.attempts(),
+              task.worker(),
+              task.startedAt(),
+              task.finishedAt(),
+              error == null ? null : error.type(),
+              error == null ? null : error.message()));
+    }
+    return attempts;
+  }
+
+  private static Attempt attempt(ResultSet row, int index) throws SQLException {
+    return new Attempt(
+        row.getInt("attempt"),
+        row.getString("worker"),
+        TaskRows.timestamp(row, "started_at"),
+        TaskRows.timestamp(row, "ended_at"),
+        row.getString("error_type"),
+        row.getString("error_message"));
+  }
+
+  /** The parts from the one that has item {@code from} on. */
+  public List<StoredTask> parts(UUID group, int from, int limit) {
+    return database
+        .sql(
+            "select "
+                + TaskRows.COLUMNS
+                + " from task where group_id = :group and first_item >= coalesce((select first_item"
+                + " from task where group_id = :group and first_item <= :from"
+                + " and first_item + items > :from order by first_item desc limit 1), :from)"
+                + " order by group_id, first_item limit :limit")
+        .param("group", group)
+        .param("from", from)
+        .param("limit", limit)
+        .query(TaskRows::task)
+        .list();
+  }
+
+  /** How many tasks are not finished. Expensive when there are many. */
+  public long countUnfinished() {
+    return database.read(
+        () ->
+            database
+                .sql("select count(*) from task where state in " + TaskRows.UNFINISHED)
+                .query((row, index) -> row.getLong(1))
+                .single());
+  }
+
+  /**
+   * A task that this transaction has locked.
+   *
+   * @param cancelRequested whether it was cancelled while it ran
+   */
+  public record Locked(StoredTask task, boolean cancelRequested) {
+    private static Locked of(ResultSet row, int index) throws SQLException {
+      return new Locked(TaskRows.task(row, index), row.getBoolean("cancel_requested"));
+    }
+  }
+
+  /** Locks tasks in the order of their ids, which prevents deadlocks. */
+  public List<Locked> lock(Collection<UUID> ids) {
+    return locking(ids, "").query(Locked::of).list();
+  }
+
+  /** As {@link #lock}, but fails after a second. */
+  public List<Locked> lockSoon(Collection<UUID> ids) {
+    return locking(ids, "").withQueryTimeout(1).query(Locked::of).list();
+  }
+
+  /** Locks those tasks that no other transaction has locked. */
+  public List<Locked> lockFree(Collection<UUID> ids) {
+    return locking(ids, " skip locked").query(Locked::of).list();
+  }
+
+  private StatementSpec locking(Collection<UUID> ids, String how) {
+    return database.sql(
+        "select %s from task where id = any(:ids) order by id for update%s"
+            .formatted(TaskRows.COLUMNS, how),
+        ids.stream().distinct().sorted().toList());
+  }
+
+  /** The ids that belong to a task. */
+  public List<UUID> existing(Collection<UUID> ids) {
+    return database
+        .sql("select id from task where id = any(:ids)")
+        .param("ids", SqlValues.ids(ids))
+        .query(UUID.class)
+        .list();
+  }
+
+  /** Tasks as the charts count them. */
+  public List<CountedTask> counted(Collection<UUID> ids, TaskOutcome outcome) {
+    return findAll(ids).stream().map(task -> CountedTask.of(task, outcome)).toList();
+  }
+
+  /** A random id of this database, which is part of the names of its queues. */
+  public UUID storeId() {
+    return database.write(
+        () -> {
+          database
+              .sql("insert into store_identity (one, id) values (1, :id) on conflict do nothing")
+              .param("id", UUID.randomUUID())
+              .update();
+          return database.sql("select id from store_identity").query(UUID.class).single();
+        });
+  }
+
+  /** Leases tasks that this transaction has locked. */
+  public List<Claim> leased(List<UUID> due, Instant until) {
+    if (due.isEmpty()) {
+      return List.of(); // an idle relay runs only one query
+    }
+    database.batch(
+        "update task set publish_at = ?, accepted = true where id = ?",
+        due,
+        (to, id) -> to.timestamp(until).id(id));
+    List<Claim> claims =
+        new ArrayList<>(
+            database
+                .sql(CLAIMED)
+                .param("ids", SqlValues.ids(due))
+                .query((row, index) -> claim(row, index, until))
+                .list());
+    claims.sort(Comparator.comparingInt(claim -> due.indexOf(claim.task().id())));
+    return claims;
+  }
+
+  private static Claim claim(ResultSet row, int index, Instant until) throws SQLException {
+    return new Claim(
+        TaskRows.task(row, index), TaskRows.text(row, "args"), TaskRows.text(row, "kwargs"), until);
+  }
+
+  private static final String CLAIMED =
+      "select %s, args, kwargs from task join task_content on task_id = id where id = any(:ids)"
+          .formatted(TaskRows.COLUMNS);
+}

@@ -1,0 +1,278 @@
+package dev.warren.engine.task;
+
+import dev.warren.Progress;
+import dev.warren.engine.db.Database;
+import dev.warren.engine.db.ParameterBinder;
+import dev.warren.engine.db.SqlValues;
+import dev.warren.engine.flow.TurnRequests;
+import dev.warren.wire.TaskError;
+import java.nio.charset.StandardCharsets;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Maps tasks to rows of the table {@code task}. */
+public final class TaskRows {
+
+  private static final String WITHOUT_TEXTS =
+      "id, task, queue, state, priority, eta, expires, soft_time_limit_ms, time_limit_ms,"
+          + " max_retries, attempts, retries, due_at, worker, submitted_at, started_at,"
+          + " finished_at, progress_current, progress_total, group_id, first_item, items, done,"
+          + " failed, generation, star, cancel_requested, error_type, error_message,"
+          + " labels, trace_parent, schedule_id, scheduled_for, retry_of, headers, on_failure, flow";
+
+  private static final String OF_STEPS = ", dispatch, run_state, parent_id, parent_step";
+
+  /** All columns of a task, which has its arguments in another table. */
+  public static final String COLUMNS = WITHOUT_TEXTS + OF_STEPS + ", error_trace, result";
+
+  /** As {@link #COLUMNS}, without the columns that may be long. */
+  public static final String BRIEF =
+      WITHOUT_TEXTS
+          + OF_STEPS
+          + ", cast(null as varchar) as error_trace, cast(null as varchar) as result";
+
+  public static final String UNFINISHED = "('SCHEDULED', 'QUEUED', 'STARTED', 'RETRYING')";
+
+  /** See {@link TurnRequests}. */
+  public static final String PARKED = "(publish_at is null and heard_at is null)";
+
+  public static final String INSERT =
+      """
+      insert into task (id, task, queue, state, priority, eta, expires, soft_time_limit_ms,
+        time_limit_ms, max_retries, attempts, retries, due_at, submitted_at, group_id, first_item, items, done, failed,
+        generation, star, publish_at, accepted, cancel_requested, content_bytes, schedule_id,
+        scheduled_for, trace_parent, labels, retry_of, headers, on_failure, flow)
+      values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, 0, 0, ?, ?, ?, ?, ?, 0, 0, ?, ?, ?, ?, false, ?, ?, ?, ?, ?, ?, ?, ?, ?)
+      """;
+
+  public static final String INSERT_LABEL =
+      "insert into task_label (name, label_value, task_id) values (?, ?, ?)";
+
+  public static final String INSERT_CONTENT =
+      "insert into task_content (task_id, args, kwargs) values (?, ?, ?)";
+
+  /** Writes the columns that a reply or a cancellation may change. */
+  public static final String UPDATE =
+      """
+      update task set state = ?, attempts = ?, retries = ?, due_at = ?, worker = ?, started_at = ?,
+        finished_at = ?, progress_current = ?, progress_total = ?, result = ?, error_type = ?,
+        error_message = ?, error_trace = ?, done = ?, failed = ?, generation = ?, publish_at = ?,
+        heard_at = ?, accepted = true, result_bytes = ?, error_fingerprint = ?
+      where id = ?
+      """;
+
+  private TaskRows() {}
+
+  public static void bindInsert(ParameterBinder to, NewRow row) throws SQLException {
+    StoredTask task = row.task();
+    TaskOptions options = task.options();
+    GroupPart part = task.part();
+    to.id(task.id()).text(task.task()).text(task.queue()).text(task.state().name());
+    to.count(options.priority()).timestamp(options.eta()).timestamp(options.expires());
+    to.millis(options.softTimeLimit()).millis(options.timeLimit()).count(options.maxRetries());
+    to.timestamp(task.dueAt()).timestamp(task.submittedAt());
+    to.id(part == null ? null : part.group()).count(part == null ? null : part.first());
+    to.count(part == null ? null : part.items()).count(part == null ? null : part.generation());
+    to.flag(part == null ? null : part.star());
+    to.timestamp(task.takesTurns() ? null : row.publishAt());
+    to.flag(row.accepted()).number(bytes(row.args(), row.kwargs()));
+    TaskOrigin origin = options.origin();
+    ScheduledTick scheduled = origin.scheduled();
+    to.text(scheduled == null ? null : scheduled.schedule());
+    to.timestamp(scheduled == null ? null : scheduled.tick());
+    to.text(origin.traceParent())
+        .text(labels(options.labels()))
+        .id(origin.retryOf())
+        .text(options.headers());
+    to.text(options.onFailure() == null ? null : options.onFailure().text());
+    to.text(options.flow().text());
+  }
+
+  public static void bindContent(ParameterBinder to, NewRow row) throws SQLException {
+    to.id(row.task().id()).text(row.args()).text(row.kwargs());
+  }
+
+  /**
+   * @param publishAt its place in the outbox, or null
+   * @param heardAt now, or null if it is finished
+   * @param failure the fingerprint of a failed task's error, or null
+   */
+  public static void bindUpdate(
+      ParameterBinder to,
+      StoredTask task,
+      @Nullable Instant publishAt,
+      @Nullable Instant heardAt,
+      @Nullable ErrorFingerprint failure)
+      throws SQLException {
+    Progress progress = task.progress();
+    TaskError error = task.error();
+    GroupPart part = task.part();
+    to.text(task.state().name()).count(task.attempts()).count(task.retries());
+    to.timestamp(task.dueAt()).text(task.worker());
+    to.timestamp(task.startedAt()).timestamp(task.finishedAt());
+    to.number(progress == null ? null : progress.current());
+    to.number(progress == null ? null : progress.total());
+    to.text(task.result()).text(error == null ? null : error.type());
+    to.text(error == null ? null : error.message()).text(error == null ? null : error.trace());
+    to.count(part == null ? null : part.done()).count(part == null ? null : part.failed());
+    to.count(part == null ? null : part.generation());
+    to.timestamp(publishAt).timestamp(heardAt);
+    to.number(bytes(task.result(), error == null ? null : error.trace()));
+    to.text(failure == null ? null : failure.id()).id(task.id());
+  }
+
+  public static long bytes(@Nullable String... texts) {
+    long bytes = 0;
+    for (String text : texts) {
+      bytes += text == null ? 0 : text.getBytes(StandardCharsets.UTF_8).length;
+    }
+    return bytes;
+  }
+
+  public static StoredTask task(ResultSet row, int index) throws SQLException {
+    return new StoredTask(
+        uuid(row, "id"),
+        text(row, "task"),
+        text(row, "queue"),
+        options(row),
+        TaskState.valueOf(text(row, "state")),
+        row.getInt("attempts"),
+        row.getInt("retries"),
+        timestamp(row, "due_at"),
+        row.getString("worker"),
+        present(timestamp(row, "submitted_at")),
+        timestamp(row, "started_at"),
+        timestamp(row, "finished_at"),
+        progress(row),
+        row.getString("result"),
+        error(row),
+        part(row),
+        steps(row));
+  }
+
+  public static UUID uuid(ResultSet row, String column) throws SQLException {
+    return present(row.getObject(column, UUID.class));
+  }
+
+  public static String text(ResultSet row, String column) throws SQLException {
+    return present(row.getString(column));
+  }
+
+  public static @Nullable Instant timestamp(ResultSet row, String column) throws SQLException {
+    OffsetDateTime timestamp = row.getObject(column, OffsetDateTime.class);
+    return timestamp == null ? null : timestamp.toInstant();
+  }
+
+  public static <T> T present(@Nullable T value) throws SQLException {
+    if (value == null) {
+      throw new SQLException("a column that is never null is null");
+    }
+    return value;
+  }
+
+  private static TaskOptions options(ResultSet row) throws SQLException {
+    return new TaskOptions(
+        row.getObject("priority", Integer.class),
+        timestamp(row, "eta"),
+        timestamp(row, "expires"),
+        duration(row, "soft_time_limit_ms"),
+        duration(row, "time_limit_ms"),
+        row.getInt("max_retries"),
+        labels(row.getString("labels")),
+        row.getString("headers"),
+        FollowUp.read(row.getString("on_failure")),
+        Flow.read(row.getString("flow")),
+        origin(row));
+  }
+
+  private static TaskOrigin origin(ResultSet row) throws SQLException {
+    String schedule = row.getString("schedule_id");
+    Instant tick = timestamp(row, "scheduled_for");
+    return new TaskOrigin(
+        row.getString("trace_parent"),
+        schedule == null || tick == null ? null : new ScheduledTick(schedule, tick),
+        row.getObject("retry_of", UUID.class));
+  }
+
+  /** Neither names nor values have line breaks, and names have no equals sign. */
+  private static @Nullable String labels(Map<String, String> labels) {
+    return labels.isEmpty()
+        ? null
+        : labels.entrySet().stream()
+            .map(label -> label.getKey() + "=" + label.getValue())
+            .collect(Collectors.joining("\n"));
+  }
+
+  public static SortedMap<String, String> labels(@Nullable String lines) {
+    SortedMap<String, String> labels = new TreeMap<>();
+    for (String label : lines == null ? new String[0] : lines.split("\n")) {
+      int end = label.indexOf('=');
+      labels.put(label.substring(0, end), label.substring(end + 1));
+    }
+    return labels;
+  }
+
+  private static @Nullable Duration duration(ResultSet row, String column) throws SQLException {
+    Long millis = row.getObject(column, Long.class);
+    return millis == null ? null : Duration.ofMillis(millis);
+  }
+
+  private static @Nullable Progress progress(ResultSet row) throws SQLException {
+    Long current = row.getObject("progress_current", Long.class);
+    return current == null ? null : new Progress(current, row.getLong("progress_total"));
+  }
+
+  public static @Nullable TaskError error(ResultSet row) throws SQLException {
+    String type = row.getString("error_type");
+    String message = row.getString("error_message");
+    return type == null
+        ? null
+        : new TaskError(type, message == null ? "" : message, row.getString("error_trace"));
+  }
+
+  private static @Nullable GroupPart part(ResultSet row) throws SQLException {
+    UUID group = row.getObject("group_id", UUID.class);
+    return group == null
+        ? null
+        : new GroupPart(
+            group,
+            row.getInt("first_item"),
+            row.getInt("items"),
+            row.getInt("done"),
+            row.getInt("failed"),
+            row.getInt("generation"),
+            row.getBoolean("star"));
+  }
+
+  private static StepState steps(ResultSet row) throws SQLException {
+    Integer dispatch = row.getObject("dispatch", Integer.class);
+    UUID parent = row.getObject("parent_id", UUID.class);
+    return dispatch == null && parent == null
+        ? StepState.NONE
+        : new StepState(
+            dispatch,
+            StepState.Run.read(row.getString("run_state")),
+            parent == null ? null : new StepState.ParentStep(parent, text(row, "parent_step")));
+  }
+
+  /** Deletes the steps and signals of tasks. */
+  public static void removeSteps(Database database, Collection<UUID> tasks) {
+    for (String table : List.of("task_step", "task_signal")) {
+      database
+          .sql("delete from " + table + " where task_id = any(:ids)")
+          .param("ids", SqlValues.ids(tasks))
+          .update();
+    }
+  }
+}

@@ -1,0 +1,279 @@
+package dev.warren.engine.task;
+
+import dev.warren.Progress;
+import dev.warren.engine.db.DatabaseTime;
+import dev.warren.engine.durable.StepMachine;
+import dev.warren.wire.TaskError;
+import dev.warren.wire.TaskStatus;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.function.DoubleSupplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Applies replies to a task. Pure functions.
+ *
+ * <p>The states are ordered: {@code SCHEDULED < QUEUED < STARTED(1) < RETRYING(1) < STARTED(2) < …
+ * <} any final state. Replies that would move a task backwards are ignored, so that late, duplicate
+ * or reordered replies do no harm.
+ *
+ * <ol>
+ *   <li><b>I1</b> The first final state wins, and nothing changes afterwards.
+ *   <li><b>I2</b> Each failed attempt uses up one retry, however often its reply arrives. For that,
+ *       the message of a retry must count higher than every attempt before: its header {@code
+ *       retries} is the task's {@link StoredTask#attempts}.
+ *   <li><b>I3</b> A failed task with retries left is due again at {@link StoredTask#dueAt}.
+ *   <li><b>I4</b> Of a durable task, only replies with the highest ticket count, and the engine's
+ *       own. {@link StepMachine} takes it back from STARTED to SCHEDULED while it waits.
+ * </ol>
+ *
+ * {@link PartStateMachine} has the rules for parts of groups.
+ */
+public final class TaskStateMachine {
+
+  /** The error of a cancelled task, with Celery's name. */
+  public static final TaskError CANCELLED = new TaskError("TaskRevokedError", "cancelled", null);
+
+  private static final String EXPIRED = "expired";
+  private static final int GENERATIONS = 0xFFFF;
+
+  /** The longest text of a worker that an unfinished task keeps. */
+  static final int LONGEST_NOTE = 1000;
+
+  public static final int LONGEST_NAME = 255;
+
+  private static final Instant EARLIEST = Instant.EPOCH;
+  private static final Instant LATEST = Instant.parse("9999-12-31T00:00:00Z");
+
+  private static final Pattern CURRENT = number("current");
+  private static final Pattern TOTAL = number("total");
+
+  private TaskStateMachine() {}
+
+  /**
+   * Applies a reply to a task; returns the same object if nothing changes.
+   *
+   * @param now the end of a task that finishes, and the start of the delay before a retry. Never
+   *     from a worker's clock, which may be days off
+   * @param jitter from 0 to 1, for {@link RetryBackoff}
+   */
+  public static StoredTask after(
+      StoredTask task, TaskUpdate update, Instant now, DoubleSupplier jitter) {
+    return after(task, update, now, jitter, true);
+  }
+
+  /**
+   * As above.
+   *
+   * @param mayRunAgain false for a task that was cancelled while it ran
+   */
+  public static StoredTask after(
+      StoredTask task, TaskUpdate update, Instant now, DoubleSupplier jitter, boolean mayRunAgain) {
+    GroupPart part = task.part();
+    if (task.state().isFinished()
+        || part != null && update.generation() != (part.generation() & GENERATIONS)) {
+      return task;
+    }
+    if (update.worker() != null && !task.steps().accepts(update.extras().ticket())) { // I4
+      return task;
+    }
+    return switch (update.status()) {
+      case STARTED, PROGRESS -> started(task, update);
+      case RETRY -> delayed(task, update);
+      case FAILURE ->
+          isOldFailure(task, update) ? task : failed(task, update, now, jitter, mayRunAgain);
+      case SUCCESS ->
+          part == null
+              ? finished(task, update, TaskState.SUCCEEDED, now)
+              : PartStateMachine.succeeded(task, part, update, now, mayRunAgain);
+      case REVOKED -> finished(task, update, revoked(update), now);
+    };
+  }
+
+  private static StoredTask started(StoredTask task, TaskUpdate update) {
+    boolean running = task.state() == TaskState.STARTED;
+    int next = running ? task.attempts() : task.attempts() + 1;
+    int attempt = update.attempt() > 0 ? update.attempt() : next;
+    if (attempt < next) {
+      return task;
+    }
+    boolean progress = update.status() == TaskStatus.PROGRESS;
+    boolean sameAttempt = running && attempt == task.attempts();
+    TaskBuilder draft = new TaskBuilder(task);
+    draft.state = TaskState.STARTED;
+    draft.attempts = attempt;
+    draft.dueAt = null;
+    draft.worker = worker(task, update);
+    draft.startedAt =
+        progress && sameAttempt ? startedAt(task, update, attempt) : timestamp(update.startedAt());
+    draft.progress = progress ? progress(update.result()) : null;
+    draft.error = null;
+    return draft.done();
+  }
+
+  /**
+   * A worker could not run the task now. The broker still has the message, and will redeliver it.
+   */
+  private static StoredTask delayed(StoredTask task, TaskUpdate update) {
+    int attempt = update.attempt() > 0 ? update.attempt() : Math.max(1, task.attempts());
+    boolean known =
+        task.state() == TaskState.RETRYING && task.retries() > 0 && attempt == task.attempts();
+    if (attempt < task.attempts() || known) {
+      return task;
+    }
+    TaskBuilder draft = heard(task, update, attempt);
+    draft.state = TaskState.RETRYING;
+    draft.error = brief(update.error());
+    return draft.done();
+  }
+
+  /** Whether the failed attempt has already been followed by another one (I2). */
+  private static boolean isOldFailure(StoredTask task, TaskUpdate update) {
+    if (task.options().maxRetries() == 0 && !task.takesTurns()) {
+      return false;
+    }
+    boolean retrying = task.state() == TaskState.RETRYING && task.retries() > 0;
+    if (update.attempt() == 0) {
+      return retrying && task.dueAt() != null;
+    }
+    return retrying ? update.attempt() <= task.attempts() : update.attempt() < task.attempts();
+  }
+
+  private static StoredTask failed(
+      StoredTask task, TaskUpdate update, Instant now, DoubleSupplier jitter, boolean mayRunAgain) {
+    GroupPart part = task.part();
+    if (part != null) {
+      return PartStateMachine.failed(task, part, update, now, jitter, mayRunAgain);
+    }
+    if (!mayRunAgain || !isRetried(task, update, task.retries())) {
+      return finished(task, update, TaskState.FAILED, now);
+    }
+    TaskBuilder draft = heard(task, update, attempt(task, update));
+    retry(draft, update, task.retries(), now, jitter);
+    return draft.done();
+  }
+
+  private static StoredTask finished(
+      StoredTask task, TaskUpdate update, TaskState state, Instant now) {
+    boolean ran = update.status() != TaskStatus.REVOKED;
+    TaskBuilder draft = heard(task, update, ran ? attempt(task, update) : task.attempts());
+    finish(draft, state, now);
+    if (update.status() == TaskStatus.SUCCESS) {
+      draft.result = update.result() == null ? "null" : update.result();
+    } else {
+      draft.error = whole(update.error());
+    }
+    return draft.done();
+  }
+
+  // --- what parts need, too --------------------------------------------------------------------
+
+  /** Applies the fields that every reply at the end of an attempt has. */
+  static TaskBuilder heard(StoredTask task, TaskUpdate update, int attempt) {
+    TaskBuilder draft = new TaskBuilder(task);
+    draft.startedAt = startedAt(task, update, attempt);
+    draft.attempts = attempt;
+    draft.worker = worker(task, update);
+    draft.dueAt = null;
+    draft.progress = null;
+    draft.error = null;
+    return draft;
+  }
+
+  /** The number of the attempt that ended. */
+  static int attempt(StoredTask task, TaskUpdate update) {
+    return Math.max(Math.max(1, task.attempts()), update.attempt());
+  }
+
+  static void finish(TaskBuilder draft, TaskState state, Instant now) {
+    draft.state = state;
+    draft.finishedAt = now;
+  }
+
+  /** Whether another attempt follows a failure. A worker of Celery leaves that to the store. */
+  static boolean isRetried(StoredTask task, TaskUpdate update, int retries) {
+    if (update.extras().isDecided()) {
+      return update.extras().dueAt() != null;
+    }
+    TaskError error = update.error();
+    return retries < task.options().maxRetries()
+        && (error == null || !error.type().equals(TaskError.NOT_REGISTERED));
+  }
+
+  static void retry(
+      TaskBuilder draft, TaskUpdate update, int retries, Instant now, DoubleSupplier jitter) {
+    draft.state = TaskState.RETRYING;
+    draft.retries = retries + 1;
+    if (draft.steps.isDurable()) {
+      draft.steps = draft.steps.next(null);
+    }
+    Instant due = timestamp(update.extras().dueAt());
+    Instant done = timestamp(update.doneAt());
+    draft.dueAt =
+        now.plus(
+            due == null || done == null
+                ? RetryBackoff.before(retries + 1, jitter.getAsDouble())
+                : Duration.between(done, due.isBefore(done) ? done : due));
+    draft.error = brief(update.error());
+  }
+
+  /** The error as an unfinished task keeps it. */
+  public static @Nullable TaskError brief(@Nullable TaskError error) {
+    return error == null
+        ? null
+        : new TaskError(name(error.type()), shortened(error.message(), LONGEST_NOTE), null);
+  }
+
+  /** The error as a finished task keeps it. */
+  static @Nullable TaskError whole(@Nullable TaskError error) {
+    return error == null ? null : new TaskError(name(error.type()), error.message(), error.trace());
+  }
+
+  public static String shortened(String text, int length) {
+    return text.length() <= length ? text : text.substring(0, length) + "…";
+  }
+
+  // --- what workers report ---------------------------------------------------------------------
+
+  private static TaskState revoked(TaskUpdate update) {
+    return update.error() != null && update.error().message().equals(EXPIRED)
+        ? TaskState.EXPIRED
+        : TaskState.REVOKED;
+  }
+
+  /** The value of the reply, or the known one if it belongs to the same attempt. */
+  private static @Nullable Instant startedAt(StoredTask task, TaskUpdate update, int attempt) {
+    Instant reported = timestamp(update.startedAt());
+    return reported != null || attempt != task.attempts() ? reported : task.startedAt();
+  }
+
+  private static @Nullable String worker(StoredTask task, TaskUpdate update) {
+    return update.worker() == null ? task.worker() : name(update.worker());
+  }
+
+  private static String name(String text) {
+    return shortened(text, LONGEST_NAME);
+  }
+
+  /** A timestamp of a worker, or null if the database cannot hold it. */
+  public static @Nullable Instant timestamp(@Nullable Instant reported) {
+    return reported == null || reported.isBefore(EARLIEST) || reported.isAfter(LATEST)
+        ? null
+        : DatabaseTime.micros(reported);
+  }
+
+  private static @Nullable Progress progress(@Nullable String json) {
+    return json == null ? null : new Progress(find(CURRENT, json), find(TOTAL, json));
+  }
+
+  private static long find(Pattern number, String json) {
+    Matcher found = number.matcher(json);
+    return found.find() ? Long.parseLong(found.group(1)) : 0;
+  }
+
+  private static Pattern number(String name) {
+    return Pattern.compile("\"" + name + "\"\\s*:\\s*(-?\\d{1,18})");
+  }
+}

@@ -1,0 +1,55 @@
+package dev.warren.engine.task;
+
+import dev.warren.wire.TaskError;
+import dev.warren.wire.TaskStatus;
+import java.time.Instant;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The reply of a worker about a task.
+ *
+ * @param id the task's id in the store
+ * @param generation the {@link GroupPart#generation} that it belongs to; 0 if the task belongs to
+ *     no group
+ * @param result JSON text: the value of a SUCCESS, {@code {"current":…,"total":…}} of a PROGRESS.
+ *     For a chunk's FAILURE: the list of values before the failed item, if the worker sent them.
+ *     Otherwise null
+ * @param error why, for RETRY, FAILURE and REVOKED; null otherwise
+ * @param worker the worker's name, or null
+ * @param attempt the number of the execution; 1 is the first, 0 unknown
+ * @param startedAt when this attempt began, or null
+ * @param doneAt when it ended, or null
+ * @param extras the parts that only some replies have
+ */
+public record TaskUpdate(
+    UUID id,
+    int generation,
+    TaskStatus status,
+    @Nullable String result,
+    @Nullable TaskError error,
+    @Nullable String worker,
+    int attempt,
+    @Nullable Instant startedAt,
+    @Nullable Instant doneAt,
+    Extras extras) {
+
+  /**
+   * The parts that only some replies have.
+   *
+   * @param dueAt for a RETRY, when the worker's queue has the task again, or null; no reply arrives
+   *     before. For a FAILURE, when the worker wants the next attempt, by its clock
+   * @param log JSON text: the lines that the attempt has logged, or null
+   * @param isDecided whether a FAILURE is final, unless it has {@code dueAt}; else the store
+   *     decides
+   * @param ticket the number of the ticket of a durable task's message, or null
+   */
+  public record Extras(
+      @Nullable Instant dueAt, @Nullable String log, boolean isDecided, @Nullable Long ticket) {
+    public Extras(@Nullable Instant dueAt, @Nullable String log, boolean isDecided) {
+      this(dueAt, log, isDecided, null);
+    }
+
+    public static final Extras NONE = new Extras(null, null, false);
+  }
+}

@@ -1,0 +1,20 @@
+package dev.warren.engine.accept;
+
+import dev.warren.WarrenSettings;
+import dev.warren.engine.request.RequestBinder;
+import dev.warren.rabbit.KnownQueues;
+import jakarta.validation.Validation;
+import java.time.Clock;
+
+/** Binds request bodies without Spring. */
+public final class RequestFixture {
+
+  public static final RequestBinder BINDER =
+      new RequestBinder(Validation.buildDefaultValidatorFactory().getValidator());
+
+  private RequestFixture() {}
+
+  public static TaskReader tasks(WarrenSettings settings, Clock clock) {
+    return new TaskReader(settings, new KnownQueues(settings), BINDER, clock);
+  }
+}

@@ -1,0 +1,41 @@
+package dev.warren.engine.dispatch;
+
+import dev.warren.engine.load.Backlogs;
+import dev.warren.engine.schema.StoreFixture;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.OffsetDateTime;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.springframework.jdbc.core.simple.JdbcClient;
+
+/** H2 has no partial indexes, so a query must skip the entries of finished tasks itself. */
+class H2ScansTest {
+
+  private static final String FINISHED =
+      """
+      insert into task (id, task, queue, state, max_retries, attempts, retries, submitted_at,
+        finished_at, accepted, cancel_requested)
+      select random_uuid(), 't', 'q', 'SUCCEEDED', 0, 1, 0, now(), now(), true, false
+      from system_range(1, 100)
+      """;
+
+  private final JdbcClient database =
+      JdbcClient.create(StoreFixture.migrated(StoreFixture.memorySource()));
+
+  @Test
+  void periodicQueriesReadNoFinishedTasks() {
+    database.sql(FINISHED).update();
+    OffsetDateTime now = OffsetDateTime.now();
+    Map<String, Object> values =
+        Map.of("queue", "q", "limit", 10, "now", now, "soon", now, "attempt", now, "before", now);
+
+    for (String query : List.of(Backlogs.COUNTS, Backlogs.OLDEST, OutboxClaims.SILENT)) {
+      String plan =
+          database.sql("explain analyze " + query).params(values).query(String.class).single();
+
+      assertThat(plan).contains("scanCount: 1 ");
+    }
+  }
+}

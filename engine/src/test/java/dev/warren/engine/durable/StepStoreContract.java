@@ -1,0 +1,268 @@
+package dev.warren.engine.durable;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.warren.engine.TaskStore;
+import dev.warren.engine.db.Database;
+import dev.warren.engine.schema.StoreFixture;
+import dev.warren.engine.task.AfterCommit;
+import dev.warren.engine.task.NewRow;
+import dev.warren.engine.task.StoredTask;
+import dev.warren.engine.task.TaskOptions;
+import dev.warren.engine.task.TaskState;
+import dev.warren.engine.task.TaskUpdate;
+import dev.warren.wire.TaskStatus;
+import dev.warren.wire.step.StepAnswer;
+import dev.warren.wire.step.StepAnswer.Verdict;
+import dev.warren.wire.step.StepRecord;
+import dev.warren.wire.step.StepRecord.Kind;
+import dev.warren.wire.step.StepRequest;
+import dev.warren.wire.step.StepRequest.Condition;
+import dev.warren.wire.step.StepRequest.Verb;
+import dev.warren.wire.step.Ticket;
+import java.time.Instant;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Orders of requests and replies that a broker produces only by accident. */
+public abstract class StepStoreContract {
+  private static final Instant NOW = Instant.parse("2030-01-01T00:00:00Z");
+  private static final Instant LATER = NOW.plusSeconds(60);
+
+  private TaskStore tasks;
+  private StepStore steps;
+  private UUID task;
+
+  protected abstract DataSource emptyDatabase();
+
+  @BeforeEach
+  protected void openStore() {
+    tasks = StoreFixture.on(emptyDatabase());
+    steps = new StepStore(new Database(emptyDatabase()), new AfterCommit());
+    task = submitted();
+  }
+
+  private static NewRow row(UUID id) {
+    return new NewRow(
+        StoredTask.submitted(id, "t", "q", TaskOptions.NONE, NOW, null),
+        "[]",
+        "{}",
+        NOW,
+        true,
+        null);
+  }
+
+  private UUID submitted() {
+    UUID id = UUID.randomUUID();
+    tasks.add(List.of(row(id)));
+    return id;
+  }
+
+  private <T> T at(Instant now, Function<StepMachine, T> rule) {
+    return steps.write(
+        now, tables -> rule.apply(new StepMachine(tables, (id, entry, time) -> row(id), now)));
+  }
+
+  private StepAnswer ask(StepRequest request) {
+    return at(NOW, machine -> machine.answer(List.of(request)).get(0));
+  }
+
+  private static UUID run(int dispatch, int turn) {
+    return new UUID(dispatch, turn);
+  }
+
+  private StepAnswer claim(UUID id, UUID run, int dispatch, int losses) {
+    StepRequest.RunClaim claim =
+        new StepRequest.RunClaim(new Ticket(dispatch, losses), losses, "t", "w", NOW);
+    return ask(new StepRequest(Verb.CLAIM, id, run, claim, List.of(), List.of(), null));
+  }
+
+  private StepAnswer claim(int dispatch, int losses) {
+    return claim(task, run(dispatch, losses), dispatch, losses);
+  }
+
+  private static List<StepRecord> step(String name, int number, Kind kind, @Nullable String value) {
+    return List.of(
+        new StepRecord(name, number, kind, value, null, null, NOW, kind == Kind.STEP ? NOW : null));
+  }
+
+  private Verdict record(UUID id, UUID run, List<StepRecord> some) {
+    return ask(new StepRequest(Verb.RECORD, id, run, null, List.of(), some, null)).verdict();
+  }
+
+  private void awaitSignal() {
+    claim(0, 0);
+    Condition minute = new Condition(60_000L, null, "go", null, 0);
+    ask(
+        new StepRequest(
+            Verb.SUSPEND,
+            task,
+            run(0, 0),
+            null,
+            List.of(),
+            step("wait", 1, Kind.SIGNAL, null),
+            minute));
+  }
+
+  private List<UUID> awaitTwoChildren(UUID parent) {
+    claim(parent, run(0, 0), 0, 0);
+    for (int times = 0; times < 2; times++) { // as after a lost answer
+      record(parent, run(0, 0), step("a", 1, Kind.CHILD, "{}"));
+      record(parent, run(0, 0), step("b", 2, Kind.CHILD, "{}"));
+    }
+    Condition both = Condition.ofChildren(BitSet.valueOf(new long[] {0b110}), 2);
+    ask(new StepRequest(Verb.SUSPEND, parent, run(0, 0), null, List.of(), List.of(), both));
+    return List.of(StepRecord.childId(parent, "a"), StepRecord.childId(parent, "b"));
+  }
+
+  private static TaskUpdate success(UUID id, @Nullable Ticket ticket) {
+    TaskUpdate.Extras extras =
+        new TaskUpdate.Extras(null, null, false, ticket == null ? null : ticket.number());
+    return new TaskUpdate(id, 0, TaskStatus.SUCCESS, "1", null, "w", 1, NOW, NOW, extras);
+  }
+
+  private void succeed(UUID... ids) {
+    tasks.apply(Stream.of(ids).map(id -> success(id, null)).toList(), NOW);
+  }
+
+  private TaskState state(UUID id) {
+    return tasks.find(id).orElseThrow().state();
+  }
+
+  @Test
+  protected void onlyAHigherTicketOrTheOwnerItselfIsGrantedAClaim() {
+    assertThat(claim(0, 1).verdict()).isEqualTo(Verdict.GO_ON);
+
+    assertThat(claim(0, 0).verdict()).as("a dead worker's late claim").isEqualTo(Verdict.RELEASED);
+    assertThat(claim(task, UUID.randomUUID(), 0, 1).verdict())
+        .as("a double publish")
+        .isEqualTo(Verdict.RELEASED);
+    assertThat(claim(0, 1).grant().attempt()).as("a repeated request").isEqualTo(2);
+  }
+
+  @Test
+  protected void aRunThatWasCutOffNeitherRecordsAStepNorEndsTheTask() {
+    claim(0, 0);
+    record(task, run(0, 0), step("a", 1, Kind.STEP, "1"));
+    assertThat(claim(0, 1).steps()).extracting(StepRecord::value).containsExactly("1");
+
+    assertThat(record(task, run(0, 0), step("b", 2, Kind.STEP, "2"))).isEqualTo(Verdict.RELEASED);
+    tasks.apply(List.of(success(task, new Ticket(0, 0))), NOW);
+    assertThat(state(task)).isEqualTo(TaskState.STARTED);
+    tasks.apply(List.of(success(task, new Ticket(0, 1))), NOW);
+    assertThat(state(task)).isEqualTo(TaskState.SUCCEEDED);
+  }
+
+  @Test
+  protected void lossesBeforeTheLastNewStepAreForgiven() {
+    claim(0, 1);
+    assertThat(claim(0, 2).grant().forgiven()).isZero();
+    record(task, run(0, 2), step("a", 1, Kind.STEP, "1"));
+
+    assertThat(claim(0, 3).grant().forgiven()).isEqualTo(2);
+  }
+
+  @Test
+  protected void noMessageFromBeforeASuspensionCountsAndASleeperIsNotSilent() {
+    awaitSignal();
+
+    assertThat(claim(0, 1).verdict()).isEqualTo(Verdict.RELEASED);
+    succeed(task);
+    assertThat(state(task)).isEqualTo(TaskState.SCHEDULED);
+    assertThat(tasks.silent("q", LATER, 10)).isEmpty();
+    assertThat(tasks.claimDue(LATER.minusSeconds(1), LATER, 10, Set.of())).isEmpty();
+  }
+
+  @Test
+  protected void aSignalAfterTheDeadlineDoesNotUndoTheTimeOut() {
+    awaitSignal();
+    at(LATER, machine -> machine.signal(task, UUID.randomUUID(), "go", "1"));
+
+    assertThat(claim(1, 0).steps()).singleElement().matches(StepRecord::hasTimedOut);
+  }
+
+  @Test
+  protected void aWakeUpThatTheBrokerLosesIsSentAgainWithANewDispatch() {
+    awaitSignal();
+    Instant lease = LATER.plusSeconds(4);
+    tasks.sent(List.of(tasks.claimDue(LATER, lease, 10, Set.of()).get(0).lease()), LATER);
+
+    tasks.republish(tasks.silent("q", lease, 10), lease);
+
+    assertThat(claim(1, 0).verdict()).isEqualTo(Verdict.RELEASED);
+    assertThat(claim(2, 0).verdict()).isEqualTo(Verdict.GO_ON);
+    Condition minute = new Condition(60_000L, null, "go", null, 0);
+    assertThat(
+            ask(new StepRequest(
+                    Verb.SUSPEND,
+                    task,
+                    run(2, 0),
+                    null,
+                    List.of(),
+                    step("wait", 1, Kind.SIGNAL, null),
+                    minute))
+                .steps())
+        .singleElement()
+        .matches(StepRecord::hasTimedOut);
+  }
+
+  @Test
+  protected void duplicateRepliesOfAChildCountOnce() {
+    List<UUID> children = awaitTwoChildren(task);
+
+    succeed(children.get(0), children.get(0));
+    succeed(children.get(0));
+
+    assertThat(tasks.find(task).orElseThrow().waitsFor().open()).isEqualTo(1);
+    succeed(children.get(1));
+    assertThat(state(task)).isEqualTo(TaskState.QUEUED);
+  }
+
+  @Test
+  protected void childrenThatEndInOneTransactionAllCount() {
+    UUID other = submitted();
+
+    succeed(
+        Stream.of(task, other)
+            .flatMap(parent -> awaitTwoChildren(parent).stream())
+            .toArray(UUID[]::new));
+
+    assertThat(tasks.claimDue(NOW, LATER, 10, Set.of()))
+        .extracting(claim -> claim.task().id())
+        .containsExactlyInAnyOrder(task, other);
+  }
+
+  @Test
+  protected void aLateReplyOfACancelledChildChangesNothing() {
+    List<UUID> children = awaitTwoChildren(task);
+    tasks.cancel(task, NOW);
+
+    succeed(children.get(0), children.get(1));
+
+    assertThat(List.of(task, children.get(0), children.get(1)))
+        .extracting(this::state)
+        .containsOnly(TaskState.REVOKED);
+    assertThat(steps.timeline(task, 0, 10, true).steps())
+        .allMatch(step -> step.value() == null && step.error() != null);
+  }
+
+  @Test
+  protected void aParentKeepsTheResultOfAChildThatIsPrunedAndItsStepsGoWithIt() {
+    List<UUID> children = awaitTwoChildren(task);
+    succeed(children.get(0), children.get(1));
+    assertThat(tasks.prune(LATER, LATER, 10)).isEqualTo(2);
+
+    assertThat(claim(1, 0).steps()).extracting(StepRecord::value).containsExactly("1", "1");
+    tasks.apply(List.of(success(task, new Ticket(1, 0))), NOW);
+    tasks.prune(LATER, LATER, 10);
+    assertThat(steps.timeline(task, 0, 10, true).steps()).isEmpty();
+  }
+}

@@ -1,0 +1,209 @@
+package dev.warren.engine.flow;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.warren.engine.db.StoreUnavailableException;
+import dev.warren.engine.intake.IntakeRows;
+import dev.warren.engine.task.Claim;
+import dev.warren.engine.task.NewRow;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Phaser;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** What unique tasks and debounce keep to, whatever the database is. */
+public abstract class UniquenessContract extends FlowFixture {
+
+  private static final String SERIES = "'debounce':{'key':'d','quiet':2,'longest':5}";
+
+  @Test
+  void sixtyFourCallersWithOneKeyGetOneTask() {
+    Phaser ready = new Phaser(64);
+    List<CompletableFuture<UUID>> callers =
+        Stream.generate(() -> call("t", "[]", "'unique':'k'"))
+            .limit(64)
+            .map(
+                row ->
+                    CompletableFuture.supplyAsync(
+                        () -> {
+                          ready.arriveAndAwaitAdvance();
+                          return submitPatiently(row);
+                        },
+                        work -> new Thread(work).start()))
+            .toList();
+
+    Set<UUID> ids = callers.stream().map(CompletableFuture::join).collect(Collectors.toSet());
+
+    assertThat(ids).hasSize(1);
+    assertThat(store.find(ids.iterator().next())).isPresent();
+    assertThat(rows("task")).isEqualTo(1);
+  }
+
+  /** On a busy machine, so many transactions on one row may time out, which callers are told. */
+  private UUID submitPatiently(NewRow row) {
+    for (int tries = 1; ; tries++) {
+      try {
+        return submit(row);
+      } catch (StoreUnavailableException e) {
+        if (tries == 10) {
+          throw e;
+        }
+      }
+    }
+  }
+
+  @Test
+  void aCallBehindOneThatRollsBackGetsARealTask() {
+    NewRow second = call("t", "[]", "'unique':'k'");
+    List<CompletableFuture<UUID>> id = new ArrayList<>();
+
+    whileUncommitted(
+        database -> store.inserts.insert(List.of(call("t", "[]", "'unique':'k'"))),
+        false,
+        () ->
+            id.add(
+                CompletableFuture.supplyAsync(
+                    () -> submit(second), work -> new Thread(work).start())));
+
+    assertThat(id.get(0).join()).isEqualTo(second.task().id());
+    assertThat(rows("task")).isEqualTo(1);
+  }
+
+  @Test
+  void aKeyIsHeldThroughRetriesAndFreeAsSoonAsItsTaskHasFinished() {
+    UUID first = submit("'unique':'k'");
+    fail(first, Duration.ofMinutes(1), null);
+    assertThat(submit("'unique':'k'")).isEqualTo(first);
+
+    succeed(List.of(first));
+
+    assertThat(submit("'unique':'k'")).isNotEqualTo(first);
+  }
+
+  @Test
+  void aTaskThatHasFreedItsKeyRetriesBesideTheNewOne() {
+    String options = "'unique':{'key':'k','until':'started'}";
+    UUID first = submit(options);
+    assertThat(submit(options)).isEqualTo(first);
+    admit();
+    UUID second = submit(options);
+
+    fail(first, Duration.ZERO, null);
+
+    assertThat(submit(options)).isEqualTo(second);
+    assertThat(admit()).containsExactlyInAnyOrder(first, second);
+  }
+
+  @Test
+  void argumentsAreEqualWhateverTheOrderOfTheirMembersButNotWithAnotherNestedValue() {
+    UUID first = submit(call("t", "[{\"a\":{\"b\":[1]},\"c\":2}]", "'unique':true"));
+
+    assertThat(submit(call("t", "[{\"c\":2,\"a\":{\"b\":[1]}}]", "'unique':true")))
+        .isEqualTo(first);
+    assertThat(submit(call("t", "[{\"a\":{\"b\":[2]},\"c\":2}]", "'unique':true")))
+        .isNotEqualTo(first);
+  }
+
+  @Test
+  void nameAndKeyDoNotRunTogether() {
+    assertThat(submit(call("a", "[]", "'unique':'b-c'")))
+        .isNotEqualTo(submit(call("a-b", "[]", "'unique':'c'")));
+  }
+
+  @Test
+  void deletingAnOldTaskLeavesTheKeyOfANewerOne() {
+    UUID old = submit("'unique':'k'");
+    fail(old, null, null);
+    UUID newer = submit("'unique':'k'");
+
+    delete(old);
+
+    assertThat(submit("'unique':'k'")).isEqualTo(newer);
+    delete(newer);
+    assertThat(rows("task_key")).isZero();
+  }
+
+  @Test
+  void aWindowOutlastsItsTaskAndEndsOnTime() {
+    String options = "'unique':{'key':'k','within':'1h'}";
+    UUID first = succeed(List.of(submit(options))).get(0);
+    clock.tick(Duration.ofMinutes(59));
+    assertThat(submit(options)).isEqualTo(first);
+
+    clock.tick(Duration.ofMinutes(1));
+
+    assertThat(submit(options)).isNotEqualTo(first);
+  }
+
+  @Test
+  void aSeriesRunsOnceAfterItsQuietTimeWithTheNewestArguments() {
+    UUID id = submit(call("t", "[1]", SERIES));
+    clock.tick(Duration.ofSeconds(1));
+    assertThat(submit(call("t", "[2]", SERIES))).isEqualTo(id);
+    clock.tick(Duration.ofSeconds(1));
+    assertThat(admit()).isEmpty();
+
+    clock.tick(Duration.ofSeconds(1));
+
+    assertThat(claim()).extracting(Claim::args).containsExactly("[2]");
+  }
+
+  @Test
+  void aSeriesThatNeverPausesRunsAfterItsLongestWaitAndEachCallIsInThatRunOrTheNext() {
+    List<String> runs = new ArrayList<>();
+    for (int second = 0; second <= 9; second++) {
+      if (second <= 6) {
+        submit(call("t", "[" + second + "]", SERIES));
+      }
+      List<Claim> claims = claim();
+      claims.forEach(claim -> runs.add(claim.args()));
+      clock.tick(Duration.ofSeconds(1));
+    }
+
+    assertThat(runs).containsExactly("[5]", "[6]");
+  }
+
+  @Test
+  void withAnOrderedKeyOneRunsAndOneWaitsAndThePublishedOneNeverChanges() {
+    String options = SERIES + ",'key':'doc','inOrder':true";
+    UUID running = submit(call("t", "[1]", options));
+    clock.tick(Duration.ofSeconds(2));
+    admit();
+    UUID waiting = submit(call("t", "[2]", options));
+    clock.tick(Duration.ofMinutes(1));
+    assertThat(admit()).isEmpty();
+
+    assertThat(submit(call("t", "[3]", options))).isEqualTo(waiting).isNotEqualTo(running);
+
+    assertThat(store.content(running).orElseThrow().args()).isEqualTo("[1]");
+    succeed(List.of(running));
+    assertThat(claim()).extracting(Claim::args).containsExactly("[3]");
+  }
+
+  @Test
+  void theIdOfADuplicateLeadsToTheTaskAndItsSecondDeliveryChangesNothing() {
+    IntakeRows intake =
+        new IntakeRows(store.database, store.inserts, store.results, store.retention);
+    List<IntakeRows.Arrival> calls =
+        Stream.of("[1]", "[2]", "[3]")
+            .map(args -> new IntakeRows.Arrival(call("t", args, SERIES), null, null))
+            .toList();
+    UUID first = calls.get(0).id();
+    intake.add(calls, clock.instant());
+
+    intake.add(calls.subList(0, 2), clock.instant());
+
+    assertThat(store.aliases(List.of(calls.get(1).id()))).containsValue(first);
+    assertThat(store.content(first).orElseThrow().args()).isEqualTo("[3]");
+    assertThat(store.cancel(calls.get(2).id(), clock.instant()).orElseThrow().task().id())
+        .isEqualTo(first);
+    intake.add(calls, clock.instant());
+    assertThat(rows("task")).isEqualTo(1);
+  }
+}

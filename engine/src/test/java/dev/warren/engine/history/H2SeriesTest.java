@@ -1,0 +1,12 @@
+package dev.warren.engine.history;
+
+import dev.warren.engine.schema.StoreFixture;
+import javax.sql.DataSource;
+
+class H2SeriesTest extends SeriesContract {
+
+  @Override
+  protected DataSource emptyDatabase() {
+    return StoreFixture.migrated(StoreFixture.memorySource());
+  }
+}

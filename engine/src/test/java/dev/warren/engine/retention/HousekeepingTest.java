@@ -1,0 +1,41 @@
+package dev.warren.engine.retention;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.warren.engine.TaskStore;
+import dev.warren.engine.schema.StoreFixture;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.Test;
+
+class HousekeepingTest {
+
+  @Test
+  void aJobThatHasMoreToDoGoesOnAtOnceAndLetsOthersTakeTurns() throws InterruptedException {
+    TaskStore store = StoreFixture.memory();
+    CountDownLatch turns = new CountDownLatch(1000);
+    Predicate<Instant> endless = now -> true;
+    Predicate<Instant> counted =
+        now -> {
+          turns.countDown();
+          return true;
+        };
+    try (Housekeeping housekeeping =
+        new Housekeeping(
+            store.retention,
+            store.capacity(1),
+            new FinishedBytes(store.retention, 1),
+            List.of(endless, counted),
+            Duration.ofMillis(300),
+            Clock.systemUTC())) {
+      housekeeping.start();
+
+      assertThat(turns.await(30, TimeUnit.SECONDS)).isTrue();
+    }
+  }
+}

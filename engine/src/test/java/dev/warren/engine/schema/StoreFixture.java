@@ -1,0 +1,118 @@
+package dev.warren.engine.schema;
+
+import com.zaxxer.hikari.HikariDataSource;
+import dev.warren.engine.TaskStore;
+import dev.warren.engine.db.DatabaseSettings;
+import dev.warren.engine.history.TaskCounts;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.UUID;
+import javax.sql.DataSource;
+import org.flywaydb.core.Flyway;
+import org.springframework.boot.jdbc.DatabaseDriver;
+import org.springframework.core.io.ClassPathResource;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.datasource.init.DatabasePopulatorUtils;
+import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
+
+/** Makes stores for tests of other packages. */
+public final class StoreFixture {
+
+  private static final String H2 = ";MODE=PostgreSQL;DATABASE_TO_LOWER=TRUE;LOCK_TIMEOUT=3000";
+
+  private StoreFixture() {}
+
+  /** An empty store in this process' memory, of its own; it ends with the process. */
+  public static TaskStore memory() {
+    return on(migrated(memorySource()));
+  }
+
+  /** A store on a database that has its tables. */
+  public static TaskStore on(DataSource source) {
+    return new TaskStore(source);
+  }
+
+  /** As above, with a counter of its tasks. */
+  public static TaskStore on(DataSource source, TaskCounts counts) {
+    TaskStore store = on(source);
+    store.after.onCounted(counts::add);
+    return store;
+  }
+
+  /** Connections as the producer has them. */
+  public static HikariDataSource pool(String url, String user, String password) {
+    HikariDataSource pool = new HikariDataSource();
+    pool.setJdbcUrl(url);
+    pool.setUsername(user);
+    pool.setPassword(password);
+    pool.setConnectionTimeout(2000);
+    pool.setValidationTimeout(1000);
+    pool.setInitializationFailTimeout(-1);
+    DatabaseSettings.apply(pool);
+    return pool;
+  }
+
+  /** An empty H2 in this process' memory, without tables. */
+  public static DataSource memorySource() {
+    return new DriverManagerDataSource(
+        "jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1" + H2);
+  }
+
+  /** Makes the tables. */
+  public static <T extends DataSource> T migrated(T source) {
+    DatabasePopulatorUtils.execute(
+        new ResourceDatabasePopulator(
+            new ClassPathResource("dev/warren/engine/migration/V1__tasks.sql"),
+            new ClassPathResource(
+                "dev/warren/engine/migration-" + vendor(source) + "/V2__indexes.sql"),
+            new ClassPathResource("dev/warren/engine/migration/V3__soft_time_limit.sql"),
+            new ClassPathResource("dev/warren/engine/migration/V4__finished_bytes.sql"),
+            new ClassPathResource(
+                "dev/warren/engine/migration-" + vendor(source) + "/V5__finished_bytes_index.sql"),
+            new ClassPathResource("dev/warren/engine/migration/V6__schedules.sql"),
+            new ClassPathResource(
+                "dev/warren/engine/migration-" + vendor(source) + "/V6_1__schedule_indexes.sql"),
+            new ClassPathResource("dev/warren/engine/migration/V7__queue_pause.sql"),
+            new ClassPathResource("dev/warren/engine/migration/V8__trace_parent.sql"),
+            new ClassPathResource("dev/warren/engine/migration/V10__bulk_operation.sql"),
+            new ClassPathResource("dev/warren/engine/migration/V11__error_groups.sql"),
+            new ClassPathResource(
+                "dev/warren/engine/migration-" + vendor(source) + "/V11_1__error_indexes.sql"),
+            new ClassPathResource("dev/warren/engine/migration/V12__task_series.sql"),
+            new ClassPathResource("dev/warren/engine/migration/V13__audit.sql"),
+            new ClassPathResource("dev/warren/engine/migration/V14__labels.sql"),
+            new ClassPathResource(
+                "dev/warren/engine/migration-" + vendor(source) + "/V14_1__related_indexes.sql"),
+            new ClassPathResource("dev/warren/engine/migration/V15__observed_tasks.sql"),
+            new ClassPathResource("dev/warren/engine/migration/V16__task_log.sql"),
+            new ClassPathResource("dev/warren/engine/migration/V17__console_session.sql"),
+            new ClassPathResource("dev/warren/engine/migration/V18__producer_instance.sql"),
+            new ClassPathResource("dev/warren/engine/migration/V19__observed_roots.sql"),
+            new ClassPathResource("dev/warren/engine/migration/V20__series_sums.sql"),
+            new ClassPathResource("dev/warren/engine/migration/V23__group_age.sql"),
+            new ClassPathResource("dev/warren/engine/migration/V25__backfills_and_message_ids.sql"),
+            new ClassPathResource("dev/warren/engine/migration/V26__intake.sql"),
+            new ClassPathResource(
+                "dev/warren/engine/migration-" + vendor(source) + "/V26_1__reply_index.sql"),
+            new ClassPathResource("dev/warren/engine/migration/V27__follow_ups.sql"),
+            new ClassPathResource("dev/warren/engine/migration/V28__flow_control.sql"),
+            new ClassPathResource("dev/warren/engine/migration/V29__steps.sql"),
+            new ClassPathResource("dev/warren/engine/migration/V30__task_secrets.sql")),
+        source);
+    return source;
+  }
+
+  /** Migrates as a producer does at its start. */
+  public static void upgrade(DataSource source) {
+    Migration migration = new Migration("jdbc:" + vendor(source) + ":");
+    migration.migrate(migration.configure(Flyway.configure().dataSource(source)).load());
+  }
+
+  private static String vendor(DataSource source) {
+    try (Connection connection = source.getConnection()) {
+      return DatabaseDriver.fromJdbcUrl(connection.getMetaData().getURL()).getId();
+    } catch (SQLException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+}
