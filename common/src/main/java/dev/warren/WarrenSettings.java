@@ -96,7 +96,7 @@ public record WarrenSettings(
     this.callTimeout = callTimeout == null ? null : positive("warren.call-timeout", callTimeout, 0);
     this.events = events == null ? new Events(null) : events;
     this.streams = streams == null || streams;
-    this.intake = queueName("warren.intake", intake, "warren.intake");
+    this.intake = queueName("warren.intake", intake, DEFAULT_INTAKE);
   }
 
   /**
@@ -320,4 +320,7 @@ public record WarrenSettings(
     }
     return number;
   }
+
+  /** The default of {@link #intake()}. */
+  public static final String DEFAULT_INTAKE = "warren.intake";
 }

@@ -8,6 +8,7 @@ import dev.warren.rabbit.connection.Topology;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.celery.ControlRequest;
 import dev.warren.wire.celery.ControlRequest.ReplyTo;
+import dev.warren.wire.step.Life;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -35,6 +36,8 @@ public final class ControlSender implements AutoCloseable {
    * How often a command is published while the broker does not answer, and the pause in between.
    */
   private static final int ATTEMPTS = 60;
+
+  private static final char OF_LIFE = '\0';
 
   private static final Duration PAUSE = Duration.ofSeconds(2);
 
@@ -90,6 +93,14 @@ public final class ControlSender implements AutoCloseable {
     for (int i = 0; i < messages; i++) {
       publishRevoked(new ArrayList<>(), 1);
     }
+  }
+
+  /**
+   * Returns what {@link #revoke} takes for one {@link Life} of an id. Celery's workers know no
+   * lives.
+   */
+  public static String ofLife(String id, long life) {
+    return id + OF_LIFE + Life.name(id, life);
   }
 
   private void publishRevoked(List<String> batch, int attempt) {
@@ -177,7 +188,19 @@ public final class ControlSender implements AutoCloseable {
 
   private static ControlRequest revocation(List<String> ids) {
     Map<String, Object> arguments = new LinkedHashMap<>();
-    arguments.put("task_id", ids);
+    Map<String, String> lives = new LinkedHashMap<>();
+    List<String> plain = new ArrayList<>(ids.size());
+    for (String id : ids) {
+      int end = id.indexOf(OF_LIFE);
+      plain.add(end < 0 ? id : id.substring(0, end));
+      if (end >= 0) {
+        lives.put(id.substring(0, end), id.substring(end + 1));
+      }
+    }
+    arguments.put("task_id", plain);
+    if (!lives.isEmpty()) {
+      arguments.put(Life.OF_REVOKED, lives);
+    }
     arguments.put("terminate", true);
     arguments.put("signal", "SIGTERM");
     return ControlRequest.toAll("revoke", arguments, null);

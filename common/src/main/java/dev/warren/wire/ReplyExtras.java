@@ -12,10 +12,15 @@ import org.jspecify.annotations.Nullable;
  * @param log the latest lines that the attempt has logged; empty unless the caller wants them
  * @param isDecided whether the worker has applied a {@link RetryBudget} to a FAILURE, which is
  *     final unless it is due again
- * @param ticket the number of the ticket of a durable task's message, or null
+ * @param ticket the number of the ticket of a claimed task's message, or null
+ * @param life the life in a stored task's message, or null
  */
 public record ReplyExtras(
-    @Nullable Instant dueAt, List<LogLine> log, boolean isDecided, @Nullable Long ticket) {
+    @Nullable Instant dueAt,
+    List<LogLine> log,
+    boolean isDecided,
+    @Nullable Long ticket,
+    @Nullable Long life) {
 
   /** No extras. */
   public static final ReplyExtras NONE = new ReplyExtras(null, List.of());
@@ -27,11 +32,11 @@ public record ReplyExtras(
 
   /** Creates the extras of a reply without a ticket. */
   public ReplyExtras(@Nullable Instant dueAt, List<LogLine> log, boolean isDecided) {
-    this(dueAt, log, isDecided, null);
+    this(dueAt, log, isDecided, null, null);
   }
 
-  /** Returns these extras with a ticket, unless that is null. */
-  public ReplyExtras withTicket(@Nullable Long number) {
-    return number == null ? this : new ReplyExtras(dueAt, log, isDecided, number);
+  /** Returns these extras with the ticket and the life of the task's message. */
+  public ReplyExtras about(@Nullable Long itsTicket, @Nullable Long itsLife) {
+    return new ReplyExtras(dueAt, log, isDecided, itsTicket, itsLife);
   }
 }

@@ -1,5 +1,6 @@
 package dev.warren.wire;
 
+import dev.warren.wire.celery.CustomHeaders;
 import dev.warren.wire.codec.Decoded;
 import dev.warren.wire.codec.Decoded.Reason;
 import dev.warren.wire.codec.Json;
@@ -86,6 +87,9 @@ final class ReplyFormat {
     if (reply.extras().isDecided()) {
       json.writeBooleanProperty(DECIDED, true);
     }
+    if (reply.extras().life() != null) {
+      json.writeNumberProperty(CustomHeaders.LIFE, reply.extras().life());
+    }
     if (reply.extras().ticket() != null) {
       json.writeNumberProperty(TICKET, reply.extras().ticket());
     }
@@ -164,9 +168,12 @@ final class ReplyFormat {
                 timestamp(body.path(DUE)),
                 LogLine.list(body.path(LOG)),
                 body.path(DECIDED).asBoolean(false),
-                body.path(TICKET).isIntegralNumber()
-                    ? Long.valueOf(body.path(TICKET).asLong(0))
-                    : null)));
+                number(body.path(TICKET)),
+                number(body.path(CustomHeaders.LIFE)))));
+  }
+
+  private static @Nullable Long number(JsonNode given) {
+    return given.isIntegralNumber() ? Long.valueOf(given.asLong(0)) : null;
   }
 
   private static @Nullable TaskStatus status(String name) {

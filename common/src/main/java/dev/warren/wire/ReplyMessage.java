@@ -50,7 +50,8 @@ public record ReplyMessage(
 
   /** Returns this reply without the log. */
   ReplyMessage withoutLog() {
-    ReplyExtras rest = new ReplyExtras(dueAt(), List.of(), extras.isDecided(), extras.ticket());
+    ReplyExtras rest =
+        new ReplyExtras(dueAt(), List.of(), extras.isDecided(), extras.ticket(), extras.life());
     return new ReplyMessage(
         taskId, status, result, error, worker, attempt, startedAt, doneAt, rest);
   }
@@ -70,6 +71,6 @@ public record ReplyMessage(
         attempt,
         startedAt,
         doneAt,
-        ReplyExtras.NONE.withTicket(extras.ticket()));
+        ReplyExtras.NONE.about(extras.ticket(), extras.life()));
   }
 }

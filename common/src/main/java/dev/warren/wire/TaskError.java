@@ -24,4 +24,7 @@ public record TaskError(
   public TaskError(String type, String message, @Nullable String trace) {
     this(type, message, trace, null);
   }
+
+  /** The type in the notice that a worker has put a task off, without running it. */
+  public static final String DEFERRED = "Deferred";
 }

@@ -73,6 +73,7 @@ public final class Tasks {
         result,
         error,
         task.part(),
-        StepState.NONE);
+        StepState.NONE,
+        null);
   }
 }

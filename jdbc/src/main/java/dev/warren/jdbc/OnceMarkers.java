@@ -5,6 +5,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** The statements on {@code warren_once}. */
 final class OnceMarkers {
@@ -49,19 +50,36 @@ final class OnceMarkers {
     }
   }
 
-  /** The stored result, without bytes if the marker has none; empty if there is no marker. */
-  static Optional<byte[]> result(Connection connection, Marker marker) throws SQLException {
+  /**
+   * The stored result, without bytes if the marker has none; empty if there is no marker. Deletes a
+   * stale one.
+   */
+  static Optional<byte[]> result(Connection connection, Marker marker, Predicate<byte[]> isStale)
+      throws SQLException {
+    byte[] result;
+    long expiresAt;
     try (PreparedStatement select =
-        connection.prepareStatement("select result from warren_once" + OF_KEY)) {
+        connection.prepareStatement("select result, expires_at from warren_once" + OF_KEY)) {
       bind(select, 1, marker);
       try (ResultSet row = select.executeQuery()) {
         if (!row.next()) {
           return Optional.empty();
         }
-        byte[] result = row.getBytes(1);
-        return Optional.of(result == null ? new byte[0] : result);
+        result = row.getBytes(1);
+        expiresAt = row.getLong(2);
       }
     }
+    if (result == null || !isStale.test(result)) {
+      return Optional.of(result == null ? new byte[0] : result);
+    }
+    // Another copy may have replaced the marker since.
+    try (PreparedStatement delete =
+        connection.prepareStatement("delete from warren_once" + OF_KEY + " and expires_at = ?")) {
+      bind(delete, 1, marker);
+      delete.setLong(4, expiresAt);
+      delete.executeUpdate();
+    }
+    return Optional.empty();
   }
 
   /** Deletes some markers that have expired, and returns their number. */

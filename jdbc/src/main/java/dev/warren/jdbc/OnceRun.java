@@ -64,12 +64,12 @@ final class OnceRun {
   }
 
   /** Returns the result that is committed. */
-  byte[] run(Callable<byte[]> method) throws Exception {
+  byte[] run(Callable<byte[]> method, Predicate<byte[]> isStale) throws Exception {
     Deadline patience = null;
     Deadline quiet = Deadline.in(PATIENCE);
     for (int failures = 1; ; failures++) {
       try {
-        byte[] result = firstOrStored(method);
+        byte[] result = firstOrStored(method, isStale);
         if (result != null) {
           return result;
         }
@@ -96,8 +96,9 @@ final class OnceRun {
     return has(e, OnceRun::isConflict) || (stage != Stage.RUNNING && has(e, OnceRun::isAbsence));
   }
 
-  /** Returns null if the marker has expired meanwhile. */
-  private byte @Nullable [] firstOrStored(Callable<byte[]> method) throws Exception {
+  /** Returns null if the marker has expired meanwhile, or was that of an earlier task. */
+  private byte @Nullable [] firstOrStored(Callable<byte[]> method, Predicate<byte[]> isStale)
+      throws Exception {
     try {
       return first(method);
     } catch (Exception e) {
@@ -106,7 +107,9 @@ final class OnceRun {
       }
     }
     byte[] stored =
-        SqlWork.apart(transactions.source(), connection -> OnceMarkers.result(connection, marker))
+        SqlWork.apart(
+                transactions.source(),
+                connection -> OnceMarkers.result(connection, marker, isStale))
             .orElse(null);
     if (stored != null && stored.length == 0) {
       throw new WarrenException(

@@ -65,9 +65,9 @@ final class OnceTasks implements OnceTransactions, AutoCloseable {
       long pause = Math.min(retention.toMillis(), LONGEST_PAUSE.toMillis());
       var unused = timer.scheduleWithFixedDelay(this::expire, pause, pause, TimeUnit.MILLISECONDS);
     }
-    return (id, item, body) ->
+    return (id, item, body, isStale) ->
         new OnceRun(transactions, manager, definition, new Marker(id, name, item), retention)
-            .run(body);
+            .run(body, isStale);
   }
 
   private void expire() {

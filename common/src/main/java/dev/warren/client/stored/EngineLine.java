@@ -62,7 +62,12 @@ final class EngineLine implements ReplyListener.Handler, SharedRequests.Line, Au
   private boolean isClosed; // guarded by this
 
   EngineLine(ClientContext warren) {
-    this(warren.broker(), warren.wire(), warren::timer, ReplyListener.OF_CLIENTS);
+    this(
+        warren.broker(),
+        warren.wire(),
+        warren::timer,
+        ReplyListener.OF_CLIENTS,
+        warren.broker().settings().intake());
   }
 
   /** Creates a line whose answers come through queues with this prefix. */
@@ -70,12 +75,13 @@ final class EngineLine implements ReplyListener.Handler, SharedRequests.Line, Au
       Broker broker,
       WireFormat wire,
       Supplier<ScheduledExecutorService> timer,
-      String replyPrefix) {
+      String replyPrefix,
+      String intake) {
     this.broker = broker;
     this.wire = wire;
     this.timer = timer;
     this.replyPrefix = replyPrefix;
-    this.intake = broker.settings().intake();
+    this.intake = intake;
     this.sender = new TaskSender(broker, wire);
     this.requests = new SharedRequests(this);
   }

@@ -15,13 +15,16 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.util.RawValue;
 
-/** Sends a worker's requests to an engine: those of durable tasks, and about blobs. Thread-safe. */
+/** Sends a worker's requests to an engine: those of claimed tasks, and about blobs. Thread-safe. */
 public final class StepClient implements AutoCloseable {
   /** A worker's broker account may have these queues, and no client's may read them. */
   private static final String ANSWERS = "warren.replies.steps.";
@@ -32,18 +35,32 @@ public final class StepClient implements AutoCloseable {
   private static final Duration FIRST_PAUSE = Duration.ofMillis(100);
   private static final Duration LONGEST_PAUSE = Duration.ofSeconds(2);
 
+  /** Messages name intakes, so their number needs a bound. */
+  private static final int MOST_INTAKES = 16;
+
+  private final Function<String, EngineLine> opener;
+  private final Map<String, EngineLine> lines = new ConcurrentHashMap<>();
   private final EngineLine line;
 
   /** Touches the broker only when it is first used. */
   public StepClient(Broker broker, WireFormat wire, ScheduledExecutorService timer) {
-    this.line = new EngineLine(broker, wire, () -> timer, ANSWERS);
+    this.opener = intake -> new EngineLine(broker, wire, () -> timer, ANSWERS, intake);
+    this.line = lines.computeIfAbsent(broker.settings().intake(), opener);
   }
 
   /**
    * Asks until an engine answers, for about half a minute. An interrupt lets the current try end,
    * because a step that has run is worth recording, and stays set. Never throws.
+   *
+   * @param intake that of the task's store; null for the one in this worker's settings
    */
-  public StepAnswer ask(StepRequest request) {
+  public StepAnswer ask(@Nullable String intake, StepRequest request) {
+    EngineLine its =
+        intake == null
+            ? line
+            : lines.size() < MOST_INTAKES
+                ? lines.computeIfAbsent(intake, opener)
+                : lines.getOrDefault(intake, line);
     Map<String, RawValue> members =
         Map.of("request", new RawValue(JsonMapper.shared().writeValueAsString(request)));
     Deadline end = Deadline.in(Pace.of(PATIENCE));
@@ -51,7 +68,7 @@ public final class StepClient implements AutoCloseable {
     while (true) {
       try {
         return JsonMapper.shared()
-            .treeToValue(line.ask(Operation.STEP, members).join(), StepAnswer.class);
+            .treeToValue(its.ask(Operation.STEP, members).join(), StepAnswer.class);
       } catch (CompletionException e) {
         if (end.hasPassed() || !pause(pauses.next())) {
           return silent(Objects.requireNonNullElse(e.getCause(), e));
@@ -96,6 +113,6 @@ public final class StepClient implements AutoCloseable {
 
   @Override
   public void close() {
-    line.close();
+    lines.values().forEach(EngineLine::close);
   }
 }

@@ -1,6 +1,7 @@
 package dev.warren.wire.step;
 
 import java.util.List;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,8 +39,10 @@ public record StepAnswer(
    * @param retries how often the task was retried
    * @param maxRetries how often its caller wants that
    * @param forgiven how many of the message's losses came before the last new step
+   * @param scope stands for the task in what is derived from its id; null if the id itself does
    */
-  public record Grant(String queue, int attempt, int retries, int maxRetries, int forgiven) {}
+  public record Grant(
+      String queue, int attempt, int retries, int maxRetries, int forgiven, @Nullable UUID scope) {}
 
   public static StepAnswer of(Verdict verdict) {
     return new StepAnswer(verdict, null, List.of(), false, null);

@@ -60,7 +60,7 @@ public record StepRecord(
     return name;
   }
 
-  /** Returns the id of the child that a task starts under a name. */
+  /** Returns the id of the child that a task starts under a name. {@code parent} is its scope. */
   public static UUID childId(UUID parent, String name) {
     return Hash.uuid(parent, "child\n" + name);
   }

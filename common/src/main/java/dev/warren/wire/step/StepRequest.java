@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
  * What a run asks of the store. Sending a request twice is harmless.
  *
  * @param run chosen at random by the run that claims
- * @param names for PAGE, the last name of the page before; for RECORD, the steps to remove first
+ * @param names for PAGE, the last name of the page before; for RECORD, the steps to remove first;
+ *     for COMMIT, the step, or none if the run ends with the commit
  * @param steps for RECORD, the new steps; for SUSPEND, that of the sleep or of the wait for a
  *     signal
  */
@@ -32,6 +33,8 @@ public record StepRequest(
     PAGE,
     /** Store steps, and start those that are children. */
     RECORD,
+    /** Ask whether the run still counts, just before it commits. The worker sends it as a PAGE. */
+    COMMIT,
     /** Give the task up until a condition holds. */
     SUSPEND
   }
@@ -41,8 +44,22 @@ public record StepRequest(
    *
    * @param losses the part of the ticket's turn that counts lost workers
    * @param name the task's name in the message
+   * @param life the {@link Life} in the message; null from a worker that knows no lives
+   * @param attempt the attempt of a task without steps; null for a durable one, whose store counts
    */
-  public record RunClaim(Ticket ticket, int losses, String name, String worker, Instant at) {}
+  public record RunClaim(
+      Ticket ticket,
+      int losses,
+      String name,
+      String worker,
+      Instant at,
+      @Nullable Long life,
+      @Nullable Integer attempt) {
+    /** The claim of a durable task, without a life. */
+    public RunClaim(Ticket ticket, int losses, String name, String worker, Instant at) {
+      this(ticket, losses, name, worker, at, null, null);
+    }
+  }
 
   /**
    * What a task waits for. Without a signal and children, it sleeps.

@@ -4,7 +4,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rank of a durable task's message among all that the task has had. Only the highest may run.
+ * The rank of a claimed task's message among all that the task has had. Only the highest may run.
  *
  * @param dispatch raised by the store whenever it sends the task anew
  * @param turn raised by each loss of a worker, and by each other copy of a message that has claimed
@@ -12,6 +12,15 @@ import org.jspecify.annotations.Nullable;
 public record Ticket(int dispatch, int turn) {
   /** The header with the dispatch; left out for 0. */
   public static final String DISPATCH = "warren_dispatch";
+
+  /** The header of a task that holds an order or a limit: each of its runs must claim it. */
+  public static final String CLAIM = "warren_claim";
+
+  /** The header that names the intake of the task's store; left out for the default. */
+  public static final String INTAKE = "warren_intake";
+
+  /** The member of a heartbeat that is true if the worker's claims name a {@link Life}. */
+  public static final String NAMES_LIVES = "lives";
 
   /** The header that counts the copies that are no losses. */
   public static final String COPIES = "warren_copies";

@@ -1,11 +1,13 @@
 package dev.warren.engine.dispatch;
 
+import dev.warren.WarrenException.BrokerUnavailableException;
 import dev.warren.WarrenException.EncodingException;
 import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.engine.task.Claim;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.connection.BackgroundLoop;
+import dev.warren.rabbit.connection.Deadline;
 import dev.warren.rabbit.connection.OncePerMinute;
 import dev.warren.rabbit.connection.Threads;
 import dev.warren.rabbit.publish.PublishOutcome;
@@ -21,6 +23,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +41,8 @@ import org.slf4j.LoggerFactory;
  *   <li><b>I2</b> At most {@value #MOST_IN_FLIGHT_KB} kB wait for a confirm.
  *   <li><b>I3</b> While the broker is unavailable or blocked, no task is claimed. No task of a
  *       paused queue is claimed.
+ *   <li><b>I4</b> After a start, a pause or an outage, leases have ended whose tasks have replied
+ *       meanwhile. So the relay first lets this engine read the replies that wait.
  * </ol>
  *
  * One thread. Several producers may each run a relay on the same database.
@@ -48,6 +53,8 @@ public final class OutboxRelay implements AutoCloseable {
   private static final Duration FULL_PAUSE = Duration.ofMillis(250);
   private static final Duration TRY_AGAIN = Duration.ofSeconds(1);
   private static final Duration CLOSE_LIMIT = Duration.ofSeconds(2);
+  private static final Duration LONGEST_READING = Duration.ofSeconds(10);
+  private static final Duration READING_POLL = Duration.ofMillis(50);
   private static final int BATCH = 500;
   private static final int MOST_IN_FLIGHT_KB = 16_384;
 
@@ -77,6 +84,8 @@ public final class OutboxRelay implements AutoCloseable {
   // Not the loop's unpark: a wait for the database or for room would consume that permit.
   private final Semaphore wake = new Semaphore(0);
   private final BackgroundLoop loop = new BackgroundLoop("warren-relay", this::round);
+  private volatile BooleanSupplier hasUnreadReplies = () -> true; // set once
+  private Deadline attentive = Deadline.in(Duration.ZERO); // the thread's
   private boolean databaseAway; // the thread's
 
   public OutboxRelay(
@@ -96,6 +105,11 @@ public final class OutboxRelay implements AutoCloseable {
     this.store = store;
     this.ends = ends;
     this.clock = clock;
+  }
+
+  /** Sets what tells whether replies wait for this engine (I4). */
+  public void readsRepliesFirst(BooleanSupplier areWaiting) {
+    hasUnreadReplies = areWaiting;
   }
 
   /** Starts the thread. */
@@ -160,23 +174,38 @@ public final class OutboxRelay implements AutoCloseable {
 
   /** Whether more tasks may be due right now. */
   private boolean publishDue() throws InterruptedException {
+    Instant now = clock.instant(); // before the check: no lease that ends in a later pause is due
+    if (attentive.hasPassed()) {
+      awaitReplies();
+    }
+    attentive = Deadline.in(TaskPublisher.LEASE.dividedBy(2));
     Set<String> full = fullQueues();
     full.addAll(paused.get());
     Set<String> slow = new HashSet<>(offers.keySet());
     Set<String> except = new HashSet<>(slow);
     except.addAll(full);
-    int claimed = publishAll(store.claimDue(clock.instant(), publisher.leaseEnd(), BATCH, except));
+    int claimed = publishAll(store.claimDue(now, publisher.leaseEnd(), BATCH, except));
     for (String queue : slow) {
       if (!full.contains(queue)) {
         int offer = Math.min(BATCH, offers.getOrDefault(queue, BATCH));
-        int found =
-            publishAll(store.claimDueOf(queue, clock.instant(), publisher.leaseEnd(), offer));
+        int found = publishAll(store.claimDueOf(queue, now, publisher.leaseEnd(), offer));
         if (found == 0) { // nothing waits, so new tasks overtake none
           offers.remove(queue, offer);
         }
       }
     }
     return claimed > 0;
+  }
+
+  private void awaitReplies() throws InterruptedException {
+    Deadline end = Deadline.in(LONGEST_READING);
+    try {
+      do {
+        Thread.sleep(READING_POLL.toMillis());
+      } while (!loop.isStopping() && !end.hasPassed() && hasUnreadReplies.getAsBoolean());
+    } catch (BrokerUnavailableException e) {
+      log.debug("Failed to count the replies that wait", e);
+    }
   }
 
   private int publishAll(List<Claim> claims) throws InterruptedException {
@@ -284,6 +313,7 @@ public final class OutboxRelay implements AutoCloseable {
       log.warn("Database unavailable; the relay waits for it: {}", e.getMessage());
       databaseAway = true;
     }
+    attentive = Deadline.in(Duration.ZERO);
     Thread.sleep(TRY_AGAIN.toMillis());
   }
 }

@@ -1,6 +1,8 @@
 package dev.warren.engine.dispatch;
 
+import dev.warren.WarrenSettings;
 import dev.warren.engine.task.Claim;
+import dev.warren.engine.task.Flow;
 import dev.warren.engine.task.FollowUp;
 import dev.warren.engine.task.GroupPart;
 import dev.warren.engine.task.ScheduledTick;
@@ -16,6 +18,7 @@ import dev.warren.wire.WireFormat;
 import dev.warren.wire.celery.Canvas;
 import dev.warren.wire.celery.CustomHeaders;
 import dev.warren.wire.codec.WireMessage;
+import dev.warren.wire.step.Life;
 import dev.warren.wire.step.Ticket;
 import java.time.Clock;
 import java.time.Duration;
@@ -41,6 +44,7 @@ public final class TaskMessages {
 
   private final WireFormat wire;
   private final Supplier<String> replyQueue;
+  private final String intake;
   private final Clock clock;
   private final Clock brokerClock;
 
@@ -51,9 +55,10 @@ public final class TaskMessages {
    * @param brokerClock the time by which workers judge what has expired
    */
   public TaskMessages(
-      WireFormat wire, Supplier<String> replyQueue, Clock clock, Clock brokerClock) {
+      WireFormat wire, Supplier<String> replyQueue, String intake, Clock clock, Clock brokerClock) {
     this.wire = wire;
     this.replyQueue = replyQueue;
+    this.intake = intake;
     this.clock = clock;
     this.brokerClock = brokerClock;
   }
@@ -97,6 +102,12 @@ public final class TaskMessages {
     if (task.takesTurns()) {
       more.put(Turn.HEADER, options.flow().turn().text());
     }
+    if (options.flow().order() != Flow.Order.NONE || !options.flow().limits().isEmpty()) {
+      more.put(Ticket.CLAIM, true);
+    }
+    if (!intake.equals(WarrenSettings.DEFAULT_INTAKE)) {
+      more.put(Ticket.INTAKE, intake);
+    }
     if (task.steps().current() > 0) {
       more.put(Ticket.DISPATCH, task.steps().current());
     }
@@ -130,6 +141,9 @@ public final class TaskMessages {
     GroupPart part = task.part();
     if (part != null) {
       headers.put(ItemPlace.HEADER, new ItemPlace(task.id().toString(), part.done()).text());
+    }
+    if (task.life() != null) {
+      headers.put(Life.HEADER, task.life());
     }
     headers.put(WireFormat.WANTS_LOG, true);
     return headers;

@@ -8,7 +8,6 @@ import dev.warren.engine.task.Claim;
 import dev.warren.engine.task.Claim.Lease;
 import dev.warren.rabbit.TaskSender;
 import dev.warren.rabbit.publish.PublishOutcome;
-import dev.warren.wire.WireFormat;
 import dev.warren.wire.codec.WireMessage;
 import java.time.Clock;
 import java.time.Duration;
@@ -20,7 +19,6 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -59,17 +57,10 @@ public final class TaskPublisher implements AutoCloseable {
 
   /**
    * @param clock the store's time
-   * @param brokerClock the time by which workers judge what has expired
    */
-  public TaskPublisher(
-      Sender sender,
-      WireFormat wire,
-      Supplier<String> replyQueue,
-      OutboxClaims store,
-      Clock clock,
-      Clock brokerClock) {
+  public TaskPublisher(Sender sender, TaskMessages messages, OutboxClaims store, Clock clock) {
     this.sender = sender;
-    this.messages = new TaskMessages(wire, replyQueue, clock, brokerClock);
+    this.messages = messages;
     this.store = store;
     this.clock = clock;
   }

@@ -16,8 +16,10 @@ import dev.warren.engine.task.NotAcceptedException;
 import dev.warren.engine.task.StoreIds;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskCapacity;
+import dev.warren.engine.worker.WorkerRegistry;
 import dev.warren.wire.step.StepAnswer;
 import dev.warren.wire.step.StepRequest;
+import dev.warren.wire.step.Ticket;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
@@ -36,6 +38,7 @@ public final class DurableTasks {
   private final StepMachine.CallRules calls;
   private final TaskCapacity capacity;
 
+  private final WorkerRegistry workers;
   private final Clock clock;
 
   public DurableTasks(
@@ -43,11 +46,13 @@ public final class DurableTasks {
       ResultUpdates results,
       StepMachine.CallRules calls,
       TaskCapacity capacity,
+      WorkerRegistry workers,
       Clock clock) {
     this.store = store;
     this.results = results;
     this.calls = calls;
     this.capacity = capacity;
+    this.workers = workers;
     this.clock = clock;
   }
 
@@ -67,7 +72,12 @@ public final class DurableTasks {
     Instant now = now();
     try {
       return committed(
-          store.write(now, tables -> new StepMachine(tables, calls, now).answer(requests)));
+          store.write(
+              now,
+              tables ->
+                  new StepMachine(tables, calls, now)
+                      .trusting(this::isOlderWorker)
+                      .answer(requests)));
     } catch (StoreUnavailableException | BrokerUnavailableException e) {
       throw e;
     } catch (RuntimeException e) {
@@ -81,12 +91,22 @@ public final class DurableTasks {
     }
   }
 
+  /** A client's account cannot send the heartbeats that would make it pass for one. */
+  private boolean isOlderWorker(String name) {
+    return workers
+        .find(name)
+        .filter(worker -> !worker.event().warren(Ticket.NAMES_LIVES).asBoolean(false))
+        .isPresent();
+  }
+
   /** As {@link StepMachine#signal}. */
   public Signalled signal(UUID task, UUID key, String name, String value) {
     Instant now = now();
     return committed(
         store.write(
-            now, tables -> new StepMachine(tables, calls, now).signal(task, key, name, value)));
+            now,
+            tables ->
+                new StepMachine(tables, calls, now).signal(store.own(task), key, name, value)));
   }
 
   /**

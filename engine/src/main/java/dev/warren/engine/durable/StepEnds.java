@@ -1,15 +1,15 @@
 package dev.warren.engine.durable;
 
-import dev.warren.engine.task.TaskBuilder;
 import dev.warren.engine.task.ExactJson;
-import dev.warren.engine.task.TaskStateMachine;
 import dev.warren.engine.task.NewRow;
 import dev.warren.engine.task.StepState;
 import dev.warren.engine.task.StepState.ParentStep;
 import dev.warren.engine.task.StepState.Run;
 import dev.warren.engine.task.StepState.Wait;
 import dev.warren.engine.task.StoredTask;
+import dev.warren.engine.task.TaskBuilder;
 import dev.warren.engine.task.TaskState;
+import dev.warren.engine.task.TaskStateMachine;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.step.PlanFormat;
 import dev.warren.wire.step.StepRecord;
@@ -54,8 +54,7 @@ public final class StepEnds {
   /** Whether {@link #changed} has anything to do for a task. */
   public static boolean concerns(StoredTask task) {
     return !task.steps().equals(StepState.NONE)
-        && (task.state().isFinished()
-            || (task.state() == TaskState.RETRYING && task.steps().isDurable()));
+        && (task.state().isFinished() || (task.dueAt() != null && task.steps().isClaimed()));
   }
 
   /** Acts on tasks that this transaction has changed and written, each once. */
@@ -148,7 +147,7 @@ public final class StepEnds {
                 plan.addObject()
                     .put("name", step.name())
                     .set("call", ExactJson.read(String.valueOf(step.value()))));
-    UUID id = StepRecord.childId(task.id(), PlanFormat.UNDO);
+    UUID id = StepRecord.childId(task.scope(), PlanFormat.UNDO);
     StoredTask undo =
         StoredTask.submitted(
             id,
@@ -170,7 +169,7 @@ public final class StepEnds {
   /** Returns a new task as the child of another. */
   public static NewRow childOf(UUID parent, String step, NewRow row) {
     TaskBuilder draft = new TaskBuilder(row.task());
-    draft.steps = new StepState(null, Run.NONE, new ParentStep(parent, step));
+    draft.steps = new StepState(null, Run.NONE, new ParentStep(parent, step), false);
     return new NewRow(
         draft.done(), row.args(), row.kwargs(), row.publishAt(), row.accepted(), row.idempotency());
   }

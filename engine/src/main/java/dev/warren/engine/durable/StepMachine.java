@@ -1,19 +1,22 @@
 package dev.warren.engine.durable;
 
-import dev.warren.engine.task.TaskStateMachine;
-import dev.warren.engine.task.TaskBuilder;
-import dev.warren.engine.task.ExactJson;
 import dev.warren.engine.db.DatabaseTime;
+import dev.warren.engine.durable.StepTables.Held;
+import dev.warren.engine.task.ExactJson;
 import dev.warren.engine.task.NewRow;
+import dev.warren.engine.task.StepState;
 import dev.warren.engine.task.StepState.Run;
 import dev.warren.engine.task.StepState.Wait;
-import dev.warren.engine.durable.StepTables.Held;
+import dev.warren.engine.task.StoreIds;
 import dev.warren.engine.task.StoredTask;
+import dev.warren.engine.task.TaskBuilder;
 import dev.warren.engine.task.TaskState;
+import dev.warren.engine.task.TaskStateMachine;
 import dev.warren.wire.IntakeFormat;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.TraceHeaders;
 import dev.warren.wire.celery.CustomHeaders;
+import dev.warren.wire.step.Life;
 import dev.warren.wire.step.StepAnswer;
 import dev.warren.wire.step.StepAnswer.Verdict;
 import dev.warren.wire.step.StepRecord;
@@ -30,17 +33,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Applies the requests of durable tasks' runs, and signals, within one transaction. Not
- * thread-safe.
+ * Applies the requests of runs, and signals, within one transaction. Not thread-safe.
  *
  * <ol>
- *   <li><b>I1</b> A claim is granted if its dispatch is current and its turn the highest so far, or
- *       if its run is the owner already.
+ *   <li><b>I1</b> A claim is granted if it names the task's life, its dispatch is current and its
+ *       turn the highest so far, or if its run is the owner already.
  *   <li><b>I2</b> Only the owner adds steps. The first step of a name stays, unless it has failed.
  *   <li><b>I3</b> A suspension raises the dispatch, so that no earlier message can claim. The same
  *       transaction looks for signals and children that are there already.
@@ -77,6 +80,7 @@ public final class StepMachine {
   private final StepTables tables;
   private final CallRules calls;
   private final Instant now;
+  private Predicate<String> isOlderWorker = name -> true;
   private final Map<UUID, Held> held = new HashMap<>();
 
   public StepMachine(StepTables tables, CallRules calls, Instant now) {
@@ -85,30 +89,42 @@ public final class StepMachine {
     this.now = now;
   }
 
+  /** Sets which workers may claim without a life, because their release knows none. */
+  public StepMachine trusting(Predicate<String> olderWorkers) {
+    isOlderWorker = olderWorkers;
+    return this;
+  }
+
   /** Returns the answers in the order of the requests. */
   public List<StepAnswer> answer(List<StepRequest> requests) {
     tables
-        .lock(requests.stream().map(StepRequest::task).toList())
+        .lock(requests.stream().map(request -> StoreIds.inStore(request.task())).toList())
         .forEach(row -> held.put(row.task().id(), row));
     return requests.stream().map(this::answer).toList();
   }
 
   private StepAnswer answer(StepRequest request) {
-    Held row = held.get(request.task());
+    Held row = held.get(StoreIds.inStore(request.task()));
     if (row == null) {
-      return StepAnswer.of(
-          Verdict.UNFIT,
-          "the store behind this worker's warren.intake does not have the task; set warren.intake as in the task's engine");
+      return request.claim() != null
+              && !Objects.equals(request.claim().life(), Life.NONE)
+              && request.claim().life() != null
+          ? StepAnswer.of(Verdict.RELEASED) // its message names this store, which has deleted it
+          : StepAnswer.of(
+              Verdict.UNFIT,
+              "the store behind this worker's warren.intake does not have the task; set warren.intake as in the task's engine");
     }
     StoredTask task = row.task();
     boolean isOwner = request.run().equals(task.steps().run().owner());
-    if (task.state().isFinished() || (!isOwner && request.verb() != StepRequest.Verb.CLAIM)) {
+    if (task.state().isFinished()
+        || !StoreIds.inMessage(task.id(), task.generation()).equals(request.task())
+        || (!isOwner && request.verb() != StepRequest.Verb.CLAIM)) {
       return StepAnswer.of(Verdict.RELEASED);
     }
     return switch (request.verb()) {
       case CLAIM -> claim(row, request.run(), Objects.requireNonNull(request.claim()));
-      case PAGE -> {
-        StepTables.StepPage page = tables.page(task.id(), request.names().get(0));
+      case PAGE, COMMIT -> {
+        StepTables.StepPage page = page(task, request.names().get(0));
         yield new StepAnswer(verdict(row), null, page.steps(), page.hasMore(), null);
       }
       case RECORD -> record(row, request);
@@ -129,11 +145,15 @@ public final class StepMachine {
 
   private StepAnswer claim(Held row, UUID run, RunClaim claim) {
     StoredTask task = row.task();
-    if (!task.task().equals(claim.name())) {
+    if (claim.attempt() == null && !task.task().equals(claim.name())) {
       return StepAnswer.of(
           Verdict.UNFIT,
           "task %s is durable, and cannot replace another task; enqueue it instead"
               .formatted(claim.name()));
+    }
+    StepAnswer refusal = unproven(task, claim);
+    if (refusal != null) {
+      return refusal;
     }
     Run before = task.steps().run();
     Wait wait = before.waits();
@@ -150,18 +170,48 @@ public final class StepMachine {
       tables.claimed(keep(claimed(task, run, claim)));
     }
     StoredTask owned = Objects.requireNonNull(held.get(task.id())).task();
-    StepTables.StepPage page =
-        task.steps().isDurable()
-            ? tables.page(task.id(), "")
-            : new StepTables.StepPage(List.of(), false);
+    StepTables.StepPage page = page(task, "");
     StepAnswer.Grant grant =
         new StepAnswer.Grant(
             owned.queue(),
             owned.attempts(),
             owned.retries(),
             owned.options().maxRetries(),
-            owned.steps().run().forgiven());
+            owned.steps().run().forgiven(),
+            owned.scope().equals(owned.id()) ? null : owned.scope());
     return new StepAnswer(verdict(row), grant, page.steps(), page.hasMore(), null);
+  }
+
+  private StepTables.StepPage page(StoredTask task, String after) {
+    return task.steps().isDurable()
+        ? tables.page(task.id(), after)
+        : new StepTables.StepPage(List.of(), false);
+  }
+
+  /**
+   * Returns the answer to a claim that does not prove that it has the task's message; else null.
+   */
+  private @Nullable StepAnswer unproven(StoredTask task, RunClaim claim) {
+    if (task.life() != null && claim.life() == null) {
+      // Such a worker derives ids and keys from the task's id, whatever earlier runs have used.
+      boolean fits = !task.mayHaveForerunner() || !task.steps().isClaimed() || task.attempts() == 0;
+      return fits && isOlderWorker.test(claim.worker())
+          ? null
+          : StepAnswer.of(Verdict.SILENT, "only an upgraded worker can run this task");
+    }
+    if (task.hasLife(claim.life())) {
+      return null;
+    }
+    boolean isOfOlderEngine =
+        Objects.equals(claim.life(), Life.NONE)
+            && claim.ticket().dispatch() == task.steps().current()
+            && task.steps().run().owner() == null
+            && task.waitsFor() == null;
+    boolean isDue = task.dueAt() == null || !task.dueAt().isAfter(now);
+    if (isOfOlderEngine && isDue && task.state() != TaskState.STARTED) {
+      tables.released(keep(woken(task, now))); // it is published again, with its life
+    }
+    return StepAnswer.of(Verdict.RELEASED);
   }
 
   /** A run after a wait goes on with the same attempt. */
@@ -170,14 +220,21 @@ public final class StepMachine {
     boolean isNew = task.attempts() == 0 || task.state() == TaskState.RETRYING;
     TaskBuilder draft = new TaskBuilder(task);
     draft.state = TaskState.STARTED;
-    draft.attempts += (isNew ? 1 : 0) + Math.max(0, claim.losses() - before.losses());
+    draft.attempts =
+        claim.attempt() != null
+            ? Math.max(task.attempts(), claim.attempt())
+            : task.attempts() + (isNew ? 1 : 0) + Math.max(0, claim.losses() - before.losses());
+    draft.life = claim.life() == null && task.mayHaveForerunner() ? null : task.life();
     draft.worker = TaskStateMachine.shortened(claim.worker(), TaskStateMachine.LONGEST_NAME);
     draft.startedAt = TaskStateMachine.timestamp(claim.at());
     draft.dueAt = null;
     draft.error = null;
     draft.steps =
-        task.steps()
-            .with(new Run(claim.ticket().turn(), run, claim.losses(), before.forgiven(), null));
+        new StepState(
+            task.steps().current(),
+            new Run(claim.ticket().turn(), run, claim.losses(), before.forgiven(), null),
+            task.steps().parent(),
+            claim.attempt() != null);
     return draft.done();
   }
 
@@ -247,7 +304,7 @@ public final class StepMachine {
   }
 
   private StepRecord start(StoredTask parent, StepRecord call) {
-    UUID id = StepRecord.childId(parent.id(), call.name());
+    UUID id = StepRecord.childId(parent.scope(), call.name());
     StepRecord step;
     try {
       NewRow row = read(parent, id, String.valueOf(call.value()));

@@ -58,7 +58,8 @@ final class StepRows implements StepTables {
   private static final String MOVE =
       """
       update task set state = ?, attempts = ?, due_at = ?, publish_at = ?, heard_at = ?, worker = ?,
-        started_at = ?, dispatch = ?, run_state = ?, expires = null, progress_current = null,
+        started_at = ?, dispatch = ?, run_state = ?, stepless = ?, life = ?, expires = ?,
+        progress_current = null,
         progress_total = null, error_type = null, error_message = null, accepted = true
       where id = ?
       """;
@@ -145,7 +146,9 @@ final class StepRows implements StepTables {
     to.timestamp(shown(task).dueAt()).timestamp(task.takesTurns() ? null : task.dueAt());
     to.timestamp(task.state() == TaskState.STARTED ? now : null);
     to.text(task.worker()).timestamp(task.startedAt());
-    to.count(task.steps().dispatch()).text(task.steps().run().text()).id(task.id());
+    to.count(task.steps().dispatch()).text(task.steps().run().text());
+    to.flag(task.steps().isStepless()).number(task.life());
+    to.timestamp(task.steps().isStepless() ? task.options().expires() : null).id(task.id());
   }
 
   private void flushSteps() {

@@ -6,6 +6,7 @@ import dev.warren.engine.accept.TaskInserts.Earlier;
 import dev.warren.engine.db.Database;
 import dev.warren.engine.db.SqlValues;
 import dev.warren.engine.task.AfterCommit;
+import dev.warren.engine.task.Identity;
 import dev.warren.engine.task.NewRow;
 import dev.warren.engine.task.Relatives;
 import dev.warren.engine.task.StepState;
@@ -103,6 +104,11 @@ public final class StepStore implements Relatives {
         rows.flush();
       }
     }
+  }
+
+  /** As {@link Identity#own}. */
+  UUID own(UUID id) {
+    return new Identity(database).own(id);
   }
 
   /** Runs rules on the tables. They run again after a conflict with another transaction. */

@@ -38,7 +38,7 @@ public interface StepTables {
   /** Locks the tasks that exist. */
   List<Held> lock(Collection<UUID> tasks);
 
-  /** Writes a task that a run has claimed. Its expiry no longer applies. */
+  /** Writes a task that a run has claimed. The expiry of a durable one no longer applies. */
   void claimed(StoredTask task);
 
   /**

@@ -1,16 +1,16 @@
 package dev.warren.engine.flow;
 
 import dev.warren.engine.db.Database;
-import dev.warren.engine.task.TaskRows;
 import dev.warren.engine.db.SqlValues;
-import dev.warren.engine.task.StoredTask;
-import dev.warren.engine.task.TaskState;
-import dev.warren.engine.task.Flow;
 import dev.warren.engine.flow.TurnRequests.Kind;
 import dev.warren.engine.flow.TurnRequests.Request;
 import dev.warren.engine.flow.TurnRows.Place;
 import dev.warren.engine.flow.TurnRows.Stage;
 import dev.warren.engine.flow.TurnRows.TurnOf;
+import dev.warren.engine.task.Flow;
+import dev.warren.engine.task.StoredTask;
+import dev.warren.engine.task.TaskRows;
+import dev.warren.engine.task.TaskState;
 import dev.warren.wire.Turn;
 import dev.warren.wire.TurnNote;
 import java.sql.ResultSet;
@@ -43,6 +43,8 @@ final class TurnChanges {
   /** The relay, which ends expired tasks, may have a slightly different time. */
   private static final Duration SURELY_EXPIRED = Duration.ofSeconds(1);
 
+  private static final Duration CLOCKS_DIFFER = Duration.ofSeconds(1);
+
   private static final int RETURNING = -1;
 
   private final Database database;
@@ -58,9 +60,9 @@ final class TurnChanges {
   private final List<UUID> expired = new ArrayList<>();
 
   /** Where a task is. */
-  private record Whereabouts(TaskState state, boolean isParked) {
+  private record Whereabouts(TaskState state, boolean isParked, boolean isDeferred) {
 
-    static final Whereabouts DELETED = new Whereabouts(TaskState.REVOKED, true);
+    static final Whereabouts DELETED = new Whereabouts(TaskState.REVOKED, true, false);
 
     boolean isOut() {
       return !state.isFinished() && !isParked;
@@ -88,7 +90,7 @@ final class TurnChanges {
       if (task.isOut()) {
         boolean hasStarted = task.state == TaskState.STARTED;
         gates.hold(turn.turn(), hasStarted);
-        unstarted.merge(turn.queue(), hasStarted ? 0 : 1, Integer::sum);
+        unstarted.merge(turn.queue(), hasStarted || task.isDeferred ? 0 : 1, Integer::sum);
       } else {
         ended.add(turn);
         freed.merge(turn.queue(), 1, Integer::sum);
@@ -107,7 +109,7 @@ final class TurnChanges {
     if (!ids.isEmpty()) {
       database
           .sql(
-              "select id, state, %s as parked from task where id = any(:ids)"
+              "select id, state, heard_at, %s as parked from task where id = any(:ids)"
                   .formatted(TaskRows.PARKED))
           .param("ids", SqlValues.ids(ids))
           .query(
@@ -118,9 +120,12 @@ final class TurnChanges {
     return tasks;
   }
 
-  private static Whereabouts whereabouts(ResultSet row) throws SQLException {
+  private Whereabouts whereabouts(ResultSet row) throws SQLException {
+    Instant heardAt = TaskRows.timestamp(row, "heard_at");
     return new Whereabouts(
-        TaskState.valueOf(TaskRows.text(row, "state")), row.getBoolean("parked"));
+        TaskState.valueOf(TaskRows.text(row, "state")),
+        row.getBoolean("parked"),
+        heardAt != null && heardAt.isAfter(now.plus(CLOCKS_DIFFER)));
   }
 
   /** Brings a turn in line with its task. */
@@ -158,7 +163,7 @@ final class TurnChanges {
     Map<UUID, Whereabouts> places = new HashMap<>();
     database
         .sql(
-            "select %s, %s as parked from task where id = any(:ids)"
+            "select %s, heard_at, %s as parked from task where id = any(:ids)"
                 .formatted(TaskRows.BRIEF, TaskRows.PARKED))
         .param("ids", SqlValues.ids(ids))
         .query(
@@ -277,7 +282,7 @@ final class TurnChanges {
     return !expired.isEmpty();
   }
 
-  /** The admitted tasks of a queue that have not started. */
+  /** The admitted tasks of a queue that wait there for a slot. */
   int unstarted(String queue) {
     return unstarted.getOrDefault(queue, 0);
   }

@@ -1,7 +1,6 @@
 package dev.warren.engine.observe;
 
 import dev.warren.engine.db.ParameterBinder;
-import dev.warren.engine.task.TaskRows;
 import dev.warren.engine.task.ErrorFingerprint;
 import dev.warren.engine.task.ObservedTask;
 import dev.warren.engine.task.ObservedTask.Call;
@@ -9,6 +8,7 @@ import dev.warren.engine.task.ObservedTask.Step;
 import dev.warren.engine.task.StepState;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskOptions;
+import dev.warren.engine.task.TaskRows;
 import dev.warren.engine.task.TaskState;
 import dev.warren.wire.TaskError;
 import java.sql.ResultSet;
@@ -114,7 +114,8 @@ final class ObservedRows {
         result == null ? null : JSON.writeValueAsString(result),
         TaskRows.error(row),
         null,
-        StepState.NONE);
+        StepState.NONE,
+        null);
   }
 
   /** A task that was redelivered may begin once more after its end. */

@@ -62,6 +62,14 @@ public final class ResultUpdates {
       values (?, ?, ?, ?, ?, ?, ?, ?) on conflict do nothing
       """;
 
+  /** The broker holds the task until {@code heard_at}, so it takes no place in its queue. */
+  private static final String DEFER =
+      "update task set heard_at = ?, publish_at = null, due_at = null, state = case when state = 'SCHEDULED' then 'QUEUED' else state end where id = ? and finished_at is null and state <> 'STARTED' and not "
+          + TaskRows.PARKED;
+
+  /** A deferred task counts as away for this much longer, because it may well be deferred again. */
+  private static final Duration WAY_BACK = Duration.ofSeconds(30);
+
   private static final Duration SKIP_FOR = Duration.ofSeconds(2);
 
   private final Database database;
@@ -111,6 +119,14 @@ public final class ResultUpdates {
         TaskRows.UPDATE,
         changed,
         (to, task) -> bind(to, task, batch.heardAt(task.id()), failures.get(task.id())));
+    if (!database
+        .changed(
+            DEFER,
+            List.copyOf(batch.deferred.entrySet()),
+            (to, one) -> to.timestamp(one.getValue()).id(one.getKey()))
+        .isEmpty()) {
+      after.wakeAdmission(true);
+    }
     database.batch(KEEP_ATTEMPT, batch.ended, ResultUpdates::bind);
     logs.add(batch.logs);
     askForTurns(changed, batch);
@@ -224,6 +240,7 @@ public final class ResultUpdates {
     private final List<CountedTask> counted = new ArrayList<>();
     private final Set<UUID> returned = new HashSet<>();
     private final Map<UUID, String> closings = new HashMap<>();
+    private final Map<UUID, Instant> deferred = new HashMap<>();
     private int unknown;
 
     Batch(Instant now, List<TaskReads.Locked> locked) {
@@ -241,10 +258,12 @@ public final class ResultUpdates {
       UUID id = update.id();
       StoredTask before = tasks.get(id);
       TurnNote note = update.status() == TaskStatus.FAILURE ? TurnNote.read(update.result()) : null;
-      if (before == null) {
+      if (before == null || !before.hasLife(update.extras().life())) {
         unknown++;
       } else if (before.state().isFinished()) {
         late.put(id, before);
+      } else if (isDeferral(update)) {
+        defer(before, update);
       } else if (note != null
           && note.demand() != null
           && before.options().flow().with(Turn.read(note.demand())).turn().fits()) {
@@ -275,6 +294,19 @@ public final class ResultUpdates {
             counted.add(outcome);
           }
         }
+      }
+    }
+
+    private static boolean isDeferral(TaskUpdate update) {
+      return update.status() == TaskStatus.RETRY
+          && update.error() != null
+          && update.error().type().equals(TaskError.DEFERRED);
+    }
+
+    private void defer(StoredTask task, TaskUpdate notice) {
+      Instant dueAt = TaskStateMachine.timestamp(notice.extras().dueAt());
+      if (dueAt != null && task.steps().accepts(notice.extras().ticket())) {
+        deferred.put(task.id(), dueAt.plus(WAY_BACK));
       }
     }
 

@@ -48,7 +48,11 @@ public final class UpdateReader {
         reply.startedAt(),
         reply.doneAt(),
         new TaskUpdate.Extras(
-            reply.dueAt(), log(reply), reply.extras().isDecided(), reply.extras().ticket()));
+            reply.dueAt(),
+            log(reply),
+            reply.extras().isDecided(),
+            reply.extras().ticket(),
+            reply.extras().life()));
   }
 
   /**

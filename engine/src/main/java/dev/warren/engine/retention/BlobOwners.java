@@ -2,7 +2,7 @@ package dev.warren.engine.retention;
 
 import dev.warren.engine.db.Database;
 import dev.warren.engine.db.SqlValues;
-import dev.warren.engine.task.FollowUp;
+import dev.warren.engine.task.Identity;
 import dev.warren.wire.codec.BlobName;
 import java.util.Collection;
 import java.util.HashSet;
@@ -17,13 +17,13 @@ import java.util.stream.Collectors;
 public final class BlobOwners {
 
   /**
-   * A retry has the values of the first task, however many retries lie between them. Steps and
-   * children have values of other tasks, too.
+   * A retry has the values of the first task, however many retries lie between them. Steps,
+   * children and follow-ups have values of other tasks, too.
    */
   private static final String IN_RETRIES =
       """
       select c.args, c.kwargs, t.on_failure from task t join task_content c on c.task_id = t.id
-      where (t.retry_of is not null or t.parent_id is not null)
+      where (t.retry_of is not null or t.parent_id is not null or t.headers like '%"parent_id"%')
         and (c.args like :name or c.kwargs like :name or t.on_failure like :name)
       union all select step_value, '', '' from task_step where step_value like :name
       """;
@@ -35,15 +35,16 @@ public final class BlobOwners {
     this.database = database;
   }
 
-  /** Returns those of some tasks that are stored, or whose values a retry or a follow-up has. */
+  /**
+   * Returns those of some tasks that are stored or lead to a task, or whose values another task
+   * has. If an owner is gone, this reads all retries, children and steps, within the time limit of
+   * a statement.
+   */
   public Set<UUID> needed(Collection<UUID> owners) {
     return database.read(
         () -> {
           Set<UUID> kept = stored(owners);
-          Set<UUID> followUps = stored(owners.stream().map(FollowUp::idAfter).toList());
-          owners.stream()
-              .filter(owner -> followUps.contains(FollowUp.idAfter(owner)))
-              .forEach(kept::add);
+          kept.addAll(new Identity(database).aliases(owners).keySet());
           if (!kept.containsAll(owners)) {
             addMentioned(kept);
           }

@@ -15,6 +15,7 @@ import dev.warren.engine.dispatch.OutboxClaims;
 import dev.warren.engine.dispatch.OutboxRelay;
 import dev.warren.engine.dispatch.PublishedMarker;
 import dev.warren.engine.dispatch.Reconciler;
+import dev.warren.engine.dispatch.TaskMessages;
 import dev.warren.engine.dispatch.TaskPublisher;
 import dev.warren.engine.dispatch.TaskTerminator;
 import dev.warren.engine.durable.DurableTasks;
@@ -108,11 +109,9 @@ class TaskConfiguration {
             (queue, message) -> spans.send(queue, message, traced -> sender.send(queue, traced)),
             plans::getObject,
             blockingExecutor),
-        wire,
-        results::name,
+        new TaskMessages(wire, results::name, broker.settings().intake(), clock, broker.clock()),
         store,
-        clock,
-        broker.clock());
+        clock);
   }
 
   @Bean
@@ -282,10 +281,18 @@ class TaskConfiguration {
   /** Creates the search for lost tasks beside a consumer of results. */
   @Bean
   Function<ReplyBatches, LostTaskDetector> lostTasks(
-      Broker broker, WireFormat wire, OutboxClaims store, ControlSender control, Clock clock) {
+      Broker broker,
+      WireFormat wire,
+      OutboxClaims store,
+      OutboxRelay relay,
+      ControlSender control,
+      Clock clock) {
     Set<String> queues = broker.knownQueues().names();
-    return results ->
-        new LostTaskDetector(broker, wire, new Reconciler(queues, store, results, clock), control);
+    return results -> {
+      Reconciler reconciler = new Reconciler(queues, store, results, clock);
+      relay.readsRepliesFirst(reconciler::hasUnheardReplies);
+      return new LostTaskDetector(broker, wire, reconciler, control);
+    };
   }
 
   @Bean(initMethod = "start", destroyMethod = "close")

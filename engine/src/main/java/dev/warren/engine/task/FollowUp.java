@@ -45,8 +45,8 @@ public record FollowUp(
   }
 
   /** Returns the id that the follow-up of a task gets. */
-  public static UUID idAfter(UUID failed) {
-    return Hash.uuid(failed, "onFailure");
+  public static UUID idAfter(StoredTask failed) {
+    return Hash.uuid(failed.scope(), "onFailure");
   }
 
   /** The task that follows a failed one. Its id depends on nothing else, so there is one. */
@@ -68,7 +68,7 @@ public record FollowUp(
                 TaskOrigin.CALL)
             .tracedBy(failed.options().origin().traceParent());
     return new NewRow(
-        StoredTask.submitted(idAfter(failed.id()), task, queue, options, now, null),
+        StoredTask.submitted(idAfter(failed), task, queue, options, now, null),
         args,
         kwargs,
         now,

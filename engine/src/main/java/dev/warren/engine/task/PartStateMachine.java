@@ -102,6 +102,9 @@ final class PartStateMachine {
     if (part.left() > 0 && mayRunAgain) {
       sendAgain(draft, part);
       draft.state = TaskState.QUEUED;
+      if (draft.steps.isClaimed()) {
+        draft.steps = draft.steps.next(null);
+      }
       draft.retries = 0;
       draft.dueAt = now;
       draft.startedAt = null;

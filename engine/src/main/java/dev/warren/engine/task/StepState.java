@@ -6,13 +6,15 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * What the row of a durable task, or of a child, has beyond that of any other task.
+ * What the row of a claimed task, or of a child, has beyond that of any other task.
  *
  * @param dispatch null until a run has claimed the task
  * @param parent the task that waits for this one, or null
+ * @param isStepless whether runs claim the task although it is not durable
  */
-public record StepState(@Nullable Integer dispatch, Run run, @Nullable ParentStep parent) {
-  public static final StepState NONE = new StepState(null, Run.NONE, null);
+public record StepState(
+    @Nullable Integer dispatch, Run run, @Nullable ParentStep parent, boolean isStepless) {
+  public static final StepState NONE = new StepState(null, Run.NONE, null, false);
 
   /** The step of a parent that a child belongs to. */
   public record ParentStep(UUID task, String step) {}
@@ -53,8 +55,12 @@ public record StepState(@Nullable Integer dispatch, Run run, @Nullable ParentSte
     }
   }
 
-  public boolean isDurable() {
+  public boolean isClaimed() {
     return dispatch != null;
+  }
+
+  public boolean isDurable() {
+    return isClaimed() && !isStepless;
   }
 
   /** The dispatch that the task's next message has. */
@@ -63,24 +69,24 @@ public record StepState(@Nullable Integer dispatch, Run run, @Nullable ParentSte
   }
 
   public StepState with(Run other) {
-    return new StepState(current(), other, parent);
+    return new StepState(current(), other, parent, isStepless);
   }
 
   /** Returns the next dispatch, which has no owner. */
   public StepState next(@Nullable Wait waits) {
-    return new StepState(current() + 1, new Run(-1, null, 0, 0, waits), parent);
+    return new StepState(current() + 1, new Run(-1, null, 0, 0, waits), parent, isStepless);
   }
 
   /**
    * Whether a worker's reply counts. One without a ticket is of a first message that has not
-   * claimed.
+   * claimed, or of a task that replaces a stepless one.
    */
   public boolean accepts(@Nullable Long number) {
     if (dispatch == null) {
       return true;
     }
     if (number == null) {
-      return dispatch == 0;
+      return dispatch == 0 || isStepless;
     }
     Ticket ticket = Ticket.of(number);
     return ticket.dispatch() == dispatch && ticket.turn() >= run.turn();

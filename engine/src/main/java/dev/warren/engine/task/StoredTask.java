@@ -2,6 +2,8 @@ package dev.warren.engine.task;
 
 import dev.warren.Progress;
 import dev.warren.wire.TaskError;
+import dev.warren.wire.step.Life;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param error why the task, or its latest attempt, has no result; null otherwise
  * @param part which part of a group it is; null if it belongs to no group
  * @param steps what a durable task or a child has more
+ * @param life see {@link Life}; null if the task has none
  */
 public record StoredTask(
     UUID id,
@@ -43,7 +46,40 @@ public record StoredTask(
     @Nullable String result,
     @Nullable TaskError error,
     @Nullable GroupPart part,
-    StepState steps) {
+    StepState steps,
+    @Nullable Long life) {
+
+  /** An id of version 7 that is older than this at its submission was kept by its caller. */
+  private static final Duration FRESH = Duration.ofMinutes(1);
+
+  /**
+   * Whether an earlier task may have had this id. A child and a tick that come again are the same
+   * task.
+   */
+  public boolean mayHaveForerunner() {
+    boolean isFresh =
+        id.version() == 7
+            && Instant.ofEpochMilli(id.getMostSignificantBits() >>> 16)
+                .plus(FRESH)
+                .isAfter(submittedAt);
+    return life != null
+        && !isFresh
+        && part == null
+        && steps.parent() == null
+        && options.origin().scheduled() == null;
+  }
+
+  /** Stands for this task in all that is derived from its id, so that it inherits nothing. */
+  public UUID scope() {
+    return life != null && mayHaveForerunner()
+        ? UUID.fromString(Life.name(id.toString(), life))
+        : id;
+  }
+
+  /** Whether a message with a life, or a reply to it, is about this task. */
+  public boolean hasLife(@Nullable Long other) {
+    return life == null || other == null || life.equals(other);
+  }
 
   /** What a durable task waits for now, or null. */
   public StepState.@Nullable Wait waitsFor() {
@@ -79,7 +115,8 @@ public record StoredTask(
         result,
         error,
         part,
-        steps);
+        steps,
+        life);
   }
 
   /** A new task: SCHEDULED if its eta is in the future, QUEUED otherwise. */
@@ -110,6 +147,7 @@ public record StoredTask(
         null,
         null,
         part,
-        StepState.NONE);
+        StepState.NONE,
+        Life.next());
   }
 }

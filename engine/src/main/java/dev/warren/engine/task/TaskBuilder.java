@@ -22,6 +22,7 @@ public final class TaskBuilder {
   public @Nullable TaskError error;
   public @Nullable GroupPart part;
   public StepState steps;
+  public @Nullable Long life;
 
   public TaskBuilder(StoredTask before) {
     this.before = before;
@@ -37,6 +38,7 @@ public final class TaskBuilder {
     this.error = before.error();
     this.part = before.part();
     this.steps = before.steps();
+    this.life = before.life();
   }
 
   /** The changed task, or the same object if nothing has changed. */
@@ -59,7 +61,8 @@ public final class TaskBuilder {
             result,
             error,
             part,
-            steps);
+            steps,
+            life);
     return after.equals(before) ? before : after;
   }
 }

@@ -31,7 +31,8 @@ public final class TaskRows {
           + " failed, generation, star, cancel_requested, error_type, error_message,"
           + " labels, trace_parent, schedule_id, scheduled_for, retry_of, headers, on_failure, flow";
 
-  private static final String OF_STEPS = ", dispatch, run_state, parent_id, parent_step";
+  private static final String OF_STEPS =
+      ", dispatch, run_state, parent_id, parent_step, stepless, life";
 
   /** All columns of a task, which has its arguments in another table. */
   public static final String COLUMNS = WITHOUT_TEXTS + OF_STEPS + ", error_trace, result";
@@ -52,8 +53,7 @@ public final class TaskRows {
       insert into task (id, task, queue, state, priority, eta, expires, soft_time_limit_ms,
         time_limit_ms, max_retries, attempts, retries, due_at, submitted_at, group_id, first_item, items, done, failed,
         generation, star, publish_at, accepted, cancel_requested, content_bytes, schedule_id,
-        scheduled_for, trace_parent, labels, retry_of, headers, on_failure, flow)
-      values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, 0, 0, ?, ?, ?, ?, ?, 0, 0, ?, ?, ?, ?, false, ?, ?, ?, ?, ?, ?, ?, ?, ?)
+        scheduled_for, trace_parent, labels, retry_of, headers, on_failure, flow, life) values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, 0, 0, ?, ?, ?, ?, ?, 0, 0, ?, ?, ?, ?, false, ?, ?, ?, ?, ?, ?, ?, ?, ?)
       """;
 
   public static final String INSERT_LABEL =
@@ -96,7 +96,7 @@ public final class TaskRows {
         .id(origin.retryOf())
         .text(options.headers());
     to.text(options.onFailure() == null ? null : options.onFailure().text());
-    to.text(options.flow().text());
+    to.text(options.flow().text()).number(task.life());
   }
 
   public static void bindContent(ParameterBinder to, NewRow row) throws SQLException {
@@ -158,7 +158,8 @@ public final class TaskRows {
         row.getString("result"),
         error(row),
         part(row),
-        steps(row));
+        steps(row),
+        row.getObject("life", Long.class));
   }
 
   public static UUID uuid(ResultSet row, String column) throws SQLException {
@@ -263,7 +264,8 @@ public final class TaskRows {
         : new StepState(
             dispatch,
             StepState.Run.read(row.getString("run_state")),
-            parent == null ? null : new StepState.ParentStep(parent, text(row, "parent_step")));
+            parent == null ? null : new StepState.ParentStep(parent, text(row, "parent_step")),
+            row.getBoolean("stepless"));
   }
 
   /** Deletes the steps and signals of tasks. */

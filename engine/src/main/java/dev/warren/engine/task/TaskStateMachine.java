@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  *       the message of a retry must count higher than every attempt before: its header {@code
  *       retries} is the task's {@link StoredTask#attempts}.
  *   <li><b>I3</b> A failed task with retries left is due again at {@link StoredTask#dueAt}.
- *   <li><b>I4</b> Of a durable task, only replies with the highest ticket count, and the engine's
+ *   <li><b>I4</b> Of a claimed task, only replies with the highest ticket count, and the engine's
  *       own. {@link StepMachine} takes it back from STARTED to SCHEDULED while it waits.
  * </ol>
  *
@@ -206,7 +206,7 @@ public final class TaskStateMachine {
       TaskBuilder draft, TaskUpdate update, int retries, Instant now, DoubleSupplier jitter) {
     draft.state = TaskState.RETRYING;
     draft.retries = retries + 1;
-    if (draft.steps.isDurable()) {
+    if (draft.steps.isClaimed()) {
       draft.steps = draft.steps.next(null);
     }
     Instant due = timestamp(update.extras().dueAt());

@@ -42,12 +42,17 @@ public record TaskUpdate(
    * @param log JSON text: the lines that the attempt has logged, or null
    * @param isDecided whether a FAILURE is final, unless it has {@code dueAt}; else the store
    *     decides
-   * @param ticket the number of the ticket of a durable task's message, or null
+   * @param ticket the number of the ticket of a claimed task's message, or null
+   * @param life the life in the task's message, or null
    */
   public record Extras(
-      @Nullable Instant dueAt, @Nullable String log, boolean isDecided, @Nullable Long ticket) {
+      @Nullable Instant dueAt,
+      @Nullable String log,
+      boolean isDecided,
+      @Nullable Long ticket,
+      @Nullable Long life) {
     public Extras(@Nullable Instant dueAt, @Nullable String log, boolean isDecided) {
-      this(dueAt, log, isDecided, null);
+      this(dueAt, log, isDecided, null, null);
     }
 
     public static final Extras NONE = new Extras(null, null, false);

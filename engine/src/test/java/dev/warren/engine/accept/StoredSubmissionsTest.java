@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.warren.WarrenException.BrokerUnavailableException;
 import dev.warren.WarrenException.EncodingException;
+import dev.warren.WarrenSettings;
 import dev.warren.engine.TaskStore;
 import dev.warren.engine.dispatch.PublishedMarker;
+import dev.warren.engine.dispatch.TaskMessages;
 import dev.warren.engine.dispatch.TaskPublisher;
 import dev.warren.engine.history.TaskCounts;
 import dev.warren.engine.schema.StoreFixture;
@@ -59,7 +61,11 @@ class StoredSubmissionsTest {
   private volatile Broker.State broker = Broker.State.UP;
   private volatile @Nullable String trace;
   private final TaskPublisher publisher =
-      new TaskPublisher(this::send, wire, () -> "results", store.outbox, clock, clock);
+      new TaskPublisher(
+          this::send,
+          new TaskMessages(wire, () -> "results", WarrenSettings.DEFAULT_INTAKE, clock, clock),
+          store.outbox,
+          clock);
   private final PublishedMarker marker = new PublishedMarker(store.outbox, clock);
   private final TaskCapacity capacity = store.capacity(2);
   private final AsyncSubmissionStore async =

@@ -2,6 +2,7 @@ package dev.warren.engine.dispatch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.warren.WarrenSettings;
 import dev.warren.engine.TaskStore;
 import dev.warren.engine.TickingClock;
 import dev.warren.engine.db.DatabaseTime;
@@ -51,10 +52,8 @@ class PublishesPerFaultTest {
             unanswered.add(new Pending(confirm));
             return confirm;
           },
-          wire,
-          () -> "results",
+          new TaskMessages(wire, () -> "results", WarrenSettings.DEFAULT_INTAKE, clock, clock),
           store.outbox,
-          clock,
           clock);
 
   private record Pending(CompletableFuture<PublishOutcome> confirm) {}

@@ -5,6 +5,7 @@ import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.Mockito.doAnswer;
 import static org.mockito.Mockito.spy;
 
+import dev.warren.WarrenSettings;
 import dev.warren.engine.TaskStore;
 import dev.warren.engine.db.DatabaseTime;
 import dev.warren.engine.schema.StoreFixture;
@@ -39,7 +40,10 @@ class TaskPublisherTest {
   private final CountDownLatch renewalMayEnd = new CountDownLatch(1);
   private final TaskPublisher publisher =
       new TaskPublisher(
-          (queue, message) -> confirm, wire, () -> "results", slowToRenew(store), clock, clock);
+          (queue, message) -> confirm,
+          new TaskMessages(wire, () -> "results", WarrenSettings.DEFAULT_INTAKE, clock, clock),
+          slowToRenew(store),
+          clock);
 
   @AfterEach
   void stop() {

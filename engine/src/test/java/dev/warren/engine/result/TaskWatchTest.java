@@ -98,6 +98,7 @@ class TaskWatchTest {
         null,
         null,
         null,
-        StepState.NONE);
+        StepState.NONE,
+        null);
   }
 }

@@ -97,7 +97,8 @@ public final class StoreFixture {
             new ClassPathResource("dev/warren/engine/migration/V27__follow_ups.sql"),
             new ClassPathResource("dev/warren/engine/migration/V28__flow_control.sql"),
             new ClassPathResource("dev/warren/engine/migration/V29__steps.sql"),
-            new ClassPathResource("dev/warren/engine/migration/V30__task_secrets.sql")),
+            new ClassPathResource("dev/warren/engine/migration/V30__task_secrets.sql"),
+            new ClassPathResource("dev/warren/engine/migration/V31__lives_and_claims.sql")),
         source);
     return source;
   }

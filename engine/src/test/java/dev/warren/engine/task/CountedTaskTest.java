@@ -34,7 +34,8 @@ class CountedTaskTest {
             null,
             null,
             part,
-            StepState.NONE);
+            StepState.NONE,
+            null);
     CountedTask counted = CountedTask.changed(task, NOW.plusSeconds(3));
     assertThat(counted).isNotNull();
     return counted;

@@ -1,10 +1,10 @@
 package dev.warren.producer.task;
 
-import dev.warren.engine.request.StrictJson;
 import dev.warren.engine.durable.DurableTasks;
-import dev.warren.engine.task.StoredTask;
-import dev.warren.engine.durable.StepStore;
 import dev.warren.engine.durable.StepMachine;
+import dev.warren.engine.durable.StepStore;
+import dev.warren.engine.request.StrictJson;
+import dev.warren.engine.task.StoredTask;
 import dev.warren.producer.audit.AuditNote;
 import dev.warren.producer.audit.Audited;
 import dev.warren.producer.web.BasePath;
@@ -89,7 +89,9 @@ final class StepController {
     return StepsView.of(
         task,
         readLimiter.call(
-            () -> store.timeline(known, after, Parameters.LARGEST_PAGE, !"false".equals(values))));
+            () ->
+                store.timeline(
+                    task.id(), after, Parameters.LARGEST_PAGE, !"false".equals(values))));
   }
 
   /** A signal that is stored. */
@@ -109,7 +111,7 @@ final class StepController {
   @Audited("task.signal")
   ResponseEntity<SignalView> signal(
       @PathVariable String id, @PathVariable String name, HttpServletRequest request) {
-    UUID task = Parameters.id(id);
+    UUID task = tasks.own(Parameters.id(id));
     IdempotencyKey given = IdempotencyKey.of(request);
     UUID key = given == null ? UUID.randomUUID() : Hash.uuid(task, name + "\n" + given.key());
     StepMachine.Signalled outcome;

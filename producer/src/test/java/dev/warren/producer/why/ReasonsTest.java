@@ -3,11 +3,11 @@ package dev.warren.producer.why;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.QueueStatus;
+import dev.warren.engine.load.TaskPlace;
 import dev.warren.engine.queue.QueuePause;
 import dev.warren.engine.task.StepState;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskOptions;
-import dev.warren.engine.load.TaskPlace;
 import dev.warren.engine.task.TaskState;
 import dev.warren.producer.why.Facts.BrokerFacts;
 import dev.warren.producer.why.Facts.WorkerFacts;
@@ -54,7 +54,8 @@ class ReasonsTest {
         null,
         state == TaskState.RETRYING ? new TaskError("IOException", "no route", null) : null,
         null,
-        StepState.NONE);
+        StepState.NONE,
+        null);
   }
 
   private static QueueStatus queue(long size, int consumers) {

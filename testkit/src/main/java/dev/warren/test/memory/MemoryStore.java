@@ -10,6 +10,7 @@ import dev.warren.TaskStatus;
 import dev.warren.WarrenException;
 import dev.warren.WarrenException.NoSuchTaskException;
 import dev.warren.WarrenException.TaskRefusedException;
+import dev.warren.WarrenSettings;
 import dev.warren.client.stored.EntryWriter;
 import dev.warren.client.stored.Intake;
 import dev.warren.client.stored.ReportedStatus;
@@ -123,7 +124,13 @@ final class MemoryStore implements StoredTasks, Intake, FlowRules {
     this.broker = broker;
     this.faults = faults;
     this.entries = new EntryWriter(warren.wire(), warren.settings().defaultQueue());
-    this.messages = new TaskMessages(warren.wire(), () -> RESULTS, broker.clock(), broker.clock());
+    this.messages =
+        new TaskMessages(
+            warren.wire(),
+            () -> RESULTS,
+            WarrenSettings.DEFAULT_INTAKE,
+            broker.clock(),
+            broker.clock());
     this.json = warren.wire().mapper();
     this.updates = new UpdateReader(json);
   }

@@ -140,7 +140,7 @@ final class MemoryWorker implements AutoCloseable {
                     reply.attempt(),
                     reply.startedAt(),
                     reply.doneAt(),
-                    reply.extras().withTicket(ticket.number())));
+                    reply.extras().about(ticket.number(), null)));
     CrashingRun line = new CrashingRun(store, faults);
     StepRun steps = new StepRun(UUID.fromString(task.id()), wire, line, () -> {});
     Outcome outcome =

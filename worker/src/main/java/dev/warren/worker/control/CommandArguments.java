@@ -110,4 +110,14 @@ public record CommandArguments(ControlRequest command) {
         ? new ArrayList<>(value.propertyNames())
         : WireFormat.strings(value);
   }
+
+  /** The texts in an object; empty if the argument is missing. */
+  Map<String, String> textsByName(String name) {
+    Map<String, String> texts = new LinkedHashMap<>();
+    JsonNode value = value(name);
+    if (value != null) {
+      value.forEachEntry((key, text) -> texts.put(key, text.asString("")));
+    }
+    return texts;
+  }
 }

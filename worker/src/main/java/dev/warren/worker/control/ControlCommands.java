@@ -5,6 +5,7 @@ import dev.warren.rabbit.connection.Topology;
 import dev.warren.wire.celery.ControlRequest;
 import dev.warren.wire.celery.PythonText;
 import dev.warren.wire.codec.OneLine;
+import dev.warren.wire.step.Life;
 import dev.warren.worker.ConsumedQueue;
 import dev.warren.worker.consume.Consumers;
 import dev.warren.worker.event.Events;
@@ -74,7 +75,7 @@ public final class ControlCommands {
   void addTo(Map<String, CommandDispatcher.Command> table) {
     table.put("revoke", this::revoke);
     table.put(AllowedCommands.REVOKE_STAMPED, this::revokeStamped);
-    table.put("terminate", arguments -> revoke(arguments.texts("task_id"), true));
+    table.put("terminate", arguments -> revoke(arguments.texts("task_id"), Map.of(), true));
     table.put(StackCommand.NAME, stacks);
     table.put(LogCommand.NAME, logs);
     table.put("enable_events", arguments -> enableEvents());
@@ -115,12 +116,15 @@ public final class ControlCommands {
   }
 
   private Object revoke(CommandArguments arguments) {
-    return revoke(arguments.texts("task_id"), arguments.flag("terminate"));
+    return revoke(
+        arguments.texts("task_id"),
+        arguments.textsByName(Life.OF_REVOKED),
+        arguments.flag("terminate"));
   }
 
-  private Object revoke(List<String> ids, boolean terminate) {
+  private Object revoke(List<String> ids, Map<String, String> lives, boolean terminate) {
     Set<String> terminated = new HashSet<>(revocations.running());
-    revocations.revoke(ids, terminate);
+    revocations.revoke(ids, lives, terminate);
     log.debug("{} tasks are revoked", ids.size());
     if (!terminate) {
       return ok("tasks " + set(ids) + " flagged as revoked");

@@ -16,7 +16,8 @@ record DurableMethod(TaskHandler method, Supplier<OnceTransactions.OfTask> once)
   public @Nullable Object call(
       List<JsonNode> args, Map<String, JsonNode> kwargs, TaskContext context) throws Throwable {
     StepLine line = StepLine.current();
-    if (line == null) {
+    RunningTask running = (RunningTask) context;
+    if (line == null || running.isPart()) {
       throw new DoNotRetry(
           "task %s is durable, so it must be a stored task of its own: submit it with StoredTasks.enqueue or POST /api/v1/tasks, and not to a pool or as an item"
               .formatted(context.name()));
@@ -24,7 +25,7 @@ record DurableMethod(TaskHandler method, Supplier<OnceTransactions.OfTask> once)
     UUID task = UUID.fromString(context.id());
     StepJournal journal = new StepJournal(line, task);
     journal.load();
-    ((RunningTask) context).hasSteps(new RunningSteps(task, journal, line.wire(), once));
+    running.hasSteps(new RunningSteps(running, journal, line.wire(), once));
     Object value;
     try {
       value = method.call(args, kwargs, context);

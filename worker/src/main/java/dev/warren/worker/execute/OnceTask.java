@@ -3,12 +3,18 @@ package dev.warren.worker.execute;
 import dev.warren.WarrenException.EncodingException;
 import dev.warren.wire.ItemPlace;
 import dev.warren.wire.WireFormat;
+import dev.warren.wire.step.StepAnswer;
+import dev.warren.wire.step.StepAnswer.Verdict;
+import dev.warren.wire.step.StepRequest.Verb;
 import dev.warren.worker.TaskContext;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.Callable;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -26,11 +32,25 @@ record OnceTask(TaskHandler method, OnceTransactions.OfTask transactions, WireFo
     // An initializer has no id of its own, and runs in each process.
     String id = running.hasCaller() ? running.id() : UUID.randomUUID().toString();
     ItemPlace place = ItemPlace.of(running.headers());
-    Callable<byte[]> work = () -> written(args, kwargs, context);
+    StepLine line = running.isPart() ? null : StepLine.current();
+    StepAnswer.Grant grant = line == null ? null : line.ask(Verb.PAGE).grant();
+    String scope = grant == null ? null : Objects.toString(grant.scope(), null);
+    Callable<byte[]> work =
+        () -> {
+          byte[] result = written(args, kwargs, context, scope);
+          if (line != null && line.ask(Verb.COMMIT).verdict() != Verdict.GO_ON) {
+            throw RunningTask.givenUp();
+          }
+          running.requireCounting(!running.isPart());
+          return result;
+        };
+    Predicate<byte[]> isStale =
+        stored ->
+            scope != null && !wire.mapper().readTree(stored).path(1).asString(scope).equals(scope);
     byte[] result =
         place == null
-            ? transactions.run(id, running.item(), work)
-            : transactions.run(place.part(), place.first() + running.item(), work);
+            ? transactions.run(id, running.item(), work, isStale)
+            : transactions.run(place.part(), place.first() + running.item(), work, isStale);
     JsonNode value = stored(wire.mapper().readTree(result).get(0));
     return value.isNull() ? null : value;
   }
@@ -43,13 +63,20 @@ record OnceTask(TaskHandler method, OnceTransactions.OfTask transactions, WireFo
     }
   }
 
-  private byte[] written(List<JsonNode> args, Map<String, JsonNode> kwargs, TaskContext context)
+  /** An array: the result, and the scope if the id may come back. */
+  private byte[] written(
+      List<JsonNode> args,
+      Map<String, JsonNode> kwargs,
+      TaskContext context,
+      @Nullable String scope)
       throws Exception {
     try {
       Object value = InterceptedTask.call(method, args, kwargs, context);
       Object encoded =
           wire.payloads().encode(value, EncodedTask.owner(((RunningTask) context).message()));
-      return wire.writeItem(Collections.singletonList(encoded)).body();
+      return wire.writeItem(
+              scope == null ? Collections.singletonList(encoded) : Arrays.asList(encoded, scope))
+          .body();
     } catch (ReplacedException e) {
       throw new IllegalStateException(
           "a task with once = true cannot be replaced, and has committed nothing; enqueue the task"

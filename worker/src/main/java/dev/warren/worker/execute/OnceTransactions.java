@@ -2,6 +2,7 @@ package dev.warren.worker.execute;
 
 import java.lang.reflect.Method;
 import java.util.concurrent.Callable;
+import java.util.function.Predicate;
 
 /** The transactions of tasks with {@code once}. The module warren-jdbc provides them. */
 public interface OnceTransactions {
@@ -20,8 +21,10 @@ public interface OnceTransactions {
      * this id and item. May run the method again after a rollback.
      *
      * @param item the place of an item in its chunk; 0 for a single task
+     * @param isStale whether a committed result is that of an earlier task with this id
      * @return the result that was committed
      */
-    byte[] run(String id, int item, Callable<byte[]> method) throws Exception;
+    byte[] run(String id, int item, Callable<byte[]> method, Predicate<byte[]> isStale)
+        throws Exception;
   }
 }

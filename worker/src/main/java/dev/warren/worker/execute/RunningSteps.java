@@ -45,6 +45,7 @@ final class RunningSteps implements Steps {
   /** The step whose code runs on this thread. */
   private static final ThreadLocal<@Nullable String> INSIDE = new ThreadLocal<>();
 
+  private final RunningTask running;
   private final UUID task;
   private final StepJournal journal;
   private final WireFormat wire;
@@ -52,8 +53,12 @@ final class RunningSteps implements Steps {
   private final Supplier<OnceTransactions.OfTask> once;
 
   RunningSteps(
-      UUID task, StepJournal journal, WireFormat wire, Supplier<OnceTransactions.OfTask> once) {
-    this.task = task;
+      RunningTask running,
+      StepJournal journal,
+      WireFormat wire,
+      Supplier<OnceTransactions.OfTask> once) {
+    this.running = running;
+    this.task = UUID.fromString(running.id());
     this.journal = journal;
     this.wire = wire;
     this.values = new StepValues(wire);
@@ -99,7 +104,13 @@ final class RunningSteps implements Steps {
                 transactions.run(
                     idempotencyKey(),
                     0,
-                    () -> written(name, body.call()).getBytes(StandardCharsets.UTF_8)),
+                    () -> {
+                      String value = written(name, body.call());
+                      journal.requireOwned(name);
+                      running.requireCounting(false);
+                      return value.getBytes(StandardCharsets.UTF_8);
+                    },
+                    stored -> false),
                 StandardCharsets.UTF_8));
   }
 
@@ -166,7 +177,7 @@ final class RunningSteps implements Steps {
       throw new IllegalStateException(
           "only the code of a step has an idempotency key, on the step's thread");
     }
-    return Hash.uuid(task, "step\n" + step).toString();
+    return Hash.uuid(journal.scope(), "step\n" + step).toString();
   }
 
   @Override
@@ -178,7 +189,7 @@ final class RunningSteps implements Steps {
 
   private String entry(String name, TaskCall<?> call) {
     try {
-      TaskCall<?> child = call.withId(StepRecord.childId(task, name).toString());
+      TaskCall<?> child = call.withId(StepRecord.childId(journal.scope(), name).toString());
       return StepValues.small(
           "the call of step '" + name + "'",
           new EntryWriter(wire, journal.queue()).write(child, null).bytes());

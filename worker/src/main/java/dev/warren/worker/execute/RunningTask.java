@@ -24,6 +24,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.type.TypeReference;
@@ -44,6 +45,7 @@ final class RunningTask implements TaskContext {
   private final BooleanSupplier askedToEnd;
   private final boolean isPart;
   private volatile Steps steps = NO_STEPS; // set before a durable method is called
+  private volatile Predicate<Boolean> counts = isLast -> true; // set before the task is called
   private volatile int item; // written by the task's thread, before each item of a chunk
   private volatile @Nullable Thread thread = Thread.currentThread(); // null once the task has ended
 
@@ -80,9 +82,13 @@ final class RunningTask implements TaskContext {
    * Creates the context for a chunk's items. Only the chunk reports its progress, not its items.
    */
   static RunningTask items(TaskContext chunk) {
-    return chunk instanceof RunningTask running
-        ? new RunningTask(running.task, running.deadline, progress -> {}, running.askedToEnd, true)
-        : uncalled(chunk.id());
+    if (!(chunk instanceof RunningTask running)) {
+      return uncalled(chunk.id());
+    }
+    RunningTask items =
+        new RunningTask(running.task, running.deadline, progress -> {}, running.askedToEnd, true);
+    items.counts = running.counts;
+    return items;
   }
 
   /** Clears the thread's interrupt, and returns whether it was meant for the task. */
@@ -94,6 +100,29 @@ final class RunningTask implements TaskContext {
   static RunningTask uncalled(String task) {
     TaskMessage message = TaskMessage.of(task, task, List.of(), Map.of());
     return new RunningTask(message, null, progress -> {}, () -> false, true);
+  }
+
+  /**
+   * Sets what knows whether this run still counts. It is told whether the run ends with the commit.
+   */
+  void commitsIf(Predicate<Boolean> stillCounts) {
+    counts = stillCounts;
+  }
+
+  /** Throws unless this worker still wants the run. */
+  void requireCounting(boolean isLastCommit) throws InterruptedException {
+    if (!counts.test(isLastCommit)) {
+      throw givenUp();
+    }
+  }
+
+  static InterruptedException givenUp() {
+    return new InterruptedException("this run was given up, so its transaction is rolled back");
+  }
+
+  /** Whether this is the context of a chunk's items, or of an initializer. */
+  boolean isPart() {
+    return isPart;
   }
 
   TaskMessage message() {

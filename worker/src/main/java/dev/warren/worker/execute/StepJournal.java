@@ -62,6 +62,7 @@ final class StepJournal {
   private final List<StepRecord> caught = new ArrayList<>();
   private final IdentityHashMap<Throwable, StepRecord> failures = new IdentityHashMap<>();
   private String queue = "";
+  private UUID scope;
   private int lastNumber;
   private long bytes;
   private long undoBytes;
@@ -71,12 +72,15 @@ final class StepJournal {
   StepJournal(StepLine line, UUID task) {
     this.line = line;
     this.task = task;
+    this.scope = task;
   }
 
   /** Reads all recorded steps. */
   synchronized void load() {
     StepAnswer page = ask(Verb.PAGE, List.of(), List.of(), null);
-    queue = Objects.requireNonNull(page.grant()).queue();
+    StepAnswer.Grant grant = Objects.requireNonNull(page.grant());
+    queue = grant.queue();
+    scope = Objects.requireNonNullElse(grant.scope(), task);
     page.steps().forEach(this::know);
     while (page.hasMore()) {
       String last = page.steps().get(page.steps().size() - 1).name();
@@ -87,6 +91,17 @@ final class StepJournal {
 
   synchronized String queue() {
     return queue;
+  }
+
+  /** Stands for the task in the ids of its children and the keys of its steps. */
+  synchronized UUID scope() {
+    return scope;
+  }
+
+  /** Throws unless the store still wants this run. */
+  synchronized void requireOwned(String step) {
+    ask(Verb.COMMIT, List.of(step), List.of(), null);
+    requireLive();
   }
 
   private void know(StepRecord step) {
@@ -168,7 +183,7 @@ final class StepJournal {
           "with '%s', the steps of this task have more than %d bytes, or its undo calls more than %d; keep the data elsewhere, and pass its address"
               .formatted(name, MOST_BYTES, MOST_UNDO_BYTES));
     }
-    UUID child = kind == Kind.CHILD ? StepRecord.childId(task, name) : null;
+    UUID child = kind == Kind.CHILD ? StepRecord.childId(scope, name) : null;
     Instant endedAt = kind == Kind.STEP || kind == Kind.UNDO ? Instant.now() : null;
     return new StepRecord(name, ++lastNumber, kind, value, null, child, startedAt, endedAt);
   }

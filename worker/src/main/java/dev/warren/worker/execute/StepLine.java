@@ -3,18 +3,26 @@ package dev.warren.worker.execute;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.step.StepAnswer;
 import dev.warren.wire.step.StepRequest;
+import java.util.List;
+import java.util.UUID;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The way from a durable task's code to its store: through the broker, or a child's socket. */
+/** The way from a claimed task's code to its store: through the broker, or a child's socket. */
 public interface StepLine {
   /** Asks in the name of the run, whatever run the request names. Blocks; never throws. */
   StepAnswer ask(StepRequest request);
 
+  /** Asks something that needs no more than its verb. */
+  default StepAnswer ask(StepRequest.Verb verb) {
+    UUID any = new UUID(0, 0);
+    return ask(new StepRequest(verb, any, any, null, List.of(), List.of(), null));
+  }
+
   /** The format of values and calls. */
   WireFormat wire();
 
-  /** The line of the task that this thread is about to run; null if that is not durable. */
+  /** The line of the task that this thread is about to run; null if that is not claimed. */
   static @Nullable StepLine current() {
     return CurrentLine.LINE.get();
   }

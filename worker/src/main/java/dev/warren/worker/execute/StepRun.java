@@ -20,7 +20,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One run of a durable task, as its worker sees it. Thread-safe.
+ * One run of a claimed task, as its worker sees it. Thread-safe.
  *
  * <ul>
  *   <li>D1: the task's code runs only after the store has granted the claim.
@@ -78,6 +78,10 @@ public final class StepRun implements StepLine {
     if (request.verb() == Verb.PAGE && request.names().isEmpty()) {
       return claimed;
     }
+    if (request.verb()
+        == Verb.COMMIT) { // the page after the last name is empty, and has the verdict
+      return send(new StepRequest(Verb.PAGE, task, run, null, List.of("\uffff"), List.of(), null));
+    }
     StepAnswer answer =
         send(
             new StepRequest(
@@ -121,7 +125,7 @@ public final class StepRun implements StepLine {
       return isStopped ? Outcome.terminated() : ofTheCode;
     }
     return switch (end.verdict()) {
-      case SILENT -> Outcome.notStarted("its steps cannot be recorded: " + end.detail());
+      case SILENT -> Outcome.notStarted("its store cannot be asked: " + end.detail());
       case UNFIT -> notStored(String.valueOf(end.detail()));
       default -> new Outcome(Outcome.Kind.SUSPENDED, null, null);
     };

@@ -45,6 +45,7 @@ public final class TaskRegistry {
   private final Map<String, TaskRules> rules = new ConcurrentHashMap<>();
   private final Map<String, TurnRule> turnRules = new ConcurrentHashMap<>();
   private final Set<String> durable = new HashSet<>();
+  private final Set<String> onceNames = new HashSet<>();
   private volatile DeclaredSchedules schedules = DeclaredSchedules.NONE;
 
   /** Creates a registry with the tasks that every Celery worker knows. */
@@ -120,7 +121,13 @@ public final class TaskRegistry {
 
   /** Lets a registered method run in the transactions of {@code once}. */
   public void runOnce(String name, OnceTransactions.OfTask transactions, WireFormat wire) {
+    onceNames.add(name);
     handlers.computeIfPresent(name, (task, method) -> new OnceTask(method, transactions, wire));
+  }
+
+  /** Whether the task of this name takes effect once. */
+  public boolean isOnce(String name) {
+    return onceNames.contains(name);
   }
 
   /**

@@ -108,6 +108,8 @@ public final class ThreadExecutor implements TaskExecutor {
     RunningTask context =
         new RunningTask(
             task, reports, () -> stopping || limits.havePassed() || revoked.getAsBoolean());
+    context.commitsIf(
+        isLast -> !revoked.getAsBoolean() && (isLast ? limits.mayCommit() : limits.hard() == null));
     CurrentTask.set(context);
     try {
       Object value = registry.call(task.task(), args(task), kwargs(task), context);

@@ -1,5 +1,6 @@
 package dev.warren.worker.execute;
 
+import dev.warren.rabbit.connection.Deadline;
 import dev.warren.rabbit.connection.Nanos;
 import dev.warren.wire.TaskMessage;
 import dev.warren.worker.Isolation;
@@ -34,7 +35,8 @@ final class TimeLimits {
 
   private final TaskMessage task;
   private final Thread thread = Thread.currentThread();
-  private final List<Future<?>> timers = new ArrayList<>(2); // used by this thread only
+  private final List<Future<?>> timers = new ArrayList<>(2); // guarded by this
+  private final CommitWindow commit = new CommitWindow();
   private boolean softPassed; // guarded by this
   private boolean hardPassed; // guarded by this
   private boolean ended; // guarded by this
@@ -63,8 +65,7 @@ final class TimeLimits {
       first = soft;
     }
     if (hard != null) {
-      limits.schedule(timer, limits::passHard, hard);
-      limits.schedule(timer, () -> limits.passGrace(hard), hard.plus(GRACE));
+      limits.schedule(timer, () -> limits.passHard(timer, hard), hard);
     }
     if (first != null && stackAt > 0) {
       Duration age = Duration.ofNanos((long) (Nanos.of(first) * stackAt));
@@ -73,7 +74,8 @@ final class TimeLimits {
     return limits;
   }
 
-  private void schedule(ScheduledExecutorService timer, Runnable pass, Duration limit) {
+  private synchronized void schedule(
+      ScheduledExecutorService timer, Runnable pass, Duration limit) {
     try {
       timers.add(timer.schedule(pass, Nanos.of(limit), TimeUnit.NANOSECONDS));
     } catch (RejectedExecutionException e) {
@@ -103,12 +105,24 @@ final class TimeLimits {
     }
   }
 
-  private synchronized void passHard() {
-    if (!ended) {
+  private synchronized void passHard(ScheduledExecutorService timer, Duration limit) {
+    Deadline committing = commit.close();
+    if (ended) {
+      return;
+    }
+    if (committing.hasPassed()) {
       log.warn("task {} {} is interrupted at its time limit", task.task(), task.id());
       hardPassed = true;
       thread.interrupt();
+      schedule(timer, () -> passGrace(limit), GRACE);
+    } else {
+      schedule(timer, () -> passHard(timer, limit), committing.left());
     }
+  }
+
+  /** Whether the run may begin its last commit. If so, its hard limit waits for that. */
+  boolean mayCommit() {
+    return commit.open();
   }
 
   private void passGrace(Duration limit) {
@@ -136,10 +150,8 @@ final class TimeLimits {
   }
 
   /** Ends the limits: the thread is not interrupted any more. */
-  void end() {
-    synchronized (this) {
-      ended = true;
-    }
+  synchronized void end() {
+    ended = true;
     timers.forEach(timer -> timer.cancel(false));
   }
 }

@@ -130,7 +130,7 @@ final class Child {
         return frame;
       }
       if (frame.type() == Type.STEP) {
-        socket.writeInterruptibly(relay(frame));
+        socket.writeInterruptibly(relay(frame, running));
       } else {
         heard(frame, running);
       }
@@ -138,10 +138,10 @@ final class Child {
   }
 
   /** Asks the store for the child. Nobody reads its signs of life meanwhile. */
-  private Frame relay(Frame request) {
+  private Frame relay(Frame request, ChildAttempt running) {
     isRelaying = true;
     try {
-      return StepFrames.answer(request);
+      return StepFrames.answer(request, running.commit);
     } finally {
       lastHeard = System.nanoTime();
       isRelaying = false;

@@ -1,6 +1,7 @@
 package dev.warren.worker.process;
 
 import dev.warren.Progress;
+import dev.warren.worker.execute.CommitWindow;
 import dev.warren.worker.process.Frame.Type;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -18,6 +19,7 @@ import java.util.function.Consumer;
 final class ChildAttempt {
 
   private final Consumer<Progress> reports;
+  final CommitWindow commit = new CommitWindow();
   private final AtomicBoolean decided = new AtomicBoolean();
   private final Map<Type, CompletableFuture<Frame>> answers = new ConcurrentHashMap<>();
 

@@ -3,6 +3,7 @@ package dev.warren.worker.process;
 import dev.warren.Progress;
 import dev.warren.WarrenException.EncodingException;
 import dev.warren.process.ProcessOrders;
+import dev.warren.rabbit.connection.Deadline;
 import dev.warren.rabbit.connection.Nanos;
 import dev.warren.rabbit.connection.Threads;
 import dev.warren.wire.LogLine;
@@ -43,6 +44,7 @@ public final class ProcessExecutor implements TaskExecutor {
 
   private static final Logger log = LoggerFactory.getLogger(ProcessExecutor.class);
   private static final Duration REAP = Duration.ofSeconds(5);
+  private static final Duration COMMIT_POLL = Duration.ofMillis(10);
 
   /** The delay before the archive is made, so that it does not slow down the worker's start. */
   private static final Duration ARCHIVE_AFTER = Duration.ofSeconds(10);
@@ -197,7 +199,7 @@ public final class ProcessExecutor implements TaskExecutor {
   /** Kills the child, unless its task has just ended. */
   private Outcome interrupted(
       Child child, TaskMessage task, ChildAttempt attempt, BooleanSupplier revoked) {
-    Frame done = attempt.decide() ? child.doneAlready(attempt) : null;
+    Frame done = attempt.decide() ? doneWithItsCommit(child, attempt) : null;
     if (done != null) {
       try {
         return frames.outcome(task, done);
@@ -211,6 +213,16 @@ public final class ProcessExecutor implements TaskExecutor {
     child.kill(why);
     child.awaitOver(REAP);
     return wasRevoked ? Outcome.terminated() : Outcome.abandoned();
+  }
+
+  /** Lets a commit that has begun end. Returns null if the child is not done then. */
+  private static @Nullable Frame doneWithItsCommit(Child child, ChildAttempt attempt) {
+    Deadline committing = attempt.commit.close();
+    Frame done = child.doneAlready(attempt);
+    while (done == null && !committing.hasPassed() && !child.awaitOver(COMMIT_POLL)) {
+      done = child.doneAlready(attempt);
+    }
+    return done;
   }
 
   @Override
@@ -233,11 +245,10 @@ public final class ProcessExecutor implements TaskExecutor {
       this.child = child;
       this.attempt = attempt;
       this.task = task;
-      this.timeout = schedule();
+      this.timeout = schedule(task.timeLimit());
     }
 
-    private @Nullable Future<?> schedule() {
-      Duration limit = task.timeLimit();
+    private @Nullable Future<?> schedule(@Nullable Duration limit) {
       if (limit == null) {
         return null;
       }
@@ -249,7 +260,10 @@ public final class ProcessExecutor implements TaskExecutor {
     }
 
     private void pass() {
-      if (attempt.decide()) {
+      Deadline committing = attempt.commit.close();
+      if (!committing.hasPassed()) {
+        var unused = schedule(committing.left()); // has no effect once the attempt is decided
+      } else if (attempt.decide()) {
         passed = true;
         log.warn("task {} {} is killed at its time limit", task.task(), task.id());
         child.kill("its task was over its time limit");

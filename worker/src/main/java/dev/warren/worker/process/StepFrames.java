@@ -3,6 +3,7 @@ package dev.warren.worker.process;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.step.StepAnswer;
 import dev.warren.wire.step.StepRequest;
+import dev.warren.worker.execute.CommitWindow;
 import dev.warren.worker.execute.StepLine;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -18,11 +19,18 @@ record StepFrames(ParentConnection parent, WireFormat wire) implements StepLine 
   }
 
   /** In the worker, on the thread of the task's slot. Blocks for the store. */
-  static Frame answer(Frame asked) {
+  static Frame answer(Frame asked, CommitWindow commit) {
     StepRequest request = JSON.readValue(asked.content(), StepRequest.class);
     StepLine line = StepLine.current();
     StepAnswer answer =
         line == null ? StepAnswer.of(StepAnswer.Verdict.RELEASED) : line.ask(request);
+    boolean commits =
+        request.verb() == StepRequest.Verb.COMMIT
+            && request.names().isEmpty()
+            && answer.verdict() == StepAnswer.Verdict.GO_ON;
+    if (commits && !commit.open()) {
+      answer = StepAnswer.of(StepAnswer.Verdict.RELEASED); // the child is being killed
+    }
     return new Frame(Frame.Type.STEPPED, JSON.writeValueAsBytes(answer));
   }
 }

@@ -1,6 +1,7 @@
 package dev.warren.worker.runtime;
 
 import dev.warren.wire.TurnRule;
+import dev.warren.wire.step.Ticket;
 import dev.warren.worker.ConsumedQueue;
 import dev.warren.worker.event.Events;
 import dev.warren.worker.event.HostFacts;
@@ -65,6 +66,7 @@ public final class HeartbeatFields {
     fields.put("slots", consume.consumers().slotCount().all());
     fields.put("busy", slot.threads().running());
     fields.put("draining", draining);
+    fields.put(Ticket.NAMES_LIVES, true);
     fields.put("paused", consume.queues().paused());
     fields.put("uptime", ManagementFactory.getRuntimeMXBean().getUptime() / (long) MILLIS);
     Long resident = HostFacts.residentBytes();

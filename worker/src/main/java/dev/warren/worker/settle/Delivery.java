@@ -104,20 +104,22 @@ public final class Delivery implements Comparable<Delivery>, ReplySending.Holder
     return properties;
   }
 
-  /** Records that a durable task is claimed with this delivery, and returns its ticket. */
+  /** Records that the task is claimed with this delivery, and returns its ticket. */
   public Ticket claims() {
     hasClaimed = true;
     return Ticket.of(message.headers(), countLost());
   }
 
-  /** Whether a durable task was claimed with this delivery. */
+  /** Whether the task was claimed with this delivery. */
   public boolean hasClaimed() {
     return hasClaimed;
   }
 
-  /** The number of the ticket that replies carry; null if the task is not known to be durable. */
+  /** The number of the ticket that replies carry; null if the task is not known to be claimed. */
   @Nullable Long ticket() {
-    return hasClaimed || message.headers().containsKey(Ticket.DISPATCH)
+    return hasClaimed
+            || message.headers().containsKey(Ticket.DISPATCH)
+            || message.headers().containsKey(Ticket.CLAIM)
         ? Long.valueOf(Ticket.of(message.headers(), countLost()).number())
         : null;
   }

@@ -7,6 +7,7 @@ import dev.warren.wire.TaskMessage;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.celery.Canvas;
 import dev.warren.wire.celery.Signature;
+import dev.warren.wire.step.Life;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -44,7 +45,8 @@ final class Replacement {
       boolean isCounted =
           headers.has(RetryBudget.HEADER) || headers.has(RetryBudget.EARLIER_ATTEMPTS);
       // The store knows no single step, and ignores the reply of an attempt that is over.
-      headers.remove(List.of(RetryBudget.HEADER, RetryBudget.EARLIER_ATTEMPTS, ItemPlace.HEADER));
+      headers.remove(
+          List.of(RetryBudget.HEADER, RetryBudget.EARLIER_ATTEMPTS, ItemPlace.HEADER, Life.HEADER));
       if (isCounted && i == tree.size() - 1) {
         headers.put(RetryBudget.EARLIER_ATTEMPTS, task.attempt() - 1);
       }

@@ -17,6 +17,7 @@ import dev.warren.wire.UnsentTask;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.codec.OneLine;
 import dev.warren.wire.codec.WireMessage;
+import dev.warren.wire.step.Life;
 import dev.warren.worker.execute.ProgressReports;
 import java.time.Clock;
 import java.time.Duration;
@@ -265,7 +266,7 @@ public final class Replies {
             (isDecided
                     ? new ReplyExtras(report.extras().dueAt(), report.extras().log(), true)
                     : report.extras())
-                .withTicket(delivery.ticket()));
+                .about(delivery.ticket(), Life.of(task.headers())));
     return encode(reply, task.correlationId());
   }
 
@@ -301,7 +302,11 @@ public final class Replies {
             null,
             clock.instant(),
             new ReplyExtras(
-                null, List.of(), RetryBudget.of(refused.headers()) != null, delivery.ticket()));
+                null,
+                List.of(),
+                RetryBudget.of(refused.headers()) != null,
+                delivery.ticket(),
+                Life.of(refused.headers())));
     String correlationId = refused.correlationId() == null ? id : refused.correlationId();
     return send(delivery, replyTo, id, encode(reply, correlationId), false);
   }

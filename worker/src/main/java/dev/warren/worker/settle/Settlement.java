@@ -233,9 +233,9 @@ public final class Settlement {
   }
 
   /** Defers a task that exceeds the limits of its name, with jitter so that tasks spread out. */
-  public void delayFor(Delivery delivery, Duration wait) {
+  public void delayFor(Delivery delivery, TaskMessage task, Duration wait) {
     long spread = ThreadLocalRandom.current().nextLong(Math.max(1, wait.toMillis() / 2));
-    delays.delay(delivery, wait.plusMillis(spread), Map.of());
+    delays.defer(delivery, task, wait.plusMillis(spread), Map.of());
   }
 
   /** Defers the callback of a chord; a worker checks it again after the wait. */

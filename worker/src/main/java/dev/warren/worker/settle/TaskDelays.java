@@ -1,8 +1,11 @@
 package dev.warren.worker.settle;
 
+import dev.warren.wire.TaskError;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.TaskStatus;
+import dev.warren.wire.Turn;
 import dev.warren.wire.WireFormat;
+import dev.warren.wire.step.Life;
 import dev.warren.worker.execute.Outcome;
 import java.time.Clock;
 import java.time.Duration;
@@ -64,8 +67,23 @@ final class TaskDelays {
       replies.announce(
           delivery, task, new TaskReport(TaskStatus.RETRY, null, outcome.error(), null));
     }
-    delay(delivery, wait.pause(), wait.headers());
+    defer(delivery, task, wait.pause(), wait.headers());
     return true;
+  }
+
+  /**
+   * Delays a task, and tells its admission, which then lets other tasks take its place in the
+   * queue.
+   */
+  void defer(Delivery delivery, TaskMessage task, Duration wait, Map<String, Object> headers) {
+    if (delivery.message().headers().containsKey(Turn.HEADER) && Life.of(task.headers()) != null) {
+      replies.announce(
+          delivery,
+          task,
+          new TaskReport(TaskStatus.RETRY, null, new TaskError(TaskError.DEFERRED, "", null), null)
+              .dueAt(clock.instant().plus(wait)));
+    }
+    delay(delivery, wait, headers);
   }
 
   /** Delays a task with additional headers. Dead-letters it if the copy has no room for them. */

@@ -1,10 +1,13 @@
 package dev.warren.worker.slot;
 
+import dev.warren.WarrenSettings;
 import dev.warren.client.stored.StepClient;
 import dev.warren.wire.TaskIds;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.WireFormat;
+import dev.warren.wire.step.Life;
 import dev.warren.wire.step.StepRequest.RunClaim;
+import dev.warren.wire.step.Ticket;
 import dev.warren.worker.WorkerProperties;
 import dev.warren.worker.execute.Outcome;
 import dev.warren.worker.execute.StepRun;
@@ -12,10 +15,15 @@ import dev.warren.worker.execute.TaskRegistry;
 import dev.warren.worker.settle.Delivery;
 import dev.warren.worker.settle.Settlement;
 import java.time.Clock;
+import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Claims durable tasks from their store, before they run. Thread-safe. */
+/**
+ * Claims tasks from their store, before they run. So no stale copy of a message begins.
+ * Thread-safe.
+ */
 public final class DurableRuns implements AutoCloseable {
 
   private final TaskRegistry registry;
@@ -41,30 +49,57 @@ public final class DurableRuns implements AutoCloseable {
   }
 
   /**
-   * Whether a task is durable, and comes from a store. Any other durable task fails when it runs.
+   * Whether a task comes from a store, and is durable, holds an order or a limit, or takes effect
+   * once. A durable task without a store fails when it runs.
    */
-  boolean mustClaim(TaskMessage task) {
-    return registry.isDurable(task.task())
+  boolean mustClaim(Delivery delivery, TaskMessage task) {
+    Map<String, @Nullable Object> headers = delivery.message().headers();
+    return (registry.isDurable(task.task())
+            || headers.containsKey(Ticket.CLAIM)
+            || (registry.isOnce(task.task()) && Life.of(headers) != null))
         && String.valueOf(task.replyTo()).startsWith(WireFormat.STORE_REPLIES)
         && TaskIds.parse(task.id()) != null;
+  }
+
+  /** The message as it runs: only the store knows how often a durable task has waited. */
+  TaskMessage counted(TaskMessage task, StepRun run) {
+    return registry.isDurable(task.task()) ? run.counted(task) : task;
+  }
+
+  private static @Nullable String intake(Map<String, @Nullable Object> headers) {
+    if (headers.get(Ticket.INTAKE) instanceof String named) {
+      return named;
+    }
+    return Life.of(headers) == null ? null : WarrenSettings.DEFAULT_INTAKE;
   }
 
   /** Blocks for the store. Returns null if the task does not run; its delivery is settled then. */
   @Nullable StepRun claim(Delivery delivery, TaskMessage task) {
     int losses = delivery.countLost();
+    String intake = intake(delivery.message().headers());
     StepRun run =
-        new StepRun(UUID.fromString(task.id()), wire, engine::ask, () -> delivery.forgive(losses));
+        new StepRun(
+            UUID.fromString(task.id()),
+            wire,
+            request -> engine.ask(intake, request),
+            () -> delivery.forgive(losses));
     Outcome refused =
         run.claim(
             new RunClaim(
-                delivery.claims(), losses, task.task(), properties.name(), clock.instant()));
+                delivery.claims(),
+                losses,
+                task.task(),
+                properties.name(),
+                clock.instant(),
+                Objects.requireNonNullElse(Life.of(task.headers()), Life.NONE),
+                registry.isDurable(task.task()) ? null : task.attempt()));
     if (refused != null) {
       settlement.settle(delivery, task, refused, null);
       return null;
     }
     delivery.forgive(run.grant().forgiven());
     if (delivery.countCharged() >= properties.maxLostAttempts()) {
-      settlement.workerLost(delivery, run.counted(task));
+      settlement.workerLost(delivery, counted(task, run));
       return null;
     }
     return run;

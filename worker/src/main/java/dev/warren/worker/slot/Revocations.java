@@ -2,6 +2,7 @@ package dev.warren.worker.slot;
 
 import dev.warren.Progress;
 import dev.warren.wire.TaskMessage;
+import dev.warren.wire.step.Life;
 import dev.warren.worker.execute.Outcome;
 import dev.warren.worker.execute.TaskExecutor;
 import java.util.Collection;
@@ -36,6 +37,7 @@ public final class Revocations {
   private static final Logger log = LoggerFactory.getLogger(Revocations.class);
 
   private final RevokedIds revoked = new RevokedIds(MOST);
+  private final RevokedIds revokedLives = new RevokedIds(MOST); // see Life.name
   private final RevokedStamps revokedStamps = new RevokedStamps();
   private volatile Consumer<Collection<String>> listener = ids -> {};
 
@@ -53,12 +55,23 @@ public final class Revocations {
    * @param terminate whether to interrupt those that run
    */
   public void revoke(Collection<String> ids, boolean terminate) {
-    ids.forEach(revoked::add);
-    listener.accept(ids);
+    revoke(ids, Map.of(), terminate);
+  }
+
+  /**
+   * As above.
+   *
+   * @param lives for ids that may come back, the {@link Life#name} of the one task that is meant
+   */
+  public void revoke(Collection<String> ids, Map<String, String> lives, boolean terminate) {
+    List<String> whole = ids.stream().filter(id -> !lives.containsKey(id)).toList();
+    whole.forEach(revoked::add);
+    lives.values().forEach(revokedLives::add);
+    listener.accept(whole);
     if (terminate) {
       Set<String> unwanted = Set.copyOf(ids);
       for (Run run : running) {
-        if (unwanted.contains(run.id)) {
+        if (unwanted.contains(run.id) && isRevoked(run.task)) {
           run.interrupt();
         }
       }
@@ -93,7 +106,10 @@ public final class Revocations {
   }
 
   public boolean isRevoked(TaskMessage task) {
-    return revoked.contains(task.id()) || revokedStamps.match(task);
+    Long life = revokedLives.isEmpty() ? null : Life.of(task.headers());
+    return revoked.contains(task.id())
+        || revokedStamps.match(task)
+        || (life != null && revokedLives.contains(Life.name(task.id(), life)));
   }
 
   /** The ids that were revoked last, up to a number. */

@@ -65,6 +65,10 @@ final class RevokedIds {
     next = (next + 1) % high.length;
   }
 
+  synchronized boolean isEmpty() {
+    return used == 0 && others.isEmpty();
+  }
+
   synchronized boolean contains(String id) {
     UUID uuid = uuid(id);
     return uuid == null

@@ -32,8 +32,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Before a run, this class makes three reservations, in this order. A chord's callback needs its
  * results. The task needs a place within the limits of its name. The worker needs to be below its
- * own limit of tasks. A task that does not get all three is deferred or requeued. A durable task
- * then needs its claim.
+ * own limit of tasks. A task that does not get all three is deferred or requeued. A task that its
+ * store has to grant then needs its claim.
  */
 public final class TaskRunner {
 
@@ -141,7 +141,7 @@ public final class TaskRunner {
     }
     Duration wait = executor.acquirePermit(called);
     if (wait != null) {
-      settlement.delayFor(delivery, wait);
+      settlement.delayFor(delivery, called, wait);
       return;
     }
     try {
@@ -157,13 +157,13 @@ public final class TaskRunner {
 
   private void begin(Delivery delivery, TaskMessage task) {
     TaskLogContext.put(task, delivery.queue());
-    if (!durable.mustClaim(task)) {
+    if (!durable.mustClaim(delivery, task)) {
       begin(delivery, task, null);
       return;
     }
     StepRun steps = durable.claim(delivery, task);
     if (steps != null) {
-      begin(delivery, steps.counted(task), steps);
+      begin(delivery, durable.counted(task, steps), steps);
     }
   }
 
