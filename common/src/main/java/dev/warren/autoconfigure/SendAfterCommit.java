@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.transaction.support.TransactionSynchronization;
@@ -23,16 +24,19 @@ final class SendAfterCommit implements TransactionSynchronization {
   private static final Logger log = LoggerFactory.getLogger(SendAfterCommit.class);
 
   private final Intake intake;
+  private final Predicate<Intake.Entry> latecomers;
   private final List<Intake.Entry> entries = new ArrayList<>();
   private final Set<Object> laterSavepoints = new HashSet<>();
 
-  private SendAfterCommit(Intake intake) {
+  private SendAfterCommit(Intake intake, Predicate<Intake.Entry> latecomers) {
+    this.latecomers = latecomers;
     this.intake = intake;
   }
 
   /** Checks the calls now, and sends them after this thread's transaction has committed. */
-  static <R> List<TaskId<R>> register(Intake intake, Iterable<? extends TaskCall<R>> calls) {
-    SendAfterCommit waiting = new SendAfterCommit(intake);
+  static <R> List<TaskId<R>> register(
+      Intake intake, Predicate<Intake.Entry> latecomers, Iterable<? extends TaskCall<R>> calls) {
+    SendAfterCommit waiting = new SendAfterCommit(intake, latecomers);
     List<TaskId<R>> ids = new ArrayList<>();
     for (TaskCall<R> call : calls) {
       Intake.Entry entry = intake.write(call);
@@ -72,8 +76,10 @@ final class SendAfterCommit implements TransactionSynchronization {
   }
 
   private CompletableFuture<?> send(Intake.Entry entry) {
-    return intake
-        .send(entry)
+    return CompletableFuture.completedFuture(entry)
+        .thenCompose(
+            one ->
+                latecomers.test(one) ? CompletableFuture.completedFuture(null) : intake.send(one))
         .handle(
             (nothing, failure) -> {
               if (failure != null) {

@@ -11,7 +11,9 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.transaction.ReactiveTransactionManager;
 import org.springframework.transaction.support.TransactionSynchronization;
@@ -36,7 +38,8 @@ public final class TransactionalTasks extends ForwardingTasks {
    *
    * @param tasks those of the outbox, if there is one
    */
-  private record Application(StoredTasks tasks, boolean hasOutbox, boolean isReactive) {}
+  private record Application(
+      StoredTasks tasks, @Nullable TransactionOutbox outbox, boolean isReactive) {}
 
   private final StoredTasks direct;
 
@@ -52,7 +55,7 @@ public final class TransactionalTasks extends ForwardingTasks {
     TransactionOutbox outbox = beans.getBeanProvider(TransactionOutbox.class).getIfAvailable();
     return new Application(
         outbox == null ? direct : outbox.tasks(),
-        outbox != null,
+        outbox,
         beans.getBeanNamesForType(ReactiveTransactionManager.class, true, false).length > 0);
   }
 
@@ -64,9 +67,9 @@ public final class TransactionalTasks extends ForwardingTasks {
   @Override
   public <R> List<TaskId<R>> enqueueAll(Iterable<? extends TaskCall<R>> calls) {
     if (!isInTransaction()) {
-      return outsideTransactions().enqueueAll(calls);
+      return outsideTransactions(calls);
     }
-    if (!application.get().hasOutbox()) {
+    if (application.get().outbox() == null) {
       throw new IllegalStateException(
           "enqueue inside a transaction needs an outbox: add the dependency"
               + " dev.warren:warren-jdbc-spring-boot-starter, "
@@ -86,13 +89,20 @@ public final class TransactionalTasks extends ForwardingTasks {
         && TransactionSynchronizationManager.isActualTransactionActive();
   }
 
-  private StoredTasks outsideTransactions() {
+  private <R> List<TaskId<R>> outsideTransactions(Iterable<? extends TaskCall<R>> calls) {
     if (application.get().isReactive()) {
       throw new IllegalStateException(
           "this application has reactive transactions, which enqueue can neither see nor join; call"
               + " atOnce().enqueue(…) after the commit, on a thread that may block");
     }
-    return direct;
+    return application.get().outbox() == null
+        ? direct.enqueueAll(calls)
+        : Intake.of(direct).enqueueAll(calls, latecomers());
+  }
+
+  private Predicate<Intake.Entry> latecomers() {
+    TransactionOutbox outbox = application.get().outbox();
+    return outbox == null ? entry -> false : outbox.latecomers();
   }
 
   private static <R> List<TaskId<R>> untilCommit(List<TaskId<R>> ids) {
@@ -168,8 +178,8 @@ public final class TransactionalTasks extends ForwardingTasks {
       @Override
       public <R> List<TaskId<R>> enqueueAll(Iterable<? extends TaskCall<R>> calls) {
         return isInTransaction()
-            ? untilCommit(SendAfterCommit.register(Intake.of(direct), calls))
-            : outsideTransactions().enqueueAll(calls);
+            ? untilCommit(SendAfterCommit.register(Intake.of(direct), latecomers(), calls))
+            : outsideTransactions(calls);
       }
     };
   }

@@ -40,6 +40,12 @@ public final class IntakeFormat {
   /** The header in which a Celery client may send options of the REST API. */
   public static final String OPTIONS = "warren_options";
 
+  /**
+   * The header of a message without entries, by which an engine learns that all before it are
+   * stored.
+   */
+  public static final String MARK = "warren_mark";
+
   /** The type of the error of a call that the engine has refused. */
   public static final String REFUSED = "TaskRefused";
 
@@ -164,6 +170,11 @@ public final class IntakeFormat {
       body.write('\n');
     }
     return new WireMessage(ENTRIES, "utf-8", correlationId, replyTo, Map.of(), body.toByteArray());
+  }
+
+  /** Returns the message of a {@link #MARK}. An engine that knows no marks drops it. */
+  public static WireMessage mark(UUID id) {
+    return new WireMessage(ENTRIES, "utf-8", null, null, Map.of(MARK, id.toString()), new byte[0]);
   }
 
   /** Returns the entries of a message. */

@@ -2,9 +2,19 @@ package dev.warren.jdbc;
 
 import dev.warren.StoredTasks;
 import dev.warren.WarrenException;
+import dev.warren.WarrenException.EngineUnavailableException;
 import dev.warren.client.stored.Intake;
+import dev.warren.jdbc.OutboxRows.RowKey;
+import dev.warren.rabbit.connection.Deadline;
+import dev.warren.rabbit.connection.ErrorText;
+import dev.warren.rabbit.connection.IntakeTopology;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.locks.LockSupport;
 import javax.sql.DataSource;
 
 /**
@@ -20,6 +30,9 @@ import javax.sql.DataSource;
  * }</pre>
  */
 public final class Outbox implements AutoCloseable {
+  private static final Duration POLL = Duration.ofMillis(5);
+
+  private final Series series = new Series();
   private final StoredTasks direct;
   private final DataSource source;
   private final OutboxSender sender;
@@ -28,7 +41,7 @@ public final class Outbox implements AutoCloseable {
   private Outbox(StoredTasks direct, DataSource source, JdbcSettings settings) {
     this.direct = direct;
     this.source = source;
-    this.sender = new OutboxSender(source, Intake.of(direct)::send, settings.takeOverAfter());
+    this.sender = new OutboxSender(source, Intake.of(direct)::store, settings.takeOverAfter());
   }
 
   /** As below, with the default settings. */
@@ -65,6 +78,49 @@ public final class Outbox implements AutoCloseable {
 
   OutboxSender sender() {
     return sender;
+  }
+
+  Series series() {
+    return series;
+  }
+
+  /** The messages of those rows that are committed, and not yet with the engine. */
+  Map<RowKey, byte[]> committed(List<RowKey> rows) {
+    try {
+      return rows.isEmpty()
+          ? Map.of()
+          : SqlWork.apart(source, connection -> OutboxRows.read(connection, rows));
+    } catch (SQLException e) {
+      throw unreadable(e);
+    }
+  }
+
+  /** Blocks until the intake has the task of these rows. One of a series waits for its turn. */
+  void deliver(List<RowKey> rows) {
+    Map<RowKey, byte[]> waiting = committed(rows);
+    if (waiting.keySet().stream().allMatch(row -> row.order() == null)) {
+      try {
+        waiting.forEach(
+            (row, message) -> Intake.of(direct).send(new Intake.Entry(row.task(), message)).join());
+        return;
+      } catch (CompletionException e) {
+        throw e.getCause() instanceof WarrenException cause ? cause : e;
+      }
+    }
+    sender.announce(rows);
+    for (Deadline end = Deadline.in(IntakeTopology.REQUEST_TIMEOUT);
+        !committed(rows).isEmpty();
+        LockSupport.parkNanos(POLL.toNanos())) {
+      if (end.hasPassed() || Thread.currentThread().isInterrupted()) {
+        throw new EngineUnavailableException(
+            "task %s still waits in warren_outbox, and nothing was changed; see that an engine runs, and try again"
+                .formatted(rows.get(0).task()));
+      }
+    }
+  }
+
+  static WarrenException unreadable(SQLException e) {
+    return new WarrenException("warren_outbox cannot be read: " + ErrorText.of(e), e);
   }
 
   /** The name of the database. */

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The statements on {@code warren_outbox}. Each change names one row by its key: for a list of keys
@@ -26,12 +27,14 @@ final class OutboxRows {
    *
    * @param nonce tells rows of one task apart, so that an insert never violates a constraint
    * @param size the bytes of its message
+   * @param order the series within which it keeps its place, or null
    */
-  record RowKey(UUID task, long nonce, int size) {}
+  record RowKey(UUID task, long nonce, int size, @Nullable UUID order) {}
 
   private OutboxRows() {}
 
-  static List<RowKey> insert(Connection connection, List<Intake.Entry> entries, long dueAt)
+  static List<RowKey> insert(
+      Connection connection, List<Intake.Entry> entries, Series series, long dueAt)
       throws SQLException {
     List<RowKey> keys = new ArrayList<>(entries.size());
     try (PreparedStatement insert =
@@ -39,12 +42,16 @@ final class OutboxRows {
             "insert into warren_outbox (task_id, nonce, due_at, message, order_key) values (?, ?, ?, ?, ?)")) {
       for (Intake.Entry entry : entries) {
         RowKey key =
-            new RowKey(entry.id(), ThreadLocalRandom.current().nextLong(), entry.bytes().length);
+            new RowKey(
+                entry.id(),
+                ThreadLocalRandom.current().nextLong(),
+                entry.bytes().length,
+                series.of(entry));
         keys.add(key);
         bind(insert, 1, key);
         insert.setLong(3, dueAt);
         insert.setBytes(4, entry.bytes());
-        insert.setString(5, Objects.toString(entry.order(), null));
+        insert.setString(5, Objects.toString(key.order(), null));
         insert.addBatch();
       }
       insert.executeBatch();
@@ -56,19 +63,19 @@ final class OutboxRows {
   static List<RowKey> of(Connection connection, UUID task) throws SQLException {
     try (PreparedStatement select =
         connection.prepareStatement(
-            "select task_id, nonce, octet_length(message) from warren_outbox where task_id = ?")) {
+            "select task_id, nonce, octet_length(message), order_key from warren_outbox where task_id = ?")) {
       select.setString(1, task.toString());
       return keys(select, Long.MAX_VALUE);
     }
   }
 
-  /** The earliest row of each {@link Intake.Entry#order} that has one. */
+  /** The earliest row of each series that has one. */
   static Map<UUID, RowKey> firsts(Connection connection, Collection<UUID> orders)
       throws SQLException {
     Map<UUID, RowKey> firsts = new HashMap<>();
     try (PreparedStatement select =
         connection.prepareStatement(
-            "select task_id, nonce, octet_length(message) from warren_outbox where order_key = ? order by order_key, place limit 1")) {
+            "select task_id, nonce, octet_length(message), order_key from warren_outbox where order_key = ? order by order_key, place limit 1")) {
       for (UUID order : orders) {
         select.setString(1, order.toString());
         keys(select, Long.MAX_VALUE).forEach(row -> firsts.put(order, row));
@@ -86,7 +93,7 @@ final class OutboxRows {
     String places = String.join(", ", Collections.nCopies(keys.size(), "?"));
     try (PreparedStatement select =
         connection.prepareStatement(
-            "select task_id, nonce, message from warren_outbox where task_id in ("
+            "select task_id, nonce, message, order_key from warren_outbox where task_id in ("
                 + places
                 + ")")) {
       for (int i = 0; i < keys.size(); i++) {
@@ -96,7 +103,8 @@ final class OutboxRows {
         while (row.next()) {
           byte[] message = row.getBytes(3);
           found.put(
-              new RowKey(UUID.fromString(row.getString(1)), row.getLong(2), message.length),
+              new RowKey(
+                  UUID.fromString(row.getString(1)), row.getLong(2), message.length, order(row)),
               message);
         }
       }
@@ -116,7 +124,7 @@ final class OutboxRows {
     List<RowKey> keys;
     try (PreparedStatement select =
         connection.prepareStatement(
-            "select task_id, nonce, octet_length(message) from warren_outbox where due_at <= ?"
+            "select task_id, nonce, octet_length(message), order_key from warren_outbox where due_at <= ?"
                 + " order by due_at limit "
                 + most
                 + " for update skip locked")) {
@@ -154,10 +162,25 @@ final class OutboxRows {
     List<RowKey> keys = new ArrayList<>();
     try (ResultSet row = select.executeQuery()) {
       for (long bytes = 0; bytes < mostBytes && row.next(); bytes += row.getInt(3)) {
-        keys.add(new RowKey(UUID.fromString(row.getString(1)), row.getLong(2), row.getInt(3)));
+        keys.add(
+            new RowKey(
+                UUID.fromString(row.getString(1)), row.getLong(2), row.getInt(3), order(row)));
       }
     }
     return keys;
+  }
+
+  private static @Nullable UUID order(ResultSet row) throws SQLException {
+    String order = row.getString(4);
+    return order == null ? null : UUID.fromString(order);
+  }
+
+  static boolean isEmpty(Connection connection) throws SQLException {
+    try (PreparedStatement select =
+            connection.prepareStatement("select 1 from warren_outbox limit 1");
+        ResultSet row = select.executeQuery()) {
+      return !row.next();
+    }
   }
 
   private static void bind(PreparedStatement statement, int first, RowKey key) throws SQLException {

@@ -35,11 +35,13 @@ import org.slf4j.LoggerFactory;
  * <ol>
  *   <li>It sends only what it has read as committed. What callers announce is a hint: a rollback to
  *       a savepoint may have removed the row, and a sweep finds what nobody announces.
- *   <li>It deletes a row only after the intake has confirmed it. Sending a row twice is harmless.
+ *   <li>It deletes a row only after an engine has committed its task. Sending a row twice is
+ *       harmless.
  *   <li>It holds no connection and no lock while a row is under way. A sweep keeps no cursor.
  *   <li>Hints, rows and bytes under way are bounded, whatever the backlog is.
- *   <li>While its own sends fail or hang, it leaves due rows to other instances first.
- *   <li>Of the rows of an ordered key it sends only the earliest, and the next when that one is
+ *   <li>While its own sends fail or hang, it leaves due rows to other instances first. After a
+ *       failure it sends one row at a time, so that copies do not fill the intake.
+ *   <li>Of the rows of a {@link Series} it sends only the earliest, and the next when that one is
  *       deleted. So neither a failure nor another instance changes their order.
  * </ol>
  */
@@ -81,6 +83,7 @@ final class OutboxSender implements AutoCloseable {
   private boolean isFailing;
   private boolean hasBacklog;
   private Deadline nextSweep = Deadline.in(Duration.ZERO);
+  private Deadline nextProbe = Deadline.in(Duration.ZERO);
   private Deadline nextDelete = Deadline.in(Duration.ZERO);
 
   /**
@@ -148,7 +151,9 @@ final class OutboxSender implements AutoCloseable {
     if (!eager.hasPassed()) {
       return EAGER_SWEEPS;
     }
-    return confirmed.isEmpty() && underWay.isEmpty() ? nextSweep.left() : DELETES;
+    return confirmed.isEmpty() && underWay.isEmpty() && nextProbe.hasPassed()
+        ? nextSweep.left()
+        : DELETES;
   }
 
   /** Returns whether there is more to do at once. */
@@ -167,7 +172,7 @@ final class OutboxSender implements AutoCloseable {
     if (hasRoom() && isSweepDue()) {
       sweep();
     }
-    boolean hasOrdered = bytesUnderWay < MOST_BYTES && sendOrdered();
+    boolean hasOrdered = bytesUnderWay < MOST_BYTES && !isProbing() && sendOrdered();
     return hasOrdered || (hasRoom() && (!hints.isEmpty() || isSweepDue()));
   }
 
@@ -180,7 +185,7 @@ final class OutboxSender implements AutoCloseable {
                     one.getValue() == null
                         || !(underWay.containsKey(one.getValue())
                             || confirmed.contains(one.getValue())))
-            .limit(BATCH)
+            .limit(batch())
             .map(Map.Entry::getKey)
             .toList();
     if (free.isEmpty()) {
@@ -205,8 +210,18 @@ final class OutboxSender implements AutoCloseable {
     return true;
   }
 
+  private int batch() {
+    return isFailing ? 1 : BATCH;
+  }
+
+  /** Whether sends fail, and it is too early for another one. */
+  private boolean isProbing() {
+    return isFailing && !(underWay.isEmpty() && nextProbe.hasPassed());
+  }
+
   private boolean hasRoom() {
-    return Math.max(underWay.size(), orders.size()) + BATCH <= MOST_ROWS
+    return !isProbing()
+        && Math.max(underWay.size(), orders.size()) + BATCH <= MOST_ROWS
         && bytesUnderWay < MOST_BYTES;
   }
 
@@ -226,7 +241,7 @@ final class OutboxSender implements AutoCloseable {
     List<RowKey> rows = new ArrayList<>();
     long bytes = bytesUnderWay;
     RowKey row;
-    while (rows.size() < BATCH && bytes < MOST_BYTES && (row = hints.poll()) != null) {
+    while (rows.size() < batch() && bytes < MOST_BYTES && (row = hints.poll()) != null) {
       rows.add(row);
       bytes += row.size();
     }
@@ -244,15 +259,15 @@ final class OutboxSender implements AutoCloseable {
             connection ->
                 OutboxRows.read(
                     connection,
-                    OutboxRows.claim(connection, dueBy, now + lease.toMillis(), BATCH, room)));
+                    OutboxRows.claim(connection, dueBy, now + lease.toMillis(), batch(), room)));
     send(rows);
-    hasBacklog = rows.size() == BATCH || bytesUnderWay >= MOST_BYTES;
+    hasBacklog = rows.size() == batch() || bytesUnderWay >= MOST_BYTES;
   }
 
   private void send(Map<RowKey, byte[]> rows) {
     rows.forEach(
         (row, message) -> {
-          UUID order = new Intake.Entry(row.task(), message).order();
+          UUID order = row.order();
           if (order == null) {
             send(row, message);
           } else {
@@ -285,6 +300,7 @@ final class OutboxSender implements AutoCloseable {
       if (failure == null) {
         confirmed.add(answer.row());
       } else {
+        nextProbe = Deadline.in(DELETES);
         warn("Failed to send tasks from the outbox ({}); they stay there, and go later", failure);
       }
     }

@@ -1,6 +1,7 @@
 package dev.warren.jdbc;
 
 import dev.warren.AsyncResult;
+import dev.warren.Signal;
 import dev.warren.StoredTasks;
 import dev.warren.TaskCall;
 import dev.warren.TaskId;
@@ -20,7 +21,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.CompletionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
@@ -65,7 +65,10 @@ final class OutboxTasks extends ForwardingTasks {
           dueIn ->
               connection ->
                   OutboxRows.insert(
-                      connection, entries, System.currentTimeMillis() + dueIn.toMillis()));
+                      connection,
+                      entries,
+                      outbox.series(),
+                      System.currentTimeMillis() + dueIn.toMillis()));
     } catch (SQLException e) {
       throw new WarrenException(
           "the task cannot be written to warren_outbox: %s; roll the transaction back"
@@ -75,7 +78,7 @@ final class OutboxTasks extends ForwardingTasks {
     return ids;
   }
 
-  /** Reads the outbox first: a task leaves it only after the engine or the broker has the task. */
+  /** Reads the outbox first: a task leaves it only after the engine has the task. */
   @Override
   public <R> Optional<TaskStatus<R>> find(TaskId<R> id) {
     Optional<TaskStatus<R>> waiting =
@@ -120,31 +123,29 @@ final class OutboxTasks extends ForwardingTasks {
 
   @Override
   public <R> AsyncResult<R> result(TaskId<R> id) {
-    outbox.sender().announce(committedRows(id));
-    return super.result(id);
+    List<RowKey> rows = committedRows(id);
+    outbox.sender().announce(rows);
+    return rows.isEmpty()
+        ? super.result(id)
+        : Intake.of(others()).result(id, () -> !outbox.committed(rows).isEmpty());
   }
 
   @Override
   public boolean cancel(TaskId<?> id) {
-    deliver(id);
+    outbox.deliver(committedRows(id));
     return super.cancel(id);
   }
 
   @Override
   public <R> TaskId<R> retry(TaskId<R> id) {
-    deliver(id);
+    outbox.deliver(committedRows(id));
     return super.retry(id);
   }
 
-  /** Blocks until the intake has a task that is still in the outbox. */
-  private void deliver(TaskId<?> id) {
-    Optional<byte[]> message = read(committedRows(id));
-    try {
-      message.ifPresent(
-          bytes -> Intake.of(others()).send(new Intake.Entry(id.uuid(), bytes)).join());
-    } catch (CompletionException e) {
-      throw e.getCause() instanceof WarrenException cause ? cause : e;
-    }
+  @Override
+  public <T> void signal(TaskId<?> id, Signal<T> signal, T value) {
+    outbox.deliver(committedRows(id));
+    super.signal(id, signal, value);
   }
 
   private List<RowKey> committedRows(TaskId<?> id) {
@@ -156,33 +157,15 @@ final class OutboxTasks extends ForwardingTasks {
       }
       return rows;
     } catch (SQLException e) {
-      throw unreadable(e);
+      throw Outbox.unreadable(e);
     }
   }
 
   private Optional<byte[]> message(TaskId<?> id) {
     try {
-      return read(transaction.rows(id.uuid()));
+      return outbox.committed(transaction.rows(id.uuid())).values().stream().findFirst();
     } catch (SQLException e) {
-      throw unreadable(e);
+      throw Outbox.unreadable(e);
     }
-  }
-
-  /** Only what is committed. */
-  private Optional<byte[]> read(List<RowKey> rows) {
-    try {
-      return rows.isEmpty()
-          ? Optional.empty()
-          : SqlWork.apart(outbox.source(), connection -> OutboxRows.read(connection, rows))
-              .values()
-              .stream()
-              .findFirst();
-    } catch (SQLException e) {
-      throw unreadable(e);
-    }
-  }
-
-  private static WarrenException unreadable(SQLException e) {
-    return new WarrenException("warren_outbox cannot be read: " + ErrorText.of(e), e);
   }
 }

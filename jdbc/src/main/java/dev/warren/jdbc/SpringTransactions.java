@@ -100,6 +100,12 @@ final class SpringTransactions {
             || hasTransaction(ofJdbc));
   }
 
+  /** Whether this thread still holds the connection of a transaction that has ended. */
+  boolean isEnding() {
+    return !TransactionSynchronizationManager.isSynchronizationActive()
+        && TransactionSynchronizationManager.hasResource(source);
+  }
+
   private static boolean hasTransaction(PlatformTransactionManager manager) {
     try {
       manager.commit(manager.getTransaction(EXISTING)); // joins and leaves; commits nothing

@@ -29,8 +29,13 @@ record ThreadTransaction(SpringTransactions transactions, OutboxSender sender, D
 
   @Override
   public List<RowKey> rows(UUID task) throws SQLException {
-    SqlWork<List<RowKey>> select = connection -> OutboxRows.of(connection, task);
-    return transactions.isActive() // a second connection could wait for the callers of all others
+    return read(connection -> OutboxRows.of(connection, task));
+  }
+
+  <T> T read(SqlWork<T> select) throws SQLException {
+    return transactions.isActive()
+            || transactions
+                .isEnding() // a second connection could wait for the callers of all others
         ? transactions.use(select)
         : SqlWork.apart(transactions.source(), select);
   }

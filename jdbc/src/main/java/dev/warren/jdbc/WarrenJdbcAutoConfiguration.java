@@ -5,6 +5,7 @@ import dev.warren.Warren;
 import dev.warren.autoconfigure.TransactionOutbox;
 import dev.warren.autoconfigure.WarrenAutoConfiguration;
 import java.util.Map;
+import java.util.function.Predicate;
 import javax.sql.DataSource;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -46,10 +47,20 @@ public class WarrenJdbcAutoConfiguration {
   @Bean
   TransactionOutbox warrenTransactionOutbox(
       Outbox outbox, SpringTransactions transactions, JdbcSettings settings) {
-    StoredTasks tasks =
-        new OutboxTasks(
-            outbox, new ThreadTransaction(transactions, outbox.sender(), settings.takeOverAfter()));
-    return () -> tasks;
+    ThreadTransaction transaction =
+        new ThreadTransaction(transactions, outbox.sender(), settings.takeOverAfter());
+    StoredTasks tasks = new OutboxTasks(outbox, transaction);
+    return new TransactionOutbox() {
+      @Override
+      public StoredTasks tasks() {
+        return tasks;
+      }
+
+      @Override
+      public Predicate<Intake.Entry> latecomers() {
+        return new Latecomers(outbox, transaction);
+      }
+    };
   }
 
   /** Without an annotation that a scan of packages would find, because it needs the beans above. */

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -55,8 +56,8 @@ final class AwaitedResults {
     this.line = line;
   }
 
-  <R> AsyncResult<R> await(TaskId<R> id) {
-    Handle<R> handle = new Handle<>(id);
+  <R> AsyncResult<R> await(TaskId<R> id, BooleanSupplier isOnItsWay) {
+    Handle<R> handle = new Handle<>(id, isOnItsWay);
     synchronized (this) {
       if (handles.size() >= warren.broker().settings().maxPending()) {
         throw new WarrenException(
@@ -180,15 +181,16 @@ final class AwaitedResults {
   private final class Handle<R> extends FutureResult<R> {
 
     private final TaskId<R> task;
-    private volatile Deadline patience =
-        patience(); // these four are written by the thread of answers
+    private final BooleanSupplier isOnItsWay;
+    private volatile Deadline patience = patience(); // these four are written when an answer comes
     private volatile @Nullable Deadline mayStillArrive;
     private volatile @Nullable TaskStatus<R> latest;
     private volatile boolean isDecoding;
 
-    Handle(TaskId<R> task) {
+    Handle(TaskId<R> task, BooleanSupplier isOnItsWay) {
       super(task.toString(), Callbacks.none(), warren.callbacks());
       this.task = task;
+      this.isOnItsWay = isOnItsWay;
       accepted();
     }
 
@@ -200,10 +202,16 @@ final class AwaitedResults {
       patience = patience();
     }
 
-    /** Another engine may be storing the task at this moment, so one answer is not enough. */
+    /** The task may have left an outbox since the engine looked, so one answer is not enough. */
     void isUnknown() {
+      warren.results().later(this::failUnlessOnItsWay);
+    }
+
+    private void failUnlessOnItsWay() {
       Deadline grace = mayStillArrive;
-      if (grace == null) {
+      if (isOnItsWay.getAsBoolean()) {
+        mayStillArrive = null;
+      } else if (grace == null) {
         mayStillArrive = Deadline.in(IntakeFormat.WATCH_FOR);
       } else if (grace.hasPassed()) {
         fail(new NoSuchTaskException(id()));

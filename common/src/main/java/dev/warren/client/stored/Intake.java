@@ -1,14 +1,20 @@
 package dev.warren.client.stored;
 
+import dev.warren.AsyncResult;
 import dev.warren.StoredTasks;
 import dev.warren.TaskCall;
+import dev.warren.TaskId;
 import dev.warren.WarrenException;
 import dev.warren.schedule.Hash;
 import dev.warren.wire.IntakeFormat;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import org.jspecify.annotations.Nullable;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -22,16 +28,31 @@ public interface Intake {
    */
   @SuppressWarnings("ArrayRecordComponent") // never compared
   record Entry(UUID id, byte[] bytes) {
+    private static final Pattern ORDERING = Pattern.compile("\"(inOrder|debounce|unique)\"");
 
-    /** Stands for the queue and key within which this entry keeps its order; null for none. */
-    public @Nullable UUID order() {
-      if (!new String(bytes, StandardCharsets.ISO_8859_1).contains("\"inOrder\"")) {
-        return null;
+    /**
+     * Stands for each series of calls within which this entry must keep its place: that of its
+     * ordered key, of its debounce key and of its unique key, in this order.
+     */
+    public List<UUID> series() {
+      if (!ORDERING.matcher(new String(bytes, StandardCharsets.ISO_8859_1)).find()) {
+        return List.of();
       }
       JsonNode call = JsonMapper.shared().readTree(bytes);
-      return call.path("options").has("inOrder")
-          ? Hash.uuid(call.path("queue") + " " + call.at("/options/key"))
-          : null;
+      JsonNode options = call.path("options");
+      List<UUID> series = new ArrayList<>();
+      if (options.has("inOrder")) {
+        series.add(Hash.uuid(call.path("queue") + " " + options.path("key")));
+      }
+      for (String option : List.of("debounce", "unique")) {
+        if (options.has(option)) {
+          JsonNode key = options.path(option).path("key");
+          series.add(
+              Hash.uuid(
+                  option + call.path("task") + (key.isMissingNode() ? call.path("args") : key)));
+        }
+      }
+      return series;
     }
   }
 
@@ -59,4 +80,24 @@ public interface Intake {
    *     blocked. After a failure, sending the entry again is harmless
    */
   CompletableFuture<Void> send(Entry entry);
+
+  /** As {@link #send}, but completes only when an engine has committed the task. */
+  default CompletableFuture<Void> store(Entry entry) {
+    return send(entry);
+  }
+
+  /**
+   * As {@link StoredTasks#enqueueAll}.
+   *
+   * @param goesAnotherWay sees each entry first, and returns whether it has taken care of it
+   */
+  <R> List<TaskId<R>> enqueueAll(
+      Iterable<? extends TaskCall<R>> calls, Predicate<Entry> goesAnotherWay);
+
+  /**
+   * As {@link StoredTasks#result}.
+   *
+   * @param isOnItsWay whether the task is still in an outbox; may block
+   */
+  <R> AsyncResult<R> result(TaskId<R> id, BooleanSupplier isOnItsWay);
 }

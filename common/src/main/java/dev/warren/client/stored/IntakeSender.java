@@ -41,11 +41,14 @@ import tools.jackson.databind.node.MissingNode;
  *       have returned. So a caller asks for room first, unless a recent answer has told.
  *   <li><b>I4</b> A message with ordered entries is not sent while another one is open, which may
  *       have to be sent again.
+ *   <li><b>I5</b> For an entry from an outbox only an engine's answer counts, because the broker
+ *       may lose its data.
  * </ol>
  */
 final class IntakeSender {
 
   private static final Duration PATIENCE = Duration.ofSeconds(2);
+  private static final Duration LONGEST_COMMIT = Duration.ofSeconds(10);
   private static final Duration ROOM_HOLDS = Duration.ofSeconds(1);
   private static final int MOST_IN_FLIGHT = 2;
   private static final int MANY = 100;
@@ -55,7 +58,11 @@ final class IntakeSender {
   private static final Logger log = LoggerFactory.getLogger(IntakeSender.class);
 
   private record Waiting(
-      Intake.Entry entry, boolean isOrdered, Deadline deadline, CompletableFuture<Void> sent) {}
+      Intake.Entry entry,
+      boolean isOrdered,
+      boolean needsCommit,
+      Deadline deadline,
+      CompletableFuture<Void> sent) {}
 
   private final EngineLine line;
   private final WarrenSettings settings;
@@ -117,11 +124,12 @@ final class IntakeSender {
   }
 
   /** Never blocks. The future fails with a {@link TaskRefusedException} if the engine refuses. */
-  CompletableFuture<Void> send(Intake.Entry entry) {
+  CompletableFuture<Void> send(Intake.Entry entry, boolean needsCommit) {
     Waiting one =
         new Waiting(
             entry,
-            entry.order() != null,
+            !entry.series().isEmpty(),
+            needsCommit,
             Deadline.in(settings.publishTimeout()),
             new CompletableFuture<>());
     synchronized (this) {
@@ -169,10 +177,16 @@ final class IntakeSender {
   private void publish(List<Waiting> batch) {
     try {
       CompletableFuture<JsonNode> answer = line.future();
+      CompletableFuture<JsonNode> commit = line.future();
       WireMessage message =
           IntakeFormat.message(
               batch.stream().map(one -> one.entry.bytes()).toList(),
-              line.listen(reply -> answered(reply, answer), answer),
+              line.listen(
+                  reply -> {
+                    answered(reply, answer);
+                    commit.complete(EngineLine.value(reply));
+                  },
+                  commit),
               line.replies().queue());
       Deadline deadline = batch.get(0).deadline;
       boolean isPersistent = isSilent || !wasAnswered;
@@ -190,11 +204,23 @@ final class IntakeSender {
       var unused =
           answer.whenComplete(
               (value, failure) -> {
-                settle(batch, value, failure);
+                ended(batch);
+                settle(batch, false, value, failure);
+                if (failure != null) {
+                  commit.completeExceptionally(failure);
+                } else if (!value.isMissingNode()
+                    || batch.stream().noneMatch(Waiting::needsCommit)) {
+                  commit.complete(value);
+                } else {
+                  line.after(
+                      LONGEST_COMMIT, commit, () -> commit.completeExceptionally(line.silent()));
+                }
                 sendWaiting();
               });
+      var unusedToo = commit.whenComplete((value, failure) -> settle(batch, true, value, failure));
     } catch (RuntimeException e) {
-      settle(batch, null, e);
+      ended(batch);
+      batch.forEach(one -> one.sent.completeExceptionally(e));
     }
   }
 
@@ -252,14 +278,23 @@ final class IntakeSender {
     }
   }
 
-  private void settle(List<Waiting> batch, @Nullable JsonNode answer, @Nullable Throwable failure) {
-    synchronized (this) {
-      inFlight--;
-      gathering.ended(batch.size(), waiting.size());
-      isOrderOpen &= batch.stream().noneMatch(Waiting::isOrdered);
-    }
+  private synchronized void ended(List<Waiting> batch) {
+    inFlight--;
+    gathering.ended(batch.size(), waiting.size());
+    isOrderOpen &= batch.stream().noneMatch(Waiting::isOrdered);
+  }
+
+  /** Completes either the entries that need a commit, or the others. */
+  private static void settle(
+      List<Waiting> batch,
+      boolean ofCommit,
+      @Nullable JsonNode answer,
+      @Nullable Throwable failure) {
     for (int place = 0; place < batch.size(); place++) {
       Waiting one = batch.get(place);
+      if (one.needsCommit != ofCommit) {
+        continue;
+      }
       String id = one.entry.id().toString();
       JsonNode refusal = answer == null ? null : answer.path("refused").get(String.valueOf(place));
       if (failure != null) {

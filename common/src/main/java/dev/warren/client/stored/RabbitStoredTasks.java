@@ -24,6 +24,8 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -55,13 +57,20 @@ public final class RabbitStoredTasks implements StoredTasks, Intake, AutoCloseab
 
   @Override
   public CompletableFuture<Void> send(Entry entry) {
-    return sender
-        .send(entry)
-        .exceptionallyCompose(
-            failure ->
-                failure instanceof TaskRefusedException
-                    ? CompletableFuture.completedFuture(null)
-                    : CompletableFuture.failedFuture(failure));
+    return evenIfRefused(sender.send(entry, false));
+  }
+
+  @Override
+  public CompletableFuture<Void> store(Entry entry) {
+    return evenIfRefused(sender.send(entry, true));
+  }
+
+  private static CompletableFuture<Void> evenIfRefused(CompletableFuture<Void> sent) {
+    return sent.exceptionallyCompose(
+        failure ->
+            failure instanceof TaskRefusedException
+                ? CompletableFuture.completedFuture(null)
+                : CompletableFuture.failedFuture(failure));
   }
 
   @Override
@@ -71,6 +80,12 @@ public final class RabbitStoredTasks implements StoredTasks, Intake, AutoCloseab
 
   @Override
   public <R> List<TaskId<R>> enqueueAll(Iterable<? extends TaskCall<R>> calls) {
+    return enqueueAll(calls, entry -> false);
+  }
+
+  @Override
+  public <R> List<TaskId<R>> enqueueAll(
+      Iterable<? extends TaskCall<R>> calls, Predicate<Entry> goesAnotherWay) {
     List<TaskId<R>> ids = new ArrayList<>();
     Deque<CompletableFuture<Void>> open = new ArrayDeque<>();
     try {
@@ -78,7 +93,9 @@ public final class RabbitStoredTasks implements StoredTasks, Intake, AutoCloseab
         Entry entry = write(call);
         sender.requireRoom();
         ids.add(TaskId.of(entry.id().toString(), call.task()));
-        open.add(sender.send(entry));
+        if (!goesAnotherWay.test(entry)) {
+          open.add(sender.send(entry, false));
+        }
         if (open.size() == WINDOW) {
           await(open.remove());
         }
@@ -108,12 +125,23 @@ public final class RabbitStoredTasks implements StoredTasks, Intake, AutoCloseab
 
   @Override
   public <R> AsyncResult<R> result(TaskId<R> id) {
-    return results.await(id);
+    return results.await(id, () -> false);
+  }
+
+  @Override
+  public <R> AsyncResult<R> result(TaskId<R> id, BooleanSupplier isOnItsWay) {
+    return results.await(id, isOnItsWay);
   }
 
   @Override
   public boolean cancel(TaskId<?> id) {
-    return ask(Operation.CANCEL, Map.of("id", id.toString())).path("unfinished").asBoolean(false);
+    try {
+      return ask(Operation.CANCEL, Map.of("id", id.toString())).path("unfinished").asBoolean(false);
+    } catch (EngineUnavailableException e) {
+      throw new EngineUnavailableException(
+          "the outcome is unknown: task %s may be cancelled or not, also later; cancel it again. %s"
+              .formatted(id, e.getMessage()));
+    }
   }
 
   @Override

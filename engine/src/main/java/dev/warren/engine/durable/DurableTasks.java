@@ -10,6 +10,7 @@ import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.engine.durable.StepMachine.Signalled;
 import dev.warren.engine.result.ResultUpdates;
 import dev.warren.engine.task.Content;
+import dev.warren.engine.task.ExactJson;
 import dev.warren.engine.task.Idempotency;
 import dev.warren.engine.task.NewRow;
 import dev.warren.engine.task.NotAcceptedException;
@@ -18,6 +19,7 @@ import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskCapacity;
 import dev.warren.engine.worker.WorkerRegistry;
 import dev.warren.wire.step.StepAnswer;
+import dev.warren.wire.step.StepRecord;
 import dev.warren.wire.step.StepRequest;
 import dev.warren.wire.step.Ticket;
 import java.time.Clock;
@@ -28,6 +30,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tools.jackson.databind.JsonNode;
 
 /** Commits what runs and callers ask of durable tasks. Thread-safe; blocks for the database. */
 public final class DurableTasks {
@@ -71,6 +74,10 @@ public final class DurableTasks {
   public List<StepAnswer> answer(List<StepRequest> requests) {
     Instant now = now();
     try {
+      requests.stream()
+          .flatMap(request -> request.steps().stream())
+          .filter(step -> step.kind() == StepRecord.Kind.CHILD)
+          .forEach(child -> calls.prepare(ExactJson.read(String.valueOf(child.value()))));
       return committed(
           store.write(
               now,
@@ -140,7 +147,8 @@ public final class DurableTasks {
   }
 
   /** Takes a task that the engine runs itself to its next wait, or to its end. */
-  public void advance(UUID plan) {
+  public void advance(UUID plan, JsonNode stages) {
+    calls.prepare(stages);
     Instant now = now();
     committed(
             store.write(

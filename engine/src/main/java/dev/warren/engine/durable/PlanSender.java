@@ -1,8 +1,8 @@
 package dev.warren.engine.durable;
 
 import dev.warren.WarrenException.BrokerUnavailableException;
-import dev.warren.engine.dispatch.TaskPublisher;
 import dev.warren.engine.db.StoreUnavailableException;
+import dev.warren.engine.dispatch.TaskPublisher;
 import dev.warren.rabbit.publish.PublishOutcome;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.codec.WireMessage;
@@ -13,6 +13,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Keeps the tasks of {@link PlanFormat} from the broker, and runs them here. They go through the
@@ -29,12 +30,12 @@ public record PlanSender(
       return broker.send(queue, message);
     }
     UUID id = UUID.fromString(String.valueOf(WireFormat.taskId(message)));
-    return CompletableFuture.supplyAsync(() -> advance(id), blocking);
+    return CompletableFuture.supplyAsync(() -> advance(id, message), blocking);
   }
 
-  private PublishOutcome advance(UUID id) {
+  private PublishOutcome advance(UUID id, WireMessage message) {
     try {
-      plans.get().advance(id);
+      plans.get().advance(id, JsonMapper.shared().readTree(message.body()).path(0));
       return PublishOutcome.ACCEPTED;
     } catch (StoreUnavailableException | BrokerUnavailableException e) {
       log.debug("Failed to advance workflow {}; retrying later", id, e);

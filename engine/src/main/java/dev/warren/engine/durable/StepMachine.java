@@ -64,6 +64,12 @@ public final class StepMachine {
      * @throws IllegalArgumentException with the reason why it is refused
      */
     NewRow read(UUID id, ObjectNode entry, Instant now);
+
+    /**
+     * Learns what {@link #read} needs to know of a call or a plan. May block: call it before the
+     * transaction.
+     */
+    default void prepare(JsonNode calls) {}
   }
 
   /** What has become of a signal. */

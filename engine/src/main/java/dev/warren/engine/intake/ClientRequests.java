@@ -37,7 +37,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.function.BooleanSupplier;
+import java.util.concurrent.ExecutorService;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -46,8 +46,11 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
 
 /**
- * Answers the requests of clients, see {@link IntakeFormat.Operation}. One thread; blocks for the
- * database.
+ * Answers the requests of clients, see {@link IntakeFormat.Operation}. Blocks for the database.
+ *
+ * <p>One thread reads all requests, and answers those of runs. What would delay them goes on
+ * elsewhere: a question about an unknown id, which first waits for the {@link IntakeBarrier}, and
+ * one about blobs.
  */
 final class ClientRequests {
 
@@ -61,18 +64,15 @@ final class ClientRequests {
   /** A request, and who waits for its answer. */
   public record Request(Recipient from, JsonNode body) {}
 
-  /**
-   * What the requests act on.
-   *
-   * @param hasBacklog whether tasks wait in the intake, so that an unknown id may be one of them
-   */
+  /** What the requests act on. */
   record Parts(
       QueryStore store,
       IntakeRows rows,
       Cancellations cancellations,
       TaskCapacity capacity,
       TaskWatch watch,
-      BooleanSupplier hasBacklog) {}
+      IntakeBarrier barrier,
+      ExecutorService blockingExecutor) {}
 
   private final Parts parts;
   private final DurableTasks durable;
@@ -116,28 +116,46 @@ final class ClientRequests {
     Deadline wanted = Deadline.in(IntakeTopology.REQUEST_TIMEOUT);
     new StepRequests(durable, answers).answer(requests.stream().filter(StepRequests::is).toList());
     for (Request request : requests) {
-      try {
-        if (!StepRequests.is(request)
-            && !wanted.hasPassed()) { // else its caller has been told that it failed
-          answer(request);
-        }
-      } catch (StoreUnavailableException e) {
-        answers.fail(
-            request.from,
-            UNAVAILABLE,
-            "the engine's database does not answer, or refuses; try again later");
-      } catch (BrokerUnavailableException e) {
-        answers.fail(request.from, UNAVAILABLE, "the engine has lost the broker; try again later");
-      } catch (IllegalArgumentException | NotAcceptedException e) {
-        answers.fail(request.from, IntakeFormat.REFUSED, String.valueOf(e.getMessage()));
-      } catch (RuntimeException e) {
-        log.error("Failed to answer a client's request", e);
-        answers.fail(request.from, UNAVAILABLE, "the engine has failed; see its log");
+      if (!StepRequests.is(request) && !guarded(request, wanted, false)) {
+        var unused =
+            parts
+                .barrier
+                .passed()
+                .thenAcceptAsync(
+                    hasPassed -> {
+                      if (hasPassed) {
+                        guarded(request, wanted, true);
+                      } else {
+                        answers.fail(request.from, UNAVAILABLE, IntakeBarrier.UNSURE);
+                      }
+                    },
+                    parts.blockingExecutor);
       }
     }
   }
 
-  private void answer(Request request) {
+  /** Returns false if the request has to come again behind the intake's calls. */
+  private boolean guarded(Request request, Deadline wanted, boolean isBehindIntake) {
+    try {
+      return wanted.hasPassed() // its caller has given up
+          || answer(request, isBehindIntake);
+    } catch (StoreUnavailableException e) {
+      answers.fail(
+          request.from,
+          UNAVAILABLE,
+          "the engine's database does not answer, or refuses; try again later");
+    } catch (BrokerUnavailableException e) {
+      answers.fail(request.from, UNAVAILABLE, "the engine has lost the broker; try again later");
+    } catch (IllegalArgumentException | NotAcceptedException e) {
+      answers.fail(request.from, IntakeFormat.REFUSED, String.valueOf(e.getMessage()));
+    } catch (RuntimeException e) {
+      log.error("Failed to answer a client's request", e);
+      answers.fail(request.from, UNAVAILABLE, "the engine has failed; see its log");
+    }
+    return true;
+  }
+
+  private boolean answer(Request request, boolean isBehindIntake) {
     Recipient to = request.from;
     String name = request.body.path("operation").asString("");
     Operation operation =
@@ -149,39 +167,43 @@ final class ClientRequests {
                     new IllegalArgumentException(
                         "this engine does not know the request '%s'; upgrade it"
                             .formatted(OneLine.of(name))));
-    switch (operation) {
-      case ROOM -> answers.answer(to, Map.of("room", parts.capacity.room()));
-      case STEP -> throw new IllegalStateException("steps are answered together");
-      case SIGNAL -> answerIfKnown(to, signal(request.body));
-      case WATCH ->
-          watch(to, request.body.path("ids").valueStream().map(ClientRequests::id).toList());
-      case BLOBS -> answers.answer(to, Map.of("unneeded", unneeded(request.body.path("ids"))));
-      case FIND ->
-          answerIfKnown(to, parts.store.find(id(request.body.path("id"))).map(StatusReport::of));
-      case CANCEL ->
-          answerIfKnown(
-              to,
+    if (operation == Operation.WATCH) {
+      watch(to, request.body.path("ids").valueStream().map(ClientRequests::id).toList());
+      return true;
+    }
+    Optional<?> value =
+        switch (operation) {
+          case ROOM -> Optional.of(Map.of("room", parts.capacity.room()));
+          case STEP, WATCH -> throw new IllegalStateException(operation + " is answered elsewhere");
+          case SIGNAL -> signal(request.body);
+          case BLOBS ->
+              isBehindIntake
+                  ? Optional.of(Map.of("unneeded", unneeded(request.body.path("ids"))))
+                  : Optional.empty();
+          case FIND -> parts.store.find(id(request.body.path("id"))).map(StatusReport::of);
+          case CANCEL ->
               parts
                   .cancellations
                   .cancel(id(request.body.path("id")))
                   .map(
                       done ->
-                          Map.of("unfinished", done.ended() || !done.task().state().isFinished())));
-      case RETRY ->
-          answerIfKnown(
-              to,
+                          Map.of("unfinished", done.ended() || !done.task().state().isFinished()));
+          case RETRY ->
               parts
                   .store
                   .find(id(request.body.path("id")))
-                  .map(task -> retry(task, id(request.body.path("as")))));
+                  .map(task -> retry(task, id(request.body.path("as"))));
+        };
+    if (value.isPresent()) {
+      answers.answer(to, value.get());
+    } else if (isBehindIntake) {
+      answers.fail(to, IntakeFormat.NO_SUCH_TASK, "");
     }
+    return value.isPresent();
   }
 
-  /** A task that the store does not have may wait in the intake. */
   private Set<UUID> unneeded(JsonNode owners) {
-    if (parts.hasBacklog.getAsBoolean()) {
-      return Set.of();
-    }
+
     Set<UUID> ids = new HashSet<>(owners.valueStream().map(ClientRequests::id).toList());
     ids.removeAll(blobs.needed(ids));
     return ids;
@@ -193,19 +215,6 @@ final class ClientRequests {
       throw new IllegalArgumentException("an id is a UUID");
     }
     return id;
-  }
-
-  private void answerIfKnown(Recipient to, Optional<?> value) {
-    if (value.isPresent()) {
-      answers.answer(to, value.get());
-    } else if (parts.hasBacklog.getAsBoolean()) {
-      answers.fail(
-          to,
-          UNAVAILABLE,
-          "the store has no such task yet, but tasks wait in the intake, and it may be among them; try again later");
-    } else {
-      answers.fail(to, IntakeFormat.NO_SUCH_TASK, "");
-    }
   }
 
   private Optional<Object> signal(JsonNode request) {
@@ -274,8 +283,22 @@ final class ClientRequests {
                     return report;
                   });
             });
-    boolean isCertain = unknown.isEmpty() || !parts.hasBacklog.getAsBoolean();
-    answers.answer(to, Map.of("watched", ids, "unknown", isCertain ? unknown : Set.of()));
+    answers.answer(to, Map.of("watched", ids));
+    if (!unknown.isEmpty()) {
+      var unused =
+          parts
+              .barrier
+              .passed()
+              .thenAcceptAsync(
+                  hasPassed -> {
+                    if (hasPassed) {
+                      parts.store.findAll(unknown).forEach(task -> unknown.remove(task.id()));
+                      unknown.removeAll(parts.store.aliases(unknown).keySet());
+                      answers.answer(to, Map.of("unknown", unknown));
+                    }
+                  },
+                  parts.blockingExecutor);
+    }
   }
 
   /** Returns the ids that no task has. */

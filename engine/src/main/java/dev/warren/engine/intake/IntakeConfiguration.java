@@ -3,93 +3,38 @@ package dev.warren.engine.intake;
 import dev.warren.engine.ProducerProperties;
 import dev.warren.engine.accept.TaskReader;
 import dev.warren.engine.dispatch.OutboxRelay;
-import dev.warren.engine.durable.DurableTasks;
-import dev.warren.engine.durable.StepMachine;
-import dev.warren.engine.result.Cancellations;
 import dev.warren.engine.result.ResultQueue;
-import dev.warren.engine.result.TaskWatch;
-import dev.warren.engine.retention.BlobOwners;
-import dev.warren.engine.search.QueryStore;
 import dev.warren.engine.task.TaskCapacity;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.connection.IntakeTopology;
 import dev.warren.rabbit.reply.IntakeQueues;
 import dev.warren.wire.WireFormat;
 import java.time.Clock;
-import java.util.HashSet;
 import java.util.List;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 
 /** Assembles the door from the broker. */
 @Configuration(proxyBeanMethods = false)
+@Import({Answers.class, ClientRequests.class, ClientRequests.Parts.class, IntakeBarrier.class})
 public class IntakeConfiguration {
 
   @Bean
-  Answers intakeAnswers(Broker broker, WireFormat wire) {
-    return new Answers(broker, wire);
-  }
-
-  @Bean
   IntakeWriter intakeWriter(
-      TaskReader reader,
-      Broker broker,
-      WireFormat wire,
+      OfferRules rules,
       IntakeRows rows,
       TaskCapacity capacity,
       OutboxRelay relay,
       Answers answers,
+      IntakeBarrier barrier,
       Clock clock) {
-    return new IntakeWriter(
-        new OfferRules(reader, broker, wire.mapper()), rows, capacity, relay, answers, clock);
-  }
-
-  /** A child passes the same rules as a task from the intake. */
-  @Bean
-  StepMachine.CallRules childRules(TaskReader reader, Broker broker, WireFormat wire) {
-    OfferRules rules = new OfferRules(reader, broker, wire.mapper());
-    return (id, entry, now) -> {
-      Offer offer = new Offer(id, wire.mapper().writeValueAsBytes(entry), null, null, null);
-      IntakeRows.Arrival arrival = rules.judge(offer, now, new HashSet<>());
-      if (arrival.refusal() != null) {
-        throw new IllegalArgumentException(arrival.refusal());
-      }
-      return arrival.row();
-    };
+    return new IntakeWriter(rules, rows, capacity, relay, answers, barrier, clock);
   }
 
   @Bean
-  ClientRequests.Parts requestParts(
-      Broker broker,
-      QueryStore store,
-      IntakeRows rows,
-      Cancellations cancellations,
-      TaskCapacity capacity,
-      TaskWatch watch,
-      IntakeWriter writer) {
-    return new ClientRequests.Parts(
-        store,
-        rows,
-        cancellations,
-        capacity,
-        watch,
-
-        // Another engine may hold calls that it cannot store.
-        () ->
-            writer.isBehind()
-                || capacity.room() <= 0
-                || !broker.isEmpty(broker.settings().intake()));
-  }
-
-  @Bean
-  ClientRequests clientRequests(
-      ClientRequests.Parts parts,
-      DurableTasks durable,
-      BlobOwners blobs,
-      Answers answers,
-      WireFormat wire,
-      Clock clock) {
-    return new ClientRequests(parts, durable, blobs, answers, wire, clock);
+  OfferRules offerRules(TaskReader reader, Broker broker, WireFormat wire) {
+    return new OfferRules(reader, broker, wire.mapper());
   }
 
   @Bean(initMethod = "start", destroyMethod = "close")
@@ -98,6 +43,7 @@ public class IntakeConfiguration {
       WireFormat wire,
       ProducerProperties properties,
       ResultQueue results,
+      IntakeBarrier barrier,
       IntakeRows rows,
       IntakeWriter writer,
       ClientRequests requests) {
@@ -109,6 +55,7 @@ public class IntakeConfiguration {
         intake,
         queues,
         results,
+        barrier,
         rows::isEmpty,
         store ->
             List.of(

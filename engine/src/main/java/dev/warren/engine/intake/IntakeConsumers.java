@@ -4,8 +4,8 @@ import dev.warren.WarrenException;
 import dev.warren.WarrenException.AccessRefusedException;
 import dev.warren.WarrenException.BrokerUnavailableException;
 import dev.warren.WarrenException.TopologyMismatchException;
-import dev.warren.engine.result.ResultQueue;
 import dev.warren.engine.db.StoreUnavailableException;
+import dev.warren.engine.result.ResultQueue;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.connection.ChannelErrors;
 import dev.warren.rabbit.connection.ErrorText;
@@ -38,6 +38,7 @@ public final class IntakeConsumers implements AutoCloseable {
   private final String intake;
   private final IntakeQueues queues;
   private final ResultQueue results;
+  private final IntakeBarrier barrier;
   private final BooleanSupplier isNewStore;
   private final Function<String, List<BatchConsumer<?>>> consumers;
   private final ScheduledExecutorService starter = Threads.scheduler("warren-intake-start");
@@ -53,11 +54,13 @@ public final class IntakeConsumers implements AutoCloseable {
       String intake,
       IntakeQueues queues,
       ResultQueue results,
+      IntakeBarrier barrier,
       BooleanSupplier isNewStore,
       Function<String, List<BatchConsumer<?>>> consumers) {
     this.intake = intake;
     this.queues = queues;
     this.results = results;
+    this.barrier = barrier;
     this.isNewStore = isNewStore;
     this.consumers = consumers;
   }
@@ -73,6 +76,7 @@ public final class IntakeConsumers implements AutoCloseable {
       queues.claim(store, refusal == null && isNewStore.getAsBoolean());
       running = consumers.apply(store);
       awaitOpen();
+      barrier.hasIntake(true);
       if (refusal != null) {
         log.info("Consuming queue '{}'", intake);
       }
@@ -112,6 +116,7 @@ public final class IntakeConsumers implements AutoCloseable {
       log.warn("This engine takes no stored tasks from Java or Celery: {}. All else works", why);
     }
     refusal = failure.getClass();
+    barrier.hasIntake(false);
     Threads.later(starter, WHILE_REFUSED.toMillis(), this::start);
   }
 

@@ -129,7 +129,10 @@ public final class IntakeRows {
         arrivals,
         identity.aliases(
             arrivals.stream()
-                .filter(one -> one.row.task().options().flow().mayBeDuplicate())
+                .filter(
+                    one ->
+                        one.row.task().options().flow().mayBeDuplicate()
+                            || one.row.task().mayHaveForerunner())
                 .map(Arrival::id)
                 .toList()),
         known);

@@ -12,11 +12,9 @@ import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskCapacity;
 import dev.warren.engine.task.TaskOptions;
 import dev.warren.engine.task.TaskState;
-import dev.warren.rabbit.connection.Deadline;
 import dev.warren.rabbit.connection.OncePerMinute;
 import dev.warren.schedule.Hash;
 import java.time.Clock;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -29,7 +27,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -46,10 +43,6 @@ import org.slf4j.LoggerFactory;
 final class IntakeWriter {
 
   private static final int MOST_ROWS = 1000;
-  private static final Duration HELD_AFTER = Duration.ofSeconds(1);
-
-  /** Longer than a pause between two tries. Calls that stay away so long went to another engine. */
-  private static final Duration GONE_AFTER = Duration.ofSeconds(15);
 
   private static final Logger log = LoggerFactory.getLogger(IntakeWriter.class);
 
@@ -60,8 +53,7 @@ final class IntakeWriter {
   private final Answers answers;
   private final Clock clock;
   private final OncePerMinute logLimit = new OncePerMinute();
-  private volatile @Nullable Deadline heldFrom; // null between batches
-  private volatile @Nullable Deadline heldUntil; // null during a try
+  private final IntakeBarrier barrier;
 
   IntakeWriter(
       OfferRules rules,
@@ -69,7 +61,9 @@ final class IntakeWriter {
       TaskCapacity capacity,
       OutboxRelay relay,
       Answers answers,
+      IntakeBarrier barrier,
       Clock clock) {
+    this.barrier = barrier;
     this.rules = rules;
     this.store = store;
     this.capacity = capacity;
@@ -78,24 +72,14 @@ final class IntakeWriter {
     this.clock = clock;
   }
 
-  /** Whether calls have waited here for a while. */
-  boolean isBehind() {
-    Deadline held = heldFrom;
-    Deadline until = heldUntil;
-    return held != null && held.hasPassed() && (until == null || !until.hasPassed());
-  }
-
   /** Throws if the calls have to come again. */
-  void write(List<Offer> offers) {
-    if (heldFrom == null) {
-      heldFrom = Deadline.in(HELD_AFTER);
+  void write(List<Offer> arrived) {
+    List<Offer> calls = arrived.stream().filter(offer -> !offer.isMark()).toList();
+    if (!calls.isEmpty()) {
+      storeAndAnswer(calls);
     }
-    heldUntil = null;
-    try {
-      storeAndAnswer(offers);
-      heldFrom = null;
-    } finally {
-      heldUntil = Deadline.in(GONE_AFTER);
+    if (calls.size() < arrived.size()) {
+      barrier.arrived(arrived.stream().filter(Offer::isMark).map(Offer::id).toList());
     }
   }
 

@@ -18,4 +18,13 @@ record Offer(
     byte[] entry,
     @Nullable Recipient message,
     @Nullable Recipient recipient,
-    @Nullable String fault) {}
+    @Nullable String fault) {
+  /** A mark of an {@link IntakeBarrier} takes the place of a call. */
+  static Offer mark(UUID id) {
+    return new Offer(id, new byte[0], null, null, null);
+  }
+
+  boolean isMark() {
+    return entry.length == 0;
+  }
+}

@@ -43,6 +43,11 @@ final class OfferReader {
                 Objects.toString(
                     message.correlationId(), String.valueOf(WireFormat.taskId(message))));
     if (IntakeFormat.ENTRIES.equals(message.contentType())) {
+      UUID mark =
+          message.headers().get(IntakeFormat.MARK) instanceof String id ? TaskIds.parse(id) : null;
+      if (mark != null) {
+        return List.of(Offer.mark(mark));
+      }
       return IntakeFormat.entries(message).stream().map(entry -> entry(entry, sender)).toList();
     }
     UUID id = storable(WireFormat.taskId(message));

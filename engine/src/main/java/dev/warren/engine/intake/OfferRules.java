@@ -6,6 +6,7 @@ import dev.warren.WarrenException;
 import dev.warren.engine.accept.NewTask;
 import dev.warren.engine.accept.Resubmission;
 import dev.warren.engine.accept.TaskReader;
+import dev.warren.engine.durable.StepMachine;
 import dev.warren.engine.intake.IntakeRows.Arrival;
 import dev.warren.engine.request.RefusalException;
 import dev.warren.engine.request.RefusalException.Refusal;
@@ -23,10 +24,15 @@ import dev.warren.rabbit.connection.Topology;
 import dev.warren.wire.codec.Envelope;
 import dev.warren.wire.codec.Json;
 import dev.warren.wire.codec.OneLine;
+import dev.warren.wire.step.PlanFormat;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -34,7 +40,7 @@ import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Applies the rules of all doors to the calls from the intake. Thread-safe. */
-final class OfferRules {
+final class OfferRules implements StepMachine.CallRules {
 
   private static final String UNREADABLE = "unreadable";
   private static final int LONGEST_NAME = 255;
@@ -61,6 +67,42 @@ final class OfferRules {
    *     queue
    */
   Arrival judge(Offer offer, Instant now, Set<String> absent) {
+    return judge(offer, now, queue -> discover(queue, absent));
+  }
+
+  /**
+   * A child passes the same rules. Its transaction holds locks, so the broker is not asked here.
+   */
+  @Override
+  public NewRow read(UUID id, ObjectNode entry, Instant now) {
+    Arrival arrival =
+        judge(new Offer(id, json.writeValueAsBytes(entry), null, null, null), now, queue -> {});
+    if (arrival.refusal() != null) {
+      throw new IllegalArgumentException(arrival.refusal());
+    }
+    return arrival.row();
+  }
+
+  @Override
+  public void prepare(JsonNode calls) {
+    Set<String> absent = new HashSet<>();
+    queuesOf(calls, queue -> discover(queue, absent));
+  }
+
+  /** Finds the queues of a call, of its follow-up and of its members; or those of a plan. */
+  private static void queuesOf(JsonNode node, Consumer<String> found) {
+    if (node.isArray()) {
+      node.forEach(one -> queuesOf(one, found));
+    } else if (node.isObject()) {
+      found.accept(node.path("queue").asString(""));
+      JsonNode members =
+          PlanFormat.is(node.path("task").asString("")) ? node.path("args") : node.path("calls");
+      Stream.of(members, node.path("call"), node.at("/options/onFailure"))
+          .forEach(one -> queuesOf(one, found));
+    }
+  }
+
+  private Arrival judge(Offer offer, Instant now, Consumer<String> discovery) {
     ObjectNode body = null;
     try {
       body =
@@ -70,8 +112,7 @@ final class OfferRules {
       if (offer.fault() != null) {
         return refused(offer, body, offer.fault(), now);
       }
-      discover(body.path("queue").asString(""), absent);
-      discover(body.at("/options/onFailure/queue").asString(""), absent);
+      queuesOf(body, discovery);
       NewTask task = reader.readEntry(body, now);
 
       Content content =

@@ -1,5 +1,6 @@
 package dev.warren.it.jdbc;
 
+import dev.warren.AsyncResult;
 import dev.warren.StoredTasks;
 import dev.warren.TaskCall;
 import dev.warren.TaskId;
@@ -8,7 +9,9 @@ import dev.warren.client.stored.Intake;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** An intake that sends as a test says, where the broker could not hang on cue, or keep up. */
@@ -47,5 +50,16 @@ final class StandInIntake extends ForwardingTasks implements Intake {
   @Override
   public CompletableFuture<Void> send(Entry entry) {
     return send.apply(entry);
+  }
+
+  @Override
+  public <R> List<TaskId<R>> enqueueAll(
+      Iterable<? extends TaskCall<R>> calls, Predicate<Entry> goesAnotherWay) {
+    return Intake.of(others()).enqueueAll(calls, goesAnotherWay);
+  }
+
+  @Override
+  public <R> AsyncResult<R> result(TaskId<R> id, BooleanSupplier isOnItsWay) {
+    return Intake.of(others()).result(id, isOnItsWay);
   }
 }

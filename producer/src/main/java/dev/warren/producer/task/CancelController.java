@@ -31,16 +31,19 @@ import org.springframework.web.bind.annotation.RestController;
 final class CancelController {
 
   private final Cancellations cancellations;
+  private final TaskLookup tasks;
   private final ObservedLookup observed;
   private final TaskRevoker revoker;
   private final ReadLimiter readLimiter;
 
   CancelController(
       Cancellations cancellations,
+      TaskLookup tasks,
       ObservedLookup observed,
       TaskRevoker revoker,
       ReadLimiter readLimiter) {
     this.cancellations = cancellations;
+    this.tasks = tasks;
     this.observed = observed;
     this.revoker = revoker;
     this.readLimiter = readLimiter;
@@ -64,7 +67,7 @@ final class CancelController {
   @Operation(summary = "Cancel a task")
   @CancelsWork
   ResponseEntity<TaskView> cancel(@PathVariable String id, HttpServletRequest request) {
-    UUID task = observed.id(id);
+    UUID task = tasks.own(observed.id(id));
     Optional<Cancelled> cancelled = readLimiter.call(() -> cancellations.cancel(task));
     return cancelled.isPresent() ? answer(cancelled.get(), request) : cancelObserved(task, request);
   }

@@ -1,11 +1,12 @@
 package dev.warren.producer.task;
 
+import dev.warren.engine.intake.IntakeBarrier;
+import dev.warren.engine.observe.ObservedTasks;
 import dev.warren.engine.search.QueryStore;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.producer.web.Problem;
 import dev.warren.producer.web.ProblemException;
 import dev.warren.producer.web.ReadLimiter;
-import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.springframework.stereotype.Component;
@@ -15,9 +16,14 @@ import org.springframework.stereotype.Component;
 public final class TaskLookup {
 
   private final QueryStore store;
+  private final ObservedTasks observed;
+  private final IntakeBarrier intake;
   private final ReadLimiter readLimiter;
 
-  TaskLookup(QueryStore store, ReadLimiter readLimiter) {
+  TaskLookup(
+      QueryStore store, ObservedTasks observed, IntakeBarrier intake, ReadLimiter readLimiter) {
+    this.observed = observed;
+    this.intake = intake;
     this.store = store;
     this.readLimiter = readLimiter;
   }
@@ -31,19 +37,21 @@ public final class TaskLookup {
     return known(id).orElseThrow(() -> unknown(id));
   }
 
-  /** As {@link #find}; empty if the task is unknown. */
+  /** As {@link #find}; empty if the task is unknown, and not on its way through the intake. */
   public Optional<StoredTask> known(UUID id) {
+    Optional<StoredTask> found = readLimiter.call(() -> store.find(id));
+    if (found.isPresent() || readLimiter.call(() -> observed.find(id)).isPresent()) {
+      return found;
+    }
+    if (!intake.passed().join()) {
+      throw new ProblemException(Problem.OVERLOADED, IntakeBarrier.UNSURE).with("id", id);
+    }
     return readLimiter.call(() -> store.find(id));
-  }
-
-  /** The task that an id leads to, if its call was a duplicate. */
-  Optional<UUID> alias(UUID id) {
-    return Optional.ofNullable(readLimiter.call(() -> store.aliases(List.of(id))).get(id));
   }
 
   /** The id under which a task's changes are announced. */
   UUID own(UUID id) {
-    return alias(id).orElse(id);
+    return known(id).map(StoredTask::id).orElse(id);
   }
 
   static ProblemException unknown(UUID id) {

@@ -1,10 +1,14 @@
 package dev.warren.producer.web;
 
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.when;
+
 import dev.warren.engine.MapTaskStore;
 import dev.warren.engine.Tasks;
 import dev.warren.engine.accept.NewTask;
 import dev.warren.engine.accept.Submissions;
 import dev.warren.engine.accept.Submitted;
+import dev.warren.engine.intake.IntakeBarrier;
 import dev.warren.engine.result.Cancellations;
 import dev.warren.engine.result.Cancellations.Cancelled;
 import dev.warren.engine.task.Idempotency;
@@ -131,6 +135,15 @@ public final class ScriptedDispatch implements Submissions, Cancellations {
     @Primary
     MapTaskStore mapTaskStore() {
       return new MapTaskStore();
+    }
+
+    /** These tests have no broker, and so no call on its way. */
+    @Bean
+    @Primary
+    IntakeBarrier emptyIntake() {
+      IntakeBarrier barrier = mock();
+      when(barrier.passed()).thenReturn(CompletableFuture.completedFuture(true));
+      return barrier;
     }
 
     @Bean

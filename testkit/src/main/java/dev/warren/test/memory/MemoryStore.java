@@ -61,6 +61,8 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.hibernate.validator.messageinterpolation.ParameterMessageInterpolator;
 import org.jspecify.annotations.Nullable;
@@ -556,5 +558,16 @@ final class MemoryStore implements StoredTasks, Intake, FlowRules {
     }
     warren.submitted();
     return id.withUuid(next);
+  }
+
+  @Override
+  public <R> List<TaskId<R>> enqueueAll(
+      Iterable<? extends TaskCall<R>> calls, Predicate<Entry> goesAnotherWay) {
+    return enqueueAll(calls);
+  }
+
+  @Override
+  public <R> AsyncResult<R> result(TaskId<R> id, BooleanSupplier isOnItsWay) {
+    return result(id);
   }
 }

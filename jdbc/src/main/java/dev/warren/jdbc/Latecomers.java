@@ -1,0 +1,72 @@
+package dev.warren.jdbc;
+
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps calls outside a transaction from overtaking the rows that are committed before them. A call
+ * whose series has a row goes into the outbox, too. All others go straight to the engine, which can
+ * refuse them at once. For one caller; not thread-safe.
+ */
+final class Latecomers implements Predicate<Intake.Entry> {
+  private final Outbox outbox;
+  private final ThreadTransaction transaction;
+  private final Map<Set<UUID>, Boolean> haveRows = new HashMap<>();
+  private @Nullable Boolean isEmpty;
+
+  Latecomers(Outbox outbox, ThreadTransaction transaction) {
+    this.outbox = outbox;
+    this.transaction = transaction;
+  }
+
+  /** Returns whether the entry is in the outbox now. */
+  @Override
+  public boolean test(Intake.Entry entry) {
+    Set<UUID> series = outbox.series().before(entry);
+    boolean isChosen = entry.id().version() != 7;
+    try {
+      if ((series.isEmpty() && !isChosen) || isEmpty()) {
+        return false;
+      }
+      if (!series.isEmpty() && hasRows(series)) {
+        long dueAt = System.currentTimeMillis() + transaction.lease().toMillis();
+        outbox
+            .sender()
+            .announce(
+                SqlWork.apart(
+                    outbox.source(),
+                    connection ->
+                        OutboxRows.insert(connection, List.of(entry), outbox.series(), dueAt)));
+        return true;
+      }
+      if (isChosen) {
+        outbox.deliver(transaction.rows(entry.id())); // of two calls with one id, the first stays
+      }
+      return false;
+    } catch (SQLException e) {
+      throw Outbox.unreadable(e);
+    }
+  }
+
+  private boolean isEmpty() throws SQLException {
+    if (isEmpty == null) {
+      isEmpty = transaction.read(OutboxRows::isEmpty);
+    }
+    return isEmpty;
+  }
+
+  private boolean hasRows(Set<UUID> series) throws SQLException {
+    Boolean known = haveRows.get(series);
+    if (known == null) {
+      known = !transaction.read(connection -> OutboxRows.firsts(connection, series)).isEmpty();
+      haveRows.put(series, known);
+    }
+    return known;
+  }
+}
