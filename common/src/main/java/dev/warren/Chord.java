@@ -2,6 +2,8 @@ package dev.warren;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.type.TypeFactory;
 
 /**
@@ -31,9 +33,9 @@ public final class Chord<R> {
 
   private final Group<?> group;
   private final TaskCall<R> callback;
-  private final Duration waitAtMost;
+  private final @Nullable Duration waitAtMost;
 
-  private Chord(Group<?> group, TaskCall<R> callback, Duration waitAtMost) {
+  private Chord(Group<?> group, TaskCall<R> callback, @Nullable Duration waitAtMost) {
     this.group = group;
     this.callback = callback;
     this.waitAtMost = waitAtMost;
@@ -41,7 +43,7 @@ public final class Chord<R> {
 
   /** Returns a chord whose tasks may take one day. */
   public static <R> Chord<R> of(Group<?> group, TaskCall<R> callback) {
-    return new Chord<>(group, callback, Duration.ofDays(1));
+    return new Chord<>(group, callback, null);
   }
 
   /**
@@ -80,6 +82,11 @@ public final class Chord<R> {
 
   /** Returns how long the chord waits for its results. */
   public Duration waitAtMost() {
+    return Objects.requireNonNullElse(waitAtMost, Duration.ofDays(1));
+  }
+
+  /** The time that the caller has set, or null. */
+  @Nullable Duration givenWait() {
     return waitAtMost;
   }
 }

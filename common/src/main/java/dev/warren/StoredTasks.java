@@ -28,7 +28,8 @@ public interface StoredTasks {
    * returns once the broker has the task, which an engine stores later. While its queue is full,
    * the task waits in the store.
    *
-   * @throws WarrenException.TaskRefusedException if the engine refuses the call, with the reason
+   * @throws WarrenException.TaskRefusedException if the call is refused, with the reason. A
+   *     transaction learns of a wrong option, but not of a missing queue or limit
    * @throws WarrenException.EngineUnavailableException if no engine has ever run on this broker
    * @throws WarrenException.StoreFullException if too many tasks are unfinished
    * @throws WarrenException.BrokerUnavailableException if the broker is away for the publish
@@ -82,6 +83,7 @@ public interface StoredTasks {
    * Cancels a task. One that has not begun never runs, and one that runs is interrupted.
    *
    * @return false if the task had finished before
+   * @throws WarrenException.EngineUnavailableException if the outcome is unknown; cancel it again
    * @throws WarrenException.NoSuchTaskException if no task has this id
    */
   boolean cancel(TaskId<?> id);

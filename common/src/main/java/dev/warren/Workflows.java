@@ -1,6 +1,8 @@
 package dev.warren;
 
+import java.time.Duration;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.type.TypeFactory;
 
@@ -15,7 +17,8 @@ import tools.jackson.databind.type.TypeFactory;
  *
  * <p>Each member is a stored task of its own. A member that fails for good fails the workflow, once
  * the members beside it have ended. A retry of the workflow keeps the members that have succeeded.
- * All calls together must fit one message.
+ * All calls together must fit one message. The time limits, retries and priority of the workflow's
+ * call hold for each member that has none of its own.
  */
 public final class Workflows {
   /** The name of these tasks. */
@@ -26,8 +29,18 @@ public final class Workflows {
    *
    * @param isGroup whether the result is a list; else there is one call
    * @param takesResult whether each call gets the result of the stage before as its first argument
+   * @param within how long the calls may take together; null for no limit
    */
-  public record Stage(List<? extends TaskCall<?>> calls, boolean isGroup, boolean takesResult) {}
+  public record Stage(
+      List<? extends TaskCall<?>> calls,
+      boolean isGroup,
+      boolean takesResult,
+      @Nullable Duration within) {
+    /** Creates a stage without a time limit. */
+    public Stage(List<? extends TaskCall<?>> calls, boolean isGroup, boolean takesResult) {
+      this(calls, isGroup, takesResult, null);
+    }
+  }
 
   private Workflows() {}
 
@@ -52,13 +65,14 @@ public final class Workflows {
   }
 
   /**
-   * Returns a call whose result is that of the callback. It waits without {@link Chord#waitAtMost}.
+   * Returns a call whose result is that of the callback. It waits without a limit, unless {@link
+   * Chord#waitAtMost(Duration)} has set one.
    */
   public static <R> TaskCall<R> call(Chord<R> chord) {
     return call(
         chord.callback().task().resultType(),
         List.of(
-            new Stage(chord.group().calls(), true, false),
+            new Stage(chord.group().calls(), true, false, chord.givenWait()),
             new Stage(List.of(chord.callback()), false, true)));
   }
 

@@ -146,7 +146,8 @@ public final class IntakeFormat {
     return call;
   }
 
-  private static @Nullable BigDecimal seconds(@Nullable Duration time) {
+  /** Returns a time as the REST API takes it. */
+  public static @Nullable BigDecimal seconds(@Nullable Duration time) {
     return time == null
         ? null
         : BigDecimal.valueOf(time.toSeconds())

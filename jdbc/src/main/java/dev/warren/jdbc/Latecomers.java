@@ -1,5 +1,6 @@
 package dev.warren.jdbc;
 
+import dev.warren.client.stored.Intake;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;

@@ -1,5 +1,6 @@
 package dev.warren.jdbc;
 
+import dev.warren.client.stored.Intake;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;

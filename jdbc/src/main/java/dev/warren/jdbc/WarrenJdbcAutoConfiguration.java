@@ -4,6 +4,7 @@ import dev.warren.StoredTasks;
 import dev.warren.Warren;
 import dev.warren.autoconfigure.TransactionOutbox;
 import dev.warren.autoconfigure.WarrenAutoConfiguration;
+import dev.warren.client.stored.Intake;
 import java.util.Map;
 import java.util.function.Predicate;
 import javax.sql.DataSource;

@@ -54,7 +54,7 @@ public final class EntryWriter {
             .orElse(byDefault);
   }
 
-  private static List<Workflows.Stage> stages(TaskCall<?> call) {
+  static List<Workflows.Stage> stages(TaskCall<?> call) {
     return call.task().name().equals(Workflows.TASK)
         ? call.args().stream()
             .filter(Workflows.Stage.class::isInstance)
@@ -78,6 +78,9 @@ public final class EntryWriter {
     Map<String, Object> members = new LinkedHashMap<>();
     members.put(stage.isGroup() ? "calls" : "call", stage.isGroup() ? calls : calls.get(0));
     members.put("takes", stage.takesResult());
+    if (stage.within() != null) {
+      members.put("within", Math.max(1, stage.within().toMillis()));
+    }
     return members;
   }
 

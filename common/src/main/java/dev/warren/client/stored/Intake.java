@@ -69,6 +69,7 @@ public interface Intake {
    * Checks a call and writes it, without the broker.
    *
    * @throws WarrenException.EncodingException if the arguments are not JSON, or too large
+   * @throws WarrenException.TaskRefusedException if an option is wrong
    * @throws IllegalArgumentException if the call has callbacks
    */
   Entry write(TaskCall<?> call);
@@ -82,7 +83,7 @@ public interface Intake {
   CompletableFuture<Void> send(Entry entry);
 
   /** As {@link #send}, but completes only when an engine has committed the task. */
-  default CompletableFuture<Void> store(Entry entry) {
+  default CompletableFuture<Void> commit(Entry entry) {
     return send(entry);
   }
 

@@ -52,7 +52,10 @@ public final class RabbitStoredTasks implements StoredTasks, Intake, AutoCloseab
 
   @Override
   public Entry write(TaskCall<?> call) {
-    return entries.write(warren.interceptors().apply(call), warren.telemetry().traceParent());
+    TaskCall<?> sent = warren.interceptors().apply(call);
+    Entry entry = entries.write(sent, warren.telemetry().traceParent());
+    CallCheck.require(entry.id(), sent);
+    return entry;
   }
 
   @Override
@@ -61,7 +64,7 @@ public final class RabbitStoredTasks implements StoredTasks, Intake, AutoCloseab
   }
 
   @Override
-  public CompletableFuture<Void> store(Entry entry) {
+  public CompletableFuture<Void> commit(Entry entry) {
     return evenIfRefused(sender.send(entry, true));
   }
 

@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
  * {"call": {…}, "takes": true}   gets the result of the stage before as its first argument
  * }</pre>
  *
- * A stage may have a {@code name} for its step. Stores keep plans, so every later version must read
- * them.
+ * A stage may have a {@code name} for its step, and {@code within}: the milliseconds in which its
+ * calls must end. Stores keep plans, so every later version must read them.
  */
 public final class PlanFormat {
   /** A stored chain, group or chord. It ends with the first stage that fails. */

@@ -2,9 +2,10 @@ package dev.warren.engine.accept;
 
 import dev.warren.engine.flow.FlowRules;
 import dev.warren.engine.request.FieldErrors;
-import dev.warren.engine.task.TaskOptions;
 import dev.warren.engine.task.Flow;
+import dev.warren.engine.task.TaskOptions;
 import dev.warren.schedule.DurationText;
+import dev.warren.wire.OptionRules;
 import dev.warren.wire.Turn;
 import dev.warren.wire.TurnRule;
 import dev.warren.wire.codec.Envelope;
@@ -14,7 +15,6 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -23,12 +23,6 @@ import tools.jackson.databind.JsonNode;
 final class FlowOptions {
 
   private static final String AT = "/options/";
-  private static final Duration YEAR = Duration.ofDays(366);
-  private static final Pattern KEY =
-      Pattern.compile("[^\\p{Cntrl}\\p{Cs}]{1," + Turn.LONGEST_KEY + "}");
-  private static final String KEY_RULE =
-      "must be a string of 1 to %d characters, none of them a control character"
-          .formatted(Turn.LONGEST_KEY);
 
   private final FieldErrors errors;
 
@@ -88,8 +82,8 @@ final class FlowOptions {
 
   private String key(JsonNode key, String member) {
     String text = key.isString() || key.isIntegralNumber() ? key.asString() : "";
-    if (!KEY.matcher(text).matches()) {
-      errors.add(AT + member, KEY_RULE);
+    if (!OptionRules.TEXT.matcher(text).matches()) {
+      errors.add(AT + member, OptionRules.TEXT_RULE);
     }
     return text;
   }
@@ -160,7 +154,7 @@ final class FlowOptions {
         given.isNumber()
             ? Duration.ofMillis(Math.round(given.doubleValue() * 1000))
             : DurationText.parse(given.asString(""));
-    if (time == null || time.compareTo(YEAR) > 0 || time.compareTo(Duration.ofMillis(1)) < 0) {
+    if (time == null || !OptionRules.isWindow(time)) {
       errors.add(AT + member, "must be seconds, or a time such as \"5m\", from 1 ms to 366 days");
       return Duration.ZERO;
     }

@@ -1,6 +1,7 @@
 package dev.warren.engine.accept;
 
 import dev.warren.engine.request.ErrorDetail;
+import dev.warren.wire.OptionRules;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.media.Schema.AdditionalPropertiesValue;
 import jakarta.validation.constraints.NotNull;
@@ -14,18 +15,11 @@ import tools.jackson.databind.JsonNode;
 @Schema(name = "NewTask", additionalProperties = AdditionalPropertiesValue.FALSE)
 public record NewTaskBody(
     @NotNull(message = "is required")
-        @Pattern(regexp = NAME)
-        @ErrorDetail(NAME_RULE)
+        @Pattern(regexp = OptionRules.NAME)
+        @ErrorDetail(OptionRules.NAME_RULE)
         @Schema(example = "text.word_count")
         @Nullable String task,
     @Schema(description = "positional arguments") @Nullable List<JsonNode> args,
     @Schema(description = "keyword arguments") @Nullable Map<String, JsonNode> kwargs,
     @Nullable JsonNode queue,
-    @Nullable OptionsBody options) {
-
-  /** The form of a task's name. */
-  public static final String NAME = "[A-Za-z_][\\w.\\-]{0,254}";
-
-  public static final String NAME_RULE =
-      "must be a name of 1 to 255 letters, digits, '_', '.', '-' that begins with a letter or '_'";
-}
+    @Nullable OptionsBody options) {}

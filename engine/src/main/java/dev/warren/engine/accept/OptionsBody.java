@@ -1,10 +1,19 @@
 package dev.warren.engine.accept;
 
+import static dev.warren.wire.OptionRules.LONGEST_HEADERS;
+import static dev.warren.wire.OptionRules.MOST_LABELS;
+import static dev.warren.wire.OptionRules.MOST_RETRIES;
+import static dev.warren.wire.OptionRules.MOST_WEIGHT;
+import static dev.warren.wire.OptionRules.WEEK;
+import static dev.warren.wire.OptionRules.YEAR;
+
+import dev.warren.engine.db.DatabaseTime;
 import dev.warren.engine.request.ErrorDetail;
 import dev.warren.engine.request.FieldErrors;
-import dev.warren.engine.db.DatabaseTime;
+import dev.warren.engine.task.Flow;
 import dev.warren.engine.task.TaskOptions;
 import dev.warren.engine.task.TaskOrigin;
+import dev.warren.wire.OptionRules;
 import dev.warren.wire.celery.CustomHeaders;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.media.Schema.AdditionalPropertiesValue;
@@ -21,7 +30,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -53,8 +61,8 @@ public record OptionsBody(
         @Schema(description = "seconds that one attempt may take")
         @Nullable BigDecimal timeLimit,
     @Min(0)
-        @Max(100)
-        @ErrorDetail("must be an integer from 0 to 100")
+        @Max(MOST_RETRIES)
+        @ErrorDetail("must be an integer from 0 to " + MOST_RETRIES)
         @Schema(description = "how often it may fail and run again")
         @Nullable Integer maxRetries,
     @ErrorDetail(LABELS_RULE)
@@ -74,8 +82,8 @@ public record OptionsBody(
             description = "such as a tenant: keys take turns, and a limit may have a part per key")
         @Nullable JsonNode key,
     @Min(1)
-        @Max(1000)
-        @ErrorDetail("must be an integer from 1 to 1000")
+        @Max(MOST_WEIGHT)
+        @ErrorDetail("must be an integer from 1 to " + MOST_WEIGHT)
         @Schema(description = "the share of its key in the turns. Default: 1")
         @Nullable Integer weight,
     @Schema(
@@ -99,15 +107,9 @@ public record OptionsBody(
                 "{key, quiet, longest}, in seconds: a series of calls runs once, with the newest arguments")
         @Nullable JsonNode debounce) {
 
-  private static final int LONGEST_HEADERS = 8192;
   private static final String HEADERS_RULE =
       "must be an object of at most " + LONGEST_HEADERS + " characters";
 
-  private static final long YEAR = 366 * 86_400; // seconds
-  private static final long WEEK = 7 * 86_400;
-  private static final int MOST_LABELS = 10;
-  private static final Pattern LABEL = Pattern.compile("[A-Za-z0-9_.-]{1,64}");
-  private static final Pattern LABEL_VALUE = Pattern.compile("[^\\p{Cntrl}\\p{Cs}]{1,200}");
   private static final String LIMIT_RULE = "must be seconds from 0.001 to " + WEEK;
   private static final String LABELS_RULE =
       "must be an object with at most " + MOST_LABELS + " members";
@@ -119,17 +121,20 @@ public record OptionsBody(
     Instant now =
         DatabaseTime.micros(time); // as precise as the timestamps that it is compared with
     Instant start = start(now, errors);
+    Flow flow = FlowOptions.read(this, errors);
+    Instant due = flow.debounce() == null ? start : now.plus(flow.debounce().quiet());
     return new TaskOptions(
         priority,
         start.isAfter(now) ? DatabaseTime.micros(start) : null,
-        expires == null ? null : expiry(expires, DatabaseTime.micros(start), now, errors),
+        expires == null ? null : expiry(expires, DatabaseTime.micros(due), now, errors),
         limit(softTimeLimit),
         limit(timeLimit),
         Objects.requireNonNullElse(maxRetries, 0),
         labels == null ? new TreeMap<>() : checked(labels, errors),
         headers == null || headers.isEmpty() ? null : text(headers, errors),
         null,
-        FlowOptions.read(this, errors),
+        flow,
+        new TaskOptions.More(),
         TaskOrigin.CALL);
   }
 
@@ -189,12 +194,10 @@ public record OptionsBody(
     }
     for (Map.Entry<String, JsonNode> label : labels.entrySet()) {
       String value = label.getValue().isString() ? label.getValue().asString() : "";
-      if (!LABEL.matcher(label.getKey()).matches()) {
-        errors.add(pointer, "must have names of 1 to 64 letters, digits, '_', '.' and '-'");
-      } else if (!LABEL_VALUE.matcher(value).matches()) {
-        errors.add(
-            pointer + "/" + label.getKey(),
-            "must be a string of 1 to 200 characters, none of them a control character");
+      if (!OptionRules.LABEL.matcher(label.getKey()).matches()) {
+        errors.add(pointer, OptionRules.LABEL_RULE);
+      } else if (!OptionRules.TEXT.matcher(value).matches()) {
+        errors.add(pointer + "/" + label.getKey(), OptionRules.TEXT_RULE);
       }
       read.put(label.getKey(), value);
     }

@@ -16,15 +16,11 @@ public final class Resubmission {
 
   /** The same call as a new task, which the outbox publishes. */
   public static NewRow row(UUID id, StoredTask earlier, Content content, Instant now) {
-    Instant submitted = DatabaseTime.micros(now);
-    return new NewRow(
+    return NewRow.due(
         StoredTask.submitted(
-            id, earlier.task(), earlier.queue(), options(earlier), submitted, null),
+            id, earlier.task(), earlier.queue(), options(earlier), DatabaseTime.micros(now), null),
         content.args(),
-        content.kwargs(),
-        submitted,
-        true,
-        null);
+        content.kwargs());
   }
 
   /** Why a call does not run again. */
@@ -39,17 +35,12 @@ public final class Resubmission {
 
   /** The same options without a start and an expiry. */
   public static TaskOptions untimed(TaskOptions earlier, TaskOrigin origin) {
-    return new TaskOptions(
-        earlier.priority(),
-        null,
-        null,
-        earlier.softTimeLimit(),
-        earlier.timeLimit(),
-        earlier.maxRetries(),
-        earlier.labels(),
-        earlier.headers(),
-        earlier.onFailure(),
-        earlier.flow().undebounced(),
-        origin);
+    return earlier.with(
+        draft -> {
+          draft.eta = null;
+          draft.expires = null;
+          draft.flow = draft.flow.undebounced();
+          draft.origin = origin;
+        });
   }
 }

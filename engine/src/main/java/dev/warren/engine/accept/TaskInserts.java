@@ -156,7 +156,7 @@ public final class TaskInserts {
   public void insertUnsifted(List<NewRow> added) {
     database.batchAtOnce(TaskRows.INSERT, added, TaskRows::bindInsert);
     database.batchAtOnce(TaskRows.INSERT_CONTENT, added, TaskRows::bindContent);
-    insertLabels(added);
+    TaskRows.insertLabels(database, added);
     markRetried(added);
     relatives.added(added);
     after.added(added.size());
@@ -190,24 +190,6 @@ public final class TaskInserts {
         List.copyOf(retries.entrySet()),
         (to, one) -> to.id(one.getValue()).id(one.getKey()));
   }
-
-  /** Tasks without labels need no statement. */
-  private void insertLabels(List<NewRow> rows) {
-    List<Label> labels =
-        rows.stream()
-            .map(NewRow::task)
-            .flatMap(
-                task ->
-                    task.options().labels().entrySet().stream()
-                        .map(label -> new Label(task.id(), label.getKey(), label.getValue())))
-            .toList();
-    database.batch(
-        TaskRows.INSERT_LABEL,
-        labels,
-        (to, label) -> to.text(label.name()).text(label.value()).id(label.task()));
-  }
-
-  private record Label(UUID task, String name, String value) {}
 
   /** Inserts the keys, and returns the rows whose key belongs to another task. */
   private Set<NewRow> repeated(List<NewRow> rows) {

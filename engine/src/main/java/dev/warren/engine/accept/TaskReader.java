@@ -1,15 +1,16 @@
 package dev.warren.engine.accept;
 
-import dev.warren.engine.flow.FlowRules;
 import dev.warren.WarrenSettings;
+import dev.warren.engine.flow.FlowRules;
 import dev.warren.engine.request.FieldErrors;
 import dev.warren.engine.request.RefusalException;
 import dev.warren.engine.request.RequestBinder;
+import dev.warren.engine.task.Flow;
 import dev.warren.engine.task.FollowUp;
 import dev.warren.engine.task.TaskOptions;
-import dev.warren.engine.task.Flow;
 import dev.warren.rabbit.KnownQueues;
 import dev.warren.wire.ChordMessage;
+import dev.warren.wire.OptionRules;
 import dev.warren.wire.TraceHeaders;
 import dev.warren.wire.Turn;
 import dev.warren.wire.TurnRule;
@@ -37,9 +38,6 @@ import tools.jackson.databind.node.ObjectNode;
 public final class TaskReader {
 
   private static final String OWN = ChordMessage.TASK;
-
-  /** It is read with each change of its task. */
-  private static final int LONGEST_FOLLOW_UP = 16_384;
 
   /** Celery's tasks that run another task for each of many items. */
   private static final Set<String> CHUNKS = Set.of("celery.map", "celery.starmap");
@@ -70,9 +68,34 @@ public final class TaskReader {
     this.clock = clock;
   }
 
-  /** Returns this reader without the check that limits exist. */
-  public TaskReader takingAnyLimit() {
-    return new TaskReader(settings, queues, binder, clock);
+  /**
+   * Returns the options of a refused entry without those that are wrong. A limit need not exist
+   * yet.
+   */
+  public TaskOptions validOptions(ObjectNode entry, Instant now) {
+    TaskReader lenient =
+        new TaskReader(settings, queues, binder, clock, FlowRules.declaredIn(flows));
+    ObjectNode body = entry.deepCopy();
+    while (true) {
+      FieldErrors errors = new FieldErrors();
+      TaskOptions options = lenient.read(body, asOf(body, now), errors).options();
+      if (errors.pointers().stream().noneMatch(wrong -> removeOption(body, wrong))) {
+        return (options.flow().turn().fits() ? options : options.withFlow(Flow.NONE))
+            .tracedBy(TraceHeaders.valid(body.path(TraceHeaders.PARENT).asString("")));
+      }
+    }
+  }
+
+  /**
+   * Removes the option, or the one label, that a pointer leads into. Returns whether it was there.
+   */
+  private static boolean removeOption(ObjectNode body, String pointer) {
+    String[] path = pointer.split("/", -1);
+    boolean isLabel = path.length > 3 && path[2].equals("labels");
+    return path.length > 2
+        && path[1].equals("options")
+        && body.at(isLabel ? "/options/labels" : "/options") instanceof ObjectNode holder
+        && holder.remove(path[isLabel ? 3 : 2]) != null;
   }
 
   /**
@@ -160,13 +183,13 @@ public final class TaskReader {
   private NewTask followed(NewTask task, JsonNode body, FieldErrors errors) {
     String pointer = "/options/onFailure";
     if (!body.isObject()
-        || body.toString().length() > LONGEST_FOLLOW_UP
+        || body.toString().length() > OptionRules.LONGEST_FOLLOW_UP
         || Stream.of("onFailure", "countdown", "eta", "expires")
             .anyMatch(body.path("options")::has)) {
       errors.add(
           pointer,
           "must be a task of at most %d characters, without countdown, eta, expires and onFailure"
-              .formatted(LONGEST_FOLLOW_UP));
+              .formatted(OptionRules.LONGEST_FOLLOW_UP));
       return task;
     }
     FieldErrors its = new FieldErrors();
@@ -189,9 +212,14 @@ public final class TaskReader {
             options.maxRetries(),
             options.labels(),
             options.headers(),
-            options.flow());
+            options.flow(),
+            options.more());
     return new NewTask(
-        task.task(), task.args(), task.kwargs(), task.queue(), task.options().followedBy(followUp));
+        task.task(),
+        task.args(),
+        task.kwargs(),
+        task.queue(),
+        task.options().with(draft -> draft.onFailure = followUp));
   }
 
   /** The name of a group's task. The task runs in chunks, so it cannot be a chunk itself. */

@@ -7,6 +7,7 @@ import dev.warren.engine.task.TaskGroup;
 import dev.warren.engine.task.TaskState;
 import dev.warren.engine.task.TaskStateMachine;
 import dev.warren.engine.task.TaskUpdate;
+import dev.warren.wire.OptionRules;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.TaskStatus;
 import dev.warren.wire.step.PlanFormat;
@@ -37,7 +38,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class PlanMachine {
   private static final String INVALID = "InvalidWorkflow";
-  private static final Set<String> MEMBERS = Set.of("call", "calls", "takes", "name");
+  private static final Set<String> MEMBERS = Set.of("call", "calls", "takes", "name", "within");
 
   private static final int PARTS_AT_ONCE = 50;
   private static final int MOST_RESULTS = 16 * 1024 * 1024;
@@ -48,7 +49,12 @@ public final class PlanMachine {
 
   /** A stage with the names of its steps, the first of which has a number. */
   private record Stage(
-      List<String> names, List<JsonNode> calls, int number, boolean isGroup, boolean takes) {}
+      List<String> names,
+      List<JsonNode> calls,
+      int number,
+      boolean isGroup,
+      boolean takes,
+      long withinMillis) {}
 
   public PlanMachine(StepTables tables, StepMachine.CallRules calls, Instant now) {
     this.tables = tables;
@@ -60,7 +66,9 @@ public final class PlanMachine {
   public @Nullable TaskUpdate advance(UUID id) {
     StoredTask task =
         tables.lock(List.of(id)).stream().map(StepTables.Held::task).findFirst().orElse(null);
-    if (task == null || task.state().isFinished() || task.waitsFor() != null) {
+    if (task == null
+        || task.state().isFinished()
+        || (task.waitsFor() != null && (task.dueAt() == null || task.dueAt().isAfter(now)))) {
       return null;
     }
     try {
@@ -151,7 +159,20 @@ public final class PlanMachine {
       BitSet open = new BitSet();
       its.stream().filter(step -> step.endedAt() == null).forEach(step -> open.set(step.number()));
       if (!open.isEmpty()) {
-        steps.awaitChildren(task, open, open.cardinality());
+        Instant deadline =
+            stage.withinMillis == 0 ? null : its.get(0).startedAt().plusMillis(stage.withinMillis);
+        if (deadline != null && !deadline.isAfter(now)) {
+          return end(
+              task,
+              TaskStatus.FAILURE,
+              null,
+              new TaskError(
+                  "ChordError",
+                  "%d of its tasks have not ended within %d ms"
+                      .formatted(open.cardinality(), stage.withinMillis),
+                  null));
+        }
+        steps.awaitChildren(task, open, open.cardinality(), deadline);
         return null;
       }
       if (failure == null) {
@@ -242,7 +263,7 @@ public final class PlanMachine {
       boolean isGroup = stage.path("calls").isArray();
       if (isGroup == stage.has("call") || !MEMBERS.containsAll(stage.propertyNames())) {
         throw new IllegalArgumentException(
-            "stage %d must have 'call' or a list 'calls', and may have 'takes' and 'name'"
+            "stage %d must have 'call' or a list 'calls', and may have 'takes', 'name' and 'within'"
                 .formatted(stages.size() + 1));
       }
       String name =
@@ -255,7 +276,13 @@ public final class PlanMachine {
               .mapToObj(i -> isGroup ? name + "[" + i + "]" : name)
               .toList();
       stages.add(
-          new Stage(names, calls, used.size() + 1, isGroup, stage.path("takes").asBoolean(false)));
+          new Stage(
+              names,
+              calls,
+              used.size() + 1,
+              isGroup,
+              stage.path("takes").asBoolean(false),
+              Math.max(0, Math.min(OptionRules.YEAR * 1000, stage.path("within").asLong(0)))));
       if (!names.stream().allMatch(used::add) || used.size() > StepRecord.MOST) {
         throw new IllegalArgumentException(
             "a workflow has at most %d calls, and its stages have different names"

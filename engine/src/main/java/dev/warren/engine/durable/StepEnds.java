@@ -156,11 +156,7 @@ public final class StepEnds {
             task.options().inherited(task.options().headers()),
             now,
             null);
-    tables.add(
-        childOf(
-            task.id(),
-            PlanFormat.UNDO,
-            new NewRow(undo, ExactJson.write(plan), "{}", now, true, null)));
+    tables.add(childOf(task.id(), PlanFormat.UNDO, NewRow.due(undo, ExactJson.write(plan), "{}")));
     tables.add(
         task.id(),
         new StepRecord(PlanFormat.UNDO, NUMBER_OF_UNDO, Kind.CHILD, null, null, id, now, null));
@@ -185,8 +181,7 @@ public final class StepEnds {
             .content(earlier.id())
             .filter(
                 content ->
-                    ExactJson.read(content.args()).equals(ExactJson.read(retry.args()))
-                        && ExactJson.read(content.kwargs()).equals(ExactJson.read(retry.kwargs())))
+                    content.asMeant(earlier.task()).equals(retry.content().asMeant(earlier.task())))
             .isPresent();
     if (isSameCall
         && earlier.state() != TaskState.SUCCEEDED

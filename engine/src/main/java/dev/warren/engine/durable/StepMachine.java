@@ -10,6 +10,7 @@ import dev.warren.engine.task.StepState.Wait;
 import dev.warren.engine.task.StoreIds;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskBuilder;
+import dev.warren.engine.task.TaskOptions;
 import dev.warren.engine.task.TaskState;
 import dev.warren.engine.task.TaskStateMachine;
 import dev.warren.wire.IntakeFormat;
@@ -17,6 +18,7 @@ import dev.warren.wire.TaskError;
 import dev.warren.wire.TraceHeaders;
 import dev.warren.wire.celery.CustomHeaders;
 import dev.warren.wire.step.Life;
+import dev.warren.wire.step.PlanFormat;
 import dev.warren.wire.step.StepAnswer;
 import dev.warren.wire.step.StepAnswer.Verdict;
 import dev.warren.wire.step.StepRecord;
@@ -36,6 +38,7 @@ import java.util.UUID;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -347,12 +350,26 @@ public final class StepMachine {
                 }
               });
     }
+    if (parent.task().equals(PlanFormat.WORKFLOW) && isObjectOrAbsent(entry.path("options"))) {
+      ofEachAttempt(parent.options())
+          .forEachEntry(entry.withObjectProperty("options")::putIfAbsent);
+    }
     NewRow row = calls.read(id, entry, now);
     if (row.task().options().flow().mayBeDuplicate()) {
       throw new IllegalArgumentException(
           "a child belongs to one parent, so it cannot be unique or debounced");
     }
     return row;
+  }
+
+  /** A workflow has no attempts of its own, so these options are the defaults of its members. */
+  private static ObjectNode ofEachAttempt(TaskOptions workflow) {
+    ObjectNode options = JsonMapper.shared().valueToTree(workflow.more());
+    options.put("priority", workflow.priority()).put("maxRetries", workflow.maxRetries());
+    options
+        .put("softTimeLimit", IntakeFormat.seconds(workflow.softTimeLimit()))
+        .put("timeLimit", IntakeFormat.seconds(workflow.timeLimit()));
+    return options.removeNulls();
   }
 
   private static boolean isObjectOrAbsent(JsonNode node) {
@@ -364,7 +381,7 @@ public final class StepMachine {
   private StepAnswer suspend(StoredTask task, StepRequest request) {
     Condition condition = Objects.requireNonNull(request.condition());
     if (condition.children() != null) {
-      awaitChildren(task, Condition.numbers(condition.children()), condition.needed());
+      awaitChildren(task, Condition.numbers(condition.children()), condition.needed(), null);
       return StepAnswer.of(Verdict.RELEASED);
     }
     request.names().forEach(name -> tables.removeFailed(task.id(), name));
@@ -391,14 +408,15 @@ public final class StepMachine {
     return StepAnswer.of(Verdict.RELEASED);
   }
 
-  /** Lets a task wait until so many of these children have ended. */
-  void awaitChildren(StoredTask task, BitSet numbers, int needed) {
+  /** Lets a task wait until so many of these children have ended, or until a deadline. */
+  void awaitChildren(StoredTask task, BitSet numbers, int needed, @Nullable Instant deadline) {
     long ended =
         tables.outline(task.id()).stream()
             .filter(step -> numbers.get(step.number()) && step.endedAt() != null)
             .count();
     StoredTask asleep =
-        waiting(task, new Wait(null, null, Condition.text(numbers), (int) (needed - ended)), null);
+        waiting(
+            task, new Wait(null, null, Condition.text(numbers), (int) (needed - ended)), deadline);
     tables.released(keep(ended < needed ? asleep : woken(asleep, now)));
   }
 

@@ -20,6 +20,21 @@ public interface FlowRules {
         }
       };
 
+  /** Returns rules that take any limit, and know what code declares. */
+  static FlowRules declaredIn(FlowRules rules) {
+    return new FlowRules() {
+      @Override
+      public boolean hasLimit(String name) {
+        return true;
+      }
+
+      @Override
+      public @Nullable TurnRule declared(String task) {
+        return rules.declared(task);
+      }
+    };
+  }
+
   /** Whether a limit exists. May block for the database. */
   boolean hasLimit(String name);
 

@@ -11,6 +11,7 @@ import dev.warren.engine.task.Flow;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskRows;
 import dev.warren.engine.task.TaskState;
+import dev.warren.wire.IntakeFormat;
 import dev.warren.wire.Turn;
 import dev.warren.wire.TurnNote;
 import java.sql.ResultSet;
@@ -184,9 +185,17 @@ final class TurnChanges {
         gates.close(task.options().flow().turn(), TurnNote.read(request.closing()));
         if (place.isParked && !place.state.isFinished()) {
           takeParked(request, task);
+        } else if (turn == null && request.kind() == Kind.TURN && stopsKeyUnrun(task)) {
+          enter(task, request.seq()); // when its turn comes, it holds the key as any failure does
         }
       }
     }
+  }
+
+  private static boolean stopsKeyUnrun(StoredTask task) {
+    return task.options().flow().order() == Flow.Order.STRICT
+        && task.error() != null
+        && task.error().type().equals(IntakeFormat.REFUSED);
   }
 
   private void load(Set<UUID> ids, Collection<StoredTask> tasks) {
@@ -218,7 +227,7 @@ final class TurnChanges {
       }
     } else if (task.dueAt() != null && task.dueAt().isAfter(now)) {
       later.add(Request.of(task.id(), Kind.TURN, task.dueAt()));
-    } else if (!waits) {
+    } else if (turn == null || !waits || !turn.turn().equals(task.options().flow().turn())) {
       enter(task, request.seq());
       if (end != null) {
         later.add(Request.of(task.id(), Kind.REVIEW, end));
@@ -231,7 +240,8 @@ final class TurnChanges {
     Flow flow = task.options().flow();
     TurnOf holder = turns.getOrDefault(task.id(), turns.get(task.options().origin().retryOf()));
     boolean returns = holder != null && holder.stage() == Stage.HOLDING;
-    if (holder != null && returns) {
+    boolean replaces = holder != null && holder.stage() == Stage.WAITING; // a refused call
+    if (holder != null && (returns || replaces)) {
       remove(holder);
     }
     int priority = Objects.requireNonNullElse(task.options().priority(), 0);
@@ -242,7 +252,10 @@ final class TurnChanges {
             task.queue(),
             flow.turn(),
             flow.order(),
-            new Place(Lane.id(task.queue(), flow), rank, seq),
+            new Place(
+                Lane.id(task.queue(), flow),
+                rank,
+                holder != null && replaces ? holder.place().seq() : seq),
             Stage.WAITING);
     turns.put(task.id(), turn);
     Lane lane = lanes.of(turn);
@@ -254,8 +267,13 @@ final class TurnChanges {
 
   /** Lets the key of a failed task go on. Returns whether that task had stopped it. */
   boolean skip(UUID failed) {
+    boolean hasFailed =
+        whereabouts(List.of(failed)).getOrDefault(failed, Whereabouts.DELETED).state
+            == TaskState.FAILED;
     List<TurnOf> stopping =
-        rows.of(List.of(failed)).stream().filter(turn -> turn.stage() != Stage.WAITING).toList();
+        rows.of(List.of(failed)).stream()
+            .filter(turn -> hasFailed || turn.stage() != Stage.WAITING)
+            .toList();
     loadLanes(stopping.stream());
     stopping.forEach(turn -> stored.put(failed, turn));
     stopping.forEach(this::remove);

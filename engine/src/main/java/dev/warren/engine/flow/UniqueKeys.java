@@ -2,11 +2,14 @@ package dev.warren.engine.flow;
 
 import dev.warren.engine.db.Database;
 import dev.warren.engine.db.SqlValues;
+import dev.warren.engine.task.ExactJson;
 import dev.warren.engine.task.Flow;
 import dev.warren.engine.task.NewRow;
 import dev.warren.engine.task.StoredTask;
+import dev.warren.engine.task.TaskBuilder;
 import dev.warren.engine.task.TaskReads;
 import dev.warren.engine.task.TaskRows;
+import dev.warren.engine.task.TaskState;
 import dev.warren.schedule.Hash;
 import java.time.Duration;
 import java.time.Instant;
@@ -28,9 +31,10 @@ import tools.jackson.databind.json.JsonMapper;
  *
  * <ol>
  *   <li><b>I1</b> The row of a key is locked until the commit, so its calls follow each other.
- *   <li><b>I2</b> Nothing gives a key back. The state of the task that took it says whether it is
- *       held, and that state never returns.
- *   <li><b>I3</b> A debounced task changes only while it is parked and has not run.
+ *   <li><b>I2</b> Nothing gives a key back. It is held while the task that took it can still run,
+ *       which never becomes true again.
+ *   <li><b>I3</b> A debounced task changes only while it is parked and has not run. It then takes
+ *       the arguments and the options of the newest call together.
  * </ol>
  */
 public final class UniqueKeys {
@@ -40,7 +44,10 @@ public final class UniqueKeys {
       JsonMapper.builder().enable(JsonNodeFeature.WRITE_PROPERTIES_SORTED).build();
 
   private static final String UNADMITTED =
-      "attempts = 0 and finished_at is null and " + TaskRows.PARKED;
+      "attempts = 0 and dispatch is null and finished_at is null and " + TaskRows.PARKED;
+
+  /** After this time, the store knows whether a task has begun. */
+  private static final Duration START_IS_HEARD = Duration.ofSeconds(5);
 
   private final Database database;
   private final TaskReads reads;
@@ -94,7 +101,15 @@ public final class UniqueKeys {
             taken.put(key, holder(winner, first));
             if (first.options().flow().debounce() != null) {
               kept.computeIfPresent(
-                  winner, (id, row) -> row.calling(newest.args(), newest.kwargs()));
+                  winner,
+                  (id, row) ->
+                      new NewRow(
+                          row.task().with(newest.task().options()),
+                          newest.args(),
+                          newest.kwargs(),
+                          row.publishAt(),
+                          row.accepted(),
+                          row.idempotency()));
             }
           }
         });
@@ -107,7 +122,16 @@ public final class UniqueKeys {
     Flow flow = row.task().options().flow();
     String task = row.task().task();
     if (flow.debounce() != null) {
-      return hash("debounce", task, flow.debounce().key());
+      // A task cannot move to another lane, so calls for different ones are different series.
+      return hash(
+          "debounce",
+          task,
+          String.join(
+              "\n",
+              flow.debounce().key(),
+              row.task().queue(),
+              flow.order().name(),
+              flow.turn().text()));
     }
     String key = Objects.requireNonNull(flow.unique()).key();
     return key != null
@@ -119,7 +143,7 @@ public final class UniqueKeys {
                 CANONICAL
                     .reader()
                     .with(JsonNodeFeature.USE_BIG_DECIMAL_FOR_FLOATS)
-                    .readTree("[" + row.args() + "," + row.kwargs() + "]")));
+                    .readTree(ExactJson.write(row.content().asMeant(task)))));
   }
 
   /** Neither a kind nor a task's name has a line break. */
@@ -170,38 +194,48 @@ public final class UniqueKeys {
     if (holder.until != null) {
       return holder.until.isAfter(call.task().submittedAt());
     }
+    if (task.state().isFinished()
+        || hasExpired(task, call.task().submittedAt().minus(START_IS_HEARD))) {
+      return false;
+    }
     Flow.Uniqueness unique = task.options().flow().unique();
     if (unique == null || !unique.untilStarted()) {
-      return !task.state().isFinished();
+      return task.state() != TaskState.STARTED
+          || !database
+              .sql("select cancel_requested from task where id = ?")
+              .param(task.id())
+              .query(Boolean.class)
+              .optional()
+              .orElse(true);
     }
-    // The store hears of a start too late. The lock keeps the admission behind this call.
+    return lockUnadmitted(task); // the store hears of a start too late
+  }
+
+  private static boolean hasExpired(StoredTask task, Instant now) {
+    Instant expires = task.options().expires();
+    return task.state() != TaskState.STARTED && expires != null && !expires.isAfter(now);
+  }
+
+  private boolean joins(StoredTask task, NewRow call) {
+    Instant now = call.task().submittedAt();
+    Flow.Debounce debounce = Objects.requireNonNull(call.task().options().flow().debounce());
+    if (hasExpired(task, now) || !lockUnadmitted(task)) {
+      return false;
+    }
+    TaskBuilder moved = new TaskBuilder(task.with(call.task().options()));
+    moved.dueAt = debounce.dueAfterCall(task.dueAt(), task.submittedAt(), now);
+    TaskRows.replaceCall(database, NewRow.due(moved.done(), call.args(), call.kwargs()));
+    return true;
+  }
+
+  /** The lock keeps the admission behind this call. */
+  private boolean lockUnadmitted(StoredTask task) {
     return database
         .sql("select id from task where id = ? and " + UNADMITTED + " for update")
         .param(task.id())
         .query(UUID.class)
         .optional()
         .isPresent();
-  }
-
-  private boolean joins(StoredTask task, NewRow call) {
-    Flow.Debounce debounce = Objects.requireNonNull(call.task().options().flow().debounce());
-    Instant next =
-        debounce.dueAfterCall(task.dueAt(), task.submittedAt(), call.task().submittedAt());
-    boolean isOpen =
-        !database
-            .changed(
-                "update task set due_at = ?, content_bytes = ? where id = ? and " + UNADMITTED,
-                List.of(task.id()),
-                (to, id) ->
-                    to.timestamp(next).number(TaskRows.bytes(call.args(), call.kwargs())).id(id))
-            .isEmpty();
-    if (isOpen) {
-      database.batch(
-          "update task_content set args = ?, kwargs = ? where task_id = ?",
-          List.of(task.id()),
-          (to, id) -> to.text(call.args()).text(call.kwargs()).id(id));
-    }
-    return isOpen;
   }
 
   /** Returns the group that makes one that is about to be sealed a duplicate, or null. */
@@ -217,7 +251,8 @@ public final class UniqueKeys {
         holder.until != null
             ? holder.until.isAfter(part.submittedAt())
             : database
-                .sql("select id from task where group_id = ? and finished_at is null limit 1")
+                .sql(
+                    "select id from task where group_id = ? and finished_at is null and cancel_requested = false limit 1")
                 .param(holder.id)
                 .query(UUID.class)
                 .optional()

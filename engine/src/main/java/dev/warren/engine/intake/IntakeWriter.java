@@ -192,8 +192,7 @@ final class IntakeWriter {
             TaskOptions.NONE,
             now,
             null);
-    return new Arrival(
-        new NewRow(task, row.args(), row.kwargs(), now, true, null), arrival.recipient(), why);
+    return new Arrival(NewRow.due(task, row.args(), row.kwargs()), arrival.recipient(), why);
   }
 
   private void publish(List<Claim> claims) {

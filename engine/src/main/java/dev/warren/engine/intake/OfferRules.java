@@ -122,15 +122,7 @@ final class OfferRules implements StepMachine.CallRules {
       StoredTask stored =
           StoredTask.submitted(offer.id(), task.task(), task.queue(), task.options(), now, null);
       return new Arrival(
-          new NewRow(
-              stored,
-              content.args(),
-              content.kwargs(),
-              Objects.requireNonNullElse(stored.dueAt(), now),
-              true,
-              null),
-          offer.recipient(),
-          null);
+          NewRow.due(stored, content.args(), content.kwargs()), offer.recipient(), null);
     } catch (RefusalException e) {
       return refused(
           offer,
@@ -190,32 +182,22 @@ final class OfferRules implements StepMachine.CallRules {
             ? call.path("args")
             : List.of(new String(offer.entry(), UTF_8).replace('\0', '\uFFFD'));
     return new Arrival(
-        new NewRow(
+        NewRow.due(
             task,
             json.writeValueAsString(args),
-            isWhole ? json.writeValueAsString(call.path("kwargs")) : "{}",
-            now,
-            true,
-            null),
+            isWhole ? json.writeValueAsString(call.path("kwargs")) : "{}"),
         offer.recipient(),
         OneLine.of(why));
   }
 
   /**
-   * A call whose queue had no worker yet, or whose limit was missing, can be retried as it was
+   * A refused call keeps its labels, headers and key, so that it is found, and retried as it was
    * meant.
    */
   private TaskOptions optionsForARetry(JsonNode call, Instant now) {
-    if (!(call.deepCopy() instanceof ObjectNode anywhere)) {
-      return TaskOptions.NONE;
-    }
-    anywhere.remove("queue");
-    try {
-      TaskOptions options = reader.takingAnyLimit().readEntry(anywhere, now).options();
-      return Resubmission.untimed(options, options.origin());
-    } catch (RefusalException e) {
-      return TaskOptions.NONE;
-    }
+    TaskOptions options =
+        call instanceof ObjectNode entry ? reader.validOptions(entry, now) : TaskOptions.NONE;
+    return Resubmission.untimed(options, options.origin());
   }
 
   private static String name(JsonNode given) {
@@ -228,8 +210,7 @@ final class OfferRules implements StepMachine.CallRules {
     Content content = known.content();
     return known.task().equals(row.task().task())
         && (content == null
-            || (Envelope.mayBeEqual(json.readTree(content.args()), json.readTree(row.args()))
-                && Envelope.mayBeEqual(
-                    json.readTree(content.kwargs()), json.readTree(row.kwargs()))));
+            || Envelope.mayBeEqual(
+                content.asMeant(known.task()), row.content().asMeant(known.task())));
   }
 }

@@ -41,6 +41,11 @@ public final class FieldErrors {
     return byPointer.values().stream().allMatch(List::isEmpty);
   }
 
+  /** The fields that have errors. */
+  public List<String> pointers() {
+    return all().stream().map(FieldError::pointer).toList();
+  }
+
   List<FieldError> all() {
     return byPointer.values().stream().flatMap(List::stream).toList();
   }

@@ -29,7 +29,8 @@ public record FollowUp(
     int maxRetries,
     SortedMap<String, String> labels,
     @Nullable String headers,
-    @Nullable Flow flow) {
+    @Nullable Flow flow,
+    TaskOptions.@Nullable More more) {
 
   /** The member of a task's stored headers that has the id of the failed task before it. */
   public static final String PARENT = "parent_id";
@@ -65,14 +66,10 @@ public record FollowUp(
                 all.put(PARENT, failed.id().toString()).toString(),
                 null,
                 Objects.requireNonNullElse(flow, Flow.NONE),
+                Objects.requireNonNullElse(more, TaskOptions.More.NONE),
                 TaskOrigin.CALL)
             .tracedBy(failed.options().origin().traceParent());
-    return new NewRow(
-        StoredTask.submitted(idAfter(failed), task, queue, options, now, null),
-        args,
-        kwargs,
-        now,
-        true,
-        null);
+    return NewRow.due(
+        StoredTask.submitted(idAfter(failed), task, queue, options, now, null), args, kwargs);
   }
 }

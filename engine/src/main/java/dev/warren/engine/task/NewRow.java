@@ -1,6 +1,7 @@
 package dev.warren.engine.task;
 
 import java.time.Instant;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,5 +31,20 @@ public record NewRow(
   /** Whether the relay can publish it at once. */
   public boolean isDue() {
     return publishAt != null && !publishAt.isAfter(task.submittedAt()) && !task.takesTurns();
+  }
+
+  /** An accepted task, which the relay or the admission takes when it is due. */
+  public static NewRow due(StoredTask task, String args, String kwargs) {
+    return new NewRow(
+        task,
+        args,
+        kwargs,
+        Objects.requireNonNullElse(task.dueAt(), task.submittedAt()),
+        true,
+        null);
+  }
+
+  public Content content() {
+    return new Content(args, kwargs);
   }
 }

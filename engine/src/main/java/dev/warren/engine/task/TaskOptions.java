@@ -1,11 +1,14 @@
 package dev.warren.engine.task;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Options for the execution of a task.
@@ -19,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param labels names and values by which callers find the task; sorted by name
  * @param headers the caller's headers as a JSON object, or null
  * @param onFailure the call that follows a final failure, or null
+ * @param more the options that have no column of their own
  * @param origin why the task exists
  */
 public record TaskOptions(
@@ -32,6 +36,7 @@ public record TaskOptions(
     @Nullable String headers,
     @Nullable FollowUp onFailure,
     Flow flow,
+    More more,
     TaskOrigin origin) {
 
   /** No options. */
@@ -60,6 +65,7 @@ public record TaskOptions(
         null,
         null,
         Flow.NONE,
+        More.NONE,
         TaskOrigin.CALL);
   }
 
@@ -70,65 +76,82 @@ public record TaskOptions(
 
   /** Returns these options for a task that exists for another reason. */
   public TaskOptions withOrigin(TaskOrigin other) {
-    return new TaskOptions(
-        priority,
-        eta,
-        expires,
-        softTimeLimit,
-        timeLimit,
-        maxRetries,
-        labels,
-        headers,
-        onFailure,
-        flow,
-        other);
-  }
-
-  /** Returns these options with a call that follows a final failure. */
-  public TaskOptions followedBy(FollowUp call) {
-    return new TaskOptions(
-        priority,
-        eta,
-        expires,
-        softTimeLimit,
-        timeLimit,
-        maxRetries,
-        labels,
-        headers,
-        call,
-        flow,
-        origin);
+    return with(draft -> draft.origin = other);
   }
 
   /** Returns these options with another flow control. */
   public TaskOptions withFlow(Flow other) {
-    return new TaskOptions(
-        priority,
-        eta,
-        expires,
-        softTimeLimit,
-        timeLimit,
-        maxRetries,
-        labels,
-        headers,
-        onFailure,
-        other,
-        origin);
+    return with(draft -> draft.flow = other);
   }
 
   /** Returns the options of a task that the engine runs for this one: its labels and its trace. */
   public TaskOptions inherited(@Nullable String itsHeaders) {
+    return NONE.with(
+            draft -> {
+              draft.labels = labels;
+              draft.headers = itsHeaders;
+            })
+        .tracedBy(origin.traceParent());
+  }
+
+  /**
+   * Returns these options with changes. What a change does not name stays, so no copy drops an
+   * option.
+   */
+  public TaskOptions with(Consumer<Draft> change) {
+    Draft draft = new Draft(this);
+    change.accept(draft);
     return new TaskOptions(
-        null,
-        null,
-        null,
-        null,
-        null,
-        0,
-        labels,
-        itsHeaders,
-        null,
-        Flow.NONE,
-        new TaskOrigin(origin.traceParent(), null, null));
+        priority,
+        draft.eta,
+        draft.expires,
+        softTimeLimit,
+        timeLimit,
+        maxRetries,
+        draft.labels,
+        draft.headers,
+        draft.onFailure,
+        draft.flow,
+        more,
+        draft.origin);
+  }
+
+  /** The options that some way of making a task replaces. */
+  public static final class Draft {
+    public @Nullable Instant eta;
+    public @Nullable Instant expires;
+    public SortedMap<String, String> labels;
+    public @Nullable String headers;
+    public @Nullable FollowUp onFailure;
+    public Flow flow;
+    public TaskOrigin origin;
+
+    private Draft(TaskOptions of) {
+      eta = of.eta;
+      expires = of.expires;
+      labels = of.labels;
+      headers = of.headers;
+      onFailure = of.onFailure;
+      flow = of.flow;
+      origin = of.origin;
+    }
+  }
+
+  /**
+   * Further options, with the names and units of the REST API. The store keeps this record as JSON,
+   * and views show it as it is. So a new option needs no column, and every way of making a task
+   * passes it on.
+   */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  public record More() {
+    public static final More NONE = read("{}");
+
+    public static More read(@Nullable String text) {
+      return text == null ? NONE : JsonMapper.shared().readValue(text, More.class);
+    }
+
+    public @Nullable String text() {
+      return equals(NONE) ? null : JsonMapper.shared().writeValueAsString(this);
+    }
   }
 }

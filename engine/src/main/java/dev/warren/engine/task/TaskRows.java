@@ -29,7 +29,7 @@ public final class TaskRows {
           + " max_retries, attempts, retries, due_at, worker, submitted_at, started_at,"
           + " finished_at, progress_current, progress_total, group_id, first_item, items, done,"
           + " failed, generation, star, cancel_requested, error_type, error_message,"
-          + " labels, trace_parent, schedule_id, scheduled_for, retry_of, headers, on_failure, flow";
+          + " labels, trace_parent, schedule_id, scheduled_for, retry_of, headers, on_failure, flow, more_options";
 
   private static final String OF_STEPS =
       ", dispatch, run_state, parent_id, parent_step, stepless, life";
@@ -48,15 +48,34 @@ public final class TaskRows {
   /** See {@link TurnRequests}. */
   public static final String PARKED = "(publish_at is null and heard_at is null)";
 
+  /** The columns of a call: its options, when it is due, and the size of its arguments. */
+  private static final List<String> OF_CALL =
+      List.of(
+          "priority",
+          "eta",
+          "expires",
+          "soft_time_limit_ms",
+          "time_limit_ms",
+          "max_retries",
+          "trace_parent",
+          "labels",
+          "headers",
+          "on_failure",
+          "flow",
+          "more_options",
+          "due_at",
+          "content_bytes");
+
   public static final String INSERT =
       """
-      insert into task (id, task, queue, state, priority, eta, expires, soft_time_limit_ms,
-        time_limit_ms, max_retries, attempts, retries, due_at, submitted_at, group_id, first_item, items, done, failed,
-        generation, star, publish_at, accepted, cancel_requested, content_bytes, schedule_id,
-        scheduled_for, trace_parent, labels, retry_of, headers, on_failure, flow, life) values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, 0, 0, ?, ?, ?, ?, ?, 0, 0, ?, ?, ?, ?, false, ?, ?, ?, ?, ?, ?, ?, ?, ?)
-      """;
+      insert into task (%s, id, task, queue, state, submitted_at, group_id, first_item, items, generation,
+        star, publish_at, accepted, schedule_id, scheduled_for, retry_of, life, attempts, retries, done,
+        failed, cancel_requested)
+      values (%s?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, 0, 0, 0, 0, false)
+      """
+          .formatted(String.join(", ", OF_CALL), "?, ".repeat(OF_CALL.size()));
 
-  public static final String INSERT_LABEL =
+  private static final String INSERT_LABEL =
       "insert into task_label (name, label_value, task_id) values (?, ?, ?)";
 
   public static final String INSERT_CONTENT =
@@ -74,30 +93,64 @@ public final class TaskRows {
 
   private TaskRows() {}
 
-  public static void bindInsert(ParameterBinder to, NewRow row) throws SQLException {
-    StoredTask task = row.task();
-    TaskOptions options = task.options();
-    GroupPart part = task.part();
-    to.id(task.id()).text(task.task()).text(task.queue()).text(task.state().name());
+  private static ParameterBinder bindCall(ParameterBinder to, NewRow row) throws SQLException {
+    TaskOptions options = row.task().options();
     to.count(options.priority()).timestamp(options.eta()).timestamp(options.expires());
     to.millis(options.softTimeLimit()).millis(options.timeLimit()).count(options.maxRetries());
-    to.timestamp(task.dueAt()).timestamp(task.submittedAt());
+    to.text(options.origin().traceParent()).text(labels(options.labels())).text(options.headers());
+    to.text(options.onFailure() == null ? null : options.onFailure().text());
+    to.text(options.flow().text()).text(options.more().text());
+    return to.timestamp(row.task().dueAt()).number(bytes(row.args(), row.kwargs()));
+  }
+
+  public static void bindInsert(ParameterBinder to, NewRow row) throws SQLException {
+    StoredTask task = row.task();
+    GroupPart part = task.part();
+    bindCall(to, row).id(task.id()).text(task.task()).text(task.queue());
+    to.text(task.state().name()).timestamp(task.submittedAt());
     to.id(part == null ? null : part.group()).count(part == null ? null : part.first());
     to.count(part == null ? null : part.items()).count(part == null ? null : part.generation());
     to.flag(part == null ? null : part.star());
-    to.timestamp(task.takesTurns() ? null : row.publishAt());
-    to.flag(row.accepted()).number(bytes(row.args(), row.kwargs()));
-    TaskOrigin origin = options.origin();
-    ScheduledTick scheduled = origin.scheduled();
+    to.timestamp(task.takesTurns() ? null : row.publishAt()).flag(row.accepted());
+    ScheduledTick scheduled = task.options().origin().scheduled();
     to.text(scheduled == null ? null : scheduled.schedule());
     to.timestamp(scheduled == null ? null : scheduled.tick());
-    to.text(origin.traceParent())
-        .text(labels(options.labels()))
-        .id(origin.retryOf())
-        .text(options.headers());
-    to.text(options.onFailure() == null ? null : options.onFailure().text());
-    to.text(options.flow().text()).number(task.life());
+    to.id(task.options().origin().retryOf()).number(task.life());
   }
+
+  /** Gives a task whose row is locked other arguments and options. */
+  public static void replaceCall(Database database, NewRow call) {
+    List<NewRow> one = List.of(call);
+    UUID id = call.task().id();
+    database.batch(
+        "update task set " + String.join(" = ?, ", OF_CALL) + " = ? where id = ?",
+        one,
+        (to, row) -> bindCall(to, row).id(id));
+    database
+        .sql("update task_content set args = ?, kwargs = ? where task_id = ?")
+        .params(call.args(), call.kwargs(), id)
+        .update();
+    database.sql("delete from task_label where task_id = ?").param(id).update();
+    insertLabels(database, one);
+  }
+
+  /** Tasks without labels need no statement. */
+  public static void insertLabels(Database database, List<NewRow> rows) {
+    List<Label> labels =
+        rows.stream()
+            .map(NewRow::task)
+            .flatMap(
+                task ->
+                    task.options().labels().entrySet().stream()
+                        .map(label -> new Label(task.id(), label.getKey(), label.getValue())))
+            .toList();
+    database.batch(
+        INSERT_LABEL,
+        labels,
+        (to, label) -> to.text(label.name()).text(label.value()).id(label.task()));
+  }
+
+  private record Label(UUID task, String name, String value) {}
 
   public static void bindContent(ParameterBinder to, NewRow row) throws SQLException {
     to.id(row.task().id()).text(row.args()).text(row.kwargs());
@@ -194,6 +247,7 @@ public final class TaskRows {
         row.getString("headers"),
         FollowUp.read(row.getString("on_failure")),
         Flow.read(row.getString("flow")),
+        TaskOptions.More.read(row.getString("more_options")),
         origin(row));
   }
 

@@ -125,7 +125,7 @@ public abstract class StepStoreContract {
 
   private static TaskUpdate success(UUID id, @Nullable Ticket ticket) {
     TaskUpdate.Extras extras =
-        new TaskUpdate.Extras(null, null, false, ticket == null ? null : ticket.number());
+        new TaskUpdate.Extras(null, null, false, ticket == null ? null : ticket.number(), null);
     return new TaskUpdate(id, 0, TaskStatus.SUCCESS, "1", null, "w", 1, NOW, NOW, extras);
   }
 

@@ -145,7 +145,18 @@ public abstract class TaskStoreContract {
         "t",
         "q",
         new TaskOptions(
-            null, null, null, null, null, 0, labels, null, null, Flow.NONE, TaskOrigin.CALL),
+            null,
+            null,
+            null,
+            null,
+            null,
+            0,
+            labels,
+            null,
+            null,
+            Flow.NONE,
+            TaskOptions.More.NONE,
+            TaskOrigin.CALL),
         NOW,
         null);
   }
@@ -399,6 +410,7 @@ public abstract class TaskStoreContract {
             null,
             null,
             Flow.NONE,
+            TaskOptions.More.NONE,
             new TaskOrigin(
                 "00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01",
                 new ScheduledTick("hourly", NOW),

@@ -1,9 +1,9 @@
 package dev.warren.producer.group;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import dev.warren.engine.request.ErrorDetail;
-import dev.warren.engine.accept.NewTaskBody;
 import dev.warren.engine.accept.OptionsBody;
+import dev.warren.engine.request.ErrorDetail;
+import dev.warren.wire.OptionRules;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.media.Schema.AdditionalPropertiesValue;
 import jakarta.validation.constraints.Max;
@@ -22,8 +22,8 @@ import tools.jackson.databind.JsonNode;
     additionalProperties = AdditionalPropertiesValue.FALSE)
 record GroupHeadBody(
     @NotNull(message = "is required, before the items")
-        @Pattern(regexp = NewTaskBody.NAME)
-        @ErrorDetail(NewTaskBody.NAME_RULE)
+        @Pattern(regexp = OptionRules.NAME)
+        @ErrorDetail(OptionRules.NAME_RULE)
         @Schema(example = "text.word_count")
         @Nullable String task,
     @Nullable JsonNode queue,

@@ -112,8 +112,19 @@ final class RetryBodyReader {
     NewTask task = reader.read(EditedCall.withSecrets(edited, call));
     TaskOptions options =
         change.has("options")
-            ? task.options().withOrigin(new TaskOrigin(null, null, earlier.id()))
+            ? withUnseen(task.options(), earlier, change.path("options"))
             : Resubmission.options(earlier);
     return new NewTask(task.task(), task.args(), task.kwargs(), task.queue(), options);
+  }
+
+  /** No view shows the headers and the follow-up, so they stay unless the change names them. */
+  private static TaskOptions withUnseen(TaskOptions edited, StoredTask earlier, JsonNode named) {
+    return edited.with(
+        draft -> {
+          draft.headers = named.has("headers") ? draft.headers : earlier.options().headers();
+          draft.onFailure =
+              named.has("onFailure") ? draft.onFailure : earlier.options().onFailure();
+          draft.origin = new TaskOrigin(null, null, earlier.id());
+        });
   }
 }

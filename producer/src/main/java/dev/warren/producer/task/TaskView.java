@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import com.fasterxml.jackson.annotation.JsonRawValue;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.warren.Progress;
+import dev.warren.engine.task.Flow;
 import dev.warren.engine.task.GroupPart;
 import dev.warren.engine.task.ScheduledTick;
 import dev.warren.engine.task.StepState;
@@ -12,7 +13,6 @@ import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskOptions;
 import dev.warren.engine.task.TaskOrigin;
 import dev.warren.engine.task.TaskState;
-import dev.warren.engine.task.Flow;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.TraceHeaders;
 import dev.warren.wire.codec.Secrets;
@@ -145,10 +145,20 @@ public record TaskView(
       @Nullable BigDecimal timeLimit,
       @Nullable Integer maxRetries,
       @Nullable Map<String, String> labels,
-      @JsonUnwrapped FlowView flow) {
+      @JsonUnwrapped FlowView flow,
+      @JsonUnwrapped TaskOptions.More more) {
 
     private static final OptionsView NONE =
-        new OptionsView(null, null, null, null, null, null, null, FlowView.of(Flow.NONE));
+        new OptionsView(
+            null,
+            null,
+            null,
+            null,
+            null,
+            null,
+            null,
+            FlowView.of(Flow.NONE),
+            TaskOptions.More.NONE);
 
     /** Leaves out the headers, which may be as secret as arguments. */
     static @Nullable OptionsView of(TaskOptions options) {
@@ -161,7 +171,8 @@ public record TaskView(
               seconds(options.timeLimit()),
               options.maxRetries() == 0 ? null : options.maxRetries(),
               options.labels().isEmpty() ? null : options.labels(),
-              FlowView.of(options.flow()));
+              FlowView.of(options.flow()),
+              options.more());
       return view.equals(NONE) ? null : view;
     }
 

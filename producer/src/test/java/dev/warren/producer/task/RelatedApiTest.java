@@ -50,6 +50,7 @@ class RelatedApiTest {
             null,
             null,
             Flow.NONE,
+            TaskOptions.More.NONE,
             TaskOrigin.CALL);
     StoredTask first =
         StoredTask.submitted(
