@@ -1,0 +1,86 @@
+package dev.warren.it.model;
+
+import dev.warren.it.model.Program.Line;
+import dev.warren.worker.TaskContext;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The runs of one program, as its tasks write them down. Time is a counter that programs and tasks
+ * share, so a rule can ask what came first, but not how long anything took. Thread-safe.
+ */
+final class Journal {
+  static final String CALLER = "caller";
+  private static final AtomicLong TICKS = new AtomicLong();
+
+  /**
+   * One run of a method.
+   *
+   * @param task its id, or that of its workflow
+   * @param number the call whose arguments it got
+   * @param begin also its result
+   */
+  record Run(
+      String task,
+      int number,
+      @Nullable Object caller,
+      boolean hasTimeLimit,
+      long begin,
+      CompletableFuture<Long> ending) {
+    long end() {
+      return ending.getNow(Call.NEVER);
+    }
+  }
+
+  final List<Run> runs = new CopyOnWriteArrayList<>();
+  private final Map<Integer, Line> calls = new ConcurrentHashMap<>();
+  private final Map<Integer, CompletableFuture<Boolean>> releases = new ConcurrentHashMap<>();
+
+  static long tick() {
+    return TICKS.incrementAndGet();
+  }
+
+  void expect(Line call) {
+    calls.put(call.number(), call);
+    releases.putIfAbsent(call.number(), new CompletableFuture<>());
+  }
+
+  /** Lets the runs of all calls so far end. */
+  void release() {
+    releases.values().forEach(release -> release.complete(true));
+  }
+
+  long run(int number, TaskContext context, LongConsumer effect) {
+    Line call = Objects.requireNonNull(calls.get(number));
+    boolean isFirst = runs.stream().noneMatch(run -> run.number == number);
+    Run run =
+        new Run(
+            Objects.requireNonNullElse(context.parentId(), context.id()),
+            number,
+            context.headers().get(CALLER),
+            context.timeLimit() != null,
+            tick(),
+            new CompletableFuture<>());
+    runs.add(run);
+    try {
+      effect.accept(run.begin);
+      if (call.options().contains(Option.HELD)) {
+        Objects.requireNonNull(releases.get(number)).join();
+        Thread.interrupted(); // as a statement of JDBC, it has not noticed
+      }
+      if (isFirst && call.options().contains(Option.FLAKY)) {
+        throw new IllegalStateException("flaky");
+      }
+      return run.begin;
+    } finally {
+      run.ending.complete(tick());
+    }
+  }
+}

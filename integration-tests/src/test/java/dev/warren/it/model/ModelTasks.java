@@ -1,0 +1,61 @@
+package dev.warren.it.model;
+
+import dev.warren.Signal;
+import dev.warren.TaskRef;
+import dev.warren.it.model.Program.Kind;
+import dev.warren.worker.Task;
+import dev.warren.worker.TaskContext;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import javax.sql.DataSource;
+import org.springframework.jdbc.core.JdbcTemplate;
+
+/** The tasks of all programs. Each returns the tick at which its run began. */
+public class ModelTasks {
+  static final TaskRef<Long> ECHO = TaskRef.of("m.echo", Long.class);
+  static final Signal<Integer> GO = Signal.of("go", Integer.class);
+
+  private final Map<String, Journal> journals = new ConcurrentHashMap<>();
+  private final JdbcTemplate jdbc;
+
+  ModelTasks(DataSource source) {
+    jdbc = new JdbcTemplate(source);
+    jdbc.execute("create table effect (run bigint primary key)");
+  }
+
+  /** The first member of a workflow is a plain task. */
+  static TaskRef<Long> of(Kind kind) {
+    return TaskRef.of("m." + (kind == Kind.WORKFLOW ? Kind.PLAIN : kind), Long.class);
+  }
+
+  Journal journal(String program) {
+    return journals.computeIfAbsent(program, first -> new Journal());
+  }
+
+  boolean hasCommitted(Journal.Run run) {
+    return !jdbc.queryForList("select run from effect where run = ?", run.begin()).isEmpty();
+  }
+
+  @Task(value = "m.PLAIN", backoff = "30ms")
+  public long plain(String program, int number, Object payload, TaskContext context) {
+    return journal(program).run(number, context, run -> {});
+  }
+
+  @Task(value = "m.ONCE", backoff = "30ms", once = true)
+  public long once(String program, int number, Object payload, TaskContext context) {
+    return journal(program)
+        .run(number, context, run -> jdbc.update("insert into effect values (?)", run));
+  }
+
+  @Task(value = "m.DURABLE", backoff = "30ms", durable = true)
+  public long durable(String program, int number, Object payload, TaskContext context) {
+    Long run = context.step("run", Long.class, () -> plain(program, number, payload, context));
+    context.awaitSignal("wait", GO);
+    return context.apply("child", ECHO.with(run));
+  }
+
+  @Task("m.echo")
+  public long echo(long value) {
+    return value;
+  }
+}

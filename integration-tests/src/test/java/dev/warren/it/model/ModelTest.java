@@ -1,0 +1,125 @@
+package dev.warren.it.model;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.warren.it.kit.Ci;
+import dev.warren.it.kit.Deadline;
+import dev.warren.it.kit.TestPostgres;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Runs the programs of many seeds side by side. For each rule that they break, it shrinks one
+ * program and prints it. CONTRIBUTING.md names the properties.
+ */
+@Timeout(value = 6, unit = TimeUnit.HOURS)
+class ModelTest {
+  private static final long FIRST_SEED = Long.getLong("warren.model.seed", 1);
+  private static final int SEEDS = Integer.getInteger("warren.model.seeds", Ci.count(250, 1_000));
+  private static final Duration PATIENCE =
+      Duration.ofSeconds(Long.getLong("warren.model.patience", Deadline.HEALED.toSeconds()));
+
+  /** The test has failed by then, so haste can only make the printed program a worse example. */
+  private static final Duration PATIENCE_TO_SHRINK = Duration.ofSeconds(6);
+
+  private static final Duration TIME_TO_SHRINK =
+      Duration.ofSeconds(Long.getLong("warren.model.shrink", 120));
+
+  @AutoClose("shutdownNow")
+  private final ExecutorService threads = Executors.newFixedThreadPool(Site.PROGRAMS_AT_ONCE);
+
+  @Test
+  void noProgramBreaksARuleOnH2(@TempDir Path blobs) {
+    String url = "jdbc:h2:mem:%s;MODE=PostgreSQL;DATABASE_TO_LOWER=TRUE;LOCK_TIMEOUT=3000";
+    check(() -> url.formatted(UUID.randomUUID()), blobs);
+  }
+
+  @Test
+  void noProgramBreaksARuleOnPostgres(@TempDir Path blobs) {
+    check(TestPostgres.shared()::newDatabase, blobs);
+  }
+
+  private void check(Supplier<String> newDatabase, Path blobs) {
+    try (Site site = new Site(newDatabase, blobs)) {
+      Instant start = Instant.now();
+      List<Trial> trials =
+          run(
+              site,
+              LongStream.range(FIRST_SEED, FIRST_SEED + SEEDS).mapToObj(Program::of).toList(),
+              PATIENCE);
+      long judged = trials.stream().filter(trial -> trial.isConclusive).count();
+      System.out.printf(
+          "[model] %d of %d programs judged in %d s%n",
+          judged, SEEDS, Duration.between(start, Instant.now()).toSeconds());
+
+      Map<String, List<Trial>> byRule = new TreeMap<>();
+      for (Trial trial : trials) {
+        for (String rule : trial.broken.keySet()) {
+          byRule.computeIfAbsent(rule, first -> new ArrayList<>()).add(trial);
+        }
+      }
+      Duration timeForEach = TIME_TO_SHRINK.dividedBy(Math.max(1, byRule.size()));
+      byRule.forEach((rule, breaking) -> print(site, rule, breaking, timeForEach));
+      assertThat(byRule.keySet()).as("broken rules; the output has a program for each").isEmpty();
+      assertThat(judged).as("programs whose outcomes are all known").isGreaterThan(SEEDS / 2);
+      if (judged == SEEDS) { // the others may have left a task whose id nobody knows
+        Deadline.awaitAsserted(
+            "nothing is left waiting, held or locked",
+            PATIENCE,
+            () -> assertThat(site.leftovers()).isEmpty());
+      }
+    }
+  }
+
+  private List<Trial> run(Site site, List<Program> programs, Duration patience) {
+    List<CompletableFuture<Trial>> trials =
+        programs.stream()
+            .map(one -> CompletableFuture.supplyAsync(new Trial(site, one, patience)::run, threads))
+            .toList();
+    return trials.stream().map(CompletableFuture::join).toList();
+  }
+
+  private void print(Site site, String rule, List<Trial> breaking, Duration time) {
+    Trial shortest =
+        Collections.min(
+            breaking, Comparator.comparingInt(trial -> trial.program.toString().length()));
+    Trial shrunk = shrink(site, shortest, rule, Instant.now().plus(time));
+    System.out.printf(
+        "[model] %d programs break \"%s\"; seeds %s%n  seed %d: %s%n%s",
+        breaking.size(),
+        rule,
+        breaking.stream().limit(8).map(trial -> trial.program.seed()).toList(),
+        shrunk.program.seed(),
+        shrunk.broken.get(rule),
+        shrunk.program);
+  }
+
+  private Trial shrink(Site site, Trial trial, String rule, Instant end) {
+    if (Instant.now().isAfter(end)) {
+      return trial;
+    }
+    return run(site, trial.program.simpler(), PATIENCE_TO_SHRINK).stream()
+        .filter(simpler -> simpler.broken.containsKey(rule))
+        .findFirst()
+        .map(simpler -> shrink(site, simpler, rule, end))
+        .orElse(trial);
+  }
+}
