@@ -22,7 +22,7 @@ enum Operation {
     }
   },
 
-  /** The same call again: over REST the same bytes, and in Java made anew. */
+  /** The same call by the same door: over REST the same bytes, and in Java made anew. */
   REPEAT {
     @Override
     void perform(Trial trial, Call call, Door door) {
@@ -115,6 +115,7 @@ enum Operation {
     void perform(Trial trial, Call call, Door door) throws InterruptedException {
       RESULT.perform(trial, call, door);
       Call retry = trial.newCall(call.line, call);
+      retry.sent = call.sent;
       call.touch();
       try {
         retry.id =

@@ -42,7 +42,8 @@ record Program(long seed, List<Line> lines) {
     @Override
     public String toString() {
       String call = operation == Operation.CALL ? " " + kind + " " + options : "";
-      return "%s #%d by %s%s".formatted(operation, number, door, call).toLowerCase(Locale.ROOT);
+      String way = door == Door.JAVA ? "" : " by " + door;
+      return (operation + " #" + number + way + call).toLowerCase(Locale.ROOT);
     }
   }
 
@@ -84,9 +85,8 @@ record Program(long seed, List<Line> lines) {
       Door door = one(random, doors);
       if (operation != Operation.CALL) {
         int number = random.nextBoolean() ? calls : 1 + random.nextInt(calls);
-        lines.add(
-            new Line(
-                operation, number, door == Door.REST ? door : Door.JAVA, Kind.PLAIN, Set.of()));
+        boolean isRest = door == Door.REST && operation != Operation.REPEAT;
+        lines.add(new Line(operation, number, isRest ? door : Door.JAVA, Kind.PLAIN, Set.of()));
         continue;
       }
       Set<Option> options = EnumSet.noneOf(Option.class);

@@ -147,6 +147,11 @@ final class Rules {
     }
   }
 
+  private static boolean endsAfter(Life life, long time) {
+    Run last = life.source(life.view().path("result").asLong(-1));
+    return last != null && last.end() > time;
+  }
+
   private void areUnique(Life earlier, Life later) {
     long bothStoredBy = Math.max(earlier.calls().get(0).storedBy, later.calls().get(0).storedBy);
     if (earlier.first().line.kind() == later.first().line.kind()
@@ -154,8 +159,8 @@ final class Rules {
             .allMatch(
                 life ->
                     keyRule(life.first()) == Option.UNIQUE
-                        && !life.mayOutliveItsTurn()
-                        && life.runs().stream().anyMatch(run -> run.end() > bothStoredBy))) {
+                        && !life.isCancelled()
+                        && endsAfter(life, bothStoredBy))) {
       trial.broken("a unique key has one task at a time", "%s and %s", earlier, later);
     }
   }
