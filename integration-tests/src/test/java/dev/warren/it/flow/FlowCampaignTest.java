@@ -10,20 +10,15 @@ import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.ProducerProcess;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.TestPostgres;
-import dev.warren.it.kit.TestServer;
 import dev.warren.it.kit.WorkerProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
-import java.util.ArrayDeque;
+import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Deque;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -36,8 +31,9 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /**
- * Ordered keys run under a limit on two engines and three workers, while engines, a worker, the
- * broker and the database fail. {@code -Dwarren.crash.rounds=5} repeats the faults.
+ * Ordered keys run under a limit on two engines and three workers, while engines and a worker pause
+ * and die, and the broker and the database are killed. {@code -Dwarren.crash.rounds=5} repeats the
+ * faults.
  */
 @Tag(Ci.CAMPAIGN)
 class FlowCampaignTest {
@@ -45,6 +41,10 @@ class FlowCampaignTest {
   private static final int LIMIT = 4;
   private static final int KEYS = 10;
   private static final int BACKLOG = 300;
+
+  /** Longer than the lease of an engine that publishes. */
+  private static final Duration PAUSE = Duration.ofSeconds(6);
+
   private static final TaskRef<Object> RUN = TaskRef.of("f.journal", Object.class);
 
   @AutoClose private final TestPostgres database = TestPostgres.own();
@@ -68,13 +68,17 @@ class FlowCampaignTest {
         .set("warren.limits.crm.concurrent", LIMIT);
   }
 
-  private WorkerProcess worker() {
+  private WorkerProcess.Spec worker() {
+    return WorkerProcess.on(broker.uri())
+        .queue("tasks", 50)
+        .concurrency(3)
+        .running(JournalWorker.class);
+  }
+
+  /** It always has a free slot, and the broker gives it up soon after it freezes. */
+  private WorkerProcess fragileWorker() {
     return kept(
-        WorkerProcess.on(broker.uri())
-            .queue("tasks", 50)
-            .concurrency(3)
-            .running(JournalWorker.class)
-            .start());
+        worker().concurrency(LIMIT + 1).set("spring.rabbitmq.requested-heartbeat", "2s").start());
   }
 
   private <P extends AppProcess> P kept(P process) {
@@ -87,26 +91,43 @@ class FlowCampaignTest {
   void theLimitAndTheOrderHoldAndNothingStaysBlocked(@TempDir Path folder) throws Exception {
     journal = Files.createFile(folder.resolve("journal"));
     ProducerProcess steady = kept(engine().startReady());
-    Deque<WorkerProcess> workers = new ArrayDeque<>(List.of(worker(), worker(), worker()));
+    kept(worker().start());
+    kept(worker().start());
+    WorkerProcess fragile = fragileWorker();
     for (int round = 0; round < Integer.getInteger("warren.crash.rounds", 1); round++) {
       for (String point : List.of("ADMISSION_BEFORE_COMMIT", "ADMISSION_COMMITTED")) {
+        write("fault " + point);
         ProducerProcess dying = kept(engine().failAt(point, 3).start());
         Deadline.await(point, Deadline.HEALED, () -> flows() && !dying.isAlive());
       }
       ProducerProcess second = kept(engine().startReady());
-      awaitProgress();
+      for (ProducerProcess paused : List.of(second, steady)) {
+        whileBusy("engine.pause");
+        paused.sigstop();
+        Instant end = Instant.now().plus(PAUSE);
+        Deadline.await(
+            "the pause ends", Deadline.HEALED, () -> flows() && Instant.now().isAfter(end));
+        paused.sigcont();
+      }
+      whileBusy("engine.kill");
       steady.sigstop();
       Thread.sleep(1000);
       steady.kill9();
-      steady = second;
-      awaitProgress();
-      workers.remove().kill9();
-      workers.add(worker());
-      for (TestServer server : List.of(broker, database)) {
-        awaitProgress();
-        server.kill9();
-        server.start();
-      }
+      whileBusy("only-engine.kill");
+      second.kill9();
+      steady = kept(engine().startReady());
+
+      whileBusy("worker.freeze");
+      freeze(fragile.awaitReady());
+      whileBusy("worker.kill");
+      fragile.kill9();
+      fragile = fragileWorker();
+      whileBusy("broker.kill");
+      broker.kill9();
+      broker.start();
+      whileBusy("database.kill");
+      database.kill9();
+      database.start();
       awaitProgress();
     }
 
@@ -117,12 +138,50 @@ class FlowCampaignTest {
           assertThat(count("task where state = 'SUCCEEDED'")).isEqualTo(enqueued);
           assertThat(count("turn") + count("lane") + count("turn_request")).isZero();
         });
-    check(Files.readAllLines(journal));
+    System.out.printf("[campaign] %d tasks, %d runs%n", enqueued, lines("begin"));
+    assertThat(FlowJournal.breaches(Files.readAllLines(journal), KEYS, LIMIT)).isEmpty();
+    assertThat(
+            Files.readAllLines(journal).stream()
+                .filter(line -> line.startsWith("end"))
+                .map(line -> line.split(" ", -1)[2])
+                .distinct()
+                .count())
+        .as("tasks with a whole run")
+        .isEqualTo(enqueued);
+  }
+
+  /**
+   * Freezes a worker until others have run its tasks and their successors. All permits are with
+   * runs that have begun just then, so none is between its claim and its first line. The worker's
+   * free slots then receive tasks, which are stale when it wakes.
+   */
+  private void freeze(WorkerProcess worker) throws IOException {
+    long before = lines("held");
+    Path hold = Files.createFile(Path.of(journal + ".hold"));
+    Deadline.await(
+        "the limit is used up", Deadline.HEALED, () -> flows() && lines("held") >= before + LIMIT);
+    worker.sigstop();
+    write("frozen " + worker.pid());
+    Files.delete(hold);
+    long ended = lines("end");
+    Deadline.await(
+        "others go on", Deadline.HEALED, () -> flows() && lines("end") > ended + 8 * KEYS);
+    worker.sigcont();
+  }
+
+  /** Returns while tasks run, and notes the fault that follows. */
+  private void whileBusy(String fault) throws IOException {
+    awaitProgress();
+    write("fault " + fault);
+  }
+
+  private void write(String line) throws IOException {
+    Files.writeString(journal, line + "\n", StandardOpenOption.APPEND);
   }
 
   /** Tops the backlog up, by a new client, so that no fault makes an outcome unknown. */
   private boolean flows() throws IOException {
-    if (enqueued - ended() < BACKLOG / 2) {
+    if (enqueued - lines("end") < BACKLOG / 2) {
       try (Warren warren = Warren.connect(broker.uri())) {
         warren
             .stored()
@@ -141,51 +200,17 @@ class FlowCampaignTest {
     return true;
   }
 
-  private long ended() throws IOException {
-    return Files.readAllLines(journal).stream().filter(line -> line.startsWith("end")).count();
+  private long lines(String kind) throws IOException {
+    return Files.readAllLines(journal).stream().filter(line -> line.startsWith(kind)).count();
   }
 
   private void awaitProgress() throws IOException {
-    long before = ended();
-    Deadline.await("tasks run", Deadline.HEALED, () -> flows() && ended() > before + 3 * LIMIT);
+    long before = lines("end");
+    Deadline.await(
+        "tasks run", Deadline.HEALED, () -> flows() && lines("end") > before + 3 * LIMIT);
   }
 
   private int count(String rows) {
     return store.queryForObject("select count(*) from " + rows, Integer.class);
-  }
-
-  /**
-   * Only the run of a task that ends first holds its permit. Others were cut off, or are copies.
-   */
-  private void check(List<String> lines) {
-    Map<String, String> firstRuns = new HashMap<>();
-    List<String[]> entries = lines.stream().map(line -> line.split(" ", -1)).toList();
-    entries.stream()
-        .filter(entry -> entry[0].equals("end"))
-        .forEach(entry -> firstRuns.putIfAbsent(entry[2], entry[3]));
-    Set<String> running = new HashSet<>();
-    Map<String, Integer> latest = new HashMap<>();
-    int most = 0;
-    for (String[] entry : entries) {
-      if (!entry[3].equals(firstRuns.get(entry[2]))) {
-        continue;
-      }
-      if (entry[0].equals("end")) {
-        running.remove(entry[1]);
-        continue;
-      }
-      int number = Integer.parseInt(entry[2]);
-      assertThat(running.add(entry[1])).as("task %d is the only one of its key", number).isTrue();
-      assertThat(latest.getOrDefault(entry[1], number % KEYS - KEYS))
-          .as("the task before %d", number)
-          .isEqualTo(number - KEYS);
-      latest.put(entry[1], number);
-      most = Math.max(most, running.size());
-    }
-    assertThat(most).isEqualTo(LIMIT);
-    assertThat(firstRuns).hasSize(enqueued);
-    System.out.printf(
-        "[campaign] %d tasks, %d runs%n",
-        enqueued, entries.stream().filter(entry -> entry[0].equals("begin")).count());
   }
 }

@@ -17,11 +17,20 @@ public class JournalWorker {
     SpringApplication.run(JournalWorker.class, args);
   }
 
+  /** Does not end while a file with the suffix {@code .hold} lies beside the journal. */
   @Task("f.journal")
   public void run(String file, String key, int number) throws IOException, InterruptedException {
-    String run = "%s %d %s%n".formatted(key, number, UUID.randomUUID());
+    String run =
+        "%s %d %s %d%n".formatted(key, number, UUID.randomUUID(), ProcessHandle.current().pid());
     Files.writeString(Path.of(file), "begin " + run, StandardOpenOption.APPEND);
     Thread.sleep(40);
+    Path hold = Path.of(file + ".hold");
+    if (Files.exists(hold)) {
+      Files.writeString(Path.of(file), "held " + run, StandardOpenOption.APPEND);
+      while (Files.exists(hold)) {
+        Thread.sleep(20);
+      }
+    }
     Files.writeString(Path.of(file), "end " + run, StandardOpenOption.APPEND);
   }
 }
