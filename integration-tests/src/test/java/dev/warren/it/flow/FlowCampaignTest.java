@@ -16,7 +16,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -41,6 +40,7 @@ class FlowCampaignTest {
   private static final int LIMIT = 4;
   private static final int KEYS = 10;
   private static final int BACKLOG = 300;
+  private static final int CROWD_KEYS = 30;
 
   /** Longer than the lease of an engine that publishes. */
   private static final Duration PAUSE = Duration.ofSeconds(6);
@@ -55,6 +55,11 @@ class FlowCampaignTest {
   private final List<AppProcess> processes = new ArrayList<>();
   private Path journal;
   private int enqueued;
+
+  /** Ordered tasks without a limit, which fill all slots and the queue. */
+  private Path crowdJournal;
+
+  private int crowd;
 
   @AfterEach
   void stopAll() {
@@ -90,6 +95,7 @@ class FlowCampaignTest {
   @Timeout(value = 60, unit = TimeUnit.MINUTES)
   void theLimitAndTheOrderHoldAndNothingStaysBlocked(@TempDir Path folder) throws Exception {
     journal = Files.createFile(folder.resolve("journal"));
+    crowdJournal = Files.createFile(folder.resolve("crowd"));
     ProducerProcess steady = kept(engine().startReady());
     kept(worker().start());
     kept(worker().start());
@@ -103,11 +109,7 @@ class FlowCampaignTest {
       ProducerProcess second = kept(engine().startReady());
       for (ProducerProcess paused : List.of(second, steady)) {
         whileBusy("engine.pause");
-        paused.sigstop();
-        Instant end = Instant.now().plus(PAUSE);
-        Deadline.await(
-            "the pause ends", Deadline.HEALED, () -> flows() && Instant.now().isAfter(end));
-        paused.sigcont();
+        pause(paused);
       }
       whileBusy("engine.kill");
       steady.sigstop();
@@ -135,10 +137,15 @@ class FlowCampaignTest {
         "all tasks have succeeded, and no permit or lane is left",
         Duration.ofMinutes(5),
         () -> {
-          assertThat(count("task where state = 'SUCCEEDED'")).isEqualTo(enqueued);
+          assertThat(count("task where state = 'SUCCEEDED'")).isEqualTo(enqueued + crowd);
           assertThat(count("turn") + count("lane") + count("turn_request")).isZero();
         });
-    System.out.printf("[campaign] %d tasks, %d runs%n", enqueued, lines("begin"));
+    System.out.printf(
+        "[campaign] %d tasks, %d runs%n",
+        enqueued + crowd, lines(journal, "begin") + lines(crowdJournal, "begin"));
+    assertThat(FlowJournal.breaches(Files.readAllLines(crowdJournal), CROWD_KEYS, CROWD_KEYS))
+        .isEmpty();
+    assertThat(lines(crowdJournal, "begin")).as("runs while only engines failed").isEqualTo(crowd);
     assertThat(FlowJournal.breaches(Files.readAllLines(journal), KEYS, LIMIT)).isEmpty();
     assertThat(
             Files.readAllLines(journal).stream()
@@ -151,21 +158,53 @@ class FlowCampaignTest {
   }
 
   /**
+   * Pauses an engine while tasks that it has just published wait in the queue. They wait there
+   * until its leases have ended, so the other engine publishes them again.
+   */
+  private void pause(ProducerProcess engine) throws IOException, InterruptedException {
+    int before = crowd;
+    crowd += 8 * CROWD_KEYS;
+    try (Warren warren = Warren.connect(broker.uri())) {
+      warren
+          .stored()
+          .enqueueAll(
+              IntStream.range(before, crowd)
+                  .mapToObj(
+                      i ->
+                          RUN.with(crowdJournal.toString(), "c" + i % CROWD_KEYS, i)
+                              .key("c" + i % CROWD_KEYS)
+                              .inOrder())
+                  .toList());
+    }
+    Deadline.await(
+        "the crowd runs", Deadline.HEALED, () -> lines(crowdJournal, "end") > before + CROWD_KEYS);
+    Path hold = Files.createFile(journal.resolveSibling("hold"));
+    engine.sigstop();
+    Thread.sleep(PAUSE.toMillis());
+    engine.sigcont();
+    Files.delete(hold);
+  }
+
+  /**
    * Freezes a worker until others have run its tasks and their successors. All permits are with
    * runs that have begun just then, so none is between its claim and its first line. The worker's
    * free slots then receive tasks, which are stale when it wakes.
    */
   private void freeze(WorkerProcess worker) throws IOException {
-    long before = lines("held");
-    Path hold = Files.createFile(Path.of(journal + ".hold"));
     Deadline.await(
-        "the limit is used up", Deadline.HEALED, () -> flows() && lines("held") >= before + LIMIT);
+        "the crowd has gone", Deadline.HEALED, () -> count("turn where lane_key like 'c%'") == 0);
+    long before = lines(journal, "held");
+    Path hold = Files.createFile(journal.resolveSibling("hold"));
+    Deadline.await(
+        "the limit is used up",
+        Deadline.HEALED,
+        () -> flows() && lines(journal, "held") >= before + LIMIT);
     worker.sigstop();
     write("frozen " + worker.pid());
     Files.delete(hold);
-    long ended = lines("end");
+    long ended = lines(journal, "end");
     Deadline.await(
-        "others go on", Deadline.HEALED, () -> flows() && lines("end") > ended + 8 * KEYS);
+        "others go on", Deadline.HEALED, () -> flows() && lines(journal, "end") > ended + 8 * KEYS);
     worker.sigcont();
   }
 
@@ -176,12 +215,14 @@ class FlowCampaignTest {
   }
 
   private void write(String line) throws IOException {
-    Files.writeString(journal, line + "\n", StandardOpenOption.APPEND);
+    for (Path file : List.of(journal, crowdJournal)) {
+      Files.writeString(file, line + "\n", StandardOpenOption.APPEND);
+    }
   }
 
   /** Tops the backlog up, by a new client, so that no fault makes an outcome unknown. */
   private boolean flows() throws IOException {
-    if (enqueued - lines("end") < BACKLOG / 2) {
+    if (enqueued - lines(journal, "end") < BACKLOG / 2) {
       try (Warren warren = Warren.connect(broker.uri())) {
         warren
             .stored()
@@ -200,14 +241,14 @@ class FlowCampaignTest {
     return true;
   }
 
-  private long lines(String kind) throws IOException {
-    return Files.readAllLines(journal).stream().filter(line -> line.startsWith(kind)).count();
+  private static long lines(Path file, String kind) throws IOException {
+    return Files.readAllLines(file).stream().filter(line -> line.startsWith(kind)).count();
   }
 
   private void awaitProgress() throws IOException {
-    long before = lines("end");
+    long before = lines(journal, "end");
     Deadline.await(
-        "tasks run", Deadline.HEALED, () -> flows() && lines("end") > before + 3 * LIMIT);
+        "tasks run", Deadline.HEALED, () -> flows() && lines(journal, "end") > before + 3 * LIMIT);
   }
 
   private int count(String rows) {

@@ -17,14 +17,14 @@ public class JournalWorker {
     SpringApplication.run(JournalWorker.class, args);
   }
 
-  /** Does not end while a file with the suffix {@code .hold} lies beside the journal. */
+  /** Does not end while the file {@code hold} lies beside the journal. */
   @Task("f.journal")
   public void run(String file, String key, int number) throws IOException, InterruptedException {
     String run =
         "%s %d %s %d%n".formatted(key, number, UUID.randomUUID(), ProcessHandle.current().pid());
     Files.writeString(Path.of(file), "begin " + run, StandardOpenOption.APPEND);
     Thread.sleep(40);
-    Path hold = Path.of(file + ".hold");
+    Path hold = Path.of(file).resolveSibling("hold");
     if (Files.exists(hold)) {
       Files.writeString(Path.of(file), "held " + run, StandardOpenOption.APPEND);
       while (Files.exists(hold)) {
