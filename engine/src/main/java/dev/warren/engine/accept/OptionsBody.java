@@ -10,7 +10,6 @@ import static dev.warren.wire.OptionRules.YEAR;
 import dev.warren.engine.db.DatabaseTime;
 import dev.warren.engine.request.ErrorDetail;
 import dev.warren.engine.request.FieldErrors;
-import dev.warren.engine.task.Flow;
 import dev.warren.engine.task.TaskOptions;
 import dev.warren.engine.task.TaskOrigin;
 import dev.warren.wire.OptionRules;
@@ -121,19 +120,18 @@ public record OptionsBody(
     Instant now =
         DatabaseTime.micros(time); // as precise as the timestamps that it is compared with
     Instant start = start(now, errors);
-    Flow flow = FlowOptions.read(this, errors);
-    Instant due = flow.debounce() == null ? start : now.plus(flow.debounce().quiet());
+
     return new TaskOptions(
         priority,
         start.isAfter(now) ? DatabaseTime.micros(start) : null,
-        expires == null ? null : expiry(expires, DatabaseTime.micros(due), now, errors),
+        expires == null ? null : expiry(expires, DatabaseTime.micros(start), now, errors),
         limit(softTimeLimit),
         limit(timeLimit),
         Objects.requireNonNullElse(maxRetries, 0),
         labels == null ? new TreeMap<>() : checked(labels, errors),
         headers == null || headers.isEmpty() ? null : text(headers, errors),
         null,
-        flow,
+        FlowOptions.read(this, errors),
         new TaskOptions.More(),
         TaskOrigin.CALL);
   }

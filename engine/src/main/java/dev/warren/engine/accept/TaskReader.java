@@ -117,7 +117,14 @@ public final class TaskReader {
    * @return the task, whose wrong fields are empty
    */
   public NewTask read(JsonNode body, FieldErrors errors) {
-    return read(body, clock.instant(), errors);
+    Instant now = clock.instant();
+    NewTask task = read(body, now, errors);
+    Flow.Debounce debounce = task.options().flow().debounce();
+    Instant expires = task.options().expires();
+    if (debounce != null && expires != null && !expires.isAfter(now.plus(debounce.quiet()))) {
+      errors.add("/options/expires", "must be later than the end of /options/debounce/quiet");
+    }
+    return task;
   }
 
   /**

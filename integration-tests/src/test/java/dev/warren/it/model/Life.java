@@ -20,23 +20,23 @@ record Life(JsonNode view, List<Call> calls, List<Run> runs) {
     return original == null ? null : original.life;
   }
 
-  /** The call whose options it has. */
+  /** The call that has made it. */
   Call first() {
     Life retryOf = retryOf();
     return retryOf == null ? calls.get(0) : retryOf.first();
   }
 
-  /** The call whose arguments, headers, labels and expiry it has. */
+  /** The call whose arguments and options it has. */
   Call newest() {
     Life retryOf = retryOf();
     if (retryOf != null) {
       return retryOf.newest();
     }
-    return has(Option.DEBOUNCE) ? calls.get(calls.size() - 1) : first();
+    return first().has(Option.DEBOUNCE) ? calls.get(calls.size() - 1) : first();
   }
 
   boolean has(Option option) {
-    return first().has(option);
+    return newest().has(option);
   }
 
   String state() {

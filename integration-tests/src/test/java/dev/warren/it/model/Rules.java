@@ -105,8 +105,8 @@ final class Rules {
   private void hasItsEffectOnce(Life life) {
     if (life.first().line.kind() == Kind.ONCE) {
       long effects = life.runs().stream().filter(trial.site.worker::hasCommitted).count();
-      // A cancellation may come between the commit and the reply.
-      if (life.is("REVOKED") ? effects > 1 : effects != (life.is("SUCCEEDED") ? 1 : 0)) {
+
+      if (effects != (life.is("SUCCEEDED") ? 1 : 0)) {
         trial.broken(
             "state and effect agree", "%s is %s with %d effects", life, life.state(), effects);
       }
