@@ -3,15 +3,14 @@ package dev.warren.engine.durable;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.engine.TaskStore;
-import dev.warren.engine.db.Database;
 import dev.warren.engine.schema.StoreFixture;
-import dev.warren.engine.task.AfterCommit;
 import dev.warren.engine.task.NewRow;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskOptions;
 import dev.warren.engine.task.TaskState;
 import dev.warren.engine.task.TaskUpdate;
 import dev.warren.wire.TaskStatus;
+import dev.warren.wire.step.Life;
 import dev.warren.wire.step.StepAnswer;
 import dev.warren.wire.step.StepAnswer.Verdict;
 import dev.warren.wire.step.StepRecord;
@@ -21,8 +20,11 @@ import dev.warren.wire.step.StepRequest.Condition;
 import dev.warren.wire.step.StepRequest.Verb;
 import dev.warren.wire.step.Ticket;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
@@ -46,7 +48,7 @@ public abstract class StepStoreContract {
   @BeforeEach
   protected void openStore() {
     tasks = StoreFixture.on(emptyDatabase());
-    steps = new StepStore(new Database(emptyDatabase()), new AfterCommit());
+    steps = tasks.steps;
     task = submitted();
   }
 
@@ -264,5 +266,103 @@ public abstract class StepStoreContract {
     tasks.apply(List.of(success(task, new Ticket(1, 0))), NOW);
     tasks.prune(LATER, LATER, 10);
     assertThat(steps.timeline(task, 0, 10, true).steps()).isEmpty();
+  }
+
+  private long life(UUID id) {
+    return Objects.requireNonNull(tasks.find(id).orElseThrow().life());
+  }
+
+  /** A claim at an engine that knows no worker of an earlier release. */
+  private StepAnswer claimWith(@Nullable Long life, Ticket ticket, @Nullable Integer attempt) {
+    StepRequest.RunClaim claim = new StepRequest.RunClaim(ticket, 0, "t", "w", NOW, life, attempt);
+    StepRequest request =
+        new StepRequest(Verb.CLAIM, task, UUID.randomUUID(), claim, List.of(), List.of(), null);
+    return at(NOW, machine -> machine.trusting(worker -> false).answer(List.of(request)).get(0));
+  }
+
+  @Test
+  protected void whoeverLacksATasksMessageNeitherTakesItOverNorReadsItsSteps() {
+    UUID owner = run(0, 0);
+    ask(
+        new StepRequest(
+            Verb.CLAIM,
+            task,
+            owner,
+            new StepRequest.RunClaim(new Ticket(0, 0), 0, "t", "w", NOW, life(task), null),
+            List.of(),
+            List.of(),
+            null));
+    record(task, owner, step("a", 1, Kind.STEP, "1"));
+
+    for (Long guess : Arrays.asList(null, Life.NONE, life(task) + 1)) {
+      StepAnswer answer = claimWith(guess, new Ticket(0, 99), null);
+      assertThat(answer.verdict()).isIn(Verdict.RELEASED, Verdict.SILENT);
+      assertThat(answer.steps()).isEmpty();
+    }
+
+    assertThat(record(task, owner, step("b", 2, Kind.STEP, "2"))).isEqualTo(Verdict.GO_ON);
+  }
+
+  @Test
+  protected void aMessageFromAnEngineThatKnowsNoLivesIsPublishedAgain() {
+    tasks.sent(List.of(tasks.claimDue(NOW, LATER, 10, Set.of()).get(0).lease()), NOW);
+
+    assertThat(claimWith(Life.NONE, new Ticket(0, 0), null).verdict()).isEqualTo(Verdict.RELEASED);
+
+    assertThat(tasks.claimDue(NOW, LATER, 10, Set.of())).hasSize(1);
+    assertThat(claimWith(life(task), new Ticket(0, 0), null).verdict()).isEqualTo(Verdict.GO_ON);
+  }
+
+  @Test
+  protected void ofATaskWithoutStepsNoSecondCopyBeginsAndNoneAfterItsEnd() {
+    assertThat(claimWith(life(task), new Ticket(0, 0), 1).verdict()).isEqualTo(Verdict.GO_ON);
+    assertThat(tasks.find(task).orElseThrow().steps().isDurable()).isFalse();
+
+    assertThat(claimWith(life(task), new Ticket(0, 0), 1).verdict()).isEqualTo(Verdict.RELEASED);
+    succeed(task);
+    assertThat(claimWith(life(task), new Ticket(0, 1), 2).verdict()).isEqualTo(Verdict.RELEASED);
+  }
+
+  @Test
+  protected void aTaskWhoseIdComesBackHasAnotherScopeAndIgnoresTheMessagesOfItsForerunner() {
+    long earlier = life(task);
+    UUID scope = claimWith(earlier, new Ticket(0, 0), null).grant().scope();
+    succeed(task);
+    tasks.prune(LATER, LATER, 10);
+    tasks.add(List.of(row(task)));
+
+    tasks.apply(
+        List.of(
+            new TaskUpdate(
+                task,
+                0,
+                TaskStatus.SUCCESS,
+                "1",
+                null,
+                "w",
+                1,
+                NOW,
+                NOW,
+                new TaskUpdate.Extras(null, null, false, null, earlier))),
+        NOW);
+
+    assertThat(state(task)).isEqualTo(TaskState.QUEUED);
+    assertThat(claimWith(earlier, new Ticket(0, 1), null).verdict()).isEqualTo(Verdict.RELEASED);
+    assertThat(claimWith(life(task), new Ticket(0, 0), null).grant().scope())
+        .isNotNull()
+        .isNotEqualTo(scope);
+  }
+
+  @Test
+  protected void theWorkersAreToldToStopTheChildrenOfACancelledTaskThatIsLost() {
+    List<UUID> stopped = new ArrayList<>();
+    tasks.after.onStop(some -> some.forEach(one -> stopped.add(one.id())));
+    claim(0, 0);
+    record(task, run(0, 0), step("a", 1, Kind.CHILD, "{}"));
+    tasks.cancel(task, NOW);
+
+    tasks.republish(tasks.silent("q", LATER, 10), LATER);
+
+    assertThat(stopped).containsExactly(task, StepRecord.childId(task, "a"));
   }
 }

@@ -4,11 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.warren.engine.db.Database;
+import dev.warren.engine.intake.IntakeRows;
 import dev.warren.engine.load.Backlog;
 import dev.warren.engine.load.Backlogs;
 import dev.warren.engine.task.AfterCommit;
 import dev.warren.engine.task.NewRow;
+import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskState;
+import dev.warren.engine.task.TaskUpdate;
+import dev.warren.wire.TaskError;
+import dev.warren.wire.TaskStatus;
 import dev.warren.wire.Turn;
 import dev.warren.wire.TurnNote;
 import java.time.Duration;
@@ -477,5 +482,56 @@ public abstract class AdmissionContract extends FlowFixture {
         .containsExactly(
             new FlowReads.KeyBacklog(
                 "tasks", "a", List.of(), true, 0, strict, task(strict).finishedAt()));
+  }
+
+  @Test
+  void tasksThatAWorkerHasPutOffLeaveTheirPlacesInTheQueueToOtherKeys() {
+    window = 4;
+    submit(4, "'key':'slow'");
+    List<UUID> slow = admit();
+    UUID other = submit("'key':'quick'");
+    assertThat(admit()).isEmpty();
+    TaskUpdate.Extras soon = new TaskUpdate.Extras(clock.instant().plusSeconds(3), null, false);
+    TaskError notice = new TaskError(TaskError.DEFERRED, "", null);
+
+    store.apply(
+        slow.stream()
+            .map(
+                id ->
+                    new TaskUpdate(id, 0, TaskStatus.RETRY, null, notice, "w", 1, null, null, soon))
+            .toList(),
+        clock.instant());
+
+    assertThat(admit()).containsExactly(other);
+    assertThat(task(slow.get(0)))
+        .returns(TaskState.QUEUED, StoredTask::state)
+        .returns(0, StoredTask::attempts);
+  }
+
+  private UUID refuse(String options) {
+    NewRow row = call("t", "[]", options);
+    new IntakeRows(store.database, store.inserts, store.results, store.retention)
+        .add(List.of(new IntakeRows.Arrival(row, null, "planned")), clock.instant());
+    return row.task().id();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aRefusedCallStopsItsStrictKeyAndItsRetryTakesItsPlace(boolean isRetriedAtItsTurn) {
+    String strict = "'key':'a','inOrder':'strict'";
+    UUID first = submit(strict);
+    UUID refused = refuse(strict);
+    UUID last = submit(strict);
+    assertThat(admit()).containsExactly(first);
+    if (isRetriedAtItsTurn) {
+      succeed(List.of(first));
+      assertThat(admit()).isEmpty();
+    }
+
+    UUID retry = submit(retryOf(refused));
+    succeed(List.of(first));
+
+    assertThat(succeed(admit())).containsExactly(retry);
+    assertThat(admit()).containsExactly(last);
   }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.engine.intake.IntakeRows;
+import dev.warren.engine.retention.BlobOwners;
 import dev.warren.engine.task.Claim;
 import dev.warren.engine.task.NewRow;
 import java.time.Duration;
@@ -16,6 +17,9 @@ import java.util.concurrent.Phaser;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.jdbc.core.JdbcTemplate;
 
 /** What unique tasks and debounce keep to, whatever the database is. */
 public abstract class UniquenessContract extends FlowFixture {
@@ -205,5 +209,65 @@ public abstract class UniquenessContract extends FlowFixture {
         .isEqualTo(first);
     intake.add(calls, clock.instant());
     assertThat(rows("task")).isEqualTo(1);
+  }
+
+  @Test
+  void aTaskThatIsBeingCancelledHoldsNoKey() {
+    UUID running = start(List.of(submit("'unique':'k'"))).get(0);
+    assertThat(submit("'unique':'k'")).isEqualTo(running);
+
+    store.cancel(running, clock.instant());
+
+    assertThat(submit("'unique':'k'")).isNotEqualTo(running);
+  }
+
+  @Test
+  void aTaskThatHasExpiredInItsQueueHoldsNoKey() {
+    UUID late = submit("'unique':'k','expires':10");
+
+    clock.tick(Duration.ofMinutes(1));
+
+    assertThat(submit("'unique':'k'")).isNotEqualTo(late);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aSeriesTakesTheOptionsOfItsNewestCallWithItsArguments(boolean inOneTransaction) {
+    NewRow first =
+        call("t", "[1]", SERIES + ",'expires':3,'labels':{'a':'1'},'headers':{'tenant':'a'}");
+    clock.tick(Duration.ofSeconds(1));
+    NewRow newest =
+        call("t", "[2]", SERIES + ",'labels':{'b':'2'},'headers':{'tenant':'b'},'maxRetries':2");
+
+    if (inOneTransaction) {
+      store.add(List.of(first, newest));
+    } else {
+      submit(first);
+      submit(newest);
+    }
+
+    assertThat(task(first.task().id()).options()).isEqualTo(newest.task().options());
+    assertThat(new JdbcTemplate(source).queryForList("select name from task_label", String.class))
+        .containsExactly("b");
+  }
+
+  @Test
+  void callsWithAnotherKeyAreAnotherSeries() {
+    assertThat(submit(SERIES + ",'key':'a'")).isNotEqualTo(submit(SERIES + ",'key':'b'"));
+  }
+
+  @Test
+  void theBlobsOfADuplicateAreNeededAsLongAsItsTaskIsStored() {
+    List<IntakeRows.Arrival> calls =
+        Stream.of("[1]", "[2]")
+            .map(args -> new IntakeRows.Arrival(call("t", args, SERIES), null, null))
+            .toList();
+    new IntakeRows(store.database, store.inserts, store.results, store.retention)
+        .add(calls, clock.instant());
+    List<UUID> newest = List.of(calls.get(1).id());
+
+    assertThat(new BlobOwners(store.database).needed(newest)).isNotEmpty();
+    delete(calls.get(0).id());
+    assertThat(new BlobOwners(store.database).needed(newest)).isEmpty();
   }
 }

@@ -662,4 +662,21 @@ abstract class DurableContract {
 
     assertThat(producer.rest().get(workflows).json().path("tasks")).hasSize(before);
   }
+
+  @Test
+  void aStoredChordThatWaitsTooLongFailsAndCancelsItsMembers() {
+    TaskId<Integer> id =
+        tasks.enqueue(
+            Chord.of(Group.of(ADD.with(1, 2).onQueue("idle")), SUM.with()).waitAtMost(MOMENT));
+
+    assertThatThrownBy(() -> result(id)).hasMessageContaining("ChordError");
+    awaitState(get(id, "/steps").at("/steps/0/child/id").asString(), "REVOKED");
+  }
+
+  @Test
+  void theRetriesOfAWorkflowAreThoseOfItsMembers() throws Exception {
+    TaskCall<Object> flaky = plain(c -> c.attempt() < 3 ? Integer.parseInt("x") : c.attempt());
+
+    assertThat(result(tasks.enqueue(Workflows.call(Chain.of(flaky)).maxRetries(2)))).isEqualTo(3);
+  }
 }

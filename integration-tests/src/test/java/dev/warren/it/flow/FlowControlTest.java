@@ -20,6 +20,7 @@ import dev.warren.it.kit.TestPostgres;
 import dev.warren.it.kit.WorkerProcess;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
@@ -494,5 +495,34 @@ class FlowControlTest {
 
     assertThat(answer.status()).isEqualTo(422);
     assertThat(answer.json().path("detail").asString()).contains(cause);
+  }
+
+  @Test
+  void aKeyWhoseTasksTheWorkersPutOffStarvesNoOtherKey() throws Exception {
+    List<TaskId<Object>> rare =
+        tasks.enqueueAll(
+            Collections.nCopies(30, TaskRef.of("f.rare", Object.class).with().key("rare" + tag)));
+    try {
+      finish(notes(40, call -> call.key(tag)));
+    } finally {
+      rare.forEach(tasks::cancel);
+    }
+  }
+
+  @Test
+  void aPartOfAGroupClaimsItsRunAgainAfterAnItemHasFailed() {
+    journal.gate.countDown();
+    limit("{'concurrent':1}");
+
+    String id =
+        TaskApi.id(
+            post(
+                rest,
+                "groups",
+                "{'task':'f.note','star':true,'chunkSize':3,'options':{'limits':'TAG'},'items':[['TAG',1],['TAG','x'],['TAG',3]]}"));
+
+    assertThat(rest.get("/api/v1/groups/" + id + "?wait=30s").json().path("failed").asInt())
+        .isEqualTo(1);
+    assertThat(journal.order).containsExactly(1, 3);
   }
 }

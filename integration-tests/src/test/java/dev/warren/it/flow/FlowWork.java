@@ -78,4 +78,8 @@ public class FlowWork {
     RetryLater later = RetryLater.after(Duration.ofHours(1));
     throw keyOnly ? later.closingKey(limit) : later.closing(limit);
   }
+
+  /** Each worker begins one of these in an hour. */
+  @Task(value = "f.rare", rateLimit = "1/h")
+  public void rare() {}
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.warren.AsyncResult;
+import dev.warren.StoredTasks;
 import dev.warren.TaskRef;
 import dev.warren.Warren;
 import dev.warren.WorkerPool;
@@ -336,5 +337,32 @@ class OnceTest {
   private Outcome deliver(LedgerContext app, TaskMessage message) {
     return new ThreadExecutor(app.beans.getBean(TaskRegistry.class), threads)
         .run(message, () -> false, progress -> {});
+  }
+
+  @Test
+  void aStoredTaskInAChildAsksItsStoreAndCommits() throws Exception {
+    site.engine();
+    try (HikariDataSource pool = UserDatabase.POSTGRESQL.newPool()) {
+      JdbcTemplate jdbc = new JdbcTemplate(pool);
+      jdbc.execute(LedgerApplication.TABLES);
+      String queue = site.newQueue();
+      WorkerProcess worker =
+          WorkerProcess.on(site.uri)
+              .runningOnPostgres(LedgerApplication.class, pool.getJdbcUrl())
+              .queue(queue)
+              .concurrency(1)
+              .set("warren.worker.isolation", "process")
+              .startReady();
+      try (worker;
+          Warren warren = Warren.connect(site.uri)) {
+        StoredTasks tasks = warren.stored();
+        tasks
+            .result(tasks.enqueue(Ledger.BOOK.with(entry).onQueue(queue).withId(id)))
+            .get(Deadline.HEALED);
+
+        assertThat(jdbc.queryForList("select entry from effect", Long.class))
+            .containsExactly(entry);
+      }
+    }
   }
 }

@@ -16,6 +16,7 @@ import dev.warren.it.kit.AmqpProxy;
 import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.ClientProcess;
 import dev.warren.it.kit.Deadline;
+import dev.warren.it.kit.PlainAmqp;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.TestPostgres;
 import dev.warren.it.kit.WorkerProcess;
@@ -646,6 +647,28 @@ class OutboxTest {
 
       Outbox.start(tasks, first, settings).close();
       Outbox.start(tasks, second, settings).close();
+    }
+  }
+
+  @Test
+  void aRowStaysUntilAnEngineHasItsTaskSoTheBrokerMayLoseIt() throws Exception {
+    try (LedgerSite own = new LedgerSite();
+        PlainAmqp amqp = PlainAmqp.to(own.uri);
+        LedgerContext app =
+            own.own(UserDatabase.H2.newPool())
+                .set("warren.jdbc.take-over-after", "1s")
+                .withTables()) {
+      amqp.declare("warren.intake", Map.of());
+      app.start();
+      TaskId<String> id = app.commitNote(entry);
+      Deadline.await("the row is sent again", Deadline.TASK, () -> amqp.count("warren.intake") > 1);
+
+      amqp.delete("warren.intake");
+      own.engine();
+
+      app.result(id);
+      app.awaitEmptyOutbox();
+      assertThat(app.effects(entry)).isOne();
     }
   }
 }

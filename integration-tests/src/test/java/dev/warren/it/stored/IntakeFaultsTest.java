@@ -1,6 +1,7 @@
 package dev.warren.it.stored;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -8,7 +9,9 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.junit.jupiter.api.Assertions.assertTimeout;
 
 import com.rabbitmq.client.GetResponse;
+import dev.warren.Chain;
 import dev.warren.StoredTasks;
+import dev.warren.TaskCall;
 import dev.warren.TaskId;
 import dev.warren.TaskRef;
 import dev.warren.Warren;
@@ -17,6 +20,7 @@ import dev.warren.WarrenException.OutcomeUnknownException;
 import dev.warren.WarrenException.StoreFullException;
 import dev.warren.WarrenException.TaskRefusedException;
 import dev.warren.WarrenSettings;
+import dev.warren.Workflows;
 import dev.warren.it.kit.AmqpProxy;
 import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
@@ -27,6 +31,7 @@ import dev.warren.it.kit.ProducerProcess;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.WorkerProcess;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -234,5 +239,70 @@ class IntakeFaultsTest {
     assertThat(producer.tasks().run("s.count", tag).path("result").asInt()).isEqualTo(1);
     assertThat(producer.log())
         .containsOnlyOnce("needs the permissions configure and read for 'warren.intake'");
+  }
+
+  @Test
+  void whileAnotherEngineHoldsACallNobodySaysThatItsTaskDoesNotExist() throws Exception {
+    engine.startEmbedded().stop();
+    TaskId<Integer> id;
+    try (PlainAmqp frozenEngine = PlainAmqp.to(uri)) {
+      frozenEngine.hold("warren.intake");
+      producer = engine.startEmbedded();
+      id = tasks.enqueue(COUNT.with(tag));
+
+      assertThatThrownBy(() -> tasks.find(id)).isInstanceOf(EngineUnavailableException.class);
+      assertThatThrownBy(() -> tasks.cancel(id))
+          .isInstanceOf(EngineUnavailableException.class)
+          .hasMessageContaining("outcome is unknown");
+      assertThat(producer.tasks().get(id.toString()).status()).isEqualTo(503);
+    }
+
+    Deadline.await(
+        "the task is stored",
+        Deadline.TASK,
+        () -> producer.tasks().get(id.toString()).status() == 200);
+    assertThat(tasks.find(TaskId.of(tag))).isEmpty();
+  }
+
+  @Test
+  void aWorkerClaimsFromTheStoreThatHasSentTheTaskWhateverItsOwnSettingsSay() throws Exception {
+    producer = engine.set("warren.intake", "warren.intake.other").startEmbedded();
+    startWorker("tasks");
+
+    try (Warren its =
+        Warren.connect(uri, WarrenSettings.defaults().withIntake("warren.intake.other"))) {
+      TaskId<Integer> id = its.stored().enqueue(COUNT.with(tag).key(tag).inOrder());
+      assertThat(its.stored().result(id).get(Deadline.TASK)).isEqualTo(1);
+    }
+  }
+
+  @Test
+  void aWrongOptionIsRefusedWithoutAnEngineAndInTheCallersWords() {
+    TaskCall<Integer> call = COUNT.with(tag);
+    Duration second = Duration.ofSeconds(1);
+    Map<TaskCall<?>, String> wrong =
+        Map.ofEntries(
+            entry(call.countdown(Duration.ofDays(400)), "countdown"),
+            entry(call.countdown(Duration.ofDays(1)).expiresAt(Instant.now()), "expiresAt"),
+            entry(call.timeLimit(Duration.ofDays(8)), "timeLimit"),
+            entry(call.maxRetries(101), "maxRetries"),
+            entry(call.weight(0), "weight"),
+            entry(call.key(""), "key"),
+            entry(call.label("a", ""), "label 'a'"),
+            entry(call.label("a b", "c"), "labels"),
+            entry(call.header("a", "x".repeat(9000)), "headers"),
+            entry(call.limits("no name"), "limits"),
+            entry(call.unique("a\n"), "unique key"),
+            entry(call.debounce("a", second, Duration.ofMillis(1)), "longest time"),
+            entry(call.unique().debounce("a", second, second), "debounce"),
+            entry(call.onFailure(call.weight(1001)), "weight"),
+            entry(Workflows.call(Chain.of(call.unique())), "call"),
+            entry(TaskRef.of("no name", Object.class).with(), "name"));
+
+    wrong.forEach(
+        (one, option) ->
+            assertThatThrownBy(() -> tasks.enqueue(one))
+                .isInstanceOf(TaskRefusedException.class)
+                .hasMessageContaining("the " + option + " of "));
   }
 }

@@ -6,6 +6,9 @@ import dev.warren.wire.TaskIds;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.step.Life;
+import dev.warren.wire.step.StepAnswer;
+import dev.warren.wire.step.StepAnswer.Verdict;
+import dev.warren.wire.step.StepRequest;
 import dev.warren.wire.step.StepRequest.RunClaim;
 import dev.warren.wire.step.Ticket;
 import dev.warren.worker.WorkerProperties;
@@ -66,6 +69,14 @@ public final class DurableRuns implements AutoCloseable {
     return registry.isDurable(task.task()) ? run.counted(task) : task;
   }
 
+  /** An engine of an earlier release cannot judge a part of a group. Another engine will. */
+  private StepAnswer ask(@Nullable String intake, TaskMessage task, StepRequest request) {
+    StepAnswer answer = engine.ask(intake, request);
+    return answer.verdict() == Verdict.UNFIT && !registry.isDurable(task.task())
+        ? StepAnswer.of(Verdict.SILENT, String.valueOf(answer.detail()))
+        : answer;
+  }
+
   private static @Nullable String intake(Map<String, @Nullable Object> headers) {
     if (headers.get(Ticket.INTAKE) instanceof String named) {
       return named;
@@ -81,7 +92,7 @@ public final class DurableRuns implements AutoCloseable {
         new StepRun(
             UUID.fromString(task.id()),
             wire,
-            request -> engine.ask(intake, request),
+            request -> ask(intake, task, request),
             () -> delivery.forgive(losses));
     Outcome refused =
         run.claim(
