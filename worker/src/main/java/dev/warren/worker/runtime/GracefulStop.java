@@ -56,7 +56,7 @@ final class GracefulStop {
         slot.threads().running(),
         drainTimeout.toSeconds());
     int left = await(drainTimeout, publishTimeout);
-    if (slot.threads().running() > 0) {
+    if (left > 0 && slot.threads().running() > 0) { // a slot outlasts the ack of its task
       left = interrupt();
     } else {
       if (left > 0) {
