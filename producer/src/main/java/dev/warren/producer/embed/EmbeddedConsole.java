@@ -5,6 +5,7 @@ import dev.warren.engine.embed.PrivateContext;
 import dev.warren.engine.result.Watch;
 import dev.warren.producer.security.ApplicationAccess;
 import dev.warren.producer.security.SecuritySettings;
+import dev.warren.producer.web.BasePath;
 import jakarta.servlet.GenericServlet;
 import jakarta.servlet.Servlet;
 import jakarta.servlet.ServletConfig;
@@ -116,6 +117,10 @@ final class EmbeddedConsole implements SmartLifecycle {
       }
       if (request.getPathInfo() == null) { // the console's relative links need the slash
         response.sendRedirect(request.getContextPath() + settings.path() + "/");
+        return;
+      }
+      if (!BasePath.isExact(request)) {
+        response.sendError(HttpServletResponse.SC_BAD_REQUEST);
         return;
       }
       response.setHeader("X-Content-Type-Options", "nosniff");

@@ -8,6 +8,19 @@ import org.springframework.web.util.ServletRequestPathUtils;
 public final class BasePath {
   private BasePath() {}
 
+  /**
+   * Whether a request spells its base path as it is mapped. A server also routes {@code //warren}
+   * and {@code /./warren} to the console, whose routes and rules of access cannot match them.
+   */
+  public static boolean isExact(HttpServletRequest request) {
+    try {
+      ServletRequestPathUtils.parse(request);
+      return true;
+    } catch (IllegalArgumentException e) {
+      return false;
+    }
+  }
+
   /** The context path, and inside an application also the console's path; may be empty. */
   public static String of(HttpServletRequest request) {
     RequestPath path = ServletRequestPathUtils.parse(request);
