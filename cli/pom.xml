@@ -15,6 +15,17 @@
   <description>Starts a stack, and drives a producer's REST API from a shell.</description>
 
   <dependencies>
+    <dependency><!-- only for the grammar of durations -->
+      <groupId>dev.warren</groupId>
+      <artifactId>warren-common</artifactId>
+      <version>${project.version}</version>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
@@ -51,6 +62,12 @@
             <configuration>
               <createDependencyReducedPom>false</createDependencyReducedPom>
               <filters>
+                <filter>
+                  <artifact>dev.warren:warren-common</artifact>
+                  <includes>
+                    <include>dev/warren/schedule/DurationText.class</include>
+                  </includes>
+                </filter>
                 <filter>
                   <artifact>*:*</artifact>
                   <excludes>

@@ -28,7 +28,7 @@ public final class KnownQueues {
   /** A name that can stand in the path of a URL, and is none of Warren's own. */
   private static final Pattern LEARNABLE =
       Pattern.compile(
-          "(?!warren\\.|amq\\.|\\.\\.?$)(?!.*\\.(due|dead|delay|held)$)[^/\\\\;%\\p{Cntrl}\\p{Cs}]+");
+          "(?!warren\\.|amq\\.|\\.\\.?$)(?!.*\\.(due|dead|delay|held)$)[^/\\\\;%\\p{Cc}\\p{Cs}]+");
 
   private final Set<String> configured;
   private final Set<String> learned = ConcurrentHashMap.newKeySet();

@@ -63,10 +63,9 @@ public @interface Task {
   int maxConcurrent() default 0;
 
   /**
-   * How many of this task may begin per second, minute or hour in one worker, as {@code 10/s},
-   * {@code 100/m} or {@code 5/h}. The broker holds tasks over the limit for a few seconds at a
-   * time. The limit is meant for few or fast tasks, not for holding back thousands for hours. Empty
-   * for no limit.
+   * How many of this task may begin in a time in one worker, as {@code 10/s}, {@code 100/min} or
+   * {@code 5/2h}. The broker holds tasks over the limit for a few seconds at a time. The limit is
+   * meant for few or fast tasks, not for holding back thousands for hours. Empty for no limit.
    */
   String rateLimit() default "";
 

@@ -103,17 +103,43 @@ public final class LimitCommands {
 
     @Override
     public Integer call() {
-      Map<String, String> limit = present();
+      Map<String, String> present = present();
+      Map<String, String> limit = present == null ? new LinkedHashMap<>() : present;
       Map<String, String> perKey = JsonText.fields(limit.getOrDefault("perKey", "{}"));
       change(limit, concurrent, rate, burst);
       change(perKey, keyConcurrent, keyRate, keyBurst);
       limit.put("perKey", JsonText.object(perKey));
-      write(api().send("PUT", path(), Body.json(JsonText.object(limit))), "name");
+      Answer answer = api().send("PUT", path(), Body.json(JsonText.object(limit)));
+      if (present == null) {
+        noteCreation();
+      }
+      write(answer, "name");
       return ExitCode.DONE;
     }
 
-    /** Returns the definition without the limit's use; nothing if the limit is new. */
-    private Map<String, String> present() {
+    /** A mistyped name must not look like a change of the limit that was meant. */
+    private void noteCreation() {
+      List<String> others =
+          api()
+              .get("limits")
+              .json()
+              .path("limits")
+              .valueStream()
+              .map(limit -> limit.path("name").asString(""))
+              .filter(other -> !other.equals(name))
+              .toList();
+      note(
+          "There was no limit %s, so this one is new.".formatted(name)
+              + NearestName.among(others, name)
+                  .map(
+                      near ->
+                          " If you meant %s, which is unchanged, run: warren limit delete %s"
+                              .formatted(near, name))
+                  .orElse(""));
+    }
+
+    /** Returns the definition without the limit's use; null if the limit is new. */
+    private @Nullable Map<String, String> present() {
       try {
         Map<String, String> fields = JsonText.fields(api().get(path()).text());
         fields.keySet().retainAll(Set.of("concurrent", "rate", "burst", "perKey"));
@@ -122,7 +148,7 @@ public final class LimitCommands {
         if (e.exitCode() != ExitCode.NOT_FOUND) {
           throw e;
         }
-        return new LinkedHashMap<>();
+        return null;
       }
     }
 

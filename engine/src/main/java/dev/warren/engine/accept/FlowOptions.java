@@ -2,8 +2,8 @@ package dev.warren.engine.accept;
 
 import dev.warren.engine.flow.FlowRules;
 import dev.warren.engine.request.FieldErrors;
-import dev.warren.engine.task.TaskOptions;
 import dev.warren.engine.task.Flow;
+import dev.warren.engine.task.TaskOptions;
 import dev.warren.schedule.DurationText;
 import dev.warren.wire.Turn;
 import dev.warren.wire.TurnRule;
@@ -25,7 +25,7 @@ final class FlowOptions {
   private static final String AT = "/options/";
   private static final Duration YEAR = Duration.ofDays(366);
   private static final Pattern KEY =
-      Pattern.compile("[^\\p{Cntrl}\\p{Cs}]{1," + Turn.LONGEST_KEY + "}");
+      Pattern.compile("[^\\p{Cc}\\p{Cs}]{1," + Turn.LONGEST_KEY + "}");
   private static final String KEY_RULE =
       "must be a string of 1 to %d characters, none of them a control character"
           .formatted(Turn.LONGEST_KEY);

@@ -1,8 +1,8 @@
 package dev.warren.engine.accept;
 
+import dev.warren.engine.db.DatabaseTime;
 import dev.warren.engine.request.ErrorDetail;
 import dev.warren.engine.request.FieldErrors;
-import dev.warren.engine.db.DatabaseTime;
 import dev.warren.engine.task.TaskOptions;
 import dev.warren.engine.task.TaskOrigin;
 import dev.warren.wire.celery.CustomHeaders;
@@ -107,7 +107,7 @@ public record OptionsBody(
   private static final long WEEK = 7 * 86_400;
   private static final int MOST_LABELS = 10;
   private static final Pattern LABEL = Pattern.compile("[A-Za-z0-9_.-]{1,64}");
-  private static final Pattern LABEL_VALUE = Pattern.compile("[^\\p{Cntrl}\\p{Cs}]{1,200}");
+  private static final Pattern LABEL_VALUE = Pattern.compile("[^\\p{Cc}\\p{Cs}]{1,200}");
   private static final String LIMIT_RULE = "must be seconds from 0.001 to " + WEEK;
   private static final String LABELS_RULE =
       "must be an object with at most " + MOST_LABELS + " members";

@@ -6,6 +6,7 @@ import dev.warren.engine.request.ErrorDetail;
 import dev.warren.engine.request.FieldErrors;
 import dev.warren.engine.request.RefusalException.Refusal;
 import dev.warren.engine.request.RequestBinder;
+import dev.warren.schedule.RateText;
 import dev.warren.wire.Turn;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.media.Schema.AdditionalPropertiesValue;
@@ -28,7 +29,7 @@ public record LimitBody(
         @Schema(
             oneOf = {String.class, BigDecimal.class},
             description =
-                "how many may start in a time, as 100/s, 5/m or 10/30s; a number is per second")
+                "how many may start in a time, as 100/s, 5/min or 10/30s; a number is per second")
         @Nullable JsonNode rate,
     @Min(1)
         @Max(MOST)
@@ -37,7 +38,13 @@ public record LimitBody(
         @Schema(description = "how many may start at once. Default: those of one second")
         @Nullable Integer burst,
     @JsonSetter(nulls = Nulls.SKIP) @Schema(description = "the same for each key")
-        @Nullable PerKeyBody perKey) {
+        @Nullable PerKeyBody perKey,
+    @Schema(description = LimitBody.IGNORED) @Nullable JsonNode name,
+    @Schema(description = LimitBody.IGNORED) @Nullable JsonNode admitted,
+    @Schema(description = LimitBody.IGNORED) @Nullable JsonNode waiting,
+    @Schema(description = LimitBody.IGNORED) @Nullable JsonNode closedUntil) {
+
+  static final String IGNORED = "ignored, so that the view of a limit can be sent back";
 
   private static final int MOST = 1_000_000;
   static final String CONCURRENT_RULE = "must be an integer from 0 to " + MOST;
@@ -73,14 +80,12 @@ public record LimitBody(
   }
 
   private static Limit.Rule rule(PerKeyBody body, String pointer, FieldErrors errors) {
-    String rate = body.rate == null ? null : body.rate.asString("");
-    rate = rate == null || rate.contains("/") ? rate : rate + "/s";
-    if (rate != null && !Limit.Rule.isRate(rate)) {
+    String rate = body.rate == null ? null : RateText.portable(body.rate.asString(""));
+    if (body.rate != null && rate == null) {
       errors.add(
-          pointer + "/rate",
-          "must be up to 999999 starts in a time, as 100/s, 5/m, 1000/h, 2/d or 10/30s");
+          pointer + "/rate", "must be less than a million a second, as " + RateText.EXAMPLES);
     }
-    if (rate == null && body.burst != null) {
+    if (body.rate == null && body.burst != null) {
       errors.add(pointer + "/burst", "needs a rate");
     }
     return new Limit.Rule(body.concurrent, rate, body.burst);

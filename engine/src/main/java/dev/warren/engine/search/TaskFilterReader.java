@@ -2,11 +2,12 @@ package dev.warren.engine.search;
 
 import dev.warren.engine.request.RefusalException;
 import dev.warren.engine.request.RefusalException.Refusal;
-import dev.warren.engine.task.ObservedTask;
 import dev.warren.engine.search.TaskFilter.Condition;
 import dev.warren.engine.search.TaskFilter.Field;
 import dev.warren.engine.search.TaskFilter.Value;
+import dev.warren.engine.task.ObservedTask;
 import dev.warren.engine.task.TaskState;
+import dev.warren.schedule.DurationText;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -59,17 +60,10 @@ public final class TaskFilterReader {
 
   private static final Pattern RANGE = Pattern.compile("(?s)(.+?)\\.\\.(.+)");
   private static final Pattern LIMIT = Pattern.compile("([<>])(.+)");
-  private static final Pattern LENGTH = Pattern.compile("([0-9]{1,9})(ms|s|m|h|d)");
+  private static final Duration LONGEST_DURATION = Duration.ofDays(999_999_999);
   private static final Pattern COUNT = Pattern.compile("([<>]?|([0-9]{1,9})\\.\\.)([0-9]{1,9})");
   private static final Pattern FINGERPRINT = Pattern.compile("[0-9a-f]{16}");
   private static final Pattern TRACE = Pattern.compile("[0-9a-f]{32}");
-  private static final Map<String, Duration> UNITS =
-      Map.of(
-          "ms", Duration.ofMillis(1),
-          "s", Duration.ofSeconds(1),
-          "m", Duration.ofMinutes(1),
-          "h", Duration.ofHours(1),
-          "d", Duration.ofDays(1));
 
   private final String parameter;
   private final Instant now;
@@ -370,12 +364,10 @@ public final class TaskFilterReader {
 
   /** A duration such as {@code 500ms}, {@code 15m} or {@code 7d}; null if it has another form. */
   public static @Nullable Duration duration(String text) {
-    Matcher length = LENGTH.matcher(text);
-    return length.matches()
-        ? UNITS
-            .getOrDefault(length.group(2), Duration.ZERO)
-            .multipliedBy(Long.parseLong(length.group(1)))
-        : null;
+    Duration length = DurationText.parse(text);
+    return length == null || length.isNegative() || length.compareTo(LONGEST_DURATION) > 0
+        ? null
+        : length;
   }
 
   private static @Nullable Value numbers(String text) {

@@ -221,6 +221,9 @@ class ApiCommandsTest {
   @Test
   void aLimitIsChangedValueByValueAndHoldsBackTasksUntilItIsDeleted() {
     run("limit", "set", "crm", "--rate", "5/m", "--burst", "2", "--key-concurrent", "2");
+    assertThat(run("limit", "set", "cmr", "--concurrent", "0").err())
+        .contains("is new", "If you meant crm");
+    run("limit", "delete", "cmr", "--yes");
     JsonNode paused = run("limit", "set", "crm", "--concurrent", "0").json();
     String id =
         run(

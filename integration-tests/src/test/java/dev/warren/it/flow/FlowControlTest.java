@@ -145,6 +145,26 @@ class FlowControlTest {
   }
 
   @Test
+  void aLimitTakesRatesAsTypedAndItsOwnViewButNoEmptyBody() {
+    String path = "/api/v1/limits/" + tag;
+    limit("{'concurrent':2,'rate':'5/min','perKey':{'rate':'500/3600s'}}");
+    String view = rest.get(path).body();
+
+    assertThat(view).contains("\"5/m\"", "\"500/h\"");
+    assertThat(rest.put(path, "").status()).isEqualTo(400);
+    assertThat(rest.get(path).body()).isEqualTo(view);
+    assertThat(rest.put(path, view).body()).isEqualTo(view);
+  }
+
+  @Test
+  void keysAndLabelsHaveNoControlCharacterOfAnyRange() {
+    for (String options :
+        List.of("'key':'a\\u0085'", "'unique':'a\\u009b'", "'labels':{'a':'\\u0085'}")) {
+      assertThat(postNote(rest, 1, options).body()).as(options).contains("invalid-task");
+    }
+  }
+
+  @Test
   void aLimitHoldsOverAllWorkersChangesWhileTasksFlowAndFreesThemWhenItIsDeleted()
       throws Exception {
     limit("{'concurrent':2}");

@@ -1,10 +1,10 @@
 package dev.warren.producer.limit;
 
+import dev.warren.engine.flow.FlowReads;
+import dev.warren.engine.flow.Limit;
 import dev.warren.engine.flow.LimitBody;
 import dev.warren.engine.flow.Limits;
 import dev.warren.engine.request.RequestBinder;
-import dev.warren.engine.flow.Limit;
-import dev.warren.engine.flow.FlowReads;
 import dev.warren.producer.audit.AuditNote;
 import dev.warren.producer.audit.Audited;
 import dev.warren.producer.web.ObjectBody;
@@ -102,6 +102,11 @@ final class LimitController {
   @ApiResponse(responseCode = "200", description = "It is replaced", useReturnTypeSchema = true)
   @ApiResponse(responseCode = "201", description = "It is new", useReturnTypeSchema = true)
   ResponseEntity<LimitView> putLimit(@PathVariable String name, HttpServletRequest request) {
+    if (ObjectBody.isEmpty(request)) {
+      throw new ProblemException(
+          Problem.MALFORMED_JSON,
+          "the body is empty; send the limit, or {} for one without values");
+    }
     JsonNode given = body.read(request, LimitBody.class);
     Limit limit = LimitBody.read(name, given, binder);
     AuditNote.add(request, given.toString());

@@ -2,6 +2,7 @@ package dev.warren.producer.web;
 
 import dev.warren.engine.request.RequestBinder;
 import dev.warren.engine.task.TaskState;
+import dev.warren.schedule.DurationText;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
@@ -9,6 +10,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
+import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
@@ -25,7 +27,6 @@ import org.springframework.web.HttpRequestMethodNotSupportedException;
 /** Converts parameters of a path or a query whose form Spring does not know. */
 public final class Parameters {
 
-  private static final Pattern DURATION = Pattern.compile("([0-9]{1,9})(ms|s|m)?");
   private static final Pattern PREFERRED_WAIT =
       Pattern.compile("(?i)(?:^|,)\\s*+wait\\s*+=\\s*+\"?([0-9]{1,18})\"?\\s*+(?:$|[,;])");
   private static final Pattern NAME = Pattern.compile("[^\\p{Cntrl}\\p{Cs}]{1,255}");
@@ -152,8 +153,7 @@ public final class Parameters {
    * @throws ProblemException {@code invalid-parameter} if it has another form, or is out of range
    */
   public static Duration duration(String parameter, String text, Duration least, Duration most) {
-    Matcher matcher = DURATION.matcher(text);
-    Duration duration = matcher.matches() ? duration(matcher) : null;
+    Duration duration = DurationText.parse(text, ChronoUnit.SECONDS);
     if (duration == null || duration.compareTo(least) < 0 || duration.compareTo(most) > 0) {
       throw invalid(
               "%s must be a number of seconds, as 10 or 10s, %sat most %ds"
@@ -164,14 +164,6 @@ public final class Parameters {
           .with("parameter", parameter);
     }
     return duration;
-  }
-
-  private static Duration duration(Matcher matcher) {
-    long number = Long.parseLong(matcher.group(1));
-    String unit = matcher.group(2);
-    return "ms".equals(unit)
-        ? Duration.ofMillis(number)
-        : "m".equals(unit) ? Duration.ofMinutes(number) : Duration.ofSeconds(number);
   }
 
   /**

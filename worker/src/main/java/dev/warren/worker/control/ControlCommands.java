@@ -2,6 +2,7 @@ package dev.warren.worker.control;
 
 import dev.warren.rabbit.connection.AmqpMessages;
 import dev.warren.rabbit.connection.Topology;
+import dev.warren.schedule.RateText;
 import dev.warren.wire.celery.ControlRequest;
 import dev.warren.wire.celery.PythonText;
 import dev.warren.wire.codec.OneLine;
@@ -150,8 +151,12 @@ public final class ControlCommands {
   private Object rateLimit(CommandArguments arguments) {
     String task = arguments.text("task_name");
     String rate = arguments.textOr("rate_limit", "").strip();
-    boolean isNone = rate.isEmpty() || rate.matches("0+([./]\\w*)?");
-    String text = rate.contains("/") ? rate : rate.replaceFirst("\\.0*$", "") + "/s";
+    RateText given = RateText.parse(rate);
+    boolean isNone =
+        rate.isEmpty()
+            || rate.matches("0+([./]0*[A-Za-z]*)?")
+            || (given != null && given.count().signum() == 0);
+    String text = !rate.matches("[0-9.]+") ? rate : rate.replaceFirst("\\.0*$", "") + "/s";
     if (!registry.limitRate(task, isNone ? "" : text)) {
       throw new IllegalArgumentException("unknown task");
     }

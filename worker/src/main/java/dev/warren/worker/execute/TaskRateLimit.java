@@ -1,18 +1,15 @@
 package dev.warren.worker.execute;
 
+import dev.warren.schedule.RateText;
 import java.time.Duration;
 import java.util.Locale;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Limits how many of a task run at a time in one worker, and how many begin per second, minute or
- * hour. Thread-safe; never blocks.
+ * Limits how many of a task run at a time in one worker, and how many begin in a time. Thread-safe;
+ * never blocks.
  */
 public final class TaskRateLimit {
-
-  private static final Pattern RATE = Pattern.compile("(\\d{1,6})/(s|m|h)");
 
   /** The wait before a task asks again after too many others were running. */
   private static final Duration ASK_AGAIN = Duration.ofMillis(500);
@@ -23,6 +20,9 @@ public final class TaskRateLimit {
    * no worker.
    */
   static final Duration LONGEST_WAIT = Duration.ofSeconds(3);
+
+  /** Differences of {@link System#nanoTime} must not overflow. */
+  private static final long LONGEST_BETWEEN = Long.MAX_VALUE / 4;
 
   private final int mostRunning;
   private String rate; // guarded by this; empty without one
@@ -77,18 +77,12 @@ public final class TaskRateLimit {
     if (rate.isEmpty()) {
       return 0;
     }
-    Matcher parts = RATE.matcher(rate.toLowerCase(Locale.ROOT));
-    if (!parts.matches() || Integer.parseInt(parts.group(1)) == 0) {
+    RateText given = RateText.parse(rate.toLowerCase(Locale.ROOT));
+    if (given == null || given.count().signum() == 0) {
       throw new IllegalArgumentException(
-          "rateLimit must have the form 10/s, 100/m or 5/h: " + rate);
+          "rateLimit must be above 0, as %s: %s".formatted(RateText.EXAMPLES, rate));
     }
-    Duration unit =
-        switch (parts.group(2)) {
-          case "s" -> Duration.ofSeconds(1);
-          case "m" -> Duration.ofMinutes(1);
-          default -> Duration.ofHours(1);
-        };
-    return unit.toNanos() / Integer.parseInt(parts.group(1));
+    return (long) Math.min(1e9 / given.perSecond(), LONGEST_BETWEEN);
   }
 
   /**

@@ -22,9 +22,10 @@ class TaskRateLimitTest {
     assertThat(quota.begin()).isNull();
   }
 
-  @Test
-  void onlySoManyBeginInATime() {
-    TaskRateLimit quota = quota(0, "1/h");
+  @ParameterizedTest
+  @ValueSource(strings = {"1/h", "1/H", "2/day", "0.5/min", "1/3600s"})
+  void onlySoManyBeginInATime(String rate) {
+    TaskRateLimit quota = quota(0, rate);
 
     assertThat(quota.begin()).isNull();
     assertThat(quota.begin()).isPositive();
@@ -57,7 +58,7 @@ class TaskRateLimitTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"10", "0/s", "10/d", "-1/s", "1.5/s", "/s", "10000000/s"})
+  @ValueSource(strings = {"fast", "0/s", "10/month", "-1/s", "/s"})
   void whatIsNoRateIsRefused(String rate) {
     assertThatThrownBy(() -> TaskRateLimit.of(0, rate))
         .isInstanceOf(IllegalArgumentException.class)
