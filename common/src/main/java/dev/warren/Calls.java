@@ -18,6 +18,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JavaType;
@@ -79,7 +80,9 @@ public final class Calls<T> {
 
   private final Class<T> api;
   private final Map<Method, Declared> methods = new LinkedHashMap<>();
+  private final Map<Method, List<Parameter>> parameters = new HashMap<>(); // that take arguments
   private final Map<Method, BitSet> secrets = new HashMap<>(); // of the methods that have any
+  private final Map<Method, Integer> keys = new HashMap<>(); // of the methods that have one
 
   private Calls(Class<T> api) {
     if (!api.isInterface() || !api.isAnnotationPresent(TaskApi.class)) {
@@ -96,14 +99,37 @@ public final class Calls<T> {
         Stream.concat(Stream.of(declared.task.name()), declared.aliases.stream())
             .forEach(name -> requireUnique(name, method, names.put(name, method)));
         methods.put(method, declared);
-        Parameter[] parameters = method.getParameters();
-        for (int i = 0; i < parameters.length; i++) {
-          if (parameters[i].isAnnotationPresent(Secret.class)) {
-            secrets.computeIfAbsent(method, first -> new BitSet()).set(i);
-          }
-        }
+        addParameters(method);
       }
     }
+  }
+
+  private void addParameters(Method method) {
+    List<Parameter> taken =
+        Arrays.stream(method.getParameters()).filter(one -> !isContext(one.getType())).toList();
+    parameters.put(method, taken);
+    for (int i = 0; i < taken.size(); i++) {
+      Parameter parameter = taken.get(i);
+      if (parameter.isAnnotationPresent(Secret.class)) {
+        secrets.computeIfAbsent(method, first -> new BitSet()).set(i);
+      }
+      if (parameter.isAnnotationPresent(TaskKey.class)
+          && (keys.put(method, i) != null
+              || parameter.isVarArgs()
+              || parameter.isAnnotationPresent(Secret.class))) {
+        throw new ConfigurationException(
+            method + ": @TaskKey marks one parameter, which is neither @Secret nor variable", null);
+      }
+    }
+  }
+
+  /** The worker fills such a parameter. Its class is the worker's, which a caller may not have. */
+  private static boolean isContext(Class<?> type) {
+    return type.getName().equals("dev.warren.worker.TaskContext");
+  }
+
+  private List<Parameter> parameters(Method method) {
+    return Objects.requireNonNull(parameters.get(method));
   }
 
   /**
@@ -131,11 +157,12 @@ public final class Calls<T> {
     return new Declared(
         method,
         TaskRef.of(
-            name == null ? owner.getSimpleName() + "." + method.getName() : name.value(),
-            result.isPrimitive()
-                ? types.constructType(
-                    MethodType.methodType(result.getRawClass()).wrap().returnType())
-                : result),
+                name == null ? owner.getSimpleName() + "." + method.getName() : name.value(),
+                result.isPrimitive()
+                    ? types.constructType(
+                        MethodType.methodType(result.getRawClass()).wrap().returnType())
+                    : result)
+            .typed(),
         name == null ? List.of() : List.of(name.aliases()),
         queue.isEmpty() ? null : queue);
   }
@@ -179,7 +206,8 @@ public final class Calls<T> {
           return null;
         },
         (declared, args) -> {
-          recorded.add(call(TaskRef.of(declared.task.name(), Void.class), declared, args, 0));
+          recorded.add(
+              call(TaskRef.of(declared.task.name(), Void.class).typed(), declared, args, 0));
           return standIn(declared.task.resultType());
         });
     return only(recorded);
@@ -197,8 +225,9 @@ public final class Calls<T> {
         methods.keySet()) { // a reference does not tell the type of its parameter
       try {
         TaskCall<R> call =
-            candidate.getParameterCount() == 1
-                ? after(typeIn(candidate, candidate.getGenericParameterTypes()[0]), method)
+            parameters(candidate).size() == 1
+                ? after(
+                    typeIn(candidate, parameters(candidate).get(0).getParameterizedType()), method)
                 : null;
         if (call != null && call.args().isEmpty()) {
           return call.task();
@@ -288,11 +317,15 @@ public final class Calls<T> {
     @Nullable Object[] values = args.subList(leftOut, args.size()).toArray();
     BitSet secret = secrets.get(declared.method);
     for (int i = 0; secret != null && i < values.length; i++) {
-      if (secret.get(Math.min(leftOut + i, declared.method.getParameterCount() - 1))) {
+      if (secret.get(Math.min(leftOut + i, parameters(declared.method).size() - 1))) {
         values[i] = new Secret.Value(values[i]);
       }
     }
     TaskCall<R> call = task.with(values);
+    int key = keys.getOrDefault(declared.method, -1);
+    if (key >= leftOut) {
+      call = call.keyedBy(args.get(key));
+    }
     return declared.queue == null ? call : call.onQueue(declared.queue);
   }
 
@@ -361,6 +394,12 @@ public final class Calls<T> {
       Object rest = args.remove(args.size() - 1);
       for (int i = 0; rest != null && i < Array.getLength(rest); i++) {
         args.add(Array.get(rest, i));
+      }
+    }
+    Class<?>[] types = method.getParameterTypes();
+    for (int i = types.length - 1; i >= 0; i--) {
+      if (isContext(types[i])) {
+        args.remove(i);
       }
     }
     return args;

@@ -57,6 +57,7 @@ public final class TaskCall<R> implements Callable<R> {
     private Map<String, String> headers = Map.of();
     private Map<String, Object> stored = Map.of();
     private @Nullable TaskCall<?> afterFailure;
+    private @Nullable Object keyArgument; // follows from the arguments, so equality ignores it
 
     private List<@Nullable Object> values() {
       return Arrays.asList(
@@ -87,6 +88,7 @@ public final class TaskCall<R> implements Callable<R> {
       copy.headers = headers;
       copy.stored = stored;
       copy.afterFailure = afterFailure;
+      copy.keyArgument = keyArgument;
       return copy;
     }
   }
@@ -401,6 +403,15 @@ public final class TaskCall<R> implements Callable<R> {
   /** Returns the positional arguments. */
   public List<? extends @Nullable Object> args() {
     return args;
+  }
+
+  TaskCall<R> keyedBy(@Nullable Object argument) {
+    return with(others -> others.keyArgument = argument);
+  }
+
+  /** Returns the argument of the parameter with {@link TaskKey}, or null. */
+  public @Nullable Object keyArgument() {
+    return options.keyArgument;
   }
 
   /** Returns the keyword arguments. */

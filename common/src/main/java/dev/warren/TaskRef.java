@@ -24,13 +24,19 @@ public final class TaskRef<R> {
 
   private final String name;
   private final JavaType resultType;
+  private final boolean isTyped;
 
   private TaskRef(String name, JavaType resultType) {
+    this(name, resultType, false);
+  }
+
+  private TaskRef(String name, JavaType resultType, boolean isTyped) {
     if (Objects.requireNonNull(name, "name").isBlank()) {
       throw new IllegalArgumentException("a task needs a name");
     }
     this.name = name;
     this.resultType = resultType;
+    this.isTyped = isTyped;
   }
 
   /**
@@ -66,6 +72,16 @@ public final class TaskRef<R> {
   /** Returns the name under which workers register the task. */
   public String name() {
     return name;
+  }
+
+  /** Returns this task as one of a {@link TaskApi}. */
+  TaskRef<R> typed() {
+    return new TaskRef<>(name, resultType, true);
+  }
+
+  /** Returns whether this task comes from a {@link TaskApi}, so that a Java worker runs it. */
+  public boolean isTyped() {
+    return isTyped;
   }
 
   /** Returns the result's type. */

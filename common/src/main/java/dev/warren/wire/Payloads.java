@@ -75,6 +75,11 @@ public final class Payloads {
     return !codecs.isEmpty();
   }
 
+  /** Returns whether there is a codec beside that for large values. */
+  public boolean encodesAll() {
+    return codecs.size() > (blobs() == null ? 0 : 1);
+  }
+
   /** Returns the codec for large values, or null. */
   public @Nullable BlobCodec blobs() {
     List<PayloadCodec> all = codecs;

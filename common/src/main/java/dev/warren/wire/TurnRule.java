@@ -7,6 +7,7 @@ import dev.warren.wire.codec.Secrets;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -23,7 +24,7 @@ public record TurnRule(String parameter, int position, List<String> limits) {
   public static final String MEMBER = "turns";
 
   private static final Pattern PLAIN =
-      Pattern.compile("[^\\p{Cntrl}\\p{Cs}]{0," + Turn.LONGEST_KEY + "}");
+      Pattern.compile("[^\\p{Cc}\\p{Cs}]{0," + Turn.LONGEST_KEY + "}");
 
   /** Reads a rule; null if there is none. */
   public static @Nullable TurnRule read(JsonNode rule) {
@@ -57,14 +58,27 @@ public record TurnRule(String parameter, int position, List<String> limits) {
   /** The turn of a call whose arguments are JSON nodes. */
   public Turn of(
       List<? extends @Nullable Object> args, Map<String, ? extends @Nullable Object> kwargs) {
+    return of(args, kwargs, UnaryOperator.identity());
+  }
+
+  /** As above, for whoever can open an encoded argument. */
+  public Turn of(
+      List<? extends @Nullable Object> args,
+      Map<String, ? extends @Nullable Object> kwargs,
+      UnaryOperator<JsonNode> open) {
     JsonNode value = argument(args, kwargs);
-    if (value == null || value.isNull() || isHidden(value)) {
-      return new Turn("", limits);
+    return new Turn(value == null ? "" : key(open.apply(value)), limits);
+  }
+
+  /** The key that an argument gives; empty if it is null, encoded or secret. */
+  public static String key(JsonNode value) {
+    if (value.isNull() || isHidden(value)) {
+      return "";
     }
     String key = value.isString() ? value.asString() : value.toString();
     // An argument is not refused for being a poor key.
-    return new Turn(
-        PLAIN.matcher(key).matches() ? key : UUID.nameUUIDFromBytes(key.getBytes(UTF_8)).toString(),
-        limits);
+    return PLAIN.matcher(key).matches()
+        ? key
+        : UUID.nameUUIDFromBytes(key.getBytes(UTF_8)).toString();
   }
 }

@@ -2,6 +2,8 @@ package dev.warren.test;
 
 import dev.warren.TaskCall;
 import dev.warren.test.memory.Transactions;
+import dev.warren.wire.codec.StyledValue;
+import dev.warren.wire.codec.StyledValue.Style;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -148,7 +150,7 @@ final class SubmittedCalls {
     try {
       return json.writer()
           .with(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
-          .writeValueAsString(value);
+          .writeValueAsString(StyledValue.of(value, Style.SORTED_SETS));
     } catch (JacksonException e) {
       return "(not JSON: " + e.getOriginalMessage() + ")";
     }

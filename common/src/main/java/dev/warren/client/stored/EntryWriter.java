@@ -10,7 +10,10 @@ import dev.warren.wire.Payloads;
 import dev.warren.wire.TaskIds;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.TraceHeaders;
+import dev.warren.wire.TurnRule;
 import dev.warren.wire.WireFormat;
+import dev.warren.wire.codec.StyledValue;
+import dev.warren.wire.codec.StyledValue.Style;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,6 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Writes calls as entries of the intake. Thread-safe. */
 public final class EntryWriter {
@@ -27,20 +31,41 @@ public final class EntryWriter {
 
   private final IntakeFormat format;
   private final Payloads payloads;
+  private final JsonMapper mapper;
   private final String defaultQueue;
 
   public EntryWriter(WireFormat wire, String defaultQueue) {
     this.format = wire.intake();
     this.payloads = wire.payloads();
+    this.mapper = wire.mapper();
     this.defaultQueue = defaultQueue;
   }
 
   /** As {@link Intake#write}. */
   public Intake.Entry write(TaskCall<?> call, @Nullable String traceParent) {
-    UUID id = id(call);
+    boolean isCompared =
+        call.id() != null
+            || call.idempotencyKey() != null
+            || (call.storedOptions().get("unique") instanceof Map<?, ?> unique
+                && !unique.containsKey("key"));
+    return write(id(call), call, traceParent, isCompared);
+  }
+
+  /** Writes the call of a step, which has an id but is never sent twice. */
+  public Intake.Entry writeChild(UUID id, TaskCall<?> call) {
+    return write(id, call, null, false);
+  }
+
+  /**
+   * @param isCompared whether the engine compares the arguments with those of an earlier call
+   */
+  private Intake.Entry write(
+      UUID id, TaskCall<?> call, @Nullable String traceParent, boolean isCompared) {
     String queue = queue(call, defaultQueue);
     return new Intake.Entry(
-        id, format.entry(id, message(id, call, traceParent), queue, options(id, call, queue)));
+        id,
+        format.entry(
+            id, message(id, call, traceParent, isCompared), queue, options(id, call, queue)));
   }
 
   /** A workflow has the queue of its first call, unless it names one: the default may not exist. */
@@ -64,7 +89,8 @@ public final class EntryWriter {
   }
 
   /** Returns a stage as {@link PlanFormat} has it. */
-  private Map<String, Object> stage(UUID id, Workflows.Stage stage, String byDefault) {
+  private Map<String, Object> stage(
+      UUID id, Workflows.Stage stage, String byDefault, boolean isCompared) {
     List<Map<String, Object>> calls = new ArrayList<>();
     for (TaskCall<?> call : stage.calls()) {
       if (call.id() != null || call.idempotencyKey() != null) {
@@ -73,7 +99,7 @@ public final class EntryWriter {
                 .formatted(call.task()));
       }
       String queue = queue(call, byDefault);
-      calls.add(format.call(message(id, call, null), queue, options(id, call, queue)));
+      calls.add(format.call(message(id, call, null, isCompared), queue, options(id, call, queue)));
     }
     Map<String, Object> members = new LinkedHashMap<>();
     members.put(stage.isGroup() ? "calls" : "call", stage.isGroup() ? calls : calls.get(0));
@@ -88,33 +114,69 @@ public final class EntryWriter {
               .formatted(call.task()));
     }
 
-    Map<String, Object> options = new LinkedHashMap<>(call.storedOptions());
+    Map<String, Object> options = storedOptions(call);
     TaskCall<?> followUp = call.followUp();
     if (followUp != null) {
       options.put(
           "onFailure",
           format.call(
-              message(id, followUp, null),
+              message(id, followUp, null, false),
               Objects.requireNonNullElse(followUp.queue(), queue),
-              followUp.storedOptions()));
+              storedOptions(followUp)));
     }
     return options;
   }
 
-  private TaskMessage message(UUID id, TaskCall<?> call, @Nullable String traceParent) {
+  private Map<String, Object> storedOptions(TaskCall<?> call) {
+    Map<String, Object> options = new LinkedHashMap<>(call.storedOptions());
+    Object argument = call.keyArgument();
+    String key =
+        argument == null
+            ? ""
+            : TurnRule.key(mapper.valueToTree(StyledValue.of(argument, Style.ZONES)));
+    if (!key.isEmpty()) {
+      options.putIfAbsent("key", key);
+    }
+    return options;
+  }
+
+  /** The engine refuses NaN. Only a typed task is sure to read the string as a number again. */
+  private static List<? extends @Nullable Object> args(TaskCall<?> call) {
+    return call.task().isTyped()
+        ? Messages.args(call).stream()
+            .<@Nullable Object>map(value -> StyledValue.of(value, Style.STRICT_NUMBERS))
+            .toList()
+        : call.args();
+  }
+
+  /** The engine ignores the order of a map's keys, unless a codec leaves it only a fingerprint. */
+  private @Nullable Object sorted(@Nullable Object value) {
+    Object sorted = StyledValue.of(value, Style.SORTED_SETS);
+    return payloads.hasCodecs() ? StyledValue.of(sorted, Style.SORTED_MAPS) : sorted;
+  }
+
+  private TaskMessage sorted(TaskMessage task) {
+    Map<String, @Nullable Object> kwargs = new LinkedHashMap<>(task.kwargs());
+    kwargs.replaceAll((name, value) -> sorted(value));
+    return task.calling(
+        task.task(), task.args().stream().<@Nullable Object>map(this::sorted).toList(), kwargs);
+  }
+
+  private TaskMessage message(
+      UUID id, TaskCall<?> call, @Nullable String traceParent, boolean isCompared) {
     Map<String, @Nullable Object> headers = Messages.headers(call);
     if (traceParent != null) {
       headers.putIfAbsent(TraceHeaders.PARENT, traceParent);
     }
     TaskMessage plain =
-        TaskMessage.of(id.toString(), call.task().name(), call.args(), call.kwargs());
+        TaskMessage.of(id.toString(), call.task().name(), args(call), call.kwargs());
     String byDefault = Objects.requireNonNullElse(call.queue(), defaultQueue);
     List<Map<String, Object>> plan =
-        stages(call).stream().map(stage -> stage(id, stage, byDefault)).toList();
+        stages(call).stream().map(stage -> stage(id, stage, byDefault, isCompared)).toList();
     // The engine reads a plan, so only the arguments of its calls are encoded.
     TaskMessage encoded =
         plan.isEmpty()
-            ? CallEncoder.encode(plain, payloads, true)
+            ? CallEncoder.encode(isCompared ? sorted(plain) : plain, payloads, true)
             : plain.calling(plain.task(), plan, Map.of());
     return Messages.timed(encoded, call).withHeaders(headers);
   }

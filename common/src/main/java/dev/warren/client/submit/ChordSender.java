@@ -184,7 +184,8 @@ public final class ChordSender<R> {
   private void sendCallback() throws InterruptedException {
     TaskCall<R> call = chord.callback();
     Signature signature =
-        new Signature(call.task().name(), call.args(), call.kwargs(), Map.of(), null, false);
+        new Signature(
+            call.task().name(), Messages.args(call), call.kwargs(), Map.of(), null, false);
     Instant until = Instant.now().plus(chord.waitAtMost());
     ChordMessage message = new ChordMessage(signature, replies, parts, until);
     callbackSent = true;

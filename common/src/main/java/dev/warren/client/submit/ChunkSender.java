@@ -74,8 +74,17 @@ public final class ChunkSender<R> implements ItemSender<R> {
 
   private TaskMessage message(List<? extends @Nullable Object> items) {
     TaskMessage chunk =
-        ChunkMessage.of(TaskIds.next(), task.name(), items, star).withHeaders(headers);
+        ChunkMessage.of(TaskIds.next(), task.name(), written(items), star).withHeaders(headers);
     return partial && items.size() > 1 ? chunk.wantingPartial() : chunk;
+  }
+
+  private List<? extends @Nullable Object> written(List<? extends @Nullable Object> items) {
+    return star && task.isTyped()
+        ? items.stream()
+            .<@Nullable Object>map(
+                row -> row instanceof List<?> args ? Messages.args(task, args) : row)
+            .toList()
+        : Messages.args(task, items);
   }
 
   private Chunk<R> chunk(List<? extends @Nullable Object> items, TaskMessage message) {

@@ -2,9 +2,12 @@ package dev.warren.client.submit;
 
 import dev.warren.Chain;
 import dev.warren.TaskCall;
+import dev.warren.TaskRef;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.celery.CustomHeaders;
 import dev.warren.wire.celery.Signature;
+import dev.warren.wire.codec.StyledValue;
+import dev.warren.wire.codec.StyledValue.Style;
 import dev.warren.wire.codec.Timestamps;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -21,7 +24,20 @@ public final class Messages {
 
   /** Returns the message of a call. */
   public static TaskMessage of(String id, TaskCall<?> call) {
-    return withOptions(TaskMessage.of(id, call.task().name(), call.args(), call.kwargs()), call);
+    return withOptions(TaskMessage.of(id, call.task().name(), args(call), call.kwargs()), call);
+  }
+
+  /** Returns the positional arguments of a call, as they are to be written. */
+  public static List<? extends @Nullable Object> args(TaskCall<?> call) {
+    return args(call.task(), call.args());
+  }
+
+  /** Only a typed task gets zones, because any other may run in Python. */
+  static List<? extends @Nullable Object> args(
+      TaskRef<?> task, List<? extends @Nullable Object> args) {
+    return task.isTyped()
+        ? args.stream().<@Nullable Object>map(value -> StyledValue.of(value, Style.ZONES)).toList()
+        : args;
   }
 
   /** Returns a message with the options of a call. */
@@ -72,7 +88,7 @@ public final class Messages {
     put(options, "priority", call.priority());
     put(options, "link_error", call.followUp() == null ? null : errbacks(call));
     return new Signature(
-        call.task().name(), call.args(), call.kwargs(), options, null, !link.takesResult());
+        call.task().name(), args(call), call.kwargs(), options, null, !link.takesResult());
   }
 
   /**

@@ -3,6 +3,7 @@ package dev.warren.wire.celery;
 import dev.warren.wire.codec.Envelope;
 import dev.warren.wire.codec.Json;
 import dev.warren.wire.codec.Secrets;
+import dev.warren.wire.codec.StyledValue;
 import dev.warren.wire.codec.WrittenValue;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
@@ -81,6 +82,8 @@ public final class PythonText {
       writeNode(JSON.readTree(String.valueOf(json.rawValue())), depth);
     } else if (value instanceof WrittenValue written) {
       write(written.value(), depth);
+    } else if (value instanceof StyledValue styled) {
+      write(styled.value(), depth);
     } else if (value instanceof Boolean is) {
       out.append(is ? "True" : "False");
     } else if (value instanceof CharSequence text) {

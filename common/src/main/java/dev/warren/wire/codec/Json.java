@@ -1,9 +1,11 @@
 package dev.warren.wire.codec;
 
+import com.fasterxml.jackson.annotation.JsonFormat;
 import dev.warren.WarrenException.EncodingException;
 import dev.warren.wire.codec.Decoded.Reason;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -24,6 +26,7 @@ import tools.jackson.databind.SerializationConfig;
 import tools.jackson.databind.SerializationContext;
 import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.ValueSerializer;
+import tools.jackson.databind.cfg.DateTimeFeature;
 import tools.jackson.databind.cfg.JsonNodeFeature;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.module.SimpleModule;
@@ -71,9 +74,20 @@ public final class Json {
             // Numbers keep all their digits until they are bound to their final type.
             .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
             .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
+            .disable(DateTimeFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE) // an offset decides the day
+            // Without a shape, Jackson ignores the pattern of a property when it writes zones.
+            .withConfigOverride(
+                ZonedDateTime.class,
+                type -> type.setFormat(JsonFormat.Value.forShape(JsonFormat.Shape.STRING)))
+            .addHandler(new DroppedFields())
             .findAndAddModules()
             .addModules(modules)
             .addModule(new SecretModule())
+            .addModule(new SimpleModule("warren-type-ids").setSerializerModifier(new TypeIds()))
+            .addModule(
+                new SimpleModule("warren-styles")
+                    .addSerializer(StyledValue.class, new StyledValue.Writer(this::mapper))
+                    .setSerializerModifier(new SortedContainers()))
             .addModule(
                 new SimpleModule("warren")
                     .setSerializerModifier(new CodeIsNoData())

@@ -3,6 +3,8 @@ package dev.warren.wire.step;
 import dev.warren.PayloadCodec;
 import dev.warren.WarrenException.EncodingException;
 import dev.warren.wire.WireFormat;
+import dev.warren.wire.codec.StyledValue;
+import dev.warren.wire.codec.StyledValue.Style;
 import java.nio.charset.StandardCharsets;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +27,9 @@ public record StepValues(WireFormat wire) {
       json =
           wire.writeItem(
                   wire.payloads()
-                      .encode(value, new PayloadCodec.Owner(task.toString(), true, null)))
+                      .encode(
+                          StyledValue.of(value, Style.ZONES),
+                          new PayloadCodec.Owner(task.toString(), true, null)))
               .body();
     } catch (EncodingException e) {
       throw new EncodingException(String.valueOf(e.getMessage()).replace("the item", what), e);

@@ -2,14 +2,17 @@ package dev.warren.worker.execute;
 
 import dev.warren.Calls;
 import dev.warren.TaskApi;
+import dev.warren.TaskKey;
 import dev.warren.WarrenException.ConfigurationException;
+import dev.warren.schedule.DurationText;
 import dev.warren.wire.Turn;
 import dev.warren.wire.TurnRule;
 import dev.warren.worker.DoNotRetry;
 import dev.warren.worker.Task;
+import dev.warren.worker.TaskContext;
 import java.lang.reflect.Method;
+import java.lang.reflect.Parameter;
 import java.lang.reflect.Proxy;
-import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
@@ -22,9 +25,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.type.TypeFactory;
 
@@ -33,33 +36,12 @@ import tools.jackson.databind.type.TypeFactory;
  *
  * @param names its name, and then its aliases
  * @param annotation its rules; null if it has none
- * @param queue the queue that its interface names, or null
+ * @param api its method in an interface, or null
  */
 public record DeclaredTask(
-    Method method, List<String> names, @Nullable Task annotation, @Nullable String queue) {
+    Method method, List<String> names, @Nullable Task annotation, Calls.@Nullable Declared api) {
 
-  /** Durations as Spring reads them, which a worker may not have. */
-  private static final Pattern DURATION =
-      Pattern.compile("\\+?([0-9]{1,18})(ns|us|ms|s|m|h|d|)", Pattern.CASE_INSENSITIVE);
-
-  private static final Map<String, ChronoUnit> UNITS =
-      Map.of(
-          "ns",
-          ChronoUnit.NANOS,
-          "us",
-          ChronoUnit.MICROS,
-          "ms",
-          ChronoUnit.MILLIS,
-          "",
-          ChronoUnit.MILLIS,
-          "s",
-          ChronoUnit.SECONDS,
-          "m",
-          ChronoUnit.MINUTES,
-          "h",
-          ChronoUnit.HOURS,
-          "d",
-          ChronoUnit.DAYS);
+  private static final Logger log = LoggerFactory.getLogger(DeclaredTask.class);
 
   /**
    * Returns the tasks of a class.
@@ -81,8 +63,7 @@ public record DeclaredTask(
         names.addAll(known == null ? List.of() : known.names);
         names.remove("");
         tasks.put(
-            method,
-            new DeclaredTask(method, List.copyOf(names), annotated.get(method), declared.queue()));
+            method, new DeclaredTask(method, List.copyOf(names), annotated.get(method), declared));
       }
     }
     return List.copyOf(tasks.values());
@@ -141,6 +122,11 @@ public record DeclaredTask(
     return names.get(0);
   }
 
+  /** The queue that its interface names, or null. */
+  public @Nullable String queue() {
+    return api == null ? null : api.queue();
+  }
+
   public boolean isOnce() {
     return annotation != null && annotation.once();
   }
@@ -173,10 +159,10 @@ public record DeclaredTask(
                 retries(annotation),
                 quota(annotation));
     names.forEach(name -> registry.register(name, callable, rules));
-    if (annotation != null && (annotation.limits().length > 0 || !annotation.key().isEmpty())) {
-      TurnRule turn = turnRule(annotation, Objects.requireNonNull(registry.parametersOf(name())));
-      names.forEach(name -> registry.turnRules().put(name, turn));
+    if (api != null) {
+      registry.makeTyped(names, api.task().resultType());
     }
+    registerTurn(registry);
     if (isDurable()) {
       if (isOnce()) {
         throw new ConfigurationException(
@@ -201,31 +187,62 @@ public record DeclaredTask(
 
   /** Returns the queues for these tasks, if an interface names one; else none. */
   public static List<String> queues(Collection<DeclaredTask> tasks, String defaultQueue) {
-    return tasks.stream().allMatch(task -> task.queue == null)
+    return tasks.stream().allMatch(task -> task.queue() == null)
         ? List.of()
         : tasks.stream()
-            .map(task -> Objects.requireNonNullElse(task.queue, defaultQueue))
+            .map(task -> Objects.requireNonNullElse(task.queue(), defaultQueue))
             .distinct()
             .sorted()
             .toList();
   }
 
-  private TurnRule turnRule(Task task, List<TaskParameter> parameters) {
-    List<String> known = parameters.stream().map(TaskParameter::name).toList();
-    if (!task.key().isEmpty() && !known.contains(task.key())) {
+  private void registerTurn(TaskRegistry registry) {
+    String named = annotation == null ? "" : annotation.key();
+    List<String> limits = annotation == null ? List.of() : List.of(annotation.limits());
+    int marked = markedKey();
+    if (named.isEmpty() && limits.isEmpty() && marked < 0) {
+      return;
+    }
+    List<String> known =
+        Objects.requireNonNull(registry.parametersOf(name())).stream()
+            .map(TaskParameter::name)
+            .toList();
+    String key = marked < 0 ? named : known.get(marked);
+    if (!named.isEmpty() && !(named.equals(key) && known.contains(key))) {
       throw new ConfigurationException(
           "@Task(\"%s\", key = \"%s\"): the key is the name of a parameter, one of %s"
-              .formatted(name(), task.key(), known),
+              .formatted(name(), named, marked < 0 ? known : "[" + key + "], which has @TaskKey"),
           null);
     }
-    if (task.limits().length > Turn.MOST_LIMITS
-        || !Arrays.stream(task.limits()).allMatch(Turn.NAME.asMatchPredicate())) {
+    if (limits.size() > Turn.MOST_LIMITS
+        || !limits.stream().allMatch(Turn.NAME.asMatchPredicate())) {
       throw new ConfigurationException(
           "@Task(\"%s\"): limits are up to %d names of %s"
               .formatted(name(), Turn.MOST_LIMITS, Turn.NAME_RULE),
           null);
     }
-    return new TurnRule(task.key(), known.indexOf(task.key()), List.of(task.limits()));
+    if (marked < 0 && !key.isEmpty() && registry.hidesArguments()) {
+      log.warn(
+          "The engine cannot read the key '{}' of task {} from encoded arguments, and refuses a call"
+              + " without a key. Mark the parameter with @TaskKey in its @TaskApi interface, or give"
+              + " each call a key",
+          key,
+          name());
+    }
+    TurnRule turn = new TurnRule(key, known.indexOf(key), limits);
+    names.forEach(name -> registry.turnRules().put(name, turn));
+  }
+
+  /** The place of the parameter with {@link TaskKey} among the arguments; -1 if there is none. */
+  private int markedKey() {
+    int place = 0;
+    for (Parameter parameter : api == null ? new Parameter[0] : api.method().getParameters()) {
+      if (parameter.isAnnotationPresent(TaskKey.class)) {
+        return place;
+      }
+      place += parameter.getType() == TaskContext.class ? 0 : 1;
+    }
+    return -1;
   }
 
   private @Nullable TaskRateLimit quota(Task task) {
@@ -264,25 +281,14 @@ public record DeclaredTask(
     if (text.isEmpty()) {
       return null;
     }
-    try {
-      Duration duration = parse(text);
-      if (!duration.isNegative() && !duration.isZero()) {
-        return duration;
-      }
-    } catch (DateTimeException | ArithmeticException e) { // reported below
+    // As in Spring's settings, a bare number is milliseconds, and a capital M is minutes.
+    Duration duration = DurationText.parse(text.toLowerCase(Locale.ROOT), ChronoUnit.MILLIS);
+    if (duration != null && !duration.isNegative() && !duration.isZero()) {
+      return duration;
     }
     throw new ConfigurationException(
         "@Task(\"%s\", %s = \"%s\"): that is not a duration, such as 30s or 500ms"
             .formatted(name(), rule, text),
         null);
-  }
-
-  private static Duration parse(String text) {
-    Matcher simple = DURATION.matcher(text);
-    return simple.matches()
-        ? Duration.of(
-            Long.parseLong(simple.group(1)),
-            Objects.requireNonNull(UNITS.get(simple.group(2).toLowerCase(Locale.ROOT))))
-        : Duration.parse(text);
   }
 }

@@ -10,6 +10,8 @@ import dev.warren.wire.TaskMessage;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.celery.Step;
 import dev.warren.wire.codec.Secrets;
+import dev.warren.wire.codec.StyledValue;
+import dev.warren.wire.codec.StyledValue.Style;
 import dev.warren.worker.TaskContext;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -26,8 +28,9 @@ import tools.jackson.databind.JsonNode;
  * worker that sees values in clear text, and it sees each item of a chunk by itself.
  *
  * @param places the method's secrets, which a caller may not have marked
+ * @param isTyped whether an interface declares the task
  */
-record EncodedTask(TaskHandler inner, SecretPlaces places, Payloads payloads)
+record EncodedTask(TaskHandler inner, SecretPlaces places, Payloads payloads, boolean isTyped)
     implements TaskHandler {
 
   @Override
@@ -38,6 +41,7 @@ record EncodedTask(TaskHandler inner, SecretPlaces places, Payloads payloads)
           places.isEmpty() && kwargs.isEmpty() && areScalars(args)
               ? inner.call(args, kwargs, context)
               : callDecoded(args, kwargs, context);
+      value = isTyped ? withZones(value, context) : value;
       return payloads.hasCodecs() || value instanceof JsonNode
           ? encoded(value, (RunningTask) context)
           : value;
@@ -46,6 +50,15 @@ record EncodedTask(TaskHandler inner, SecretPlaces places, Payloads payloads)
           ? e
           : new ReplacedException(CallEncoder.encode(e.steps(), payloads, context.id()));
     }
+  }
+
+  /** The result of a typed task, as it is to be written. Python cannot read a zone. */
+  static @Nullable Object withZones(@Nullable Object value, TaskContext context) {
+    return context instanceof RunningTask running
+            && running.hasCaller()
+            && !ThreadExecutor.hasCeleryCaller(running.message())
+        ? StyledValue.of(value, Style.ZONES)
+        : value;
   }
 
   private static boolean areScalars(List<JsonNode> args) {

@@ -16,7 +16,8 @@ import tools.jackson.databind.JsonNode;
  * A task with {@code once}. Its result becomes JSON inside the transaction, so that a result which
  * cannot be sent commits nothing, and all copies of the task return the same.
  */
-record OnceTask(TaskHandler method, OnceTransactions.OfTask transactions, WireFormat wire)
+record OnceTask(
+    TaskHandler method, OnceTransactions.OfTask transactions, WireFormat wire, boolean isTyped)
     implements TaskHandler {
 
   @Override
@@ -47,6 +48,7 @@ record OnceTask(TaskHandler method, OnceTransactions.OfTask transactions, WireFo
       throws Exception {
     try {
       Object value = InterceptedTask.call(method, args, kwargs, context);
+      value = isTyped ? EncodedTask.withZones(value, context) : value;
       Object encoded =
           wire.payloads().encode(value, EncodedTask.owner(((RunningTask) context).message()));
       return wire.writeItem(Collections.singletonList(encoded)).body();

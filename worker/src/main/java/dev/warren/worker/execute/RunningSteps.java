@@ -178,10 +178,12 @@ final class RunningSteps implements Steps {
 
   private String entry(String name, TaskCall<?> call) {
     try {
-      TaskCall<?> child = call.withId(StepRecord.childId(task, name).toString());
+
       return StepValues.small(
           "the call of step '" + name + "'",
-          new EntryWriter(wire, journal.queue()).write(child, null).bytes());
+          new EntryWriter(wire, journal.queue())
+              .writeChild(StepRecord.childId(task, name), call)
+              .bytes());
     } catch (EncodingException e) {
       throw Payloads.mayPass(e) ? e : new DoNotRetry(String.valueOf(e.getMessage()), e);
     }

@@ -186,10 +186,15 @@ final class TaskMethod implements TaskHandler {
     JavaType declared =
         resolve(boxed == null ? parameter.getParameterizedType() : boxed, variables);
     JavaType type = parameter.isVarArgs() ? declared.getContentType() : declared;
+
     boolean optional =
         declared.hasRawClass(Optional.class)
             || isNullable(parameter)
             || (kotlin != null && kotlin.isOptional(index));
+    String fault = optional ? null : SealedTypes.fault(type, mapper); // calls without it work
+    if (fault != null) {
+      throw new ConfigurationException(this + " cannot be a task: " + fault, null);
+    }
     Object omitted =
         declared.hasRawClass(Optional.class)
             ? Optional.empty()

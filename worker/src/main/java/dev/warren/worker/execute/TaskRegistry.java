@@ -25,6 +25,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tools.jackson.databind.JavaType;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -34,6 +37,8 @@ import tools.jackson.databind.json.JsonMapper;
  * worker starts, and then read by all slots. Only the rules change later.
  */
 public final class TaskRegistry {
+
+  private static final Logger log = LoggerFactory.getLogger(TaskRegistry.class);
 
   private final JsonMapper mapper;
   private final Payloads payloads;
@@ -45,6 +50,7 @@ public final class TaskRegistry {
   private final Map<String, TaskRules> rules = new ConcurrentHashMap<>();
   private final Map<String, TurnRule> turnRules = new ConcurrentHashMap<>();
   private final Set<String> durable = new HashSet<>();
+  private final Set<String> typed = new HashSet<>();
   private volatile DeclaredSchedules schedules = DeclaredSchedules.NONE;
 
   /** Creates a registry with the tasks that every Celery worker knows. */
@@ -118,9 +124,24 @@ public final class TaskRegistry {
     }
   }
 
+  /** Records that an interface declares a registered method, so that Java reads its result. */
+  void makeTyped(List<String> names, JavaType result) {
+    typed.addAll(names);
+    String fault = SealedTypes.fault(result, mapper);
+    if (fault != null) { // callers that ignore the result, or read it as JSON, work
+      log.warn("A typed caller cannot read the result of task {}: {}", names.get(0), fault);
+    }
+  }
+
+  /** Whether a codec hides even short arguments from the engine. */
+  boolean hidesArguments() {
+    return payloads.encodesAll();
+  }
+
   /** Lets a registered method run in the transactions of {@code once}. */
   public void runOnce(String name, OnceTransactions.OfTask transactions, WireFormat wire) {
-    handlers.computeIfPresent(name, (task, method) -> new OnceTask(method, transactions, wire));
+    handlers.computeIfPresent(
+        name, (task, method) -> new OnceTask(method, transactions, wire, typed.contains(name)));
   }
 
   /**
@@ -283,7 +304,9 @@ public final class TaskRegistry {
       throw new UnknownTaskException(unknown(name));
     }
     TaskMethod method = methods.get(name);
-    return method == null ? handler : new EncodedTask(handler, method.secrets(), payloads);
+    return method == null
+        ? handler
+        : new EncodedTask(handler, method.secrets(), payloads, typed.contains(name));
   }
 
   /** The keys and limits that tasks declare, by their names. */

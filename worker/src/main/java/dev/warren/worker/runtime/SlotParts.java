@@ -72,6 +72,7 @@ record SlotParts(
     DeclaredLimits limits =
         new DeclaredLimits(
             context.broker(),
+            context.wire().payloads(),
             settle.replies(),
             settle.republisher(),
             settle.settlement(),

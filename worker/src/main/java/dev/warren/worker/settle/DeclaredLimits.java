@@ -1,9 +1,11 @@
 package dev.warren.worker.settle;
 
+import dev.warren.WarrenException.EncodingException;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.publish.PublishOutcome;
 import dev.warren.wire.ChunkMessage;
 import dev.warren.wire.IntakeFormat;
+import dev.warren.wire.Payloads;
 import dev.warren.wire.RetryBudget;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.TaskMessage;
@@ -17,6 +19,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -35,14 +38,21 @@ public final class DeclaredLimits {
   private static final Duration LONGEST_WAIT = Duration.ofDays(7);
 
   private final Broker broker;
+  private final Payloads payloads;
   private final Replies replies;
   private final Republisher republisher;
   private final Settlement settlement;
   private final Clock clock;
 
   public DeclaredLimits(
-      Broker broker, Replies replies, Republisher republisher, Settlement settlement, Clock clock) {
+      Broker broker,
+      Payloads payloads,
+      Replies replies,
+      Republisher republisher,
+      Settlement settlement,
+      Clock clock) {
     this.broker = broker;
+    this.payloads = payloads;
     this.replies = replies;
     this.republisher = republisher;
     this.settlement = settlement;
@@ -74,9 +84,18 @@ public final class DeclaredLimits {
       delivery.ackAfter(
           replies.end(delivery, task, TaskReport.of(TaskStatus.FAILURE, outcome, null)));
     } else {
-      forward(delivery, task, needed);
+      forward(delivery, task, rule.of(task.args(), task.kwargs(), this::opened));
     }
     return false;
+  }
+
+  /** The engine may have no codec, so it cannot take the key from an encoded argument. */
+  private JsonNode opened(JsonNode argument) {
+    try {
+      return payloads.unwrap(argument);
+    } catch (EncodingException e) { // the engine refuses the call
+      return argument;
+    }
   }
 
   private static @Nullable String obstacle(Delivery delivery, TaskMessage task) {

@@ -52,6 +52,7 @@ class KotlinTasksTest {
 
       interface Sink<T> { fun drop(what: String): T }
       enum class Size { SMALL, LARGE }
+      @com.fasterxml.jackson.annotation.JsonTypeInfo(use = com.fasterxml.jackson.annotation.JsonTypeInfo.Id.SIMPLE_NAME)
       sealed interface Answer { data class Yes(val why: String) : Answer }
 
       @TaskApi(queue = "shop") interface Shop : Sink<Unit> {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import dev.warren.Secret;
 import dev.warren.TaskApi;
 import dev.warren.wire.SecretCalls;
@@ -28,6 +29,7 @@ class SecretParametersTest {
 
   record Tree(@Secret String key, List<Tree> children) {}
 
+  @JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME)
   sealed interface Payment {}
 
   record ByCard(Card card) implements Payment {}

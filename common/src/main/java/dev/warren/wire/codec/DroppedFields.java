@@ -1,0 +1,47 @@
+package dev.warren.wire.codec;
+
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tools.jackson.core.JsonParser;
+import tools.jackson.databind.DeserializationContext;
+import tools.jackson.databind.ValueDeserializer;
+import tools.jackson.databind.deser.DeserializationProblemHandler;
+
+/**
+ * Logs once that a class has no place for a field. The value is still read, because senders and
+ * receivers are deployed one after the other. Thread-safe.
+ */
+final class DroppedFields extends DeserializationProblemHandler {
+
+  private static final Logger log = LoggerFactory.getLogger(DroppedFields.class);
+
+  /** A sender chooses the names, so their number needs a bound. */
+  private static final int MOST = 1000;
+
+  private final Set<String> logged = ConcurrentHashMap.newKeySet();
+
+  @Override
+  public boolean handleUnknownProperty(
+      DeserializationContext context,
+      JsonParser parser,
+      ValueDeserializer<?> reader,
+      Object beanOrClass,
+      String name) {
+    String type =
+        (beanOrClass instanceof Class<?> given ? given : beanOrClass.getClass()).getName();
+    String field = OneLine.of(name);
+    // Warren's own messages may come from a newer release.
+    if (!type.startsWith("dev.warren.wire.step.")
+        && logged.size() < MOST
+        && logged.add(type + " " + field)) {
+      log.warn(
+          "{} has no field '{}', so its value is dropped. If the field was renamed, give it"
+              + " @JsonAlias; if it is obsolete, name it in @JsonIgnoreProperties. This is logged once",
+          type,
+          field);
+    }
+    return false;
+  }
+}
