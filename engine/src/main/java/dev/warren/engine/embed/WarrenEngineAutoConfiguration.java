@@ -1,14 +1,19 @@
 package dev.warren.engine.embed;
 
 import dev.warren.autoconfigure.WarrenAutoConfiguration;
+import dev.warren.engine.flow.FlowRules;
 import dev.warren.rabbit.Broker;
+import dev.warren.wire.DeclaredTurns;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationListener;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.event.ContextRefreshedEvent;
 
 /**
  * Runs an engine inside an application, but not in the child processes of its worker. The engine's
@@ -23,6 +28,20 @@ public class WarrenEngineAutoConfiguration {
   @Bean(destroyMethod = "stop")
   EmbeddedEngine warrenEngine(ApplicationContext context, EngineSettings settings, Broker broker) {
     return new EmbeddedEngine(context, settings);
+  }
+
+  /** A worker registers its tasks when it starts, which is after the engine. */
+  @Bean
+  ApplicationListener<ContextRefreshedEvent> warrenLimitCheck(
+      ApplicationContext context, EmbeddedEngine engine, ObjectProvider<DeclaredTurns> worker) {
+    return event -> {
+      if (event.getApplicationContext().equals(context) && engine.isRunning()) {
+        worker.ifAvailable(
+            turns ->
+                MissingLimits.report(
+                    turns.rules().get(), engine.context().getBean(FlowRules.class)));
+      }
+    };
   }
 
   @Bean

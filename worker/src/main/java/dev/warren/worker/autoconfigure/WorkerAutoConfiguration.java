@@ -5,6 +5,7 @@ import dev.warren.WarrenSettings;
 import dev.warren.autoconfigure.WarrenAutoConfiguration;
 import dev.warren.rabbit.Broker;
 import dev.warren.telemetry.WarrenTelemetry;
+import dev.warren.wire.DeclaredTurns;
 import dev.warren.wire.WireFormat;
 import dev.warren.worker.ConsumedQueue;
 import dev.warren.worker.Isolation;
@@ -67,6 +68,11 @@ public class WorkerAutoConfiguration {
   @Bean
   TaskRegistry warrenTaskRegistry(WireFormat wire, WorkerProperties properties) {
     return new TaskRegistry(wire, properties.celery().exceptions(), properties.celery().results());
+  }
+
+  @Bean
+  DeclaredTurns warrenDeclaredTurns(TaskRegistry registry) {
+    return new DeclaredTurns(registry::turnRules);
   }
 
   @Bean
