@@ -1,15 +1,15 @@
 package dev.warren.engine.intake;
 
 import dev.warren.WarrenException.BrokerUnavailableException;
-import dev.warren.engine.intake.ClientRequests.Request;
-import dev.warren.engine.durable.DurableTasks;
 import dev.warren.engine.db.StoreUnavailableException;
+import dev.warren.engine.durable.DurableTasks;
+import dev.warren.engine.intake.ClientRequests.Request;
 import dev.warren.wire.IntakeFormat;
 import dev.warren.wire.step.StepAnswer;
 import dev.warren.wire.step.StepRequest;
+import dev.warren.wire.step.StepRequestReader;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.util.RawValue;
 
@@ -24,16 +24,10 @@ record StepRequests(DurableTasks tasks, Answers answers) {
     List<StepRequest> read = new ArrayList<>();
     for (Request request : requests) {
       try {
-        StepRequest step =
-            JsonMapper.shared().treeToValue(request.body().required("request"), StepRequest.class);
-        Objects.requireNonNull(step.task());
-        read.add(step);
+        read.add(StepRequestReader.read(request.body().path("request")));
         runs.add(request.from());
-      } catch (RuntimeException e) {
-        answers.fail(
-            request.from(),
-            IntakeFormat.REFUSED,
-            "this engine cannot read the request of a step; upgrade it");
+      } catch (IllegalArgumentException e) {
+        answers.fail(request.from(), IntakeFormat.REFUSED, String.valueOf(e.getMessage()));
       }
     }
     try {

@@ -2,6 +2,7 @@ package dev.warren.engine.durable;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.warren.engine.Mutator;
 import dev.warren.engine.TaskStore;
 import dev.warren.engine.db.Database;
 import dev.warren.engine.schema.StoreFixture;
@@ -11,7 +12,9 @@ import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskOptions;
 import dev.warren.engine.task.TaskState;
 import dev.warren.engine.task.TaskUpdate;
+import dev.warren.wire.TaskError;
 import dev.warren.wire.TaskStatus;
+import dev.warren.wire.codec.Json;
 import dev.warren.wire.step.StepAnswer;
 import dev.warren.wire.step.StepAnswer.Verdict;
 import dev.warren.wire.step.StepRecord;
@@ -19,10 +22,12 @@ import dev.warren.wire.step.StepRecord.Kind;
 import dev.warren.wire.step.StepRequest;
 import dev.warren.wire.step.StepRequest.Condition;
 import dev.warren.wire.step.StepRequest.Verb;
+import dev.warren.wire.step.StepRequestReader;
 import dev.warren.wire.step.Ticket;
 import java.time.Instant;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
@@ -31,6 +36,8 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Orders of requests and replies that a broker produces only by accident. */
 public abstract class StepStoreContract {
@@ -264,5 +271,87 @@ public abstract class StepStoreContract {
     tasks.apply(List.of(success(task, new Ticket(1, 0))), NOW);
     tasks.prune(LATER, LATER, 10);
     assertThat(steps.timeline(task, 0, 10, true).steps()).isEmpty();
+  }
+
+  @Test
+  protected void aChangedRequestIsRefusedOrAnsweredAndLeavesStepsThatCanBeRead() {
+    UUID any = new UUID(7, 7);
+    BitSet first = new BitSet();
+    first.set(1);
+    StepRequest.RunClaim claim = new StepRequest.RunClaim(new Ticket(0, 1), 1, "t", "w", NOW);
+    StepRecord failed =
+        new StepRecord("f", 2, Kind.ATTEMPT, null, new TaskError("E", "m", null), null, NOW, LATER);
+    List<String> valid =
+        Stream.of(
+                new StepRequest(Verb.CLAIM, any, run(0, 1), claim, List.of(), List.of(), null),
+                new StepRequest(Verb.PAGE, any, run(0, 0), null, List.of("a"), List.of(), null),
+                new StepRequest(
+                    Verb.RECORD,
+                    any,
+                    run(0, 0),
+                    null,
+                    List.of("b"),
+                    step("a", 1, Kind.STEP, "[1]"),
+                    null),
+                new StepRequest(
+                    Verb.RECORD, any, run(0, 0), null, List.of(), List.of(failed), null),
+                new StepRequest(
+                    Verb.RECORD,
+                    any,
+                    run(0, 0),
+                    null,
+                    List.of(),
+                    step("c", 1, Kind.CHILD, "{}"),
+                    null),
+                new StepRequest(
+                    Verb.SUSPEND,
+                    any,
+                    run(0, 0),
+                    null,
+                    List.of(),
+                    step("s", 1, Kind.SIGNAL, null),
+                    new Condition(5L, null, "go", null, 0)),
+                new StepRequest(
+                    Verb.SUSPEND,
+                    any,
+                    run(0, 0),
+                    null,
+                    List.of(),
+                    step("s", 1, Kind.SLEEP, null),
+                    new Condition(null, LATER, null, null, 0)),
+                new StepRequest(
+                    Verb.SUSPEND,
+                    any,
+                    run(0, 0),
+                    null,
+                    List.of(),
+                    List.of(),
+                    Condition.ofChildren(first, 1)))
+            .map(JsonMapper.shared()::writeValueAsString)
+            .toList();
+
+    Mutator.fuzz(
+        2_000,
+        valid,
+        text -> {
+          String id = UUID.randomUUID().toString();
+          StepRequest request;
+          try {
+            request =
+                StepRequestReader.read(
+                    JsonMapper.shared().readTree(text.replace(any.toString(), id)));
+          } catch (JacksonException | IllegalArgumentException e) {
+            return false;
+          }
+          task = UUID.fromString(id);
+          tasks.add(List.of(row(task)));
+          claim(0, 0);
+          ask(request);
+          for (StepRecord kept : steps.write(NOW, tables -> tables.page(task, "")).steps()) {
+            assertThat(kept.number()).isPositive();
+            Json.forTrees().readTree(Objects.requireNonNullElse(kept.value(), "null"));
+          }
+          return true;
+        });
   }
 }

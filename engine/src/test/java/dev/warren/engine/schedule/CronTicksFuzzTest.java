@@ -2,6 +2,7 @@ package dev.warren.engine.schedule;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.warren.engine.Mutator;
 import dev.warren.schedule.CronFields;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -16,7 +17,7 @@ class CronTicksFuzzTest {
   @Test
   void noTextCausesAnotherException() {
     Random random = new Random(Long.getLong("warren.fuzz.seed", 4711));
-    int texts = Integer.getInteger("warren.fuzz.cron", 50_000);
+    int texts = Integer.getInteger("warren.fuzz.cron", 50_000 * Mutator.TIMES);
     int valid = 0;
     for (int i = 0; i < texts; i++) {
       String text = text(random);

@@ -1,0 +1,141 @@
+package dev.warren.wire.step;
+
+import dev.warren.wire.TaskError;
+import dev.warren.wire.codec.Json;
+import dev.warren.wire.step.StepRequest.Condition;
+import dev.warren.wire.step.StepRequest.RunClaim;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Reads a {@link StepRequest} from the broker. It refuses what no worker sends, because a step that
+ * is stored is read again by each later run, and whenever a child ends.
+ */
+public final class StepRequestReader {
+
+  private static final Instant FIRST = Instant.parse("0001-01-01T00:00:00Z");
+  private static final Instant LAST = Instant.parse("9999-01-01T00:00:00Z");
+  private static final long LONGEST_WAIT = Duration.ofDays(365_250).toMillis();
+
+  private StepRequestReader() {}
+
+  /**
+   * Returns a request that has all that its verb needs.
+   *
+   * @throws IllegalArgumentException with the reason, if it is none
+   */
+  public static StepRequest read(JsonNode json) {
+    StepRequest request;
+    try {
+      request = JsonMapper.shared().treeToValue(json, StepRequest.class);
+    } catch (JacksonException | NumberFormatException | ArithmeticException e) {
+      throw new IllegalArgumentException(
+          "this engine cannot read the request of a step; upgrade it", e);
+    }
+    require(
+        request != null
+            && areThere(
+                request.verb(), request.task(), request.run(), request.names(), request.steps()),
+        "a verb, a task, a run, names and steps");
+    require(
+        request.names().stream()
+            .allMatch(name -> name != null && (name.isEmpty() || Json.isName(name))),
+        "valid names");
+    request.steps().forEach(StepRequestReader::check);
+    switch (request.verb()) {
+      case CLAIM -> check(request.claim());
+      case PAGE -> require(!request.names().isEmpty(), "the name at which the page begins");
+      case RECORD -> {}
+      case SUSPEND -> check(request.condition(), request.steps().size());
+    }
+    return request;
+  }
+
+  private static void check(@Nullable RunClaim claim) {
+    require(
+        claim != null
+            && areThere(claim.ticket(), claim.name(), claim.worker(), claim.at())
+            && claim.losses() >= 0,
+        "a claim with a ticket, losses, a name, a worker and a time");
+  }
+
+  private static void check(@Nullable StepRecord step) {
+    if (step == null
+        || !areThere(step.name(), step.kind(), step.startedAt())
+        || step.number() < 1) {
+      throw refusal("steps with a name, a number from 1, a kind and a start");
+    }
+    StepRecord.requireName("step", step.name());
+    require(
+        isInCalendar(step.startedAt()) && isInCalendar(step.endedAt()),
+        "times in the years 1 to 9998");
+    TaskError error = step.error();
+    require(
+        error == null || areThere(error.type(), error.message()),
+        "errors with a type and a message");
+    require(step.value() == null || isJson(step.value()), "values that are JSON");
+  }
+
+  private static void check(@Nullable Condition condition, int steps) {
+    if (condition == null) {
+      throw refusal("a condition");
+    }
+    if (condition.children() != null) {
+      require(
+          condition.needed() >= 0 && isNumbers(condition.children()),
+          "the numbers of the awaited children");
+      return;
+    }
+    require(steps > 0, "the step of the wait");
+    Long millis = condition.millis();
+    Instant until = condition.until();
+    require(
+        (millis == null || (millis >= 0 && millis <= LONGEST_WAIT))
+            && (until == null || until.isBefore(LAST)),
+        "a wait that ends within a thousand years");
+    if (condition.signal() != null) {
+      StepRecord.requireName("signal", condition.signal());
+    }
+  }
+
+  private static boolean isNumbers(String text) {
+    try {
+      return !Condition.numbers(text).get(0);
+    } catch (IllegalArgumentException e) {
+      return false;
+    }
+  }
+
+  private static boolean isJson(String text) {
+    try {
+      return !Json.forTrees().readTree(text).isMissingNode();
+    } catch (JacksonException | NumberFormatException e) {
+      return false;
+    }
+  }
+
+  private static boolean isInCalendar(@Nullable Instant time) {
+    return time == null || (!time.isBefore(FIRST) && time.isBefore(LAST));
+  }
+
+  /** Jackson leaves a missing member null, whatever its record declares. */
+  private static boolean areThere(@Nullable Object... members) {
+    return Stream.of(members).allMatch(Objects::nonNull);
+  }
+
+  private static void require(boolean holds, String what) {
+    if (!holds) {
+      throw refusal(what);
+    }
+  }
+
+  private static IllegalArgumentException refusal(String what) {
+    return new IllegalArgumentException("the request of a step needs " + what);
+  }
+}
