@@ -12,7 +12,8 @@ database:
   url: "" # required: jdbc:postgresql://host:5432/name
   secret: "" # required: an existing secret with the keys "username" and "password"
 
-# The REST API's keys by name. "warren key" prints a key and its hash; the hash is no secret.
+# The REST API's keys by name; required, unless the producer gets keys or OAuth2 in another way.
+# "warren key" prints a key and its hash; the hash is no secret.
 #   shop: { hash: 9f86…, scopes: [submit, read] }
 apiKeys: {}
 
@@ -21,6 +22,7 @@ apiKeys: {}
 queues: {}
 
 imagePullSecrets: []
+labels: {} # of every object and pod
 
 producer:
   image: "" # required
@@ -34,13 +36,34 @@ producer:
   envFrom: []
   volumes: []
   volumeMounts: []
+  podLabels: {}
   podAnnotations: {}
+  imagePullPolicy: ""
+  command: []
+  args: []
+  initContainers: [] # with restartPolicy: Always, one is a sidecar
+  priorityClassName: ""
+  runtimeClassName: ""
+  topologySpreadConstraints: [] # default: over nodes, where possible
   nodeSelector: {}
   tolerations: []
   affinity: {}
   serviceAccountName: ""
   runAsUser: 10001
+  # fsGroup: 10001 # the group that owns its volumes
   egress: [] # rules of a network policy. With any, the pod reaches only those, and DNS
+
+service:
+  annotations: {}
+
+# The REST API and the console, from outside the cluster.
+ingress:
+  enabled: false
+  host: "" # required
+  controllerNamespace: "" # which the network policy admits; required with that
+  className: ""
+  tlsSecret: "" # an existing secret with the host's certificate
+  annotations: {}
 
 # Pools of workers by name. Each needs an image, and may override all of poolDefaults.
 #   mail: { image: registry.example/mail-worker:7, concurrency: 16, autoscaling: { enabled: true } }

@@ -14,11 +14,23 @@ app.kubernetes.io/instance: {{ .root.Release.Name | quote }}
 app.kubernetes.io/component: {{ .part }}
 {{- end -}}
 
+{{/* The selector and the user's labels. Takes also "more": those of this object alone. */}}
+{{- define "warren.labels" -}}
+{{- $own := include "warren.selector" . -}}
+{{- $own -}}
+{{- range $key, $value := merge dict (default dict .more) (default dict .root.Values.labels) }}
+{{- if or (hasKey (fromYaml $own) $key) (has $key (list "app.kubernetes.io/managed-by" "helm.sh/chart")) }}
+{{- fail (printf "the chart sets the label %s itself; choose another" $key) }}
+{{- end }}
+{{ $key }}: {{ quote $value }}
+{{- end }}
+{{- end -}}
+
 {{- define "warren.metadata" -}}
 name: {{ include "warren.name" . }}
 namespace: {{ .root.Release.Namespace | quote }}
 labels:
-  {{- include "warren.selector" . | nindent 2 }}
+  {{- include "warren.labels" . | nindent 2 }}
   app.kubernetes.io/managed-by: {{ .root.Release.Service }}
   helm.sh/chart: {{ .root.Chart.Name }}-{{ .root.Chart.Version }}
 {{- end -}}
@@ -49,7 +61,7 @@ labels:
 {{- if and $workers (not $oneStays) .Values.delayMover.enabled -}}
 {{- $_ := required "delayMover.image is required, because every pool may scale to zero" .Values.delayMover.image -}}
 {{- $mover := dict "concurrency" 1 "replicas" 1 "drainSeconds" 5 "autoscaling" (dict "enabled" false) -}}
-{{- $shared := pick .Values.poolDefaults "runAsUser" "nodeSelector" "tolerations" "affinity" "egress" -}}
+{{- $shared := pick .Values.poolDefaults "runAsUser" "fsGroup" "nodeSelector" "tolerations" "affinity" "topologySpreadConstraints" "egress" "podLabels" "podAnnotations" "priorityClassName" "runtimeClassName" "imagePullPolicy" -}}
 {{- $_ = set $workers "delay-mover" (merge $mover .Values.delayMover $shared) -}}
 {{- end -}}
 {{- toJson $workers -}}
@@ -100,7 +112,7 @@ spec:
   template:
     metadata:
       labels:
-        {{- include "warren.selector" . | nindent 8 }}
+        {{- include "warren.labels" (dict "root" .root "part" .part "more" $values.podLabels) | nindent 8 }}
       {{- with $values.podAnnotations }}
       annotations: {{ toJson . }}
       {{- end }}
@@ -108,7 +120,7 @@ spec:
       terminationGracePeriodSeconds: {{ .grace }}
       enableServiceLinks: false # Spring would read WARREN_PRODUCER_PORT and the like as settings
       automountServiceAccountToken: {{ not (empty $values.serviceAccountName) }}
-      {{- range $key := list "serviceAccountName" "nodeSelector" "tolerations" "affinity" }}
+      {{- range $key := list "serviceAccountName" "nodeSelector" "tolerations" "affinity" "topologySpreadConstraints" "priorityClassName" "runtimeClassName" "initContainers" }}
       {{- with get $values $key }}
       {{ $key }}: {{ toJson . }}
       {{- end }}
@@ -116,6 +128,7 @@ spec:
       {{- with .root.Values.imagePullSecrets }}
       imagePullSecrets: {{ toJson . }}
       {{- end }}
+      {{- if not $values.topologySpreadConstraints }}
       topologySpreadConstraints:
         - maxSkew: 1
           topologyKey: kubernetes.io/hostname
@@ -123,14 +136,23 @@ spec:
           labelSelector:
             matchLabels:
               {{- include "warren.selector" . | nindent 14 }}
+      {{- end }}
       securityContext:
         runAsNonRoot: true
         runAsUser: {{ int $values.runAsUser }}
         runAsGroup: {{ int $values.runAsUser }}
+        {{- with $values.fsGroup }}
+        fsGroup: {{ int . }}
+        {{- end }}
         seccompProfile: { type: RuntimeDefault }
       containers:
         - name: warren
           image: {{ $values.image | quote }}
+          {{- range $key := list "imagePullPolicy" "command" "args" }}
+          {{- with get $values $key }}
+          {{ $key }}: {{ toJson . }}
+          {{- end }}
+          {{- end }}
           securityContext:
             readOnlyRootFilesystem: true
             allowPrivilegeEscalation: false

@@ -25,7 +25,7 @@ spec:
   pollingInterval: 10
   cooldownPeriod: {{ int $scaling.cooldownSeconds }}
   initialCooldownPeriod: 300 # the first worker declares the queue
-  # Without an answer of a producer, no pod is removed.
+  # Without an answer of a producer, no pod is removed. KEDA 2.17 leaves a pool at zero as it is.
   fallback: { failureThreshold: 3, replicas: {{ max 1 (int $scaling.minReplicas) }}, behavior: currentReplicasIfHigher }
   advanced:
     horizontalPodAutoscalerConfig:

@@ -10,9 +10,25 @@
 {{- end -}}
 {{- end -}}
 
+{{- $ingress := default dict .Values.ingress -}}
+{{- if and $ingress.enabled .Values.networkPolicy.enabled -}}
+{{- $namespace := required "ingress.controllerNamespace is required, so that the network policy admits it" $ingress.controllerNamespace -}}
+{{- $callers = append $callers (dict "namespaceSelector" (dict "matchLabels" (dict "kubernetes.io/metadata.name" $namespace))) | uniq -}}
+{{- end -}}
+
+{{- /* The chart cannot see what is in envFrom and volumes. */ -}}
+{{- $own := .Values.producer -}}
+{{- $named := regexMatch "(?i)api.?keys|oauth2" (toJson (pick $own "settings" "env" "command" "args")) -}}
+{{- if not (or .Values.apiKeys $named $own.envFrom $own.volumeMounts) -}}
+{{- fail "apiKeys is empty, and a producer does not start without a key or OAuth2: add the hash that \"warren key\" prints" -}}
+{{- end -}}
+
 {{- $settings := include "warren.settings" (dict "root" . "queues" $queues) | fromJson -}}
 {{- $_ := set $settings "spring.datasource.url" .Values.database.url -}}
 {{- $_ = merge $settings (dict "server.address" "0.0.0.0" "server.port" 8080 "management.server.address" "0.0.0.0" "management.server.port" 8081) -}}
+{{- if and $ingress.enabled (not (hasKey (default dict $own.settings) "server.forward-headers-strategy")) -}}
+{{- $_ = set $settings "server.forward-headers-strategy" "framework" -}}
+{{- end -}}
 {{- range $name, $key := .Values.apiKeys -}}
 {{- $_ = set $settings (printf "warren.producer.api-keys[%s].hash" $name) $key.hash -}}
 {{- $_ = set $settings (printf "warren.producer.api-keys[%s].scopes" $name) (join "," $key.scopes) -}}
@@ -30,6 +46,9 @@ apiVersion: v1
 kind: Service
 metadata:
   {{- include "warren.metadata" $part | nindent 2 }}
+  {{- with (.Values.service).annotations }}
+  annotations: {{ toJson . }}
+  {{- end }}
 spec:
   selector:
     {{- include "warren.selector" $part | nindent 4 }}
