@@ -85,7 +85,8 @@ public final class DatabaseSettings {
     Properties properties = new Properties();
     properties.putAll(pool.getDataSourceProperties());
     properties.remove("socketTimeout");
-    return new PostgresConnections(driver(pool, properties), List.of());
+    return PoolCredentials.appliedTo(
+        new PostgresConnections(driver(pool, properties), List.of()), pool);
   }
 
   private static DataSource driver(HikariDataSource pool, Properties properties) {

@@ -2,6 +2,7 @@ package dev.warren.engine.embed;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.warren.WarrenException.ConfigurationException;
+import dev.warren.engine.store.jdbc.PoolCredentials;
 import java.sql.SQLException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -32,7 +33,14 @@ final class EngineAddress {
     pool.setMaximumPoolSize(settings.poolSize());
     String url = own.url();
     if (url == null) {
-      copy(addressOf(application.getIfUnique()), pool, settings.schema());
+      DataSource source = application.getIfUnique();
+      copy(addressOf(source), pool, settings.schema());
+      if (pool.getJdbcUrl().startsWith(POSTGRESQL)
+          && own.username() == null
+          && own.password() == null) {
+        // Asked for each new connection, because passwords rotate. The second H2 keeps its first.
+        pool.setCredentialsProvider(() -> PoolCredentials.of(addressOf(source)));
+      }
     } else if (url.startsWith(POSTGRESQL) || url.startsWith("jdbc:h2:")) {
       pool.setJdbcUrl(url);
     } else {

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
+import com.zaxxer.hikari.util.Credentials;
+import dev.warren.engine.store.jdbc.PoolCredentials;
 import java.util.List;
 import java.util.Map;
 import javax.sql.DataSource;
@@ -27,6 +29,26 @@ class EngineAddressTest {
         .containsExactly(SHOP, "shop", "secret");
     assertThat(List.of(pool.getMaximumPoolSize(), application.getMaximumPoolSize()))
         .containsExactly(10, 3);
+  }
+
+  @Test
+  void itAsksTheApplicationsSourceForTheCredentialsOfEachConnection() {
+    HikariDataSource application = application(SHOP, "shop");
+    DriverManagerDataSource other = new DriverManagerDataSource(SHOP, "shop", "secret");
+    HikariDataSource pool = pool(DEFAULTS, application);
+    HikariDataSource besideOther = pool(DEFAULTS, other);
+    HikariDataSource withOwnUser =
+        pool(
+            new EngineSettings(null, null, null, new EngineSettings.Address(null, "own", "kept")),
+            application);
+
+    application.setCredentialsProvider(() -> Credentials.of("shop-2", "from a vault"));
+    other.setPassword("rotated");
+
+    assertThat(PoolCredentials.of(pool).getUsername()).isEqualTo("shop-2");
+    assertThat(PoolCredentials.of(pool).getPassword()).isEqualTo("from a vault");
+    assertThat(PoolCredentials.of(besideOther).getPassword()).isEqualTo("rotated");
+    assertThat(PoolCredentials.of(withOwnUser).getPassword()).isEqualTo("kept");
   }
 
   @Test
