@@ -26,13 +26,13 @@ function figures(value) {
   return value;
 }
 
-/** Inside an application, that application signs users in, and may want its CSRF token with each change. */
-export const host = { isEmbedded: false, csrf: {} };
+/** Inside an application, that application may sign users in, and may want its CSRF token with each change. */
+export const host = { isEmbedded: false, signsIn: false, csrf: {} };
 
 function learnOfHost(answer) {
   if (!answer.headers.has("Warren-Embedded")) return;
   const [name, token] = answer.headers.get("Warren-Csrf")?.split(" ") ?? [];
-  Object.assign(host, { isEmbedded: true, csrf: name ? { [name]: token } : {} });
+  Object.assign(host, { isEmbedded: true, signsIn: answer.headers.get("Warren-Embedded") !== "keys", csrf: name ? { [name]: token } : {} });
 }
 
 /** An application that is set up for single-page clients takes only the token of its cookie. */

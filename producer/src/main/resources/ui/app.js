@@ -58,7 +58,7 @@ page.refresh = () => (forgetErrors(), page.module && load(visit)); // the page o
 /** Whether the caller has all these scopes, and the producer accepts such changes. */
 page.may = (...scopes) =>
   !page.me || scopes.every((scope) => page.me.scopes.includes(scope) && !(page.me.features?.readOnly && CHANGING.includes(scope)));
-page.isSignedIn = () => Boolean(page.me) && page.me.caller !== LOOPBACK && !host.isEmbedded;
+page.isSignedIn = () => Boolean(page.me) && page.me.caller !== LOOPBACK && !host.signsIn;
 /** Whether the page may change by itself now. */
 page.isLive = () => settings.every > 0 && !isPaused && !document.hidden && !isOpen();
 /** The fragment with other parameters; empty ones are left out. */
@@ -133,23 +133,31 @@ function plan(mine) {
 async function signIn(event) {
   event.preventDefault();
   const form = event.target;
-  const shown = new FormData(form).get("key").trim();
+  if (!(await openSession(new FormData(form).get("key").trim()))) return draw();
+  form.reset();
+  start();
+}
+
+async function openSession(shown) {
   try {
     await post("session", shown.startsWith("wrn_") ? { key: shown } : { token: shown });
   } catch (e) {
     signInFault = e.status === 401 ? "The producer does not know this key, or it is no longer valid." : e.message;
-    return draw();
+    return false;
   }
-  form.reset();
   signInFault = null;
-  start();
+  return true;
 }
+
+/** The link in the log has a key in its fragment. */
+const linkedKey = () => /^#key=(.+)/.exec(location.hash)?.[1];
 
 const signInForm = () => html`<main tabindex="-1">
   <section class="card narrow">
     <header><h2>Sign in</h2></header>
     <form class="body form" @submit=${signIn}>
       <p>${page.me ? "Your session has ended." : "This producer needs an API key or an access token."} You stay signed in for up to 12 hours.</p>
+      <p class="muted">If no key is configured, the log of the latest start has one.</p>
       <label>API key<input name="key" type="password" required autocomplete="current-password" placeholder="wrn_…" /></label>
       ${signInFault ? html`<p class="fault" role="alert">${signInFault}</p>` : nothing}
       <div class="buttons"><button class="primary">Sign in</button></div>
@@ -159,7 +167,7 @@ const signInForm = () => html`<main tabindex="-1">
 
 function content() {
   const { fault, data, module } = page;
-  if (fault?.status === 401 && !host.isEmbedded) return signInForm();
+  if (fault?.status === 401 && !host.signsIn) return signInForm();
   if (!data && fault?.status in REFUSALS) {
     return html`<main tabindex="-1"><section class="card" role="alert">${empty(REFUSALS[fault.status], fault.message)}</section></main>`;
   }
@@ -231,13 +239,18 @@ export function applyTheme() {
 }
 
 async function start() {
+  const key = linkedKey();
+  if (key) {
+    history.replaceState(null, "", "#/");
+    await openSession(key);
+  }
   page.me = await optional(get("me")).catch(() => null);
   await open();
 }
 
 applyTheme();
 matchMedia("(prefers-color-scheme: dark)").addEventListener("change", applyTheme);
-addEventListener("hashchange", open);
+addEventListener("hashchange", () => (linkedKey() ? start() : open()));
 addEventListener("warren-settings", () => (applyTheme(), page.refresh()));
 listen({ pause: togglePause });
 start();

@@ -64,6 +64,7 @@ final class Server implements AutoCloseable {
     command.addAll(program);
     command.add("--server.port=" + port);
     command.add("--management.server.port=" + freePort());
+    command.add("--warren.producer.trust-localhost=true");
     ProcessBuilder builder = new ProcessBuilder(command);
     settings.forEach(
         (name, value) -> {

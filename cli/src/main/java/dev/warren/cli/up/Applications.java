@@ -146,6 +146,7 @@ final class Applications {
             "--server.port=" + options.httpPort,
             "--management.server.port=" + managementPort,
             "--warren.producer.data=" + checkout.file("producer"),
+            "--warren.producer.trust-localhost=true",
             "--warren.producer.observe=tasks");
     return new Service(
         "producer",

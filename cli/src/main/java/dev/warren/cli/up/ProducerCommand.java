@@ -54,7 +54,7 @@ public final class ProducerCommand implements Callable<Integer> {
       names = "--address",
       paramLabel = "ADDRESS",
       description =
-          "Where the REST API listens; another one than the default needs API keys. Default: 127.0.0.1")
+          "Where the REST API listens; another one than the default needs configured API keys. Default: 127.0.0.1")
   private @Nullable String address;
 
   @Option(

@@ -86,6 +86,11 @@ public final class Browser implements AutoCloseable {
     driver.get(console + "#/" + page);
   }
 
+  /** Opens a whole link to this console. */
+  public void follow(String link) {
+    driver.get(link);
+  }
+
   /** Follows the redirect of another address, and uses the console that it leads to. */
   public void moveTo(String address) {
     driver.get(address + "/");

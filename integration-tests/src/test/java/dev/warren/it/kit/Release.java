@@ -53,6 +53,7 @@ public final class Release {
   /** Starts this release's producer. */
   public AppProcess startProducer(String name, Map<String, String> settings) {
     String jar = checkout.resolve("producer/target/warren-producer-app.jar").toString();
-    return new AppProcess(name, List.of("-jar", jar), settings) {};
+    return new AppProcess(
+        name, List.of("-Dwarren.producer.trust-localhost=true", "-jar", jar), settings) {};
   }
 }

@@ -14,6 +14,8 @@ import java.util.stream.Stream;
 
 /** The example shop, with those of its libraries that a test chooses. */
 public final class ShopProcess extends AppProcess {
+  private static final Pattern STARTED = Pattern.compile("Started \\w+Application");
+
   private final Rest rest;
 
   private ShopProcess(List<String> program, Map<String, String> settings) {
@@ -29,6 +31,25 @@ public final class ShopProcess extends AppProcess {
    */
   public static ShopProcess start(Path folder, Pattern leftOut, Map<String, String> settings)
       throws IOException {
+    return start(
+        "examples/shop/target/classes",
+        "com.example.shop.ShopApplication",
+        folder,
+        leftOut,
+        settings);
+  }
+
+  /** As above, for an application of these tests that has the shop's libraries. */
+  public static ShopProcess start(
+      Class<?> main, Path folder, Pattern leftOut, Map<String, String> settings)
+      throws IOException {
+    return start(
+        "integration-tests/target/test-classes", main.getName(), folder, leftOut, settings);
+  }
+
+  private static ShopProcess start(
+      String classes, String main, Path folder, Pattern leftOut, Map<String, String> settings)
+      throws IOException {
     try (FileSystem jar = FileSystems.newFileSystem(AppJar.EXAMPLE_SHOP.file());
         Stream<Path> libraries = Files.list(jar.getPath("BOOT-INF/lib"))) {
       for (Path library : libraries.toList()) {
@@ -40,11 +61,8 @@ public final class ShopProcess extends AppProcess {
     }
     Map<String, String> all = new HashMap<>(settings);
     all.put("server.port", String.valueOf(FreePort.next()));
-    String classPath =
-        ProjectFiles.module("examples/shop/target/classes")
-            + File.pathSeparator
-            + folder.resolve("*");
-    return new ShopProcess(List.of("-cp", classPath, "com.example.shop.ShopApplication"), all);
+    String classPath = ProjectFiles.module(classes) + File.pathSeparator + folder.resolve("*");
+    return new ShopProcess(List.of("-cp", classPath, main), all);
   }
 
   /** Waits until it has started. */
@@ -54,7 +72,7 @@ public final class ShopProcess extends AppProcess {
         Deadline.APP_START,
         () -> {
           mustBeAlive();
-          return log().contains("Started ShopApplication");
+          return STARTED.matcher(log()).find();
         });
   }
 

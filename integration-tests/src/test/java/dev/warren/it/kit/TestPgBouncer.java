@@ -10,8 +10,6 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Assumptions;
 import org.springframework.util.FileSystemUtils;
 
 /**
@@ -29,7 +27,7 @@ public final class TestPgBouncer implements AutoCloseable {
 
   /** Starts it, and waits until it answers. */
   public TestPgBouncer(TestPostgres server) {
-    List<String> command = new ArrayList<>(List.of(program()));
+    List<String> command = new ArrayList<>(List.of(InstalledProgram.named("pgbouncer")));
     if ("root".equals(System.getProperty("user.name"))) {
       command.addAll(List.of("-u", "nobody")); // it refuses to run as root
     }
@@ -42,21 +40,6 @@ public final class TestPgBouncer implements AutoCloseable {
     }
     process = LoggedProcess.start("pgbouncer", new ProcessBuilder(command));
     Deadline.await("PgBouncer answers", Deadline.BROKER_START, () -> answers(server));
-  }
-
-  private static String program() {
-    String missing = "NO PGBOUNCER: install pgbouncer; the tests that need it did not run";
-    return Stream.of((System.getenv("PATH") + ":/usr/sbin").split(":", -1))
-        .map(directory -> Path.of(directory, "pgbouncer"))
-        .filter(Files::isExecutable)
-        .map(Path::toString)
-        .findFirst()
-        .orElseGet(
-            () -> {
-              System.err.println("[kit] " + missing);
-              Assumptions.assumeTrue("true".equals(System.getenv("CI")), missing);
-              throw new IllegalStateException(missing);
-            });
   }
 
   private String settings(TestPostgres server) {

@@ -6,10 +6,13 @@ import dev.warren.it.kit.AppJar;
 import dev.warren.it.kit.EmbeddedProducer;
 import dev.warren.it.kit.ProducerProcess;
 import dev.warren.it.kit.TestBroker;
+import dev.warren.it.kit.TestNginx;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /** A producer is closed to strangers, however it is started. */
@@ -64,7 +67,25 @@ class SecurityTest {
   }
 
   @Test
-  void withoutKeysNoWebPageOfAnotherCanPostTasks() {
+  void withoutKeysOnlyTheKeyFromTheLogOpensAProducerBehindNginx() throws IOException {
+    try (EmbeddedProducer producer =
+            ProducerProcess.on(uri)
+                .queue(queue)
+                .set("warren.producer.trust-localhost", "")
+                .startEmbedded();
+        TestNginx nginx = new TestNginx(producer.address())) {
+      RawHttp http = new RawHttp(nginx.rest().base());
+      assertThat(post(http, "")).startsWith("HTTP/1.1 401 ");
+
+      Matcher link =
+          Pattern.compile(producer.address() + "/ui/#key=(\\S+)").matcher(producer.log());
+      assertThat(link.find()).as(producer.log()).isTrue();
+      assertThat(post(http, "X-API-Key: " + link.group(1) + "\r\n")).startsWith("HTTP/1.1 202 ");
+    }
+  }
+
+  @Test
+  void whereLocalhostIsTrustedNoWebPageOfAnotherCanPostTasks() {
     try (EmbeddedProducer producer = ProducerProcess.on(uri).queue(queue).startEmbedded()) {
       RawHttp http = new RawHttp(producer.address());
 

@@ -5,6 +5,7 @@ import dev.warren.engine.request.FieldErrors;
 import dev.warren.producer.security.RefusedException;
 import dev.warren.producer.security.SessionFilter;
 import dev.warren.producer.security.Sessions;
+import dev.warren.producer.web.BasePath;
 import dev.warren.producer.web.ObjectBody;
 import dev.warren.producer.web.Parameters;
 import dev.warren.producer.web.Problem;
@@ -134,7 +135,7 @@ public final class SessionController {
     response.addHeader(
         HttpHeaders.SET_COOKIE,
         ResponseCookie.from(SessionFilter.COOKIE, value)
-            .path(request.getContextPath() + "/")
+            .path(BasePath.of(request) + "/")
             .maxAge(lifetime)
             .secure(request.isSecure())
             .httpOnly(true)

@@ -3,8 +3,11 @@ package dev.warren.producer.embed;
 import dev.warren.engine.embed.EmbeddedEngine;
 import dev.warren.engine.embed.PrivateContext;
 import dev.warren.engine.result.Watch;
+import dev.warren.producer.console.SessionController;
 import dev.warren.producer.security.ApplicationAccess;
+import dev.warren.producer.security.KeyAccess;
 import dev.warren.producer.security.SecuritySettings;
+import dev.warren.producer.security.Sessions;
 import jakarta.servlet.GenericServlet;
 import jakarta.servlet.Servlet;
 import jakarta.servlet.ServletConfig;
@@ -54,6 +57,11 @@ final class EmbeddedConsole implements SmartLifecycle {
     context.setServletContext(application.getServletContext());
     PrivateContext.scan(context, application, "dev.warren.producer");
     context.registerBean(ConsoleMvc.class);
+    if (!application.containsBean(SECURITY)) {
+      context.registerBean(KeyAccess.class);
+      context.registerBean(Sessions.class, () -> context.getBean(KeyAccess.class).sessions());
+      context.registerBean(SessionController.class);
+    }
     context.refresh();
     try {
       DispatcherServlet servlet = new DispatcherServlet(context);
@@ -73,20 +81,30 @@ final class EmbeddedConsole implements SmartLifecycle {
 
   private ApplicationAccess access(WebApplicationContext context) {
     SecuritySettings security = context.getBean(SecuritySettings.class);
-    boolean isSecured = application.containsBean(SECURITY);
-    if (!security.apiKeys().isEmpty()) {
+    KeyAccess keys = context.getBeanProvider(KeyAccess.class).getIfAvailable();
+    if (keys == null && !security.apiKeys().isEmpty()) {
       log.warn("warren.producer.api-keys has no effect here: the application identifies callers");
     }
     log.info(
-        "The console is at {}/, for {}",
+        "The console is at {}/{}",
         settings.path(),
-        isSecured ? "users with a role of warren.console.roles" : "callers on this machine");
+        keys == null ? ", for users with a role of warren.console.roles" : "");
     return new ApplicationAccess(
         settings.roles(),
-        isSecured,
+        keys,
         application.getEnvironment(),
         security,
         context.getBean(AccessDeniedHandler.class));
+  }
+
+  /** Logs how to get in. The link needs the port, so the web server must have started. */
+  void logNotice() {
+    Running now = running;
+    if (now != null) {
+      now.context()
+          .getBeanProvider(KeyAccess.class)
+          .ifAvailable(keys -> keys.logNotice(application.getEnvironment(), settings.path()));
+    }
   }
 
   /** Answers the requests that wait, so that the web server's shutdown need not wait for them. */

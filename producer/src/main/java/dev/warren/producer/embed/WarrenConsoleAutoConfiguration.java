@@ -8,6 +8,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
+import org.springframework.boot.context.event.ApplicationStartedEvent;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.web.servlet.ServletRegistrationBean;
 import org.springframework.context.ApplicationListener;
@@ -38,6 +39,16 @@ public class WarrenConsoleAutoConfiguration {
         new ServletRegistrationBean<>(console.servlet(), settings.path() + "/*");
     registration.setName("warrenConsole");
     return registration;
+  }
+
+  @Bean
+  ApplicationListener<ApplicationStartedEvent> warrenConsoleNotice(
+      WebApplicationContext context, EmbeddedConsole console) {
+    return event -> {
+      if (context.equals(event.getApplicationContext())) {
+        console.logNotice();
+      }
+    };
   }
 
   @Bean

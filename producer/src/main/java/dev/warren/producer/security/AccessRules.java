@@ -6,6 +6,7 @@ import java.security.Principal;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpMethod;
 import org.springframework.http.server.PathContainer;
@@ -31,6 +32,12 @@ public final class AccessRules {
   private static final String[] PUBLIC = {
     "/", "/ui", "/ui/**", API + "/openapi", API + "/openapi/**", "/docs", "/swagger-ui/**"
   };
+
+  private static final List<Rule> OPEN =
+      Stream.concat(
+              Stream.of(PUBLIC).map(pattern -> new Rule(HttpMethod.GET, pattern)),
+              Stream.of(new Rule(HttpMethod.POST, SESSION), new Rule(HttpMethod.DELETE, SESSION)))
+          .toList();
 
   private static final List<Rule> RULES =
       List.of(
@@ -82,6 +89,13 @@ public final class AccessRules {
     return !isReading(method) && scopes(method, path).stream().anyMatch(CHANGING::contains);
   }
 
+  /** Whether a stranger may send a request. */
+  static boolean isPublic(HttpServletRequest request) {
+    HttpMethod method = HttpMethod.valueOf(request.getMethod());
+    String path = ServletRequestPathUtils.parse(request).pathWithinApplication().value();
+    return OPEN.stream().anyMatch(rule -> rule.fits(method, path));
+  }
+
   static boolean isReading(HttpMethod method) {
     return READING.contains(method);
   }
@@ -122,9 +136,7 @@ public final class AccessRules {
           requests) {
     // These dispatches belong to the answer of a request that was authorized before.
     requests.dispatcherTypeMatchers(DispatcherType.ASYNC, DispatcherType.ERROR).permitAll();
-    requests.requestMatchers(HttpMethod.GET, PUBLIC).permitAll();
-    requests.requestMatchers(HttpMethod.POST, SESSION).permitAll();
-    requests.requestMatchers(HttpMethod.DELETE, SESSION).permitAll();
+    OPEN.forEach(rule -> requests.requestMatchers(rule.method, rule.pattern).permitAll());
     requests.requestMatchers(ME).authenticated();
     for (Rule rule : RULES) {
       var matching = requests.requestMatchers(rule.method, rule.pattern);

@@ -2,6 +2,7 @@ package dev.warren.producer.security;
 
 import dev.warren.WarrenException.ConfigurationException;
 import java.security.MessageDigest;
+import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -10,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** The valid keys, as hashes. Thread-safe; never blocks. */
 final class ApiKeys {
@@ -19,11 +21,27 @@ final class ApiKeys {
   private static final Pattern HASH = Pattern.compile("[0-9a-fA-F]{64}");
 
   private final List<Entry> entries = new ArrayList<>();
+  private final @Nullable String generated;
+
+  /** The keys of the settings; a new one with all scopes, if nothing else admits a caller. */
+  static ApiKeys of(SecuritySettings settings, boolean hasOAuth2) {
+    return settings.apiKeys().isEmpty() && !hasOAuth2 && !settings.trustLocalhost()
+        ? new ApiKeys(ApiKey.generate(new SecureRandom()))
+        : new ApiKeys(settings.apiKeys());
+  }
+
+  private ApiKeys(String generated) {
+    this.generated = generated;
+    entries.add(
+        new Entry(
+            ApiKey.hash(generated), new Caller("generated-key", Scope.authorities(Scope.names()))));
+  }
 
   /**
    * @throws ConfigurationException if a key is malformed; names the key but not its value
    */
   ApiKeys(Map<String, SecuritySettings.Key> keys) {
+    this.generated = null;
     Map<String, String> names = new TreeMap<>(); // by hash
     new TreeMap<>(keys)
         .forEach(
@@ -32,6 +50,11 @@ final class ApiKeys {
               String other = names.put(String.valueOf(key.hash()).toLowerCase(Locale.ROOT), name);
               require(other == null, name, "hash", "is that of '" + other + "', too");
             });
+  }
+
+  /** The key that this start has made; null if it has made none. */
+  @Nullable String generated() {
+    return generated;
   }
 
   boolean isEmpty() {

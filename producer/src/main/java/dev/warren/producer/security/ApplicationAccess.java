@@ -35,32 +35,32 @@ import org.springframework.web.filter.OncePerRequestFilter;
 /**
  * Decides who may use a console inside an application. It runs behind the application's own
  * filters, and adds none to them. With Spring Security, the roles of the application's user give
- * the scopes. Without it, only this machine gets in. Thread-safe.
+ * the scopes. Without it, callers need a key, as in a producer. Thread-safe.
  */
 public final class ApplicationAccess {
   private static final String CALLER = ApplicationAccess.class.getName();
-  private static final String UNSECURED = "without Spring Security in the application, Warren";
-  private static final String REMEDY = "Spring Security and warren.console.roles";
+  private static final String UNSECURED = "with " + SecuritySettings.TRUST_LOCALHOST + ", Warren";
+  private static final String REMEDY = "warren.producer.api-keys, or Spring Security";
 
   private final Map<String, List<String>> scopesByAuthority = new HashMap<>();
-  private final boolean isSecured;
-  private final boolean isForwarded;
+  private final @Nullable KeyAccess keys;
+  private final @Nullable String forwarding;
   private final AccessDeniedHandler refusal;
   private final CompositeFilter limits = new CompositeFilter();
 
   /**
    * @param roles the names of scopes by role or authority; empty for the default roles
-   * @param isSecured whether the application has Spring Security's filters
+   * @param keys null if the application has Spring Security's filters
    * @throws ConfigurationException if a scope is unknown
    */
   public ApplicationAccess(
       Map<String, List<String>> roles,
-      boolean isSecured,
+      @Nullable KeyAccess keys,
       Environment environment,
       SecuritySettings settings,
       AccessDeniedHandler refusal) {
-    this.isSecured = isSecured;
-    this.isForwarded = LoopbackFilter.isForwarded(environment);
+    this.keys = keys;
+    this.forwarding = LoopbackFilter.forwarding(environment);
     this.refusal = refusal;
     (roles.isEmpty()
             ? Map.of("WARREN_ADMIN", Scope.names(), "WARREN_VIEWER", List.of("read"))
@@ -102,9 +102,17 @@ public final class ApplicationAccess {
     }
     Caller caller;
     try {
-      caller = isSecured ? user(request) : thisMachine(request);
+      caller =
+          keys == null
+              ? user(request)
+              : keys.trustsLocalhost()
+                  ? thisMachine(request)
+                  : keys.identify(request, response, chain);
     } catch (RefusedException e) {
       refusal.handle(request, response, e);
+      return;
+    }
+    if (caller == null) {
       return;
     }
     Optional<Scope> lacking = AccessRules.lacking(request, caller);
@@ -121,10 +129,10 @@ public final class ApplicationAccess {
   }
 
   private Caller thisMachine(HttpServletRequest request) {
-    if (isForwarded) {
+    if (forwarding != null) {
       throw RefusedException.forGood(
           "%s cannot tell where a request comes from, because %s lets a proxy say so; configure %s"
-              .formatted(UNSECURED, LoopbackFilter.FORWARD_STRATEGY, REMEDY));
+              .formatted(UNSECURED, forwarding, REMEDY));
     }
     String fault =
         LoopbackFilter.isLoopback(request.getRemoteAddr())
@@ -175,10 +183,11 @@ public final class ApplicationAccess {
         && !origin.equalsIgnoreCase(SessionFilter.origin(request));
   }
 
-  /** Tells the console's page that the application signs users in, and what its changes need. */
-  private static void describe(HttpServletRequest request, HttpServletResponse response) {
+  /** Tells the console's page whether the application signs users in, and what its changes need. */
+  private void describe(HttpServletRequest request, HttpServletResponse response) {
     if (request.getRequestURI().endsWith(AccessRules.ME)) {
-      response.setHeader("Warren-Embedded", "true");
+      response.setHeader(
+          "Warren-Embedded", keys == null || keys.trustsLocalhost() ? "true" : "keys");
       if (request.getAttribute(CsrfToken.class.getName()) instanceof CsrfToken token) {
         response.setHeader("Warren-Csrf", token.getHeaderName() + " " + token.getToken());
       }

@@ -16,15 +16,13 @@ import org.springframework.security.web.access.AccessDeniedHandler;
 /**
  * How callers are identified: by API keys, by OAuth2 tokens, by both, or not at all.
  *
- * <p>A1 Without authentication, only this machine may reach the API. A2 A token must have been
- * issued for this service. A3 Without authentication, no proxy may forward requests of other
- * machines.
+ * <p>A1 Without configured keys or OAuth2, only this machine may reach the API. A2 A token must
+ * have been issued for this service. A3 Without authentication, the server must not hide that a
+ * proxy has forwarded a request.
  */
 public final class AuthenticationMode {
 
   private static final String AUDIENCES = "spring.security.oauth2.resourceserver.jwt.audiences";
-
-  private static final String FORWARDED = LoopbackFilter.FORWARD_STRATEGY;
 
   private final ApiKeys keys;
   private final @Nullable JwtDecoder tokens;
@@ -50,7 +48,9 @@ public final class AuthenticationMode {
               + " set it to what your tokens for Warren have as aud",
           null);
     }
-    if (keys.isEmpty() && tokens == null && (address == null || !address.isLoopbackAddress())) {
+    if ((keys.isEmpty() || keys.generated() != null)
+        && tokens == null
+        && (address == null || !address.isLoopbackAddress())) {
       throw new ConfigurationException( // A1
           "server.address is %s, so that other machines reach the REST API, but nothing says who may use it;"
                   .formatted(address == null ? "not set" : address.getHostAddress())
@@ -59,13 +59,15 @@ public final class AuthenticationMode {
               + " set server.address=127.0.0.1",
           null);
     }
-    if (keys.isEmpty() && tokens == null && LoopbackFilter.isForwarded(environment)) {
+    String forwarding = LoopbackFilter.forwarding(environment);
+    if (keys.isEmpty() && tokens == null && forwarding != null) {
       throw new ConfigurationException( // A3
           "a proxy passes requests on (%s), so that their callers may be anywhere,"
-                  .formatted(FORWARDED)
+                  .formatted(forwarding)
               + " but nothing says who may use the REST API; set"
               + " warren.producer.api-keys.<name>.hash"
-              + " and .scopes, or configure OAuth2, or set %s=none".formatted(FORWARDED),
+              + " and .scopes, or configure OAuth2, or remove "
+              + SecuritySettings.TRUST_LOCALHOST,
           null);
     }
     return new AuthenticationMode(keys, tokens);

@@ -1,5 +1,6 @@
 package dev.warren.producer.security;
 
+import org.springframework.util.StringUtils;
 import static java.util.regex.Pattern.CASE_INSENSITIVE;
 
 import jakarta.servlet.FilterChain;
@@ -22,10 +23,10 @@ import org.springframework.security.web.access.AccessDeniedHandler;
 import org.springframework.web.filter.OncePerRequestFilter;
 
 /**
- * Admits all programs of this machine, if there are no keys and only this machine reaches the
- * producer. A browser also runs scripts of strangers, so only this server's own pages may call.
- * Pages of another origin are refused, and so are pages whose name was made to point to this
- * machine (DNS rebinding).
+ * Admits all programs of this machine, if {@code warren.producer.trust-localhost} says so. No
+ * header proves that a caller is local: a proxy on this machine need not add one. A browser also
+ * runs scripts of strangers, so only this server's own pages may call. Pages of another origin are
+ * refused, and so are pages whose name was made to point to this machine (DNS rebinding).
  */
 final class LoopbackFilter extends OncePerRequestFilter {
 
@@ -40,7 +41,7 @@ final class LoopbackFilter extends OncePerRequestFilter {
   private static final List<String> FORWARDED =
       List.of("X-Forwarded-For", "Forwarded", "X-Forwarded-Host", "X-Real-IP", "Via");
 
-  static final String FORWARD_STRATEGY = "server.forward-headers-strategy";
+  private static final String FORWARD_STRATEGY = "server.forward-headers-strategy";
 
   private static final String SITE = "Sec-Fetch-Site";
   private static final Set<String> OWN_SITE = Set.of("same-origin", "none");
@@ -68,17 +69,25 @@ final class LoopbackFilter extends OncePerRequestFilter {
     chain.doFilter(request, response);
   }
 
-  /** Whether Spring Boot handles forwarded headers, which this filter then does not see. */
-  static boolean isForwarded(Environment environment) {
+  /** The setting by which the server consumes forwarded headers before this filter; or null. */
+  static @Nullable String forwarding(Environment environment) {
+    for (String header : List.of("remote-ip-header", "protocol-header")) {
+      String setting = "server.tomcat.remoteip." + header;
+      if (StringUtils.hasText(Binder.get(environment).bind(setting, String.class).orElse(null))) {
+        return setting;
+      }
+    }
     CloudPlatform platform = CloudPlatform.getActive(environment);
     ForwardHeadersStrategy otherwise =
         platform != null && platform.isUsingForwardHeaders()
             ? ForwardHeadersStrategy.NATIVE
             : ForwardHeadersStrategy.NONE;
     return Binder.get(environment)
-            .bind(FORWARD_STRATEGY, ForwardHeadersStrategy.class)
-            .orElse(otherwise)
-        != ForwardHeadersStrategy.NONE;
+                .bind(FORWARD_STRATEGY, ForwardHeadersStrategy.class)
+                .orElse(otherwise)
+            == ForwardHeadersStrategy.NONE
+        ? null
+        : FORWARD_STRATEGY;
   }
 
   /**

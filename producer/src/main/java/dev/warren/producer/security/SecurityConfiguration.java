@@ -4,9 +4,11 @@ import dev.warren.engine.Standalone;
 import dev.warren.engine.console.SessionStore;
 import java.time.Clock;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.context.event.ApplicationStartedEvent;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.security.autoconfigure.actuate.web.servlet.EndpointRequest;
 import org.springframework.boot.web.server.autoconfigure.ServerProperties;
+import org.springframework.context.ApplicationListener;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.annotation.Order;
@@ -45,8 +47,18 @@ class SecurityConfiguration {
   }
 
   @Bean
-  ApiKeys apiKeys(SecuritySettings settings) {
-    return new ApiKeys(settings.apiKeys());
+  ApiKeys apiKeys(SecuritySettings settings, ObjectProvider<JwtDecoder> tokens) {
+    return ApiKeys.of(settings, tokens.getIfAvailable() != null);
+  }
+
+  @Bean
+  ApplicationListener<ApplicationStartedEvent> accessNotice(
+      ApiKeys keys, ObjectProvider<JwtDecoder> tokens, Environment environment) {
+    return started -> {
+      if (tokens.getIfAvailable() == null) {
+        AccessNotice.log(keys, environment, "");
+      }
+    };
   }
 
   @Bean
@@ -54,7 +66,7 @@ class SecurityConfiguration {
       SessionStore store, ApiKeys keys, ObjectProvider<JwtDecoder> tokens, Clock clock) {
     JwtDecoder decoder = tokens.getIfAvailable();
     return new Sessions(
-        store, keys, decoder == null ? null : Tokens.provider(decoder), clock, System::nanoTime);
+        store, keys, decoder == null ? null : Tokens.verifier(decoder), clock, System::nanoTime);
   }
 
   @Bean

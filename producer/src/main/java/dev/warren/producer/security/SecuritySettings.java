@@ -11,19 +11,29 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
  * itself.
  *
  * @param apiKeys the API keys, each under a name of your choice that appears in logs and rate
- *     limits. To replace the key of a caller, add the new one under a second name. Without keys,
- *     only callers on this machine are admitted, or those with an OAuth2 token. Default: none
+ *     limits. To replace the key of a caller, add the new one under a second name. Without keys and
+ *     OAuth2, each start makes a key with all scopes and logs it. Default: none
+ * @param trustLocalhost for development: without keys and OAuth2, whether callers on this machine
+ *     may do everything without a key. That includes all callers of a proxy on this machine.
+ *     Default: false
  * @param rateLimit how many requests per second each caller may send, also as a burst. Further
  *     requests get 429 rate-limited. Default: 0, which means no limit
  * @param readOnly whether the REST API refuses all changes that the scopes cancel, operate and
  *     admin permit, with 403 read-only. It still accepts new tasks and groups. Default: false
  */
 @ConfigurationProperties("warren.producer")
-public record SecuritySettings(Map<String, Key> apiKeys, Integer rateLimit, Boolean readOnly) {
+public record SecuritySettings(
+    Map<String, Key> apiKeys, Boolean trustLocalhost, Integer rateLimit, Boolean readOnly) {
+
+  static final String TRUST_LOCALHOST = "warren.producer.trust-localhost";
 
   /** Fills in what was left out. */
   public SecuritySettings(
-      @Nullable Map<String, Key> apiKeys, @Nullable Integer rateLimit, @Nullable Boolean readOnly) {
+      @Nullable Map<String, Key> apiKeys,
+      @Nullable Boolean trustLocalhost,
+      @Nullable Integer rateLimit,
+      @Nullable Boolean readOnly) {
+    this.trustLocalhost = trustLocalhost != null && trustLocalhost;
     this.readOnly = readOnly != null && readOnly;
     this.apiKeys = apiKeys == null ? Map.of() : Map.copyOf(apiKeys);
     this.rateLimit = rateLimit == null ? 0 : rateLimit;

@@ -12,14 +12,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.security.authentication.BadCredentialsException;
+import org.springframework.security.core.Authentication;
 import org.springframework.security.core.AuthenticationException;
 import org.springframework.security.core.GrantedAuthority;
-import org.springframework.security.oauth2.server.resource.authentication.BearerTokenAuthenticationToken;
-import org.springframework.security.oauth2.server.resource.authentication.JwtAuthenticationProvider;
-import org.springframework.security.oauth2.server.resource.authentication.JwtAuthenticationToken;
 import org.springframework.util.ConcurrentLruCache;
 
 /**
@@ -47,7 +46,7 @@ public final class Sessions {
   private final Semaphore lookups = new Semaphore(MOST_LOOKUPS);
   private final SessionStore store;
   private final ApiKeys keys;
-  private final @Nullable JwtAuthenticationProvider tokens;
+  private final @Nullable Function<String, Owner> tokens;
   private final Clock clock;
   private final LongSupplier nanoTime;
   private final SecureRandom random = new SecureRandom();
@@ -56,13 +55,14 @@ public final class Sessions {
   private final ConcurrentLruCache<String, Found> recent; // by the session's id
 
   /**
-   * @param tokens verifies OAuth2 tokens; null if the producer accepts none
+   * @param tokens verifies OAuth2 tokens; null if none are accepted. An application with the
+   *     console may lack the classes of OAuth2
    * @param nanoTime a monotonic clock
    */
   Sessions(
       SessionStore store,
       ApiKeys keys,
-      @Nullable JwtAuthenticationProvider tokens,
+      @Nullable Function<String, Owner> tokens,
       Clock clock,
       LongSupplier nanoTime) {
     this.store = store;
@@ -100,6 +100,9 @@ public final class Sessions {
    */
   public record Opened(String value, Duration lifetime) {}
 
+  /** The owner of a valid token, and the token's end. */
+  record Owner(Authentication caller, @Nullable Instant until) {}
+
   private record Found(Optional<ConsoleSession> session, long at) {}
 
   /**
@@ -120,12 +123,11 @@ public final class Sessions {
   /** As {@link #openWithKey}, for the owner of an OAuth2 token. */
   public Opened openWithToken(String token, String address) {
     SignInAttempts attempts = attempt(address);
-    if (tokens == null
-        || token.isBlank()
-        || !(tokens.authenticate(new BearerTokenAuthenticationToken(token))
-            instanceof JwtAuthenticationToken caller)) {
+    if (tokens == null || token.isBlank()) {
       throw new BadCredentialsException("no token that this producer accepts");
     }
+    Owner owner = tokens.apply(token);
+    Authentication caller = owner.caller();
     attempts.succeeded();
     List<String> scopes =
         caller.getAuthorities().stream()
@@ -134,7 +136,7 @@ public final class Sessions {
             .map(Scope::toString)
             .distinct()
             .toList();
-    Instant end = caller.getToken().getExpiresAt();
+    Instant end = owner.until();
     Duration left = end == null ? LIFETIME : Duration.between(clock.instant(), end);
     return open(caller.getName(), null, scopes, left.compareTo(LIFETIME) < 0 ? left : LIFETIME);
   }

@@ -2,12 +2,14 @@ package dev.warren.producer.security;
 
 import dev.warren.engine.Standalone;
 import java.time.Duration;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.springframework.boot.security.oauth2.server.resource.autoconfigure.JwkSetUriJwtDecoderBuilderCustomizer;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.http.client.SimpleClientHttpRequestFactory;
 import org.springframework.security.authentication.AbstractAuthenticationToken;
+import org.springframework.security.authentication.BadCredentialsException;
 import org.springframework.security.config.ObjectPostProcessor;
 import org.springframework.security.config.annotation.web.builders.HttpSecurity;
 import org.springframework.security.oauth2.core.OAuth2Error;
@@ -16,6 +18,7 @@ import org.springframework.security.oauth2.core.OAuth2TokenValidator;
 import org.springframework.security.oauth2.core.OAuth2TokenValidatorResult;
 import org.springframework.security.oauth2.jwt.Jwt;
 import org.springframework.security.oauth2.jwt.JwtDecoder;
+import org.springframework.security.oauth2.server.resource.authentication.BearerTokenAuthenticationToken;
 import org.springframework.security.oauth2.server.resource.authentication.JwtAuthenticationConverter;
 import org.springframework.security.oauth2.server.resource.authentication.JwtAuthenticationProvider;
 import org.springframework.security.oauth2.server.resource.authentication.JwtAuthenticationToken;
@@ -68,10 +71,16 @@ class Tokens {
   }
 
   /** Verifies a token that does not come in a header. */
-  static JwtAuthenticationProvider provider(JwtDecoder decoder) {
+  static Function<String, Sessions.Owner> verifier(JwtDecoder decoder) {
     JwtAuthenticationProvider provider = new JwtAuthenticationProvider(decoder);
     provider.setJwtAuthenticationConverter(Tokens::caller);
-    return provider;
+    return token -> {
+      if (!(provider.authenticate(new BearerTokenAuthenticationToken(token))
+          instanceof JwtAuthenticationToken caller)) {
+        throw new BadCredentialsException("no token that this producer accepts");
+      }
+      return new Sessions.Owner(caller, caller.getToken().getExpiresAt());
+    };
   }
 
   static void apply(HttpSecurity http, AuthenticationEntryPoint stranger) {

@@ -1,12 +1,19 @@
 package dev.warren.producer.security;
 
+import dev.warren.engine.db.Database;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.warren.engine.store.jdbc.ConsoleSessions;
+import java.time.Clock;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.mock.env.MockEnvironment;
 import org.springframework.mock.web.MockHttpServletRequest;
 import org.springframework.mock.web.MockHttpServletResponse;
@@ -16,12 +23,14 @@ import org.springframework.security.authentication.TestingAuthenticationToken;
 import org.springframework.security.core.Authentication;
 import org.springframework.security.core.authority.AuthorityUtils;
 import org.springframework.security.core.context.SecurityContextHolder;
+import org.springframework.security.web.access.AccessDeniedHandler;
 
 class ApplicationAccessTest {
   private static final String ADMITTED = "admitted as ";
 
   private final MockEnvironment environment = new MockEnvironment();
   private Map<String, List<String>> roles = Map.of();
+  private Map<String, SecuritySettings.Key> keys = Map.of();
   private boolean isReadOnly;
 
   @AfterEach
@@ -30,7 +39,7 @@ class ApplicationAccessTest {
   }
 
   @Test
-  void withoutSecurityOnlyThisMachineGetsIn() throws Exception {
+  void whereLocalhostIsTrustedOnlyThisMachineGetsIn() throws Exception {
     MockHttpServletRequest far = request("GET", "/api/v1/tasks");
     far.setRemoteAddr("192.0.2.7");
 
@@ -45,11 +54,34 @@ class ApplicationAccessTest {
         .contains("another origin");
   }
 
-  @Test
-  void withoutSecurityNobodyGetsInIfAProxyMaySayWhereARequestComesFrom() throws Exception {
-    environment.setProperty("server.forward-headers-strategy", "framework");
+  @ParameterizedTest
+  @CsvSource({
+    "server.forward-headers-strategy, framework",
+    "server.tomcat.remoteip.remote-ip-header, X-Forwarded-For",
+    "server.tomcat.remoteip.protocol-header, X-Forwarded-Proto"
+  })
+  void localhostIsNotTrustedIfAProxyMaySayWhereARequestComesFrom(String setting, String value)
+      throws Exception {
+    environment.setProperty(setting, value);
 
-    assertThat(decide(false, request("GET", "/api/v1/tasks"))).contains("forward-headers-strategy");
+    assertThat(decide(false, request("GET", "/api/v1/tasks"))).contains(setting);
+  }
+
+  @Test
+  void withoutSecurityConfiguredKeysGiveTheScopesAndLocalhostHasNone() throws Exception {
+    String key = ApiKey.PREFIX + "r".repeat(43);
+    keys =
+        Map.of(
+            "reader",
+            new SecuritySettings.Key(HexFormat.of().formatHex(ApiKey.hash(key)), List.of("read")));
+    Authentication applications = signIn("ROLE_WARREN_ADMIN");
+
+    assertThat(decide(false, request("GET", "/api/v1/tasks"))).isEqualTo("stranger");
+    assertThat(decide(false, request("GET", "/api/v1/tasks", "X-API-Key", key)))
+        .isEqualTo(ADMITTED + "reader");
+    assertThat(decide(false, request("POST", "/api/v1/tasks", "X-API-Key", key)))
+        .isEqualTo("no scope");
+    assertThat(SecurityContextHolder.getContext().getAuthentication()).isSameAs(applications);
   }
 
   @Test
@@ -126,12 +158,17 @@ class ApplicationAccessTest {
   /** The name of the admitted caller, or the reason for the refusal. */
   private String decide(boolean isSecured, MockHttpServletRequest request) throws Exception {
     StringBuilder decision = new StringBuilder();
-    new ApplicationAccess(
-            roles,
-            isSecured,
-            environment,
-            new SecuritySettings(null, null, isReadOnly),
-            (refused, response, reason) -> decision.append(reason.getMessage()))
+    SecuritySettings settings = new SecuritySettings(keys, true, null, isReadOnly);
+    AccessDeniedHandler refusal =
+        (refused, response, reason) -> decision.append(reason.getMessage());
+    KeyAccess withKeys =
+        new KeyAccess(
+            settings,
+            new ConsoleSessions(new Database(new DriverManagerDataSource())),
+            Clock.systemUTC(),
+            (refused, response, reason) -> decision.append("stranger"),
+            refusal);
+    new ApplicationAccess(roles, isSecured ? null : withKeys, environment, settings, refusal)
         .admit(
             request,
             new MockHttpServletResponse(),

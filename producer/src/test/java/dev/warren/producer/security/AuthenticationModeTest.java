@@ -73,7 +73,7 @@ class AuthenticationModeTest {
     assertThatThrownBy(() -> admission(NONE, "127.0.0.1", null))
         .isInstanceOf(ConfigurationException.class)
         .hasMessageContainingAll(
-            "warren.producer.api-keys", "server.forward-headers-strategy=none");
+            "warren.producer.api-keys", "server.forward-headers-strategy", "trust-localhost");
     assertThatCode(() -> admission(ONE, "127.0.0.1", null)).doesNotThrowAnyException();
   }
 

@@ -1,0 +1,132 @@
+package dev.warren.it.spring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.warren.it.kit.Browser;
+import dev.warren.it.kit.Deadline;
+import dev.warren.it.kit.Rest;
+import dev.warren.it.kit.ShopProcess;
+import dev.warren.it.kit.TestBroker;
+import dev.warren.it.kit.TestNginx;
+import dev.warren.it.kit.TestPostgres;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+
+/** Engine and console in an application that has no Spring Security. */
+@Timeout(300)
+class PlainApplicationTest {
+  private static final Pattern LEFT_OUT =
+      Pattern.compile(
+          "spring-security-config.*|spring-boot.*-(security|hibernate|jpa)-.*|spring-data.*"
+              + "|spring-boot-data.*|hibernate-core.*|warren-(jdbc|worker).*|h2-.*");
+  private static final Pattern LINK = Pattern.compile("http://\\S+/warren/ui/#key=(\\S+)");
+  private static final String API = "/warren/api/v1";
+  private static final String USER = TestBroker.uniqueName("plain").replace('-', '_');
+  private static final Map<String, String> TASK = Map.of("task", "plain.report");
+
+  @TempDir private static Path folder;
+  @AutoClose private static ShopProcess application;
+  private static JdbcTemplate database;
+
+  @BeforeAll
+  static void start() throws IOException {
+    String url = TestPostgres.shared().newDatabase();
+    database =
+        new JdbcTemplate(
+            new DriverManagerDataSource(url, TestPostgres.USER, TestPostgres.PASSWORD));
+    database.execute("create user " + USER + " password 'first'");
+    database.execute(
+        "alter database " + url.substring(url.lastIndexOf('/') + 1) + " owner to " + USER);
+    application =
+        ShopProcess.start(
+            PlainApplication.class,
+            folder,
+            LEFT_OUT,
+            Map.of(
+                "server.address",
+                "127.0.0.1",
+                "spring.rabbitmq.addresses",
+                TestBroker.shared().newVirtualHost(),
+                "spring.datasource.url",
+                url,
+                "spring.datasource.username",
+                USER,
+                "spring.datasource.password",
+                "first",
+                "logging.level.root",
+                "info"));
+    application.awaitReady();
+  }
+
+  private static Matcher link() {
+    Deadline.await(
+        "the log has a link", Deadline.TASK, () -> LINK.matcher(application.log()).find());
+    Matcher link = LINK.matcher(application.log());
+    assertThat(link.find()).isTrue();
+    return link;
+  }
+
+  private static Map<String, String> key() {
+    return Map.of("Authorization", "Bearer " + link().group(1));
+  }
+
+  @Test
+  void behindNginxOnlyTheKeyFromTheLogOpensTheApi() throws IOException {
+    try (TestNginx nginx = new TestNginx(application.rest().base())) {
+      for (Rest way : List.of(nginx.rest(), application.rest())) {
+        for (String path :
+            List.of(API + "/tasks", API + "/me", API + "/nothing", "/warren/%61pi/v1/tasks")) {
+          assertThat(way.get(path).status()).as(path).isEqualTo(401);
+        }
+        assertThat(way.get("/warren/ui/../api/v1/tasks").status()).isBetween(400, 404);
+        assertThat(way.post(API + "/tasks", TASK).status()).isEqualTo(401);
+        assertThat(
+                way.post(API + "/tasks", Map.of("X-API-Key", "wrn_" + "a".repeat(43)), TASK)
+                    .status())
+            .isEqualTo(401);
+        assertThat(way.get("/warren/ui/").status()).isEqualTo(200);
+        assertThat(way.post(API + "/tasks", key(), TASK).status()).isEqualTo(202);
+      }
+    }
+  }
+
+  @Test
+  void theLinkInTheLogSignsABrowserInAndLeavesItsAddress() {
+    try (Browser browser = Browser.on(application.rest().base() + "/warren")) {
+      browser.follow(link().group());
+      browser.show(1280, "light");
+      browser.awaitText("slots busy");
+      assertThat(browser.page()).isEmpty();
+
+      browser.click("Sign out");
+      browser.awaitText("needs an API key");
+    }
+  }
+
+  @Test
+  void theEngineConnectsWithTheAccountThatTheApplicationsPoolHasNow() {
+    String next = USER + "_next";
+    database.execute("create user " + next + " password 'second' in role " + USER);
+    database.execute("alter user " + USER + " nologin");
+    assertThat(application.rest().post("/account", "text/plain", next).status()).isEqualTo(200);
+
+    database.queryForList(
+        "select pg_terminate_backend(pid, 5000) from pg_stat_activity where usename = ?", USER);
+
+    Deadline.await(
+        "the engine stores a task",
+        Deadline.HEALED,
+        () -> application.rest().post(API + "/tasks", key(), TASK).status() == 202);
+  }
+}

@@ -1,0 +1,95 @@
+package dev.warren.producer.security;
+
+import dev.warren.engine.store.SessionStore;
+import jakarta.servlet.FilterChain;
+import jakarta.servlet.ServletException;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+import java.time.Clock;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.env.Environment;
+import org.springframework.security.authentication.InsufficientAuthenticationException;
+import org.springframework.security.core.context.SecurityContext;
+import org.springframework.security.core.context.SecurityContextHolder;
+import org.springframework.security.web.AuthenticationEntryPoint;
+import org.springframework.security.web.access.AccessDeniedHandler;
+import org.springframework.web.filter.CompositeFilter;
+
+/**
+ * The producer's API keys and sessions, for a console in an application without Spring Security.
+ * Thread-safe.
+ */
+public final class KeyAccess {
+  private final ApiKeys keys;
+  private final Sessions sessions;
+  private final AuthenticationEntryPoint stranger;
+  private final CompositeFilter filters = new CompositeFilter();
+
+  KeyAccess(
+      SecuritySettings settings,
+      SessionStore store,
+      Clock clock,
+      AuthenticationEntryPoint stranger,
+      AccessDeniedHandler refusal) {
+    this.keys = ApiKeys.of(settings, false);
+    this.sessions = new Sessions(store, keys, null, clock, System::nanoTime);
+    this.stranger = stranger;
+    filters.setFilters(
+        List.of(
+            new ApiKeyFilter(keys, stranger),
+            new SessionFilter(this::sessions, stranger, refusal)));
+  }
+
+  public Sessions sessions() {
+    return sessions;
+  }
+
+  /** Logs how to get in below a path, unless keys are configured. */
+  public void logNotice(Environment environment, String path) {
+    AccessNotice.log(keys, environment, path);
+  }
+
+  boolean trustsLocalhost() {
+    return keys.isEmpty();
+  }
+
+  /**
+   * Returns the owner of a request's key or cookie. Otherwise it answers the request, and returns
+   * null.
+   *
+   * @param forAll answers the requests that strangers may send
+   */
+  @Nullable Caller identify(
+      HttpServletRequest request, HttpServletResponse response, FilterChain forAll)
+      throws ServletException, IOException {
+    SecurityContext applications = SecurityContextHolder.getContext();
+    SecurityContextHolder.clearContext();
+    try {
+      filters.doFilter(
+          request,
+          response,
+          (asked, answer) -> {
+            if (found() != null) {
+              return;
+            }
+            if (AccessRules.isPublic(request)) {
+              forAll.doFilter(asked, answer);
+            } else {
+              stranger.commence(
+                  request, response, new InsufficientAuthenticationException("no key"));
+            }
+          });
+      return found();
+    } finally {
+      SecurityContextHolder.setContext(applications);
+    }
+  }
+
+  private static @Nullable Caller found() {
+    return SecurityContextHolder.getContext().getAuthentication() instanceof Caller caller
+        ? caller
+        : null;
+  }
+}
