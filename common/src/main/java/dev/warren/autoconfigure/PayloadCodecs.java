@@ -31,6 +31,9 @@ final class PayloadCodecs {
     if (!settings.keys().isEmpty() || settings.activeKey() != null) {
       named("warren.payloads.keys", () -> payloads.add(encryption(settings)));
     }
+    if (!settings.encryptArrivals()) {
+      payloads.leaveArrivalsClear();
+    }
     BlobStore own = beans.getBeanProvider(BlobStore.class).getIfAvailable();
     named("warren.payloads.blobs", () -> addBlobs(payloads, settings.blobs(), own, beans));
   }

@@ -9,19 +9,26 @@ import org.springframework.util.unit.DataSize;
 
 /**
  * The codecs that Warren ships ({@code warren.payloads.*}). Clients and workers need the same
- * settings; an engine needs none.
+ * settings; an engine with the keys encrypts what reaches it in clear text.
  *
  * @param keys the keys that encrypt arguments and results, by id. Each is 32 bytes in Base64.
  *     Default: no encryption
  * @param activeKey the id of the key that encrypts; the others only decrypt. Default: the only key
+ * @param encryptArrivals whether an engine that has keys encrypts the arguments from REST,
+ *     schedules and Celery. Switch it off if workers without the keys run such tasks. Default: true
  * @param blobs where large values go
  */
 @ConfigurationProperties("warren.payloads")
-public record PayloadSettings(Map<String, String> keys, @Nullable String activeKey, Blobs blobs) {
+public record PayloadSettings(
+    Map<String, String> keys, @Nullable String activeKey, Boolean encryptArrivals, Blobs blobs) {
 
   /** Sets the defaults for null values. */
   public PayloadSettings(
-      @Nullable Map<String, String> keys, @Nullable String activeKey, @Nullable Blobs blobs) {
+      @Nullable Map<String, String> keys,
+      @Nullable String activeKey,
+      @Nullable Boolean encryptArrivals,
+      @Nullable Blobs blobs) {
+    this.encryptArrivals = encryptArrivals == null || encryptArrivals;
     this.keys = keys == null ? Map.of() : Map.copyOf(keys);
     this.activeKey = activeKey;
     this.blobs = blobs == null ? new Blobs(null, null, null, null, null) : blobs;

@@ -42,9 +42,11 @@ public final class AesGcmCodec implements PayloadCodec {
   private static final int TAG_BYTES = 16;
   private static final byte FOR_CIPHER = 1;
   private static final byte FOR_FINGERPRINT = 2;
+  private static final byte FOR_HEAD = 3;
 
   private final SecureRandom random = new SecureRandom();
   private final String active;
+  private final boolean isRepeatable;
   private final SortedMap<String, SecretKeySpec> keys = new TreeMap<>();
 
   /**
@@ -62,6 +64,21 @@ public final class AesGcmCodec implements PayloadCodec {
           "the active key must be the id of a key, one of " + this.keys.keySet(), null);
     }
     this.active = active;
+    this.isRepeatable = false;
+  }
+
+  private AesGcmCodec(AesGcmCodec random) {
+    this.keys.putAll(random.keys);
+    this.active = random.active;
+    this.isRepeatable = true;
+  }
+
+  /**
+   * Returns a codec with these keys that gives equal values of one owner equal bytes. Salt and
+   * nonce are then an HMAC of owner and value. So a reader can tell that such values are equal.
+   */
+  public AesGcmCodec repeatable() {
+    return new AesGcmCodec(this);
   }
 
   private static SecretKeySpec parse(String id, String text) {
@@ -92,10 +109,9 @@ public final class AesGcmCodec implements PayloadCodec {
 
   @Override
   public byte[] encode(byte[] body, Map<String, String> headers, Owner owner) throws IOException {
-    byte[] head = new byte[HEAD_BYTES];
-    random.nextBytes(head);
-    byte[] encoded = Arrays.copyOf(head, HEAD_BYTES + body.length + TAG_BYTES);
     try {
+      byte[] head = head(body, owner);
+      byte[] encoded = Arrays.copyOf(head, HEAD_BYTES + body.length + TAG_BYTES);
       cipher(Cipher.ENCRYPT_MODE, active, head).doFinal(body, 0, body.length, encoded, HEAD_BYTES);
       headers.put(KEY, active);
       if (owner.isStored()) {
@@ -107,14 +123,29 @@ public final class AesGcmCodec implements PayloadCodec {
     }
   }
 
+  private byte[] head(byte[] body, Owner owner) throws GeneralSecurityException, IOException {
+    if (isRepeatable) {
+      return Arrays.copyOf(digest(FOR_HEAD, body, owner.taskId()), HEAD_BYTES);
+    }
+    byte[] head = new byte[HEAD_BYTES];
+    random.nextBytes(head);
+    return head;
+  }
+
+  private byte[] digest(byte purpose, byte[] body, String taskId)
+      throws GeneralSecurityException, IOException {
+    Mac mac = mac(active, purpose);
+    mac.update((taskId + "\n").getBytes(UTF_8));
+    return mac.doFinal(body);
+  }
+
   /** Includes the task's id, so that nobody can tell which tasks have equal values. */
   private String fingerprint(byte[] body, String taskId)
       throws GeneralSecurityException, IOException {
-    Mac mac = mac(active, FOR_FINGERPRINT);
-    mac.update((taskId + "\n").getBytes(UTF_8));
+
     return Base64.getUrlEncoder()
         .withoutPadding()
-        .encodeToString(Arrays.copyOf(mac.doFinal(body), TAG_BYTES));
+        .encodeToString(Arrays.copyOf(digest(FOR_FINGERPRINT, body, taskId), TAG_BYTES));
   }
 
   @Override

@@ -43,6 +43,8 @@ public final class Payloads {
   private final Json json;
   private volatile List<PayloadCodec> codecs = List.of(); // written under this lock
 
+  private volatile @Nullable Payloads onlyKey; // written under this lock
+
   Payloads(Json json) {
     this.json = json.ofAnySize();
   }
@@ -69,6 +71,25 @@ public final class Payloads {
     more.add(codec);
     more.sort(Comparator.comparing(BlobCodec.class::isInstance));
     codecs = List.copyOf(more);
+    if (codec instanceof AesGcmCodec key) {
+      Payloads only = new Payloads(json);
+      only.codecs = List.of(key.repeatable());
+      onlyKey = only;
+    }
+  }
+
+  /** Lets an engine keep arguments as they arrive. Call it after the codecs are added. */
+  public synchronized void leaveArrivalsClear() {
+    onlyKey = null;
+  }
+
+  /**
+   * Returns what an engine applies to the values of one call; without a key, it changes nothing.
+   *
+   * @param owner the task's id, or another name under which the same call may come again
+   */
+  public ArrivalCipher cipher(String owner) {
+    return new ArrivalCipher(onlyKey, new Owner(owner, true, null), value -> false);
   }
 
   public boolean hasCodecs() {

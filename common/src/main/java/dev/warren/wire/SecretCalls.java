@@ -25,9 +25,13 @@ public record SecretCalls(Map<String, SecretPlaces> byTask) {
     return byTask.getOrDefault(task, SecretPlaces.NONE);
   }
 
-  /** Returns whether {@link #mark} may change a call of a task. A chunk calls another one. */
+  /**
+   * Returns whether {@link #mark} may change a call of a task. A chunk calls another one, and so do
+   * the tasks that an engine runs itself.
+   */
   public boolean mayHaveSecrets(String task) {
-    return byTask.containsKey(task) || (ChunkMessage.is(task) && !byTask.isEmpty());
+    return byTask.containsKey(task)
+        || ((ChunkMessage.is(task) || task.startsWith("warren.")) && !byTask.isEmpty());
   }
 
   /** Returns a call as {@link #mark} takes it. */
@@ -41,18 +45,23 @@ public record SecretCalls(Map<String, SecretPlaces> byTask) {
    * kwargs}. Signatures and schedules have that form.
    */
   public JsonNode mark(JsonNode tree) {
-    if (byTask.isEmpty()) {
-      return tree;
-    }
-    JsonNode inner = Secrets.inside(tree, this::mark);
+    return byTask.isEmpty() ? tree : mark(tree, false);
+  }
+
+  /**
+   * @param takesResult whether the tree is the call, or the calls, of a stage that takes a result
+   */
+  private JsonNode mark(JsonNode tree, boolean takesResult) {
+    boolean partsTake = tree.isArray() ? takesResult : tree.path("takes").booleanValue(false);
+    JsonNode inner = Secrets.inside(tree, part -> mark(part, partsTake));
     if (!(inner instanceof ObjectNode call) || !call.path(TASK).isString()) {
       return inner;
     }
-    JsonNode places = places(call);
+    JsonNode places = places(call, takesResult);
     return places.isEmpty() ? call : SecretPlaces.mark(call, places);
   }
 
-  private JsonNode places(ObjectNode call) {
+  private JsonNode places(ObjectNode call, boolean takesResult) {
     String task = call.get(TASK).asString();
     ObjectNode places = JsonNodeFactory.instance.objectNode();
     if (ChunkMessage.is(task)) {
@@ -66,7 +75,7 @@ public record SecretCalls(Map<String, SecretPlaces> byTask) {
       return places;
     }
     JsonNode own = of(task).json();
-    if (own.isEmpty() || call.path("immutable").asBoolean(true)) {
+    if (own.isEmpty() || call.path("immutable").asBoolean(!takesResult)) {
       return own;
     }
     // The result of the task before it will be its first argument.

@@ -35,6 +35,12 @@ public record SecretPlaces(JsonNode json) {
     return json.isEmpty();
   }
 
+  /** Returns whether the parameter of a name is a secret, or has one. */
+  public boolean areIn(String parameter) {
+    JsonNode place = json.path(KWARGS).path(parameter);
+    return place.isObject() || place.booleanValue(false);
+  }
+
   /** Returns the places in a list of items, each of which is the first argument, or all of them. */
   public JsonNode ofItems(boolean star) {
     JsonNode args = json.path(ARGS);

@@ -16,8 +16,9 @@ import tools.jackson.databind.JsonNode;
  *
  * @param parameter the name of the parameter that is the key; empty if there is none
  * @param position its place among the positional arguments
+ * @param secret whether the parameter has a secret, so that the key is a digest of its argument
  */
-public record TurnRule(String parameter, int position, List<String> limits) {
+public record TurnRule(String parameter, int position, List<String> limits, boolean secret) {
 
   /** The member of a heartbeat that has the rules by the names of their tasks. */
   public static final String MEMBER = "turns";
@@ -31,7 +32,8 @@ public record TurnRule(String parameter, int position, List<String> limits) {
         ? new TurnRule(
             rule.path("parameter").asString(""),
             rule.path("position").asInt(-1),
-            rule.path("limits").valueStream().map(name -> name.asString("")).toList())
+            rule.path("limits").valueStream().map(name -> name.asString("")).toList(),
+            rule.path("secret").asBoolean(false))
         : null;
   }
 
@@ -64,7 +66,9 @@ public record TurnRule(String parameter, int position, List<String> limits) {
     String key = value.isString() ? value.asString() : value.toString();
     // An argument is not refused for being a poor key.
     return new Turn(
-        PLAIN.matcher(key).matches() ? key : UUID.nameUUIDFromBytes(key.getBytes(UTF_8)).toString(),
+        !secret && PLAIN.matcher(key).matches()
+            ? key
+            : UUID.nameUUIDFromBytes(key.getBytes(UTF_8)).toString(),
         limits);
   }
 }

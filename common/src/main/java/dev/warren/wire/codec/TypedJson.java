@@ -20,7 +20,7 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @see <a href="https://github.com/celery/kombu/blob/main/kombu/utils/json.py">json.py</a>
  */
-final class TypedJson {
+public final class TypedJson {
 
   private static final String MARK = "\"__type__\"";
   private static final JsonNodeFactory NODES = JsonLimits.NODES;
@@ -28,6 +28,11 @@ final class TypedJson {
   private static final Set<String> FOLLOWERS = Set.of("link", "link_error", "chain", "chord");
 
   private TypedJson() {}
+
+  /** Returns a copy of a value without typed values. */
+  public static JsonNode plainCopy(JsonNode value) {
+    return plain(value.deepCopy());
+  }
 
   /** Returns a document without typed values. May modify the given document. */
   static JsonNode plain(byte[] text, JsonNode document) {

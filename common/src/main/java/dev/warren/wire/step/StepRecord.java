@@ -1,6 +1,7 @@
 package dev.warren.wire.step;
 
 import dev.warren.schedule.Hash;
+import dev.warren.wire.SecretPlaces;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.codec.Json;
 import java.nio.charset.StandardCharsets;
@@ -13,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param number its place among the task's steps, from 1; there may be gaps
  * @param value JSON text: the result. For an UNDO, and for a CHILD that is to start, the entry of
- *     the call. Null for a sleep, a time-out, a failure, and a step that has not ended
+ *     the call. For a SIGNAL that still waits, the places of the secrets in its value, if it has
+ *     any. Null for a sleep, a time-out, a failure, and other steps that have not ended
  * @param child the id of a CHILD's task
  * @param endedAt null while a wait lasts or a child runs
  */
@@ -73,6 +75,16 @@ public record StepRecord(
   /** Returns this step at its end. */
   public StepRecord ended(@Nullable String result, @Nullable TaskError failure, Instant now) {
     return new StepRecord(name, number, kind, result, failure, child, startedAt, now);
+  }
+
+  /** Returns the value of a signal for this wait, with marks around its secrets. */
+  public String marked(String signal) {
+    return value == null
+        ? signal
+        : Json.forTrees()
+            .writeValueAsString(
+                SecretPlaces.mark(
+                    Json.forTrees().readTree(signal), Json.forTrees().readTree(value)));
   }
 
   /** Returns whether a wait for a signal has ended without one. */

@@ -2,9 +2,12 @@ package dev.warren.wire.step;
 
 import dev.warren.PayloadCodec;
 import dev.warren.WarrenException.EncodingException;
+import dev.warren.wire.SecretPlaces;
 import dev.warren.wire.WireFormat;
+import dev.warren.wire.codec.Secrets;
 import java.nio.charset.StandardCharsets;
 import java.util.UUID;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JavaType;
@@ -47,10 +50,15 @@ public record StepValues(WireFormat wire) {
   /**
    * Reads a value.
    *
+   * @param places where it has secrets that its sender may not have marked
+   * @param secrets receives each secret
    * @throws EncodingException if it does not fit the type
    */
-  public @Nullable Object read(String what, String json, JavaType type) {
-    JsonNode value = wire.payloads().decode(wire.mapper().readTree(json));
+  public @Nullable Object read(
+      String what, String json, JavaType type, JsonNode places, Consumer<JsonNode> secrets) {
+    JsonNode stored = wire.mapper().readTree(json);
+    JsonNode value = wire.payloads().decode(stored, secrets);
+    Secrets.reveal(SecretPlaces.mark(value, places), secrets);
     try {
       return wire.mapper().treeToValue(value, type);
     } catch (RuntimeException e) { // the type's own code may throw anything
@@ -59,7 +67,9 @@ public record StepValues(WireFormat wire) {
               .formatted(
                   what,
                   type.toCanonical(),
-                  e instanceof JacksonException unfit ? unfit.getOriginalMessage() : e),
+                  !Secrets.isIdentical(value, stored)
+                      ? e.getClass().getSimpleName() // its message quotes the value
+                      : e instanceof JacksonException unfit ? unfit.getOriginalMessage() : e),
           e);
     }
   }

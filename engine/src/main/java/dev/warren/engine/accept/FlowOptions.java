@@ -5,6 +5,7 @@ import dev.warren.engine.request.FieldErrors;
 import dev.warren.engine.task.TaskOptions;
 import dev.warren.engine.task.Flow;
 import dev.warren.schedule.DurationText;
+import dev.warren.wire.ArrivalCipher;
 import dev.warren.wire.Turn;
 import dev.warren.wire.TurnRule;
 import dev.warren.wire.codec.Envelope;
@@ -15,7 +16,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -69,7 +69,8 @@ final class FlowOptions {
   }
 
   /** Equal values have different envelopes, so an encoded argument cannot serve as a key. */
-  static void requireKeys(NewTask task, @Nullable TurnRule rule, FieldErrors errors) {
+  static void requireKeys(
+      NewTask task, @Nullable TurnRule rule, ArrivalCipher cipher, FieldErrors errors) {
     Flow flow = task.options().flow();
     if (rule != null && flow.key().isEmpty() && rule.hidesKey(task.args(), task.kwargs())) {
       errors.add(
@@ -80,8 +81,7 @@ final class FlowOptions {
     Flow.Uniqueness unique = flow.unique();
     if (unique != null
         && unique.key() == null
-        && Stream.concat(task.args().stream(), task.kwargs().values().stream())
-            .anyMatch(Envelope::isIn)) {
+        && task.values().map(cipher::open).anyMatch(Envelope::isIn)) {
       errors.add(AT + "unique", "needs a key, because encoded arguments cannot be compared");
     }
   }

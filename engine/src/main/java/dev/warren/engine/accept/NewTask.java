@@ -1,8 +1,11 @@
 package dev.warren.engine.accept;
 
 import dev.warren.engine.task.TaskOptions;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -16,4 +19,29 @@ public record NewTask(
     List<JsonNode> args,
     Map<String, JsonNode> kwargs,
     String queue,
-    TaskOptions options) {}
+    TaskOptions options) {
+
+  /** All arguments. */
+  Stream<JsonNode> values() {
+    return Stream.concat(args.stream(), kwargs.values().stream());
+  }
+
+  /** This task with each argument changed. */
+  NewTask with(UnaryOperator<JsonNode> change) {
+    Map<String, JsonNode> named = new LinkedHashMap<>(kwargs);
+    named.replaceAll((name, value) -> change.apply(value));
+    return new NewTask(task, args.stream().map(change).toList(), named, queue, options);
+  }
+
+  /** This task with the arguments of a body. */
+  public NewTask calling(JsonNode body) {
+    Map<String, JsonNode> named = new LinkedHashMap<>();
+    body.path("kwargs").forEachEntry(named::put);
+    return new NewTask(
+        task,
+        body.path("args").isArray() ? List.copyOf(body.path("args").values()) : args,
+        named,
+        queue,
+        options);
+  }
+}

@@ -8,11 +8,18 @@ import dev.warren.engine.request.RequestBinder;
 import dev.warren.engine.task.FollowUp;
 import dev.warren.engine.task.TaskOptions;
 import dev.warren.engine.task.Flow;
+import dev.warren.engine.flow.UniqueKeys;
 import dev.warren.rabbit.KnownQueues;
+import dev.warren.wire.ArrivalCipher;
 import dev.warren.wire.ChordMessage;
+import dev.warren.wire.Payloads;
+import dev.warren.wire.TaskIds;
 import dev.warren.wire.TraceHeaders;
 import dev.warren.wire.Turn;
 import dev.warren.wire.TurnRule;
+import dev.warren.wire.WireFormat;
+import dev.warren.wire.codec.Envelope;
+import dev.warren.wire.codec.Json;
 import java.time.Clock;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -21,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -31,7 +39,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Turns a {@link NewTaskBody} into a task. Applies the defaults, and the rules that need settings,
- * the clock or several members. Thread-safe.
+ * the clock or several members. With a key, it encrypts the arguments. Thread-safe.
  */
 @Component
 public final class TaskReader {
@@ -49,6 +57,7 @@ public final class TaskReader {
   private final RequestBinder binder;
   private final Clock clock;
   private final FlowRules flows;
+  private final Payloads payloads;
 
   /** Creates a reader that takes any limit. */
   public TaskReader(
@@ -56,13 +65,35 @@ public final class TaskReader {
     this(settings, queues, binder, clock, FlowRules.ANY);
   }
 
-  @Autowired
+  /** Creates a reader that encrypts nothing. */
   public TaskReader(
       WarrenSettings settings,
       KnownQueues queues,
       RequestBinder binder,
       Clock clock,
       FlowRules flows) {
+    this(settings, queues, binder, clock, flows, Payloads.none());
+  }
+
+  @Autowired
+  TaskReader(
+      WarrenSettings settings,
+      KnownQueues queues,
+      RequestBinder binder,
+      Clock clock,
+      FlowRules flows,
+      WireFormat wire) {
+    this(settings, queues, binder, clock, flows, wire.payloads());
+  }
+
+  private TaskReader(
+      WarrenSettings settings,
+      KnownQueues queues,
+      RequestBinder binder,
+      Clock clock,
+      FlowRules flows,
+      Payloads payloads) {
+    this.payloads = payloads;
     this.flows = flows;
     this.settings = settings;
     this.queues = queues;
@@ -72,7 +103,17 @@ public final class TaskReader {
 
   /** Returns this reader without the check that limits exist. */
   public TaskReader takingAnyLimit() {
-    return new TaskReader(settings, queues, binder, clock);
+    return new TaskReader(settings, queues, binder, clock, FlowRules.ANY, payloads);
+  }
+
+  /** As {@link Payloads#cipher}. */
+  public ArrivalCipher cipher(String owner) {
+    return payloads.cipher(owner);
+  }
+
+  /** For a call without an id, which is never compared by its envelopes. */
+  private ArrivalCipher ownCipher() {
+    return cipher(TaskIds.at(clock.millis(), 7).toString());
   }
 
   /**
@@ -94,7 +135,20 @@ public final class TaskReader {
    * @return the task, whose wrong fields are empty
    */
   public NewTask read(JsonNode body, FieldErrors errors) {
-    return read(body, clock.instant(), errors);
+    return read(body, ownCipher(), errors);
+  }
+
+  /** As above, for a call that may come again. */
+  public NewTask read(JsonNode body, ArrivalCipher cipher, FieldErrors errors) {
+    return read(body, clock.instant(), cipher, errors);
+  }
+
+  /** Returns a task with the options of another call. */
+  public NewTask withOptions(NewTask task, TaskOptions options) {
+    return compared(
+        new NewTask(task.task(), task.args(), task.kwargs(), task.queue(), options),
+        task,
+        ownCipher());
   }
 
   /**
@@ -104,10 +158,11 @@ public final class TaskReader {
    */
   public NewTask readEntry(ObjectNode entry, Instant now) {
     ObjectNode body = entry.objectNode().setAll(entry);
-    body.remove("id");
+    JsonNode id = body.remove("id");
     JsonNode trace = body.remove(TraceHeaders.PARENT);
     FieldErrors errors = new FieldErrors();
-    NewTask task = read(body, asOf(body, now), errors);
+    NewTask task =
+        read(body, asOf(body, now), id == null ? ownCipher() : cipher(id.asString("")), errors);
     errors.raise();
     return trace == null
         ? task
@@ -133,34 +188,65 @@ public final class TaskReader {
     }
   }
 
-  private NewTask read(JsonNode body, Instant asOf, FieldErrors errors) {
+  private NewTask read(JsonNode body, Instant asOf, ArrivalCipher cipher, FieldErrors errors) {
 
     NewTaskBody call = binder.bind(body, NewTaskBody.class, errors);
     String name = name(call.task(), errors);
     List<JsonNode> args = Objects.requireNonNullElse(call.args(), List.of());
     Map<String, JsonNode> kwargs = Objects.requireNonNullElse(call.kwargs(), Map.of());
     TurnRule rule = flows.declared(name);
+    String queue = queue(call.queue(), errors);
+    TaskOptions options =
+        call.options() == null ? TaskOptions.NONE : call.options().toOptions(asOf, errors);
+    NewTask given = new NewTask(name, args, kwargs, queue, options);
+    // A key is clear text, so a caller's own key goes before an argument that it has encrypted.
+    NewTask keyed =
+        rule != null && options.flow().key().isEmpty() && rule.hidesKey(args, kwargs)
+            ? given.with(cipher::open)
+            : given;
+    options =
+        FlowOptions.completed(
+            options, rule == null ? null : rule.of(keyed.args(), keyed.kwargs()), flows, errors);
+    JsonNode sealed = cipher.call(body);
     NewTask task =
-        new NewTask(
-            name,
-            args,
-            kwargs,
-            queue(call.queue(), errors),
-            FlowOptions.completed(
-                call.options() == null ? TaskOptions.NONE : call.options().toOptions(asOf, errors),
-                rule == null ? null : rule.of(args, kwargs),
-                flows,
-                errors));
-    FlowOptions.requireKeys(task, rule, errors);
+        compared(new NewTask(name, args, kwargs, queue, options).calling(sealed), given, cipher);
+    FlowOptions.requireKeys(
+        new NewTask(name, keyed.args(), keyed.kwargs(), queue, task.options()),
+        rule,
+        cipher,
+        errors);
     requireNoChunkOfChunks(task, errors);
     JsonNode onFailure = call.options() == null ? null : call.options().onFailure();
-    return onFailure == null ? task : followed(task, onFailure, errors);
+    return onFailure == null ? task : followed(task, onFailure, cipher, errors);
   }
 
-  private NewTask followed(NewTask task, JsonNode body, FieldErrors errors) {
+  /** Lets the store find the duplicates of a call whose arguments it gets encrypted. */
+  private static NewTask compared(NewTask task, NewTask given, ArrivalCipher cipher) {
+    Flow flow = task.options().flow();
+    Flow.Uniqueness unique = flow.unique();
+    if (unique == null || unique.key() != null) {
+      return task;
+    }
+    NewTask clear = given.with(cipher::open);
+    UUID digest =
+        task.values().noneMatch(Envelope::isIn) || task.values().anyMatch(cipher::spares)
+            ? null
+            : UniqueKeys.ofArguments(
+                task.task(),
+                Json.forTrees().writeValueAsString(clear.args()),
+                Json.forTrees().writeValueAsString(clear.kwargs()));
+    return new NewTask(
+        task.task(),
+        task.args(),
+        task.kwargs(),
+        task.queue(),
+        task.options().withFlow(flow.comparedBy(digest)));
+  }
+
+  private NewTask followed(NewTask task, JsonNode body, ArrivalCipher cipher, FieldErrors errors) {
     String pointer = "/options/onFailure";
     if (!body.isObject()
-        || body.toString().length() > LONGEST_FOLLOW_UP
+        || cipher.call(body).toString().length() > LONGEST_FOLLOW_UP
         || Stream.of("onFailure", "countdown", "eta", "expires")
             .anyMatch(body.path("options")::has)) {
       errors.add(
@@ -173,6 +259,7 @@ public final class TaskReader {
     NewTask call =
         read(
             body.has("queue") ? body : ((ObjectNode) body).deepCopy().put("queue", task.queue()),
+            cipher,
             its);
     errors.addAll(pointer, its);
     TaskOptions options = call.options();

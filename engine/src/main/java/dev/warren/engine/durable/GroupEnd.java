@@ -28,7 +28,7 @@ public record GroupEnd(
   }
 
   /** The stages of that workflow, of which it runs one. */
-  public String stages() {
+  public JsonNode stages() {
     ArrayNode stages = JsonNodeFactory.instance.arrayNode();
     if (then != null) {
       stages.addObject().put("name", THEN).put("takes", takesResults).set("call", then);
@@ -36,6 +36,6 @@ public record GroupEnd(
     if (onFailure != null) {
       stages.addObject().put("name", ON_FAILURE).set("call", onFailure);
     }
-    return stages.toString();
+    return stages;
   }
 }

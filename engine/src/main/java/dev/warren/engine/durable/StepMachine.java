@@ -317,7 +317,7 @@ public final class StepMachine {
     String value =
         condition.signal() == null ? null : tables.takeSignal(task.id(), condition.signal());
     if (value != null || (deadline != null && !deadline.isAfter(now))) {
-      StepRecord over = step.ended(value, null, now);
+      StepRecord over = step.ended(value == null ? null : step.marked(value), null, now);
       tables.add(task.id(), over);
       forgive(task);
       return new StepAnswer(Verdict.GO_ON, null, List.of(over), false, null);
@@ -392,7 +392,8 @@ public final class StepMachine {
     boolean isInTime = task.dueAt() == null || task.dueAt().isAfter(now);
     if (wait != null && name.equals(wait.signal()) && isInTime) {
       tables.addSignal(id, key, inbox.signals(), name, null);
-      endWait(id, Objects.requireNonNull(wait.step()), value);
+      StepRecord step = tables.steps(id, List.of(Objects.requireNonNull(wait.step()))).get(0);
+      endWait(id, step.name(), step.marked(value));
       tables.released(woken(task, now));
     } else if (inbox.signals() >= StepRecord.MOST || inbox.bytes() >= MOST_SIGNAL_BYTES) {
       return Signalled.TOO_MANY;

@@ -2,7 +2,7 @@ package dev.warren.engine.embed;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.warren.WarrenException.ConfigurationException;
-import dev.warren.engine.store.jdbc.PoolCredentials;
+import dev.warren.engine.db.PoolCredentials;
 import java.sql.SQLException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

@@ -109,17 +109,23 @@ public final class UniqueKeys {
     if (flow.debounce() != null) {
       return hash("debounce", task, flow.debounce().key());
     }
-    String key = Objects.requireNonNull(flow.unique()).key();
-    return key != null
-        ? hash("key", task, key)
-        : hash(
-            "arguments",
-            task,
-            CANONICAL.writeValueAsString(
-                CANONICAL
-                    .reader()
-                    .with(JsonNodeFeature.USE_BIG_DECIMAL_FOR_FLOATS)
-                    .readTree("[" + row.args() + "," + row.kwargs() + "]")));
+    Flow.Uniqueness unique = Objects.requireNonNull(flow.unique());
+    if (unique.key() != null) {
+      return hash("key", task, unique.key());
+    }
+    return unique.digest() != null ? unique.digest() : ofArguments(task, row.args(), row.kwargs());
+  }
+
+  /** The same for two calls of a task with equal arguments. */
+  public static UUID ofArguments(String task, String args, String kwargs) {
+    return hash(
+        "arguments",
+        task,
+        CANONICAL.writeValueAsString(
+            CANONICAL
+                .reader()
+                .with(JsonNodeFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+                .readTree("[" + args + "," + kwargs + "]")));
   }
 
   /** Neither a kind nor a task's name has a line break. */

@@ -23,6 +23,7 @@ import dev.warren.engine.task.TaskCapacity;
 import dev.warren.engine.task.TaskGroup;
 import dev.warren.engine.task.TaskOptions;
 import dev.warren.engine.task.TaskState;
+import dev.warren.wire.Payloads;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.step.PlanFormat;
 import java.time.Instant;
@@ -61,7 +62,7 @@ public final class GroupUpload implements AutoCloseable {
   private final QueryStore queries;
   private final TaskCapacity capacity;
   private final JsonMapper json;
-
+  private final Payloads payloads;
   private final Instant now;
   private final Chunker cutter;
   private final List<NewRow> batch = new ArrayList<>(BATCH);
@@ -84,7 +85,7 @@ public final class GroupUpload implements AutoCloseable {
     this.queries = queries;
     this.capacity = capacity;
     this.json = wire.mapper();
-
+    this.payloads = wire.payloads();
     this.now = now;
     this.cutter = new Chunker(group, maxMessageBytes, wire, this::store);
     store.open(id, group.task(), group.queue(), group.chunkSize(), now);
@@ -103,7 +104,7 @@ public final class GroupUpload implements AutoCloseable {
    * @throws StoreUnavailableException if the database is unavailable
    */
   public void add(JsonNode item) {
-    cutter.add(json.writeValueAsString(item));
+    cutter.add(json.writeValueAsString(payloads.cipher(id + " " + items).item(item, group.star())));
     items++;
   }
 
@@ -154,11 +155,12 @@ public final class GroupUpload implements AutoCloseable {
             options.inherited(headers.put(GroupEnd.GROUP, id.toString()).toString()),
             now,
             null);
+    String stages = payloads.cipher(id.toString()).stages(end.stages()).toString();
     return parts == 0
-        ? new NewRow(task, end.stages(), names, now, true, null)
+        ? new NewRow(task, stages, names, now, true, null)
         : new NewRow(
             StepMachine.waiting(task, new StepState.Wait(null, null, null, parts), null),
-            end.stages(),
+            stages,
             names,
             null,
             true,

@@ -20,6 +20,7 @@ import dev.warren.rabbit.KnownQueues;
 import dev.warren.rabbit.connection.QueueCounts;
 import dev.warren.rabbit.connection.QueueState;
 import dev.warren.rabbit.connection.Topology;
+import dev.warren.wire.ArrivalCipher;
 import dev.warren.wire.codec.Envelope;
 import dev.warren.wire.codec.Json;
 import dev.warren.wire.codec.OneLine;
@@ -32,6 +33,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /** Applies the rules of all doors to the calls from the intake. Thread-safe. */
 final class OfferRules {
@@ -76,7 +78,7 @@ final class OfferRules {
 
       Content content =
           new Content(json.writeValueAsString(task.args()), json.writeValueAsString(task.kwargs()));
-      requireSmall(offer, content);
+      requireSmall(content);
 
       StoredTask stored =
           StoredTask.submitted(offer.id(), task.task(), task.queue(), task.options(), now, null);
@@ -118,13 +120,12 @@ final class OfferRules {
     }
   }
 
-  private void requireSmall(Offer offer, Content content) {
+  private void requireSmall(Content content) {
     int most = broker.settings().maxMessageBytes();
-    if (offer.entry().length + AROUND_ARGUMENTS > most
-        && content.args().getBytes(UTF_8).length
-                + content.kwargs().getBytes(UTF_8).length
-                + AROUND_ARGUMENTS
-            > most) {
+    if (content.args().getBytes(UTF_8).length
+            + content.kwargs().getBytes(UTF_8).length
+            + AROUND_ARGUMENTS
+        > most) {
       throw new RefusalException(
           Refusal.PAYLOAD_TOO_LARGE,
           "the arguments have more bytes than the engine's warren.max-message-bytes allows (%d)"
@@ -134,7 +135,9 @@ final class OfferRules {
 
   /** Returns a failed task that keeps as much of the call as can be read. */
   Arrival refused(Offer offer, @Nullable JsonNode body, String why, Instant now) {
+    ArrivalCipher cipher = reader.cipher(offer.id().toString());
     JsonNode call = body == null ? MissingNode.getInstance() : body;
+    JsonNode sealed = cipher.call(call);
     boolean isWhole = call.path("args").isArray() && call.path("kwargs").isObject();
     StoredTask task =
         StoredTask.submitted(
@@ -146,13 +149,15 @@ final class OfferRules {
             null);
     Object args =
         isWhole
-            ? call.path("args")
-            : List.of(new String(offer.entry(), UTF_8).replace('\0', '\uFFFD'));
+            ? sealed.path("args")
+            : List.of(
+                cipher.value(
+                    StringNode.valueOf(new String(offer.entry(), UTF_8).replace('\0', '\uFFFD'))));
     return new Arrival(
         new NewRow(
             task,
             json.writeValueAsString(args),
-            isWhole ? json.writeValueAsString(call.path("kwargs")) : "{}",
+            isWhole ? json.writeValueAsString(sealed.path("kwargs")) : "{}",
             now,
             true,
             null),

@@ -42,6 +42,11 @@ final class Placeholders {
                 previous.toString());
   }
 
+  /** Whether a value is a string that {@link #fill} may change. */
+  static boolean mayBeIn(JsonNode value) {
+    return value.isString() && value.asString().contains("${");
+  }
+
   /** Adds an error for each string with an unknown placeholder. */
   static void check(JsonNode value, String pointer, FieldErrors errors) {
     if (value.isString()) {

@@ -12,6 +12,7 @@ import dev.warren.engine.accept.TaskReader;
 import dev.warren.schedule.CronFields;
 import dev.warren.schedule.DurationText;
 import dev.warren.schedule.ScheduleId;
+import dev.warren.wire.ArrivalCipher;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -88,7 +89,7 @@ public final class ScheduleReader {
     normal.setAll(JsonMapper.shared().<ObjectNode>valueToTree(policy));
     normal.put("catchUpWindow", DurationText.of(policy.catchUpWindow()));
     return new ScheduleDefinition(
-        id, normal, ticks, policy, call(part(body, NewTaskBody.class), normal, errors));
+        id, normal, ticks, policy, call(id, part(body, NewTaskBody.class), normal, errors));
   }
 
   /** The members of a request record. In a schedule, null selects the default. */
@@ -98,7 +99,7 @@ public final class ScheduleReader {
     return part.retain(RequestBinder.names(type)).removeNulls();
   }
 
-  private NewTask call(ObjectNode body, ObjectNode normal, FieldErrors errors) {
+  private NewTask call(String id, ObjectNode body, ObjectNode normal, FieldErrors errors) {
     JsonNode options = body.path("options");
     for (String name : List.of("eta", "countdown")) {
       if (options.has(name)) {
@@ -108,14 +109,16 @@ public final class ScheduleReader {
     if (options.has("expires") && !options.get("expires").isNumber()) {
       errors.add("/options/expires", "must be seconds from the tick's submission");
     }
-    NewTask call = tasks.read(body, errors);
+    ArrivalCipher cipher = tasks.cipher("schedule " + id).sparing(Placeholders::mayBeIn);
+    NewTask call = tasks.read(body, cipher, errors);
     Placeholders.check(body.path("args"), "/args", errors);
     Placeholders.check(body.path("kwargs"), "/kwargs", errors);
     normal.put("task", call.task());
     normal.putArray("args").addAll(call.args());
     normal.putObject("kwargs").setAll(call.kwargs());
     normal.put("queue", call.queue());
-    normal.set("options", body.has("options") ? options : normal.objectNode());
+    normal.set(
+        "options", body.has("options") ? cipher.call(body).get("options") : normal.objectNode());
     return call;
   }
 

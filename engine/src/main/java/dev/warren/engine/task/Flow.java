@@ -1,10 +1,13 @@
 package dev.warren.engine.task;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.warren.wire.Turn;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
@@ -40,8 +43,17 @@ public record Flow(
    *
    * @param key null for calls with equal arguments
    * @param within for how long after the first call; null if the task's state decides
+   * @param digest stands for the arguments, if they are stored encrypted
    */
-  public record Uniqueness(@Nullable String key, boolean untilStarted, @Nullable Duration within) {}
+  public record Uniqueness(
+      @Nullable String key,
+      boolean untilStarted,
+      @Nullable Duration within,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable UUID digest) {
+    public Uniqueness(@Nullable String key, boolean untilStarted, @Nullable Duration within) {
+      this(key, untilStarted, within, null);
+    }
+  }
 
   /** A series of calls that runs once. */
   public record Debounce(String key, Duration quiet, Duration longest) {
@@ -91,6 +103,18 @@ public record Flow(
         order,
         Stream.concat(limits.stream(), declared.limits().stream()).toList(),
         unique,
+        debounce);
+  }
+
+  /** These options of a call that is unique by its arguments. */
+  public Flow comparedBy(@Nullable UUID digest) {
+    Uniqueness by = Objects.requireNonNull(unique);
+    return new Flow(
+        key,
+        weight,
+        order,
+        limits,
+        new Uniqueness(null, by.untilStarted, by.within, digest),
         debounce);
   }
 

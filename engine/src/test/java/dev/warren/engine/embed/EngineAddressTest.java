@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.util.Credentials;
-import dev.warren.engine.store.jdbc.PoolCredentials;
+import dev.warren.engine.db.PoolCredentials;
 import java.util.List;
 import java.util.Map;
 import javax.sql.DataSource;

@@ -21,10 +21,7 @@ import dev.warren.it.kit.WorkerProcess;
 import dev.warren.it.payload.full.FullWorker;
 import dev.warren.jdbc.Outbox;
 import dev.warren.payload.AesGcmCodec;
-import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -34,7 +31,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
-import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
 /**
  * Searches the broker's files, all tables and the logs for a known text. The worker has a key. So a
@@ -139,48 +135,19 @@ class NoClearTextTest {
         Connection connection = database.getConnection()) {
       connection.setAutoCommit(false); // so the row stays in the outbox
       outbox.on(connection).enqueue(CALLS.call(texts -> texts.upper(text)));
-      addTables(text, connection, places);
+      places.addAll(ClearText.tablesWith(text, connection));
       connection.rollback();
     }
-    if (isInTheBrokersFiles(text)) {
+    if (ClearText.isInTheBrokersFiles(text, uri)) {
       places.add("broker");
     }
     if ((worker.log() + producer.log()).contains(text)) {
       places.add("log");
     }
+    assertThat(
+            new JdbcTemplate(database)
+                .queryForList("select tablename from pg_tables", String.class))
+        .contains("warren_once", "warren_outbox");
     return places;
-  }
-
-  private static void addTables(String text, Connection connection, Set<String> places) {
-    JdbcTemplate sql = new JdbcTemplate(new SingleConnectionDataSource(connection, true));
-    String bytes = HexFormat.of().formatHex(text.getBytes(StandardCharsets.UTF_8));
-    List<String> tables =
-        sql.queryForList(
-            "select tablename from pg_tables where schemaname = 'public'", String.class);
-    assertThat(tables).contains("task_content", "warren_once", "warren_outbox");
-    for (String table : tables) {
-      String search = "select 1 from %s t where t::text ~ ?".formatted(table);
-      if (!sql.queryForList(search, text + "|" + bytes).isEmpty()) {
-        places.add(table);
-      }
-    }
-  }
-
-  /** The broker reads its files itself, because it may run in a container. */
-  private static boolean isInTheBrokersFiles(String text) {
-    String search =
-        """
-        filelib:fold_files(rabbit_vhost:msg_store_dir_path(<<"%s">>), ".*", true,
-          fun(File, Found) ->
-            case file:read_file(File) of
-              {ok, Bytes} -> Found orelse binary:match(Bytes, <<"%s">>) =/= nomatch;
-              _ -> Found
-            end
-          end, false).
-        """
-            .formatted(URI.create(uri).getPath().substring(1), text);
-    String found = TestBroker.shared().ctl("eval", search.replace('\n', ' ')).strip();
-    assertThat(found).isIn("true", "false");
-    return found.equals("true");
   }
 }

@@ -1,6 +1,6 @@
 package dev.warren.producer.security;
 
-import dev.warren.engine.store.SessionStore;
+import dev.warren.engine.console.SessionStore;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;

@@ -16,6 +16,10 @@ import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskOptions;
 import dev.warren.engine.task.TaskOrigin;
 import dev.warren.producer.web.ReadLimiter;
+import dev.warren.wire.ArrivalCipher;
+import dev.warren.wire.SecretCalls;
+import dev.warren.wire.codec.Json;
+import dev.warren.wire.codec.Secrets;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.media.Schema.AdditionalPropertiesValue;
 import java.util.List;
@@ -108,12 +112,44 @@ final class RetryBodyReader {
       call.set("kwargs", json.readTree(content.kwargs()));
     }
     ObjectNode edited = json.createObjectNode().setAll(call);
+    String key = earlier.options().flow().key();
+    if (!key.isEmpty()) { // it cannot be taken from a secret argument again
+      edited.putObject("options").put("key", key);
+    }
     change.forEachEntry(edited::set);
     NewTask task = reader.read(EditedCall.withSecrets(edited, call));
     TaskOptions options =
         change.has("options")
             ? task.options().withOrigin(new TaskOrigin(null, null, earlier.id()))
             : Resubmission.options(earlier);
-    return new NewTask(task.task(), task.args(), task.kwargs(), task.queue(), options);
+    return reader.withOptions(
+        earlier.steps().isDurable() ? asBefore(task, earlier) : task, options);
+  }
+
+  /**
+   * A retry keeps its steps only if its arguments are stored as before: marks and envelopes too.
+   */
+  private NewTask asBefore(NewTask task, StoredTask earlier) {
+    Content content = readLimiter.call(() -> store.content(earlier.id())).orElse(null);
+    if (content == null) {
+      return task;
+    }
+    JsonNode before =
+        SecretCalls.call(
+            task.task(),
+            Json.forTrees().readTree(content.args()),
+            Json.forTrees().readTree(content.kwargs()));
+    JsonNode now =
+        Json.forTrees()
+            .readTree(
+                SecretCalls.call(
+                        task.task(),
+                        json.createArrayNode().addAll(task.args()),
+                        json.createObjectNode().setAll(task.kwargs()))
+                    .toString());
+    ArrivalCipher cipher = reader.cipher(earlier.id().toString());
+    return Secrets.reveal(cipher.open(before)).equals(Secrets.reveal(cipher.open(now)))
+        ? task.calling(before)
+        : task;
   }
 }

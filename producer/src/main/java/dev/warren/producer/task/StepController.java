@@ -17,6 +17,7 @@ import dev.warren.producer.web.ReadLimiter;
 import dev.warren.producer.web.RequestBody;
 import dev.warren.producer.web.SubmitsWork;
 import dev.warren.schedule.Hash;
+import dev.warren.wire.Payloads;
 import dev.warren.wire.WireFormat;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
@@ -50,6 +51,7 @@ final class StepController {
   private final InflightBytes inflight;
   private final RequestBody body;
   private final JsonMapper json;
+  private final Payloads payloads;
 
   StepController(
       TaskLookup tasks,
@@ -66,6 +68,7 @@ final class StepController {
     this.inflight = inflight;
     this.body = body;
     this.json = wire.mapper();
+    this.payloads = wire.payloads();
   }
 
   /** A task that is not durable has none. A page ends early if its values are large. */
@@ -114,7 +117,8 @@ final class StepController {
     UUID key = given == null ? UUID.randomUUID() : Hash.uuid(task, name + "\n" + given.key());
     StepMachine.Signalled outcome;
     try (InflightBytes.Share memory = inflight.open()) {
-      JsonNode value = StrictJson.read(body.read(request, memory));
+      JsonNode value =
+          payloads.cipher(key.toString()).value(StrictJson.read(body.read(request, memory)));
       String text = new String(json.writeValueAsBytes(value), StandardCharsets.UTF_8);
       outcome = readLimiter.call(() -> durable.signal(task, key, name, text));
     } catch (IllegalArgumentException e) {

@@ -68,7 +68,8 @@ public record StepsView(
 
   private static StepView of(StoredTask task, StepRecord step, Map<UUID, StoredTask> children) {
     TaskError error = step.error();
-    String value = step.kind() == StepRecord.Kind.UNDO ? null : step.value();
+    String value =
+        step.kind() == StepRecord.Kind.UNDO || step.endedAt() == null ? null : step.value();
     return new StepView(
         step.name(),
         step.kind() == StepRecord.Kind.ATTEMPT

@@ -4,7 +4,7 @@ import dev.warren.engine.db.Database;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.warren.engine.store.jdbc.ConsoleSessions;
+import dev.warren.engine.console.ConsoleSessions;
 import java.time.Clock;
 import java.util.HexFormat;
 import java.util.List;

@@ -3,6 +3,7 @@ package dev.warren.worker.execute;
 import dev.warren.Calls;
 import dev.warren.TaskApi;
 import dev.warren.WarrenException.ConfigurationException;
+import dev.warren.wire.SecretPlaces;
 import dev.warren.wire.Turn;
 import dev.warren.wire.TurnRule;
 import dev.warren.worker.DoNotRetry;
@@ -174,7 +175,11 @@ public record DeclaredTask(
                 quota(annotation));
     names.forEach(name -> registry.register(name, callable, rules));
     if (annotation != null && (annotation.limits().length > 0 || !annotation.key().isEmpty())) {
-      TurnRule turn = turnRule(annotation, Objects.requireNonNull(registry.parametersOf(name())));
+      TurnRule turn =
+          turnRule(
+              annotation,
+              Objects.requireNonNull(registry.parametersOf(name())),
+              registry.secrets().of(name()));
       names.forEach(name -> registry.turnRules().put(name, turn));
     }
     if (isDurable()) {
@@ -210,7 +215,7 @@ public record DeclaredTask(
             .toList();
   }
 
-  private TurnRule turnRule(Task task, List<TaskParameter> parameters) {
+  private TurnRule turnRule(Task task, List<TaskParameter> parameters, SecretPlaces secrets) {
     List<String> known = parameters.stream().map(TaskParameter::name).toList();
     if (!task.key().isEmpty() && !known.contains(task.key())) {
       throw new ConfigurationException(
@@ -225,7 +230,8 @@ public record DeclaredTask(
               .formatted(name(), Turn.MOST_LIMITS, Turn.NAME_RULE),
           null);
     }
-    return new TurnRule(task.key(), known.indexOf(task.key()), List.of(task.limits()));
+    return new TurnRule(
+        task.key(), known.indexOf(task.key()), List.of(task.limits()), secrets.areIn(task.key()));
   }
 
   private @Nullable TaskRateLimit quota(Task task) {

@@ -77,12 +77,17 @@ final class PythonNames {
 
   /** Converts an argument so that the failure can always be written as JSON. */
   private static @Nullable Object plain(@Nullable Object argument) {
+    String text = String.valueOf(argument);
+    String hidden = SecretTexts.ofThisThread().hideIn(text);
+    if (!hidden.equals(text)) {
+      return Outcome.bounded(hidden);
+    }
     return argument == null
             || argument instanceof Boolean
             || argument instanceof Integer
             || argument instanceof Long
             || argument instanceof Double
         ? argument
-        : Outcome.bounded(String.valueOf(argument));
+        : Outcome.bounded(text);
   }
 }

@@ -37,6 +37,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.JavaType;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.BooleanNode;
 
 /** The steps of one run of a durable task. Thread-safe. */
 final class RunningSteps implements Steps {
@@ -49,6 +51,7 @@ final class RunningSteps implements Steps {
   private final StepJournal journal;
   private final WireFormat wire;
   private final StepValues values;
+  private final SecretTexts secrets = SecretTexts.ofThisThread(); // the task's thread creates this
   private final Supplier<OnceTransactions.OfTask> once;
 
   RunningSteps(
@@ -155,8 +158,19 @@ final class RunningSteps implements Steps {
     "unchecked"
   }) // null only if the code returned it
   private <T extends @Nullable Object> T read(StepRecord step, JavaType type) {
+    // A step's own value has its marks. A signal or a child's result may come from another
+    // language.
+    JsonNode places =
+        step.kind() == Kind.STEP
+            ? BooleanNode.FALSE
+            : SecretParameters.placesIn(type, wire.mapper());
     return (T)
-        values.read(valueOf(step.name()), Objects.requireNonNullElse(step.value(), "null"), type);
+        values.read(
+            valueOf(step.name()),
+            Objects.requireNonNullElse(step.value(), "null"),
+            type,
+            places,
+            secrets::add);
   }
 
   @Override
@@ -191,7 +205,7 @@ final class RunningSteps implements Steps {
 
   @Override
   public void sleep(String name, Duration time) {
-    await(name, Kind.SLEEP, new Condition(millis(time), null, null, null, 0));
+    await(name, Kind.SLEEP, null, new Condition(millis(time), null, null, null, 0));
   }
 
   @Override
@@ -200,6 +214,7 @@ final class RunningSteps implements Steps {
     await(
         name,
         Kind.SLEEP,
+        null,
         new Condition(null, timestamp.isAfter(latest) ? latest : timestamp, null, null, 0));
   }
 
@@ -221,19 +236,21 @@ final class RunningSteps implements Steps {
   }
 
   private StepRecord await(String name, Signal<?> signal, @Nullable Long millis) {
+    JsonNode places = SecretParameters.placesIn(signal.type(), wire.mapper());
     return await(
         name,
         Kind.SIGNAL,
+        places.equals(BooleanNode.FALSE) ? null : places.toString(),
         new Condition(millis, null, StepRecord.requireName("signal", signal.name()), null, 0));
   }
 
-  private StepRecord await(String name, Kind kind, Condition condition) {
+  private StepRecord await(String name, Kind kind, @Nullable String places, Condition condition) {
     StepRecord step = begin(name, kind);
     if (step != null && step.endedAt() != null) {
       return step;
     }
     return journal.suspend(
-        step == null ? journal.next(name, kind, null, Instant.now()) : step, condition);
+        step == null ? journal.next(name, kind, places, Instant.now()) : step, condition);
   }
 
   private static long millis(Duration time) {

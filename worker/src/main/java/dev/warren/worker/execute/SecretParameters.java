@@ -78,10 +78,19 @@ final class SecretParameters {
         : SecretPlaces.NONE;
   }
 
+  /** Returns the places of the secrets in a value of a type; false if it has none. */
+  static JsonNode placesIn(JavaType type, JsonMapper mapper) {
+    try {
+      return inside(mapper, type, List.of());
+    } catch (LinkageError | TypeNotPresentException e) { // names a class of an absent library
+      return BooleanNode.FALSE;
+    }
+  }
+
   private JsonNode place(int index, JavaType type) {
     JsonNode place;
     try {
-      place = isAnnotated(owner, index) ? BooleanNode.TRUE : inside(type, List.of());
+      place = isAnnotated(owner, index) ? BooleanNode.TRUE : placesIn(type, mapper);
     } catch (LinkageError | TypeNotPresentException e) { // names a class of an absent library
       place = BooleanNode.FALSE;
     }
@@ -112,8 +121,8 @@ final class SecretParameters {
     return fits;
   }
 
-  private JsonNode inside(JavaType type, List<JavaType> path) {
-    if (!hasSecret(type, new HashSet<>())) {
+  private static JsonNode inside(JsonMapper mapper, JavaType type, List<JavaType> path) {
+    if (!hasSecret(mapper, type, new HashSet<>())) {
       return BooleanNode.FALSE;
     }
     if (path.contains(type) || path.size() > DEEPEST) {
@@ -121,18 +130,20 @@ final class SecretParameters {
     }
     List<JavaType> longer = Stream.concat(path.stream(), Stream.of(type)).toList();
     if (type.isReferenceType()) {
-      return inside(type.getContentType(), longer);
+      return inside(mapper, type.getContentType(), longer);
     }
     ObjectNode places = mapper.createObjectNode();
     if (type.isContainerType()) {
-      return places.set(SecretPlaces.EACH, inside(type.getContentType(), longer));
+      return places.set(SecretPlaces.EACH, inside(mapper, type.getContentType(), longer));
     }
     if (type.isAbstract() || type.getRawClass().isAnnotationPresent(JsonTypeInfo.class)) {
       return BooleanNode.TRUE;
     }
-    for (BeanPropertyWriter property : properties(type)) {
+    for (BeanPropertyWriter property : properties(mapper, type)) {
       JsonNode place =
-          SecretModule.isSecret(property) ? BooleanNode.TRUE : inside(property.getType(), longer);
+          SecretModule.isSecret(property)
+              ? BooleanNode.TRUE
+              : inside(mapper, property.getType(), longer);
       if (!place.equals(BooleanNode.FALSE)) {
         if (property.getAnnotation(JsonUnwrapped.class) != null) {
           return BooleanNode.TRUE;
@@ -147,7 +158,7 @@ final class SecretParameters {
   }
 
   /** The properties with their names in JSON; none if Jackson does not write the type as a bean. */
-  private List<BeanPropertyWriter> properties(JavaType type) {
+  private static List<BeanPropertyWriter> properties(JsonMapper mapper, JavaType type) {
     List<BeanPropertyWriter> all = new ArrayList<>();
     JsonObjectFormatVisitor collector =
         new JsonObjectFormatVisitor.Base(null) {
@@ -179,7 +190,7 @@ final class SecretParameters {
   }
 
   /** Uses only reflection, because Jackson's introspection of all types would slow each start. */
-  private boolean hasSecret(JavaType type, Set<Object> seen) {
+  private static boolean hasSecret(JsonMapper mapper, JavaType type, Set<Object> seen) {
     Class<?> raw = type.getRawClass();
     if (!seen.add(type.toCanonical())) {
       return false;
@@ -207,7 +218,7 @@ final class SecretParameters {
       }
       relatives(raw).forEach(relative -> parts.add(mapper.constructType(relative)));
     }
-    return parts.stream().anyMatch(part -> hasSecret(part, seen));
+    return parts.stream().anyMatch(part -> hasSecret(mapper, part, seen));
   }
 
   private static List<Class<?>> relatives(Class<?> type) {

@@ -3,26 +3,31 @@ package dev.warren.worker.execute;
 import dev.warren.wire.codec.Secrets;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The secrets of the task that a thread runs, so that its error and its captured log do not quote
- * them. That thread writes; any thread may read.
+ * The secrets of one run of a task, so that its errors and its captured log do not quote them. The
+ * task's thread finds them by {@link #ofThisThread}, and hands them to what other threads use.
+ * Thread-safe.
  */
 final class SecretTexts {
 
   /** A shorter text occurs by chance, and its gaps in known words would give it away. */
   private static final int SHORTEST = 4;
 
-  /** Bounds the time that one line of a log takes. */
+  /** Of arguments, and again of steps. Bounds the time that one line of a log takes. */
   private static final int MOST = 1_000;
 
   private static final ThreadLocal<SecretTexts> OF_THREADS =
       ThreadLocal.withInitial(SecretTexts::new);
 
-  private volatile List<String> texts = List.of();
+  private final Set<String> ofArguments = new HashSet<>(); // guarded by this
+  private final Set<String> ofSteps = new LinkedHashSet<>(); // guarded by this; the oldest first
+  private volatile List<String> texts = List.of(); // written under this lock
 
   private SecretTexts() {}
 
@@ -30,11 +35,35 @@ final class SecretTexts {
     return OF_THREADS.get();
   }
 
-  /** Replaces the secrets by the texts and numbers in some values. */
-  void set(List<JsonNode> secrets) {
+  /** Ends the run of this thread. Threads that outlive it keep its secrets. */
+  static void endRun() {
+    OF_THREADS.remove();
+  }
+
+  /** Takes the texts and numbers in secret arguments, in place of those of the item before. */
+  synchronized void set(List<JsonNode> secrets) {
+    ofArguments.clear();
+    secrets.forEach(secret -> collect(secret, ofArguments));
+    sort();
+  }
+
+  /** Adds a secret from the value of a step. Beyond the limit, the oldest ones yield. */
+  synchronized void add(JsonNode secret) {
     Set<String> found = new HashSet<>();
-    secrets.forEach(secret -> collect(secret, found));
-    texts = found.stream().sorted(Comparator.comparing(String::length).reversed()).toList();
+    collect(secret, found);
+    ofSteps.removeAll(found);
+    ofSteps.addAll(found);
+    while (ofSteps.size() > MOST) {
+      ofSteps.remove(ofSteps.iterator().next());
+    }
+    sort();
+  }
+
+  private void sort() {
+    texts =
+        Stream.concat(ofArguments.stream(), ofSteps.stream())
+            .sorted(Comparator.comparing(String::length).reversed())
+            .toList();
   }
 
   private static void collect(JsonNode value, Set<String> found) {
@@ -44,12 +73,6 @@ final class SecretTexts {
         && value.asString().length() >= SHORTEST
         && found.size() < MOST) {
       found.add(value.asString());
-    }
-  }
-
-  void clear() {
-    if (!texts.isEmpty()) {
-      texts = List.of();
     }
   }
 

@@ -55,6 +55,7 @@ final class StepJournal {
 
   private final StepLine line;
   private final UUID task;
+  private final SecretTexts secrets = SecretTexts.ofThisThread(); // the task's thread creates this
 
   // all guarded by this
   private final Map<String, StepRecord> known = new HashMap<>();
@@ -234,7 +235,7 @@ final class StepJournal {
   /** Notes that the code of a step has thrown. */
   synchronized void failed(String name, Instant startedAt, Exception thrown) {
     TaskError error =
-        new TaskError(thrown.getClass().getName(), ThrownError.of(thrown).message(), null);
+        new TaskError(thrown.getClass().getName(), ThrownError.of(thrown, secrets).message(), null);
     StepRecord step = next(name, Kind.STEP, null, startedAt).ended(null, error, Instant.now());
     caught.add(step);
     failures.put(thrown, step);

@@ -134,7 +134,7 @@ public final class ThreadExecutor implements TaskExecutor {
     } finally {
       limits.end();
       context.end();
-      SecretTexts.ofThisThread().clear();
+      SecretTexts.endRun();
       CurrentTask.set(null);
       before.restore();
       Thread.interrupted(); // a late interrupt must not hit the next task

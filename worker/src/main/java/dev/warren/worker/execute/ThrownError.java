@@ -16,18 +16,22 @@ final class ThrownError {
   private ThrownError() {}
 
   static TaskError of(Throwable thrown) {
-    String message = described(thrown::getMessage);
-    String trace = described(() -> trace(thrown));
+    return of(thrown, SecretTexts.ofThisThread());
+  }
+
+  static TaskError of(Throwable thrown, SecretTexts secrets) {
+    String message = described(thrown::getMessage, secrets);
+    String trace = described(() -> trace(thrown), secrets);
     return new TaskError(
         simpleName(thrown.getClass()),
         Outcome.bounded(message == null ? "" : message),
         trace == null ? null : Outcome.text(trace, LONGEST_TRACE));
   }
 
-  private static @Nullable String described(Supplier<@Nullable String> text) {
+  private static @Nullable String described(Supplier<@Nullable String> text, SecretTexts secrets) {
     try {
       String quoted = text.get();
-      return quoted == null ? null : SecretTexts.ofThisThread().hideIn(quoted);
+      return quoted == null ? null : secrets.hideIn(quoted);
     } catch (Throwable broken) { // also a StackOverflowError of a long chain of causes
       return null;
     }
