@@ -1,5 +1,6 @@
 package dev.warren.engine.intake;
 
+import dev.warren.engine.history.AuditWriter;
 import dev.warren.WarrenException.BrokerUnavailableException;
 import dev.warren.engine.accept.Resubmission;
 import dev.warren.engine.db.DatabaseTime;
@@ -78,6 +79,7 @@ final class ClientRequests {
   private final DurableTasks durable;
   private final BlobOwners blobs;
   private final Answers answers;
+private final RequestAudit audit;
   private final WireFormat wire;
   private final Clock clock;
 
@@ -85,9 +87,8 @@ final class ClientRequests {
       Parts parts,
       DurableTasks durable,
       BlobOwners blobs,
-      Answers answers,
-      WireFormat wire,
-      Clock clock) {
+      Answers answers, AuditWriter audit, WireFormat wire, Clock clock) {
+this.audit = new RequestAudit(audit, clock);
     this.parts = parts;
     this.durable = durable;
     this.blobs = blobs;
@@ -164,9 +165,7 @@ final class ClientRequests {
               parts
                   .cancellations
                   .cancel(id(request.body.path("id")))
-                  .map(
-                      done ->
-                          Map.of("unfinished", done.ended() || !done.task().state().isFinished())));
+                  .map(this::cancelled));
       case RETRY ->
           answerIfKnown(
               to,
@@ -208,6 +207,14 @@ final class ClientRequests {
     }
   }
 
+  private Object cancelled(Cancellations.Cancelled done) {
+    boolean wasUnfinished = done.ended() || !done.task().state().isFinished();
+    if (wasUnfinished) {
+      audit.changed("task.cancel", done.task().id(), "");
+    }
+    return Map.of("unfinished", wasUnfinished);
+  }
+
   private Optional<Object> signal(JsonNode request) {
     StepMachine.Signalled outcome =
         durable.signal(
@@ -222,7 +229,10 @@ final class ClientRequests {
     if (refusal != null) {
       throw new IllegalArgumentException(refusal);
     }
-    return Optional.of(Map.of());
+    if (outcome == StepMachine.Signalled.ACCEPTED) {
+audit.changed("task.signal", id(request.path("id")), request.path("name").asString(""));
+}
+return Optional.of(Map.of());
   }
 
   private Object retry(StoredTask task, UUID as) {
@@ -247,8 +257,10 @@ final class ClientRequests {
     IntakeRows.Known known =
         parts.rows.add(List.of(new IntakeRows.Arrival(row, null, null)), now).get(as);
     if (known != null && known.duplicateOf() != null) {
-      throw new IllegalArgumentException(Resubmission.duplicateOf(known.duplicateOf()));
-    }
+      throw new IllegalArgumentException(Resubmission.duplicateOf(known.duplicateOf())); }
+if (known == null) {
+audit.changed("task.retry", task.id(), "task " + as);
+}
 
     return Map.of();
   }

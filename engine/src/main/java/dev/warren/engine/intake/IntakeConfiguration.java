@@ -1,5 +1,6 @@
 package dev.warren.engine.intake;
 
+import dev.warren.engine.history.AuditWriter;
 import dev.warren.engine.ProducerProperties;
 import dev.warren.engine.accept.TaskReader;
 import dev.warren.engine.dispatch.OutboxRelay;
@@ -85,11 +86,10 @@ public class IntakeConfiguration {
   ClientRequests clientRequests(
       ClientRequests.Parts parts,
       DurableTasks durable,
-      BlobOwners blobs,
-      Answers answers,
+      BlobOwners blobs, Answers answers, AuditWriter audit,
       WireFormat wire,
       Clock clock) {
-    return new ClientRequests(parts, durable, blobs, answers, wire, clock);
+    return new ClientRequests(parts, durable, blobs, answers, audit, wire, clock);
   }
 
   @Bean(initMethod = "start", destroyMethod = "close")

@@ -1,5 +1,6 @@
 package dev.warren.it.stored;
 
+import dev.warren.Signal;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -260,7 +261,24 @@ class StoredTasksTest {
   }
 
   @Test
-  void aHandleShowsProgressAndCancelsItsRunningTask() {
+  void whatAClientChangesIsInTheAudit() {
+    TaskId<Integer> id = tasks.enqueue(COUNT.with(tag).countdown(Duration.ofHours(1)));
+    tasks.signal(id, Signal.of("approved", String.class), "not for the audit");
+    tasks.cancel(id);
+    tasks.cancel(id);
+    TaskId<Integer> again = tasks.retry(id);
+
+    Deadline.awaitAsserted(
+        "the audit has each change once",
+        Deadline.TASK,
+        () ->
+            assertThat(producer.rest().get("/api/v1/audit?caller=broker:client").json().path("changes").values())
+                .filteredOn(change -> change.path("subject").asString().equals(id.toString()))
+                .extracting(change -> change.path("action").asString() + " " + change.path("parameters").asString())
+                .containsExactlyInAnyOrder("task.signal approved", "task.cancel ", "task.retry task " + again));
+  }
+
+  @Test void aHandleShowsProgressAndCancelsItsRunningTask() {
     TaskId<Object> id = tasks.enqueue(WAIT.with(tag));
     AsyncResult<Object> handle = tasks.result(id);
     Deadline.await("it reports", Deadline.TASK, () -> handle.progress().equals(new Progress(1, 2)));

@@ -1,5 +1,6 @@
 package dev.warren.producer.audit;
 
+import dev.warren.engine.history.AuditWriter;
 import dev.warren.engine.history.AuditEntry;
 import dev.warren.engine.task.StoreIds;
 import dev.warren.wire.codec.OneLine;
@@ -26,7 +27,7 @@ import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 @Component
 class AuditRecorder implements WebMvcConfigurer, HandlerInterceptor {
 
-  private static final Logger log = LoggerFactory.getLogger(AuditRecorder.class);
+  
 
   private final AuditWriter writer;
   private final Clock clock;
@@ -70,13 +71,7 @@ class AuditRecorder implements WebMvcConfigurer, HandlerInterceptor {
             OneLine.of(note.parameters()),
             note.count(),
             status);
-    log.info(
-        "{}{} by {}{}",
-        action,
-        entry.subject().isEmpty() ? "" : " " + entry.subject(),
-        entry.caller().isEmpty() ? "a caller without a name" : entry.caller(),
-        entry.parameters().isEmpty() ? "" : ": " + entry.parameters());
-    writer.add(entry);
+writer.record(entry);
   }
 
   /** The variables in the operation's path, as queue and key of a dead letter. */

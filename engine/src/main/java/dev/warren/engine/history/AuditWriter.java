@@ -1,6 +1,5 @@
-package dev.warren.producer.audit;
+package dev.warren.engine.history;
 
-import dev.warren.engine.history.AuditEntry;
 import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.rabbit.connection.BackgroundLoop;
 import dev.warren.rabbit.connection.OncePerMinute;
@@ -20,7 +19,7 @@ import org.slf4j.LoggerFactory;
  * What arrives during a write forms the next batch. While the database is unavailable, {@value
  * #MOST_WAITING} entries wait; more are counted and logged. Thread-safe.
  */
-final class AuditWriter implements AutoCloseable {
+public final class AuditWriter implements AutoCloseable {
 
   static final int MOST_WAITING = 10_000;
 
@@ -47,6 +46,17 @@ final class AuditWriter implements AutoCloseable {
 
   void start() {
     loop.start();
+  }
+
+  /** Logs a change, and adds its entry. Does not block. */
+  public void record(AuditEntry entry) {
+    log.info(
+        "{}{} by {}{}",
+        entry.action(),
+        entry.subject().isEmpty() ? "" : " " + entry.subject(),
+        entry.caller().isEmpty() ? "a caller without a name" : entry.caller(),
+        entry.parameters().isEmpty() ? "" : ": " + entry.parameters());
+    add(entry);
   }
 
   /** Adds an entry, and does not block. */

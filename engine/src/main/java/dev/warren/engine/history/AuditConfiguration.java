@@ -1,6 +1,5 @@
-package dev.warren.producer.audit;
+package dev.warren.engine.history;
 
-import dev.warren.engine.history.AuditTrail;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 

@@ -1,9 +1,8 @@
-package dev.warren.producer.audit;
+package dev.warren.engine.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.engine.Await;
-import dev.warren.engine.history.AuditEntry;
 import dev.warren.engine.db.StoreUnavailableException;
 import java.time.Instant;
 import java.util.List;
