@@ -2,8 +2,8 @@ package dev.warren.engine.accept;
 
 import dev.warren.engine.flow.FlowRules;
 import dev.warren.engine.request.FieldErrors;
-import dev.warren.engine.task.TaskOptions;
 import dev.warren.engine.task.Flow;
+import dev.warren.engine.task.TaskOptions;
 import dev.warren.schedule.DurationText;
 import dev.warren.wire.ArrivalCipher;
 import dev.warren.wire.Turn;

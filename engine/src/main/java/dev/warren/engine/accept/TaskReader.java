@@ -1,14 +1,14 @@
 package dev.warren.engine.accept;
 
-import dev.warren.engine.flow.FlowRules;
 import dev.warren.WarrenSettings;
+import dev.warren.engine.flow.FlowRules;
+import dev.warren.engine.flow.UniqueKeys;
 import dev.warren.engine.request.FieldErrors;
 import dev.warren.engine.request.RefusalException;
 import dev.warren.engine.request.RequestBinder;
+import dev.warren.engine.task.Flow;
 import dev.warren.engine.task.FollowUp;
 import dev.warren.engine.task.TaskOptions;
-import dev.warren.engine.task.Flow;
-import dev.warren.engine.flow.UniqueKeys;
 import dev.warren.rabbit.KnownQueues;
 import dev.warren.wire.ArrivalCipher;
 import dev.warren.wire.ChordMessage;

@@ -1,15 +1,15 @@
 package dev.warren.engine.durable;
 
-import dev.warren.engine.task.TaskStateMachine;
-import dev.warren.engine.task.TaskBuilder;
-import dev.warren.engine.task.ExactJson;
 import dev.warren.engine.db.DatabaseTime;
+import dev.warren.engine.durable.StepTables.Held;
+import dev.warren.engine.task.ExactJson;
 import dev.warren.engine.task.NewRow;
 import dev.warren.engine.task.StepState.Run;
 import dev.warren.engine.task.StepState.Wait;
-import dev.warren.engine.durable.StepTables.Held;
 import dev.warren.engine.task.StoredTask;
+import dev.warren.engine.task.TaskBuilder;
 import dev.warren.engine.task.TaskState;
+import dev.warren.engine.task.TaskStateMachine;
 import dev.warren.wire.IntakeFormat;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.TraceHeaders;

@@ -1,12 +1,12 @@
 package dev.warren.engine.intake;
 
-import dev.warren.engine.history.AuditWriter;
 import dev.warren.WarrenException.BrokerUnavailableException;
 import dev.warren.engine.accept.Resubmission;
 import dev.warren.engine.db.DatabaseTime;
 import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.engine.durable.DurableTasks;
 import dev.warren.engine.durable.StepMachine;
+import dev.warren.engine.history.AuditWriter;
 import dev.warren.engine.result.Cancellations;
 import dev.warren.engine.result.TaskWatch;
 import dev.warren.engine.result.Watch;
@@ -79,7 +79,7 @@ final class ClientRequests {
   private final DurableTasks durable;
   private final BlobOwners blobs;
   private final Answers answers;
-private final RequestAudit audit;
+  private final RequestAudit audit;
   private final WireFormat wire;
   private final Clock clock;
 
@@ -87,8 +87,11 @@ private final RequestAudit audit;
       Parts parts,
       DurableTasks durable,
       BlobOwners blobs,
-      Answers answers, AuditWriter audit, WireFormat wire, Clock clock) {
-this.audit = new RequestAudit(audit, clock);
+      Answers answers,
+      AuditWriter audit,
+      WireFormat wire,
+      Clock clock) {
+    this.audit = new RequestAudit(audit, clock);
     this.parts = parts;
     this.durable = durable;
     this.blobs = blobs;
@@ -161,11 +164,7 @@ this.audit = new RequestAudit(audit, clock);
           answerIfKnown(to, parts.store.find(id(request.body.path("id"))).map(StatusReport::of));
       case CANCEL ->
           answerIfKnown(
-              to,
-              parts
-                  .cancellations
-                  .cancel(id(request.body.path("id")))
-                  .map(this::cancelled));
+              to, parts.cancellations.cancel(id(request.body.path("id"))).map(this::cancelled));
       case RETRY ->
           answerIfKnown(
               to,
@@ -230,9 +229,9 @@ this.audit = new RequestAudit(audit, clock);
       throw new IllegalArgumentException(refusal);
     }
     if (outcome == StepMachine.Signalled.ACCEPTED) {
-audit.changed("task.signal", id(request.path("id")), request.path("name").asString(""));
-}
-return Optional.of(Map.of());
+      audit.changed("task.signal", id(request.path("id")), request.path("name").asString(""));
+    }
+    return Optional.of(Map.of());
   }
 
   private Object retry(StoredTask task, UUID as) {
@@ -257,10 +256,11 @@ return Optional.of(Map.of());
     IntakeRows.Known known =
         parts.rows.add(List.of(new IntakeRows.Arrival(row, null, null)), now).get(as);
     if (known != null && known.duplicateOf() != null) {
-      throw new IllegalArgumentException(Resubmission.duplicateOf(known.duplicateOf())); }
-if (known == null) {
-audit.changed("task.retry", task.id(), "task " + as);
-}
+      throw new IllegalArgumentException(Resubmission.duplicateOf(known.duplicateOf()));
+    }
+    if (known == null) {
+      audit.changed("task.retry", task.id(), "task " + as);
+    }
 
     return Map.of();
   }

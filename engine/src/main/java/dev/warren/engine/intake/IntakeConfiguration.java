@@ -1,11 +1,11 @@
 package dev.warren.engine.intake;
 
-import dev.warren.engine.history.AuditWriter;
 import dev.warren.engine.ProducerProperties;
 import dev.warren.engine.accept.TaskReader;
 import dev.warren.engine.dispatch.OutboxRelay;
 import dev.warren.engine.durable.DurableTasks;
 import dev.warren.engine.durable.StepMachine;
+import dev.warren.engine.history.AuditWriter;
 import dev.warren.engine.result.Cancellations;
 import dev.warren.engine.result.ResultQueue;
 import dev.warren.engine.result.TaskWatch;
@@ -86,7 +86,9 @@ public class IntakeConfiguration {
   ClientRequests clientRequests(
       ClientRequests.Parts parts,
       DurableTasks durable,
-      BlobOwners blobs, Answers answers, AuditWriter audit,
+      BlobOwners blobs,
+      Answers answers,
+      AuditWriter audit,
       WireFormat wire,
       Clock clock) {
     return new ClientRequests(parts, durable, blobs, answers, audit, wire, clock);

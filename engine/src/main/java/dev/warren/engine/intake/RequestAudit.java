@@ -18,6 +18,14 @@ record RequestAudit(AuditWriter writer, Clock clock) {
   void changed(String action, UUID task, String parameters) {
     Instant now = clock.instant();
     writer.record(
-        new AuditEntry(StoreIds.next(now.toEpochMilli()), now, CALLER, action, task.toString(), parameters, 1, ACCEPTED));
+        new AuditEntry(
+            StoreIds.next(now.toEpochMilli()),
+            now,
+            CALLER,
+            action,
+            task.toString(),
+            parameters,
+            1,
+            ACCEPTED));
   }
 }

@@ -1,14 +1,14 @@
 package dev.warren.engine.schedule;
 
 import dev.warren.engine.SchedulesProperties;
+import dev.warren.engine.accept.NewTask;
+import dev.warren.engine.accept.NewTaskBody;
+import dev.warren.engine.accept.TaskReader;
 import dev.warren.engine.request.FieldErrors;
 import dev.warren.engine.request.RefusalException;
 import dev.warren.engine.request.RefusalException.Refusal;
 import dev.warren.engine.request.RequestBinder;
 import dev.warren.engine.request.StrictJson;
-import dev.warren.engine.accept.NewTask;
-import dev.warren.engine.accept.NewTaskBody;
-import dev.warren.engine.accept.TaskReader;
 import dev.warren.schedule.CronFields;
 import dev.warren.schedule.DurationText;
 import dev.warren.schedule.ScheduleId;

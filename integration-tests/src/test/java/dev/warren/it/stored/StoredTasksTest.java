@@ -1,6 +1,5 @@
 package dev.warren.it.stored;
 
-import dev.warren.Signal;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -8,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.AsyncResult;
 import dev.warren.Progress;
+import dev.warren.Signal;
 import dev.warren.StoredTasks;
 import dev.warren.TaskCall;
 import dev.warren.TaskId;
@@ -272,13 +272,25 @@ class StoredTasksTest {
         "the audit has each change once",
         Deadline.TASK,
         () ->
-            assertThat(producer.rest().get("/api/v1/audit?caller=broker:client").json().path("changes").values())
+            assertThat(
+                    producer
+                        .rest()
+                        .get("/api/v1/audit?caller=broker:client")
+                        .json()
+                        .path("changes")
+                        .values())
                 .filteredOn(change -> change.path("subject").asString().equals(id.toString()))
-                .extracting(change -> change.path("action").asString() + " " + change.path("parameters").asString())
-                .containsExactlyInAnyOrder("task.signal approved", "task.cancel ", "task.retry task " + again));
+                .extracting(
+                    change ->
+                        change.path("action").asString()
+                            + " "
+                            + change.path("parameters").asString())
+                .containsExactlyInAnyOrder(
+                    "task.signal approved", "task.cancel ", "task.retry task " + again));
   }
 
-  @Test void aHandleShowsProgressAndCancelsItsRunningTask() {
+  @Test
+  void aHandleShowsProgressAndCancelsItsRunningTask() {
     TaskId<Object> id = tasks.enqueue(WAIT.with(tag));
     AsyncResult<Object> handle = tasks.result(id);
     Deadline.await("it reports", Deadline.TASK, () -> handle.progress().equals(new Progress(1, 2)));

@@ -1,7 +1,7 @@
 package dev.warren.producer.audit;
 
-import dev.warren.engine.history.AuditWriter;
 import dev.warren.engine.history.AuditEntry;
+import dev.warren.engine.history.AuditWriter;
 import dev.warren.engine.task.StoreIds;
 import dev.warren.wire.codec.OneLine;
 import jakarta.servlet.http.HttpServletRequest;
@@ -13,8 +13,6 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.method.HandlerMethod;
@@ -26,8 +24,6 @@ import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 /** Logs each call of an {@link Audited} operation, and hands it to the audit. */
 @Component
 class AuditRecorder implements WebMvcConfigurer, HandlerInterceptor {
-
-  
 
   private final AuditWriter writer;
   private final Clock clock;
@@ -71,7 +67,7 @@ class AuditRecorder implements WebMvcConfigurer, HandlerInterceptor {
             OneLine.of(note.parameters()),
             note.count(),
             status);
-writer.record(entry);
+    writer.record(entry);
   }
 
   /** The variables in the operation's path, as queue and key of a dead letter. */

@@ -1,6 +1,5 @@
 package dev.warren.producer.security;
 
-import org.springframework.util.StringUtils;
 import static java.util.regex.Pattern.CASE_INSENSITIVE;
 
 import jakarta.servlet.FilterChain;
@@ -20,6 +19,7 @@ import org.springframework.boot.web.server.autoconfigure.ServerProperties.Forwar
 import org.springframework.core.env.Environment;
 import org.springframework.http.HttpHeaders;
 import org.springframework.security.web.access.AccessDeniedHandler;
+import org.springframework.util.StringUtils;
 import org.springframework.web.filter.OncePerRequestFilter;
 
 /**

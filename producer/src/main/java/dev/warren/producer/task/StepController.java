@@ -1,10 +1,10 @@
 package dev.warren.producer.task;
 
-import dev.warren.engine.request.StrictJson;
 import dev.warren.engine.durable.DurableTasks;
-import dev.warren.engine.task.StoredTask;
-import dev.warren.engine.durable.StepStore;
 import dev.warren.engine.durable.StepMachine;
+import dev.warren.engine.durable.StepStore;
+import dev.warren.engine.request.StrictJson;
+import dev.warren.engine.task.StoredTask;
 import dev.warren.producer.audit.AuditNote;
 import dev.warren.producer.audit.Audited;
 import dev.warren.producer.web.BasePath;

@@ -2,9 +2,9 @@ package dev.warren.producer.task;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonRawValue;
+import dev.warren.engine.durable.StepStore;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskState;
-import dev.warren.engine.durable.StepStore;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.codec.Secrets;
 import dev.warren.wire.step.StepRecord;

@@ -1,10 +1,10 @@
 package dev.warren.producer.security;
 
-import dev.warren.engine.db.Database;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.warren.engine.console.ConsoleSessions;
+import dev.warren.engine.db.Database;
 import java.time.Clock;
 import java.util.HexFormat;
 import java.util.List;
