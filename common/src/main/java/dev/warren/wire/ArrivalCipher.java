@@ -7,6 +7,7 @@ import dev.warren.wire.codec.Envelope;
 import dev.warren.wire.codec.Secrets;
 import dev.warren.wire.codec.TypedJson;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +22,9 @@ import tools.jackson.databind.node.ObjectNode;
  * blocks. Immutable; never changes a tree that it is given.
  */
 public final class ArrivalCipher {
+  /** The tasks that an engine runs itself. It reads their arguments. */
+  private static final Set<String> PLANS = Set.of(Workflows.TASK, "warren.undo");
+
   private final @Nullable Payloads key;
   private final Owner owner;
   private final Predicate<JsonNode> isTemplate;
@@ -63,7 +67,7 @@ public final class ArrivalCipher {
                   ? two.deepCopy().set(1, items.apply(two.get(1)))
                   : args);
     }
-    if (task.equals(Workflows.TASK)) {
+    if (PLANS.contains(task)) {
       return at(call, "args", this::stages);
     }
     return task.startsWith("celery.")

@@ -14,9 +14,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
+import tools.jackson.databind.node.IntNode;
 
 class PayloadCodecsTest {
 
@@ -89,5 +91,13 @@ class PayloadCodecsTest {
         .asString()
         .containsSubsequence("\"copy\"", "\"aes-gcm\"", "\"blob\"");
     assertThat(settings.toString()).doesNotContain(KEY);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void anEngineEncryptsWhatArrivesUnlessThatIsSwitchedOff(boolean isOn) {
+    start("keys.a=KEY", "encrypt-arrivals=" + isOn);
+
+    assertThat(payloads.cipher("id").value(IntNode.valueOf(7)).isObject()).isEqualTo(isOn);
   }
 }
