@@ -17,8 +17,9 @@ import tools.jackson.databind.JsonNode;
  *
  * @param parameter the name of the parameter that is the key; empty if there is none
  * @param position its place among the positional arguments
+ * @param secret whether the parameter has a secret, so that the key is a digest of its argument
  */
-public record TurnRule(String parameter, int position, List<String> limits) {
+public record TurnRule(String parameter, int position, List<String> limits, boolean secret) {
 
   /** The member of a heartbeat that has the rules by the names of their tasks. */
   public static final String MEMBER = "turns";
@@ -32,7 +33,8 @@ public record TurnRule(String parameter, int position, List<String> limits) {
         ? new TurnRule(
             rule.path("parameter").asString(""),
             rule.path("position").asInt(-1),
-            rule.path("limits").valueStream().map(name -> name.asString("")).toList())
+            rule.path("limits").valueStream().map(name -> name.asString("")).toList(),
+            rule.path("secret").asBoolean(false))
         : null;
   }
 
@@ -67,17 +69,21 @@ public record TurnRule(String parameter, int position, List<String> limits) {
       Map<String, ? extends @Nullable Object> kwargs,
       UnaryOperator<JsonNode> open) {
     JsonNode value = argument(args, kwargs);
-    return new Turn(value == null ? "" : key(open.apply(value)), limits);
+    return new Turn(value == null ? "" : key(open.apply(value), secret), limits);
   }
 
   /** The key that an argument gives; empty if it is null, encoded or secret. */
   public static String key(JsonNode value) {
+    return key(value, false);
+  }
+
+  private static String key(JsonNode value, boolean secret) {
     if (value.isNull() || isHidden(value)) {
       return "";
     }
     String key = value.isString() ? value.asString() : value.toString();
     // An argument is not refused for being a poor key.
-    return PLAIN.matcher(key).matches()
+    return !secret && PLAIN.matcher(key).matches()
         ? key
         : UUID.nameUUIDFromBytes(key.getBytes(UTF_8)).toString();
   }

@@ -2,6 +2,7 @@ package dev.warren.engine.flow;
 
 import dev.warren.engine.db.Database;
 import dev.warren.engine.db.SqlValues;
+import dev.warren.engine.task.Content;
 import dev.warren.engine.task.ExactJson;
 import dev.warren.engine.task.Flow;
 import dev.warren.engine.task.NewRow;
@@ -133,17 +134,23 @@ public final class UniqueKeys {
               flow.order().name(),
               flow.turn().text()));
     }
-    String key = Objects.requireNonNull(flow.unique()).key();
-    return key != null
-        ? hash("key", task, key)
-        : hash(
-            "arguments",
-            task,
-            CANONICAL.writeValueAsString(
-                CANONICAL
-                    .reader()
-                    .with(JsonNodeFeature.USE_BIG_DECIMAL_FOR_FLOATS)
-                    .readTree(ExactJson.write(row.content().asMeant(task)))));
+    Flow.Uniqueness unique = Objects.requireNonNull(flow.unique());
+    if (unique.key() != null) {
+      return hash("key", task, unique.key());
+    }
+    return unique.digest() != null ? unique.digest() : ofArguments(task, row.content());
+  }
+
+  /** The same for two calls of a task with equal arguments. */
+  public static UUID ofArguments(String task, Content arguments) {
+    return hash(
+        "arguments",
+        task,
+        CANONICAL.writeValueAsString(
+            CANONICAL
+                .reader()
+                .with(JsonNodeFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+                .readTree(ExactJson.write(arguments.asMeant(task)))));
   }
 
   /** Neither a kind nor a task's name has a line break. */

@@ -6,6 +6,7 @@ import dev.warren.engine.db.DatabaseTime;
 import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.engine.durable.DurableTasks;
 import dev.warren.engine.durable.StepMachine;
+import dev.warren.engine.history.AuditWriter;
 import dev.warren.engine.result.Cancellations;
 import dev.warren.engine.result.TaskWatch;
 import dev.warren.engine.result.Watch;
@@ -78,6 +79,7 @@ final class ClientRequests {
   private final DurableTasks durable;
   private final BlobOwners blobs;
   private final Answers answers;
+  private final RequestAudit audit;
   private final WireFormat wire;
   private final Clock clock;
 
@@ -86,8 +88,10 @@ final class ClientRequests {
       DurableTasks durable,
       BlobOwners blobs,
       Answers answers,
+      AuditWriter audit,
       WireFormat wire,
       Clock clock) {
+    this.audit = new RequestAudit(audit, clock);
     this.parts = parts;
     this.durable = durable;
     this.blobs = blobs;
@@ -182,12 +186,7 @@ final class ClientRequests {
                   : Optional.empty();
           case FIND -> parts.store.find(id(request.body.path("id"))).map(StatusReport::of);
           case CANCEL ->
-              parts
-                  .cancellations
-                  .cancel(id(request.body.path("id")))
-                  .map(
-                      done ->
-                          Map.of("unfinished", done.ended() || !done.task().state().isFinished()));
+              parts.cancellations.cancel(id(request.body.path("id"))).map(this::cancelled);
           case RETRY ->
               parts
                   .store
@@ -217,6 +216,14 @@ final class ClientRequests {
     return id;
   }
 
+  private Object cancelled(Cancellations.Cancelled done) {
+    boolean wasUnfinished = done.ended() || !done.task().state().isFinished();
+    if (wasUnfinished) {
+      audit.changed("task.cancel", done.task().id(), "");
+    }
+    return Map.of("unfinished", wasUnfinished);
+  }
+
   private Optional<Object> signal(JsonNode request) {
     StepMachine.Signalled outcome =
         durable.signal(
@@ -230,6 +237,9 @@ final class ClientRequests {
     String refusal = StepMachine.refusal(outcome);
     if (refusal != null) {
       throw new IllegalArgumentException(refusal);
+    }
+    if (outcome == StepMachine.Signalled.ACCEPTED) {
+      audit.changed("task.signal", id(request.path("id")), request.path("name").asString(""));
     }
     return Optional.of(Map.of());
   }
@@ -257,6 +267,9 @@ final class ClientRequests {
         parts.rows.add(List.of(new IntakeRows.Arrival(row, null, null)), now).get(as);
     if (known != null && known.duplicateOf() != null) {
       throw new IllegalArgumentException(Resubmission.duplicateOf(known.duplicateOf()));
+    }
+    if (known == null) {
+      audit.changed("task.retry", task.id(), "task " + as);
     }
 
     return Map.of();

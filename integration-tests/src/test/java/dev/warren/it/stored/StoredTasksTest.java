@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.AsyncResult;
 import dev.warren.Progress;
+import dev.warren.Signal;
 import dev.warren.StoredTasks;
 import dev.warren.TaskCall;
 import dev.warren.TaskId;
@@ -257,6 +258,35 @@ class StoredTasksTest {
     assertThatThrownBy(() -> tasks.result(id).get(Deadline.TASK))
         .isInstanceOf(TaskRevokedException.class);
     assertThat(tasks.result(tasks.retry(id)).get(Deadline.TASK)).isEqualTo(1);
+  }
+
+  @Test
+  void whatAClientChangesIsInTheAudit() {
+    TaskId<Integer> id = tasks.enqueue(COUNT.with(tag).countdown(Duration.ofHours(1)));
+    tasks.signal(id, Signal.of("approved", String.class), "not for the audit");
+    tasks.cancel(id);
+    tasks.cancel(id);
+    TaskId<Integer> again = tasks.retry(id);
+
+    Deadline.awaitAsserted(
+        "the audit has each change once",
+        Deadline.TASK,
+        () ->
+            assertThat(
+                    producer
+                        .rest()
+                        .get("/api/v1/audit?caller=broker:client")
+                        .json()
+                        .path("changes")
+                        .values())
+                .filteredOn(change -> change.path("subject").asString().equals(id.toString()))
+                .extracting(
+                    change ->
+                        change.path("action").asString()
+                            + " "
+                            + change.path("parameters").asString())
+                .containsExactlyInAnyOrder(
+                    "task.signal approved", "task.cancel ", "task.retry task " + again));
   }
 
   @Test

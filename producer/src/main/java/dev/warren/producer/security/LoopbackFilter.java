@@ -19,13 +19,14 @@ import org.springframework.boot.web.server.autoconfigure.ServerProperties.Forwar
 import org.springframework.core.env.Environment;
 import org.springframework.http.HttpHeaders;
 import org.springframework.security.web.access.AccessDeniedHandler;
+import org.springframework.util.StringUtils;
 import org.springframework.web.filter.OncePerRequestFilter;
 
 /**
- * Admits all programs of this machine, if there are no keys and only this machine reaches the
- * producer. A browser also runs scripts of strangers, so only this server's own pages may call.
- * Pages of another origin are refused, and so are pages whose name was made to point to this
- * machine (DNS rebinding).
+ * Admits all programs of this machine, if {@code warren.producer.trust-localhost} says so. No
+ * header proves that a caller is local: a proxy on this machine need not add one. A browser also
+ * runs scripts of strangers, so only this server's own pages may call. Pages of another origin are
+ * refused, and so are pages whose name was made to point to this machine (DNS rebinding).
  */
 final class LoopbackFilter extends OncePerRequestFilter {
 
@@ -40,7 +41,7 @@ final class LoopbackFilter extends OncePerRequestFilter {
   private static final List<String> FORWARDED =
       List.of("X-Forwarded-For", "Forwarded", "X-Forwarded-Host", "X-Real-IP", "Via");
 
-  static final String FORWARD_STRATEGY = "server.forward-headers-strategy";
+  private static final String FORWARD_STRATEGY = "server.forward-headers-strategy";
 
   private static final String SITE = "Sec-Fetch-Site";
   private static final Set<String> OWN_SITE = Set.of("same-origin", "none");
@@ -68,17 +69,25 @@ final class LoopbackFilter extends OncePerRequestFilter {
     chain.doFilter(request, response);
   }
 
-  /** Whether Spring Boot handles forwarded headers, which this filter then does not see. */
-  static boolean isForwarded(Environment environment) {
+  /** The setting by which the server consumes forwarded headers before this filter; or null. */
+  static @Nullable String forwarding(Environment environment) {
+    for (String header : List.of("remote-ip-header", "protocol-header")) {
+      String setting = "server.tomcat.remoteip." + header;
+      if (StringUtils.hasText(Binder.get(environment).bind(setting, String.class).orElse(null))) {
+        return setting;
+      }
+    }
     CloudPlatform platform = CloudPlatform.getActive(environment);
     ForwardHeadersStrategy otherwise =
         platform != null && platform.isUsingForwardHeaders()
             ? ForwardHeadersStrategy.NATIVE
             : ForwardHeadersStrategy.NONE;
     return Binder.get(environment)
-            .bind(FORWARD_STRATEGY, ForwardHeadersStrategy.class)
-            .orElse(otherwise)
-        != ForwardHeadersStrategy.NONE;
+                .bind(FORWARD_STRATEGY, ForwardHeadersStrategy.class)
+                .orElse(otherwise)
+            == ForwardHeadersStrategy.NONE
+        ? null
+        : FORWARD_STRATEGY;
   }
 
   /**
@@ -93,6 +102,12 @@ final class LoopbackFilter extends OncePerRequestFilter {
         return "%s answers no request that a proxy passes on (header %s): it may come from anywhere; configure %s"
             .formatted(subject, forwarded, remedy);
       }
+    }
+    // A bare proxy_pass of nginx adds no header, but speaks HTTP/1.0 in this way.
+    if (request.getProtocol().equals("HTTP/1.0")
+        && "close".equals(request.getHeader(HttpHeaders.CONNECTION))) {
+      return "%s answers no request that a proxy passes on (HTTP/1.0): it may come from anywhere; configure %s"
+          .formatted(subject, remedy);
     }
     String host = request.getHeader(HttpHeaders.HOST);
     if (host != null && !THIS_MACHINE.matcher(host).matches()) {

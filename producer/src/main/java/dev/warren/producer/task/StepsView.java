@@ -2,9 +2,9 @@ package dev.warren.producer.task;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonRawValue;
+import dev.warren.engine.durable.StepStore;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskState;
-import dev.warren.engine.durable.StepStore;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.codec.Secrets;
 import dev.warren.wire.step.StepRecord;
@@ -68,7 +68,8 @@ public record StepsView(
 
   private static StepView of(StoredTask task, StepRecord step, Map<UUID, StoredTask> children) {
     TaskError error = step.error();
-    String value = step.kind() == StepRecord.Kind.UNDO ? null : step.value();
+    String value =
+        step.kind() == StepRecord.Kind.UNDO || step.endedAt() == null ? null : step.value();
     return new StepView(
         step.name(),
         step.kind() == StepRecord.Kind.ATTEMPT

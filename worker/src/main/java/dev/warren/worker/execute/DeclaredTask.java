@@ -229,7 +229,8 @@ public record DeclaredTask(
           key,
           name());
     }
-    TurnRule turn = new TurnRule(key, known.indexOf(key), limits);
+    TurnRule turn =
+        new TurnRule(key, known.indexOf(key), limits, registry.secrets().of(name()).areIn(key));
     names.forEach(name -> registry.turnRules().put(name, turn));
   }
 
