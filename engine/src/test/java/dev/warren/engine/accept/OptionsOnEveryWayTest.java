@@ -137,8 +137,7 @@ class OptionsOnEveryWayTest {
       case MEMBER_OF_A_WORKFLOW ->
           member(call.put("task", PlanFormat.WORKFLOW), json("{'task':'t'}"));
       case RETRY -> Resubmission.options(stored(call, new UUID(0, 0)));
-      case REFUSED_CALL ->
-          reader.validOptions(call.put("queue", "nowhere").put("task", "no name"), clock.instant());
+      case REFUSED_CALL -> reader.validOptions(call.put("task", "no name"), clock.instant());
     };
   }
 
