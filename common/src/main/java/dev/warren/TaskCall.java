@@ -1,5 +1,6 @@
 package dev.warren;
 
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
@@ -245,6 +246,20 @@ public final class TaskCall<R> implements Callable<R> {
    */
   public TaskCall<R> maxRetries(int retries) {
     return stored("maxRetries", retries);
+  }
+
+  /**
+   * Returns this call with a least wait before each retry, for a service that needs time to
+   * recover. A longer wait that the task declares or asks for still counts. Only for {@link
+   * StoredTasks}.
+   *
+   * @throws IllegalArgumentException unless it is 1 ms to 7 days
+   */
+  public TaskCall<R> retryDelay(Duration least) {
+    if (least.compareTo(Duration.ofMillis(1)) < 0 || least.compareTo(Duration.ofDays(7)) > 0) {
+      throw new IllegalArgumentException("retryDelay must be 1 ms to 7 days, but is " + least);
+    }
+    return stored("retryDelay", BigDecimal.valueOf(least.toMillis(), 3));
   }
 
   /**

@@ -64,6 +64,11 @@ public record OptionsBody(
         @ErrorDetail("must be an integer from 0 to " + MOST_RETRIES)
         @Schema(description = "how often it may fail and run again")
         @Nullable Integer maxRetries,
+    @DecimalMin("0.001")
+        @Max(WEEK)
+        @ErrorDetail(LIMIT_RULE)
+        @Schema(description = "seconds that each retry waits at least")
+        @Nullable BigDecimal retryDelay,
     @ErrorDetail(LABELS_RULE)
         @Schema(description = "names and values to find the task by", maxProperties = MOST_LABELS)
         @Nullable Map<String, JsonNode> labels,
@@ -132,7 +137,8 @@ public record OptionsBody(
         headers == null || headers.isEmpty() ? null : text(headers, errors),
         null,
         FlowOptions.read(this, errors),
-        new TaskOptions.More(),
+        new TaskOptions.More(
+            retryDelay == null ? null : BigDecimal.valueOf(duration(retryDelay).toMillis(), 3)),
         TaskOrigin.CALL);
   }
 

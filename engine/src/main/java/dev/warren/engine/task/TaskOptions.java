@@ -1,6 +1,7 @@
 package dev.warren.engine.task;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -141,9 +142,11 @@ public record TaskOptions(
    * Further options, with the names and units of the REST API. The store keeps this record as JSON,
    * and views show it as it is. So a new option needs no column, and every way of making a task
    * passes it on.
+   *
+   * @param retryDelay the seconds that each retry waits at least
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
-  public record More() {
+  public record More(@Nullable BigDecimal retryDelay) {
     public static final More NONE = read("{}");
 
     public static More read(@Nullable String text) {

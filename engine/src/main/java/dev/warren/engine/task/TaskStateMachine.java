@@ -5,6 +5,7 @@ import dev.warren.engine.db.DatabaseTime;
 import dev.warren.engine.durable.StepMachine;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.TaskStatus;
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.function.DoubleSupplier;
@@ -204,6 +205,7 @@ public final class TaskStateMachine {
 
   static void retry(
       TaskBuilder draft, TaskUpdate update, int retries, Instant now, DoubleSupplier jitter) {
+    BigDecimal least = draft.done().options().more().retryDelay();
     draft.state = TaskState.RETRYING;
     draft.retries = retries + 1;
     if (draft.steps.isClaimed()) {
@@ -211,11 +213,12 @@ public final class TaskStateMachine {
     }
     Instant due = timestamp(update.extras().dueAt());
     Instant done = timestamp(update.doneAt());
-    draft.dueAt =
-        now.plus(
-            due == null || done == null
-                ? RetryBackoff.before(retries + 1, jitter.getAsDouble())
-                : Duration.between(done, due.isBefore(done) ? done : due));
+    Duration wait =
+        due == null || done == null
+            ? RetryBackoff.before(retries + 1, jitter.getAsDouble())
+            : Duration.between(done, due.isBefore(done) ? done : due);
+    Duration asked = Duration.ofMillis(least == null ? 0 : least.movePointRight(3).longValue());
+    draft.dueAt = now.plus(wait.compareTo(asked) < 0 ? asked : wait);
     draft.error = brief(update.error());
   }
 
