@@ -39,6 +39,7 @@ class OptionsOnEveryWayTest {
           entry("softTimeLimit", List.of("1", "2")),
           entry("timeLimit", List.of("3", "4")),
           entry("maxRetries", List.of("1", "2")),
+          entry("retryDelay", List.of("1", "2")),
           entry("labels", List.of("{'a':'1'}", "{'a':'2'}")),
           entry("headers", List.of("{'a':'1'}", "{'a':'2'}")),
           entry("onFailure", List.of("{'task':'a'}", "{'task':'b'}")),

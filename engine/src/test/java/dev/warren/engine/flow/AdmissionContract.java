@@ -12,6 +12,7 @@ import dev.warren.engine.task.NewRow;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskState;
 import dev.warren.engine.task.TaskUpdate;
+import dev.warren.engine.task.Updates;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.TaskStatus;
 import dev.warren.wire.Turn;
@@ -533,5 +534,14 @@ public abstract class AdmissionContract extends FlowFixture {
 
     assertThat(succeed(admit())).containsExactly(retry);
     assertThat(admit()).containsExactly(last);
+  }
+
+  @Test
+  void aRetryWaitsAtLeastTheDelayOfItsCall() {
+    UUID id = start(List.of(submit("'maxRetries':1,'retryDelay':600"))).get(0);
+
+    store.apply(List.of(Updates.failure(id, "down")), clock.instant());
+
+    assertThat(task(id).dueAt()).isEqualTo(clock.instant().plusSeconds(600));
   }
 }

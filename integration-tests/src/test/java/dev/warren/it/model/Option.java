@@ -35,6 +35,7 @@ enum Option {
   EXPIRY((call, its) -> call.expiresAt(Instant.now().plusMillis(270))),
   TIME_LIMIT((call, its) -> call.timeLimit(Duration.ofMillis(100))),
   RETRIES((call, its) -> call.maxRetries(2)),
+  RETRY_DELAY((call, its) -> call.retryDelay(Duration.ofMillis(300))),
   IDEMPOTENT((call, its) -> call.idempotencyKey(its.idempotencyKey())),
   HEADER((call, its) -> call.header(Journal.CALLER, its.caller())),
   LABEL((call, its) -> call.label(Journal.CALLER, its.caller())),
