@@ -58,22 +58,6 @@ public final class TaskReader {
   private final FlowRules flows;
   private final Payloads payloads;
 
-  /** Creates a reader that takes any limit. */
-  public TaskReader(
-      WarrenSettings settings, KnownQueues queues, RequestBinder binder, Clock clock) {
-    this(settings, queues, binder, clock, FlowRules.ANY);
-  }
-
-  /** Creates a reader that encrypts nothing. */
-  public TaskReader(
-      WarrenSettings settings,
-      KnownQueues queues,
-      RequestBinder binder,
-      Clock clock,
-      FlowRules flows) {
-    this(settings, queues, binder, clock, flows, Payloads.none());
-  }
-
   @Autowired
   TaskReader(
       WarrenSettings settings,
@@ -85,7 +69,7 @@ public final class TaskReader {
     this(settings, queues, binder, clock, flows, wire.payloads());
   }
 
-  private TaskReader(
+  public TaskReader(
       WarrenSettings settings,
       KnownQueues queues,
       RequestBinder binder,

@@ -2,9 +2,7 @@ package dev.warren.engine.intake;
 
 import dev.warren.engine.ProducerProperties;
 import dev.warren.engine.accept.TaskReader;
-import dev.warren.engine.dispatch.OutboxRelay;
 import dev.warren.engine.result.ResultQueue;
-import dev.warren.engine.task.TaskCapacity;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.connection.IntakeTopology;
 import dev.warren.rabbit.reply.IntakeQueues;
@@ -17,20 +15,14 @@ import org.springframework.context.annotation.Import;
 
 /** Assembles the door from the broker. */
 @Configuration(proxyBeanMethods = false)
-@Import({Answers.class, ClientRequests.class, ClientRequests.Parts.class, IntakeBarrier.class})
+@Import({
+  IntakeWriter.class,
+  Answers.class,
+  ClientRequests.class,
+  ClientRequests.Parts.class,
+  IntakeBarrier.class
+})
 public class IntakeConfiguration {
-
-  @Bean
-  IntakeWriter intakeWriter(
-      OfferRules rules,
-      IntakeRows rows,
-      TaskCapacity capacity,
-      OutboxRelay relay,
-      Answers answers,
-      IntakeBarrier barrier,
-      Clock clock) {
-    return new IntakeWriter(rules, rows, capacity, relay, answers, barrier, clock);
-  }
 
   @Bean
   OfferRules offerRules(TaskReader reader, Broker broker, WireFormat wire) {

@@ -69,7 +69,7 @@ import org.springframework.context.annotation.Import;
 /** Assembles the classes that move tasks between the store and the broker. */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(ProducerProperties.class)
-@Import({DurableTasks.class, ResultQueue.class, StoredCancellations.class})
+@Import({PublishedMarker.class, DurableTasks.class, ResultQueue.class, StoredCancellations.class})
 class TaskConfiguration {
 
   private static final int BLOCKING_THREADS = 8;
@@ -153,11 +153,6 @@ class TaskConfiguration {
             clock);
     housekeeping.start();
     return housekeeping;
-  }
-
-  @Bean(destroyMethod = "close")
-  PublishedMarker marker(OutboxClaims store, Clock clock) {
-    return new PublishedMarker(store, clock);
   }
 
   /** Closed by {@link StoredSubmissions}, in its order. */

@@ -11,36 +11,17 @@ import java.time.Clock;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 
 /** Wires what changes and fires schedules. */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(SchedulesProperties.class)
+@Import({Schedules.class, ScheduleForecast.class, ScheduleRuns.class})
 class ScheduleConfiguration {
-
-  @Bean
-  Schedules schedules(ScheduleStore store, ScheduleReader reader, Clock clock) {
-    return new Schedules(store, reader, clock);
-  }
-
-  @Bean
-  ScheduleForecast scheduleForecast(ScheduleStore store, ScheduleReader reader) {
-    return new ScheduleForecast(store, reader);
-  }
 
   @Bean
   TickTasks tickTasks(WireFormat wire) {
     return new TickTasks(wire.mapper());
-  }
-
-  @Bean
-  ScheduleRuns scheduleRuns(
-      ScheduleStore store,
-      Schedules schedules,
-      ScheduleReader reader,
-      TickTasks tasks,
-      TaskCapacity capacity,
-      Clock clock) {
-    return new ScheduleRuns(store, schedules, reader, tasks, capacity, clock);
   }
 
   @Bean

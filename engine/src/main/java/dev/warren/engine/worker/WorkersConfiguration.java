@@ -19,12 +19,14 @@ import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Listens to workers, and lets other parts of the producer send commands to them. */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(ObserveProperties.class)
+@Import(CeleryWorkers.class)
 class WorkersConfiguration {
 
   private static final Logger log = LoggerFactory.getLogger(WorkersConfiguration.class);
@@ -32,11 +34,6 @@ class WorkersConfiguration {
   @Bean(destroyMethod = "close")
   RemoteControl workerCommands(Broker broker, WireFormat wire, ControlSender control) {
     return new RemoteControl(broker, wire, control);
-  }
-
-  @Bean
-  CeleryWorkers celeryWorkers() {
-    return new CeleryWorkers();
   }
 
   @Bean

@@ -1,8 +1,10 @@
 package dev.warren.engine.accept;
 
 import dev.warren.WarrenSettings;
+import dev.warren.engine.flow.FlowRules;
 import dev.warren.engine.request.RequestBinder;
 import dev.warren.rabbit.KnownQueues;
+import dev.warren.wire.Payloads;
 import jakarta.validation.Validation;
 import java.time.Clock;
 
@@ -15,6 +17,7 @@ public final class RequestFixture {
   private RequestFixture() {}
 
   public static TaskReader tasks(WarrenSettings settings, Clock clock) {
-    return new TaskReader(settings, new KnownQueues(settings), BINDER, clock);
+    return new TaskReader(
+        settings, new KnownQueues(settings), BINDER, clock, FlowRules.ANY, Payloads.none());
   }
 }

@@ -341,20 +341,21 @@ class OnceTest {
 
   @Test
   void aStoredTaskInAChildAsksItsStoreAndCommits() throws Exception {
-    site.engine();
-    try (HikariDataSource pool = UserDatabase.POSTGRESQL.newPool()) {
+    try (LedgerSite own = new LedgerSite();
+        HikariDataSource pool = UserDatabase.POSTGRESQL.newPool()) {
+      own.engine();
       JdbcTemplate jdbc = new JdbcTemplate(pool);
       jdbc.execute(LedgerApplication.TABLES);
-      String queue = site.newQueue();
+      String queue = own.newQueue();
       WorkerProcess worker =
-          WorkerProcess.on(site.uri)
+          WorkerProcess.on(own.uri)
               .runningOnPostgres(LedgerApplication.class, pool.getJdbcUrl())
               .queue(queue)
               .concurrency(1)
               .set("warren.worker.isolation", "process")
               .startReady();
       try (worker;
-          Warren warren = Warren.connect(site.uri)) {
+          Warren warren = Warren.connect(own.uri)) {
         StoredTasks tasks = warren.stored();
         tasks
             .result(tasks.enqueue(Ledger.BOOK.with(entry).onQueue(queue).withId(id)))

@@ -39,6 +39,7 @@ import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskState;
 import dev.warren.engine.task.TaskStateMachine;
 import dev.warren.engine.task.TaskUpdate;
+import dev.warren.wire.Payloads;
 import dev.warren.wire.ReplyMessage;
 import dev.warren.wire.TaskIds;
 import dev.warren.wire.TurnNote;
@@ -146,7 +147,8 @@ final class MemoryStore implements StoredTasks, Intake, FlowRules {
   }
 
   private TaskReader reader() {
-    return new TaskReader(warren.settings(), warren.queues(), BINDER.get(), broker.clock(), this);
+    return new TaskReader(
+        warren.settings(), warren.queues(), BINDER.get(), broker.clock(), this, Payloads.none());
   }
 
   @Override
