@@ -42,7 +42,7 @@ public record Installation(Path root, boolean isCheckout) {
   /** Returns what the user types to start this program, for commands that messages suggest. */
   public static String command() {
     boolean isUnpacked = find().filter(found -> !found.isCheckout).isPresent();
-    return System.getProperty("warren.command", isUnpacked ? "warren" : "./warren");
+    return ShellWord.of(System.getProperty("warren.command", isUnpacked ? "warren" : "./warren"));
   }
 
   /** Returns the producer's executable jar. */

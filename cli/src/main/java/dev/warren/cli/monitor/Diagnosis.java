@@ -1,6 +1,7 @@
 package dev.warren.cli.monitor;
 
 import dev.warren.cli.installation.Installation;
+import dev.warren.cli.installation.ShellWord;
 import dev.warren.cli.monitor.Finding.Level;
 import java.time.Duration;
 import java.time.Instant;
@@ -50,7 +51,7 @@ public final class Diagnosis {
       add(
           Level.WARN,
           "queue %s is paused by %s".formatted(name, paused.path("by").asString("nobody known")),
-          Installation.command() + " queue resume " + name);
+          Installation.command() + " queue resume " + ShellWord.of(name));
     } else if (waiting > 0 && queue.path("consumers").asLong() == 0 && !isRunning) {
       add(
           Level.FAIL,
@@ -71,7 +72,7 @@ public final class Diagnosis {
       add(
           Level.WARN,
           "queue %s has %d dead letters".formatted(name, queue.path("dead").asLong()),
-          Installation.command() + " dead-letter list " + name);
+          Installation.command() + " dead-letter list " + ShellWord.of(name));
     }
     if (findings.size() == before) {
       add(Level.OK, "queue %s: %d tasks wait".formatted(name, waiting), "");

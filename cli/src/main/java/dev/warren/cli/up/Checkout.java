@@ -92,6 +92,16 @@ final class Checkout implements AutoCloseable {
     Files.writeString(file(MARK), "");
   }
 
+  /** Refuses a folder whose name neither a class path nor the URL of H2 can hold. */
+  void requireUsableName() {
+    if (Stream.of(":", ";", "!/").anyMatch((state + "/")::contains)) {
+      throw new CliException(
+          ExitCode.USAGE,
+          "Java and H2 cannot use %s, because its path has ':', ';' or '!/': set %s to another folder"
+              .formatted(state, Installation.DATA));
+    }
+  }
+
   private boolean isInCheckout() {
     return state.equals(installation.root().resolve(".warren"));
   }

@@ -2,6 +2,7 @@ package dev.warren.cli.up;
 
 import dev.warren.cli.exit.CliException;
 import dev.warren.cli.exit.ExitCode;
+import dev.warren.cli.installation.ShellWord;
 import dev.warren.cli.up.StackProcess.Launch;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,7 +30,7 @@ final class PrivateNode extends OwnBroker {
 
   private final Path server;
   private final int givenPort;
-  private @Nullable Path otherNames;
+  private @Nullable NodeFolder folder;
 
   PrivateNode(Path server, int givenPort, Checkout checkout, Ports ports, Log log) {
     super(checkout, ports, log);
@@ -55,7 +56,8 @@ final class PrivateNode extends OwnBroker {
     choosePort(givenPort);
     int epmdPort = ports.next();
     checkout.write(EPMD_PORT, String.valueOf(epmdPort));
-    Path node = plainPath();
+    folder = NodeFolder.open(checkout.file("broker"), Path.of("/tmp"));
+    Path node = folder.path();
     Files.createDirectories(node.resolve("home"));
     Files.createDirectories(node.resolve("conf.d"));
     Path cookie = node.resolve("home/.erlang.cookie");
@@ -142,26 +144,16 @@ final class PrivateNode extends OwnBroker {
     return variables;
   }
 
-  /** RabbitMQ does not quote its data's path, so an unusual path gets another name in /tmp. */
-  private Path plainPath() throws IOException {
-    Path data = checkout.file("broker");
-    if (data.toString().matches("[A-Za-z0-9_./-]*")) {
-      return data;
-    }
-    otherNames = Files.createTempDirectory(Path.of("/tmp"), "warren-");
-    return Files.createSymbolicLink(otherNames.resolve("broker"), data);
-  }
-
   @Override
   public void clean() throws IOException {
-    if (otherNames != null) {
-      Checkout.delete(otherNames);
+    if (folder != null) {
+      folder.close();
     }
   }
 
   @Override
   public String howToEmpty() {
-    return "rm -r '" + checkout.shown("broker") + "'";
+    return "rm -r " + ShellWord.of(checkout.shown("broker"));
   }
 
   @Override

@@ -3,8 +3,10 @@ package dev.warren.cli.up;
 import dev.warren.cli.exit.CliException;
 import dev.warren.cli.exit.ExitCode;
 import dev.warren.cli.installation.Installation;
+import dev.warren.cli.installation.ShellWord;
 import dev.warren.cli.output.StatusLine;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -67,6 +69,7 @@ final class Stack {
   }
 
   private void start() throws IOException, InterruptedException {
+    checkout.requireUsableName();
     requireFreePort(options.httpPort, "--http-port");
     // Before the slow build, so that a missing broker is reported at once.
     StackBroker chosen =
@@ -217,6 +220,8 @@ final class Stack {
 
   private void printNextSteps() {
     Installation code = checkout.code();
+    Path worker = code.isCheckout() ? code.root().relativize(code.worker()) : code.worker();
+    boolean hasChosenData = !System.getenv().getOrDefault(Installation.DATA, "").isBlank();
     boolean hasKeys =
         System.getenv().keySet().stream()
             .anyMatch(name -> name.toUpperCase(Locale.ROOT).startsWith("WARREN_PRODUCER_APIKEYS"));
@@ -224,7 +229,7 @@ final class Stack {
         """
 
         Warren is up: http://localhost:%1$d (after %9$s)
-        %3$s
+        %10$s%3$s
           %6$s task submit text.word_count 'the quick brown fox' --wait
           %6$s queue list
           curl %4$shttp://localhost:%1$d/api/v1/queues/tasks
@@ -243,11 +248,15 @@ final class Stack {
                 applications == null ? 0 : applications.managementPort(),
                 hasKeys ? "\n  export WARREN_TOKEN=wrn_…      # one of your API keys" : "",
                 hasKeys ? "-H \"Authorization: Bearer $WARREN_TOKEN\" " : "",
-                code.isCheckout() ? code.root().relativize(code.worker()) : code.worker(),
+                ShellWord.of(worker.toString()),
                 Installation.command(),
-                checkout.shown("broker.uri"),
-                checkout.shown("log"),
-                StatusLine.since(began)));
+                ShellWord.of(checkout.shown("broker.uri")),
+                ShellWord.of(checkout.shown("log")),
+                StatusLine.since(began),
+                hasChosenData // another terminal finds the stack's address there
+                    ? "\n  export %s=%s"
+                        .formatted(Installation.DATA, ShellWord.of(checkout.file("").toString()))
+                    : ""));
   }
 
   private void watch() throws InterruptedException {

@@ -39,6 +39,15 @@ class CheckoutTest {
   }
 
   @Test
+  void aFolderThatJavaOrH2CannotUseIsRefusedWithTheRemedy(@TempDir Path folder) {
+    for (String name : new String[] {"a:b", "a;b", "a!"}) {
+      Checkout checkout = Checkout.at(new Installation(folder.resolve(name), true), Map.of());
+
+      assertThatThrownBy(checkout::requireUsableName).hasMessageContaining(Installation.DATA);
+    }
+  }
+
+  @Test
   void aFolderWithOtherFilesIsNotTakenForTheData(@TempDir Path folder) throws IOException {
     Files.createDirectory(folder.resolve("run"));
 

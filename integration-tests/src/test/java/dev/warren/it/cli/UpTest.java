@@ -28,7 +28,8 @@ class UpTest {
   private final int port = FreePort.next();
 
   @Test
-  void aStackSurvivesTheLossOfItsPartsAndStopsCompletely(@TempDir Path folder) throws IOException {
+  void aStackSurvivesTheLossOfItsPartsStopsCompletelyAndStartsAgainElsewhere(@TempDir Path folder)
+      throws IOException {
     Path checkout = checkout(folder.resolve("a folder with späces"));
     try (StackLauncher stack =
         StackLauncher.start(checkout, "--workers=1", "--http-port=" + port)) {
@@ -61,6 +62,13 @@ class UpTest {
       stack.sigterm();
       assertThat(stack.awaitExit()).isZero();
       assertThat(all).hasSizeGreaterThanOrEqualTo(4).noneMatch(ProcessHandle::isAlive);
+    }
+
+    Path moved = Files.move(checkout, folder.resolve("it's moved"));
+    try (StackLauncher stack = StackLauncher.start(moved, "--workers=1", "--http-port=" + port)) {
+      stack.awaitLine("Warren is up");
+      assertThat(result(new TaskApi(new Rest("http://127.0.0.1:" + port)), "again")).isOne();
+      assertThat(stack.log()).as("quorum queues run").doesNotContain("noproc", "INTERNAL_ERROR");
     }
   }
 
