@@ -34,6 +34,7 @@ final class OnceRun {
   private static final Set<String> CONFLICTS = Set.of("40001", "40P01");
   private static final Set<String> LOCK_TIMEOUTS = Set.of("57014", "55P03", "HYT00", "70100");
   private static final int MYSQL_LOCK_TIMEOUT = 1205;
+  private static final int MARIADB_RECORD_CHANGED = 1020;
   private static final int H2_CONCURRENT_UPDATE = 90131;
   private static final Logger log = LoggerFactory.getLogger(OnceRun.class);
 
@@ -170,7 +171,9 @@ final class OnceRun {
   }
 
   private static boolean isConflict(SQLException e) {
-    return CONFLICTS.contains(state(e)) || e.getErrorCode() == H2_CONCURRENT_UPDATE;
+    return CONFLICTS.contains(state(e))
+        || e.getErrorCode() == MARIADB_RECORD_CHANGED
+        || e.getErrorCode() == H2_CONCURRENT_UPDATE;
   }
 
   private static boolean isLockTimeout(SQLException e) {

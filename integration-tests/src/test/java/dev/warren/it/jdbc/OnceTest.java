@@ -167,6 +167,24 @@ class OnceTest {
     }
   }
 
+  @Test
+  void aRowThatHasChangedSinceMariaDbsSnapshotRepeatsTheTransaction() {
+    LedgerContext app = site.on(UserDatabase.MARIADB);
+    app.jdbc().update("insert into booking values (?)", entry);
+    String delete = "delete from booking where entry = ?";
+    app.ledger()
+        .script(
+            entry,
+            () -> {
+              app.count("booking");
+              threads.submit(() -> app.jdbc().update(delete, entry)).get();
+              return app.jdbc().update(delete, entry);
+            });
+
+    assertThat(deliver(app, Ledger.BOOK).kind()).isEqualTo(Outcome.Kind.SUCCEEDED);
+    assertThat(List.of(app.ledger().runs(entry), app.effects(entry))).containsExactly(2, 1);
+  }
+
   private void assertBothSucceedAfterARepeat(LedgerContext app, long other) throws Exception {
     WorkerPool pool = app.beans.getBean(WorkerPool.class);
     for (AsyncResult<String> result :

@@ -91,6 +91,7 @@ public final class TestMysql {
     } else {
       initialize.set(0, program.getParent().resolveSibling("bin/mariadb-install-db").toString());
       initialize.addAll(List.of("--auth-root-authentication-method=normal", "--skip-test-db"));
+      command.add("--innodb-snapshot-isolation=ON"); // the default from 11.6.2 on
     }
     LoggedProcess initializing =
         LoggedProcess.start(kind.vendor() + "-initialize", new ProcessBuilder(initialize));
