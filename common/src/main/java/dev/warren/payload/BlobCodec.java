@@ -4,6 +4,7 @@ import dev.warren.PayloadCodec;
 import dev.warren.WarrenException.ConfigurationException;
 import dev.warren.wire.codec.BlobName;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
@@ -123,6 +124,12 @@ public final class BlobCodec implements PayloadCodec {
       try {
         return access.run();
       } catch (IOException e) {
+        if (tried == TRIES && e instanceof AccessDeniedException) {
+          throw new IOException(
+              "%s refuses access to blob %s; check its set-up and permissions: %s"
+                  .formatted(store, name, e.getMessage()),
+              e);
+        }
         if (tried == TRIES) {
           throw new UnavailableException(
               "%s is unavailable for blob %s: %s".formatted(store, name, e), e);

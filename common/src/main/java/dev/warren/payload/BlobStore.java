@@ -6,8 +6,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps large values where all callers and workers reach them. A name has only ASCII letters,
- * digits and dashes. An {@link IOException} means that the store is unavailable for now. Error
- * messages name the store by its {@code toString()}. Implementations must be thread-safe.
+ * digits and dashes. An {@link IOException} means that the store is unavailable for now, and an
+ * {@link java.nio.file.AccessDeniedException} that it refuses until someone repairs its set-up.
+ * Error messages name the store by its {@code toString()}. Implementations must be thread-safe.
  */
 public interface BlobStore {
 

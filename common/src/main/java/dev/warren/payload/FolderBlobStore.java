@@ -5,6 +5,7 @@ import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.channels.FileChannel;
+import java.nio.file.AccessMode;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -72,6 +73,7 @@ public final class FolderBlobStore implements BlobStore {
       if (Files.notExists(path) && Files.isDirectory(folder)) {
         return null;
       }
+      path.getFileSystem().provider().checkAccess(path, AccessMode.READ); // tells a refusal apart
       throw e;
     }
   }

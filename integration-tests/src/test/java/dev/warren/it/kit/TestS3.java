@@ -1,5 +1,6 @@
 package dev.warren.it.kit;
 
+import dev.warren.WarrenException.ConfigurationException;
 import dev.warren.payload.BlobStore;
 import dev.warren.payload.S3BlobStore;
 import java.io.IOException;
@@ -19,6 +20,7 @@ import software.amazon.awssdk.http.urlconnection.ProxyConfiguration;
 import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.S3ClientBuilder;
 
 /**
  * SeaweedFS as a server of S3, on the loopback interface, with one empty bucket. The system
@@ -106,7 +108,7 @@ public final class TestS3 implements AutoCloseable {
       store.put("ready", new byte[100_000]); // too large to be kept without a volume
       store.delete("ready");
       return true;
-    } catch (SdkException | IOException e) {
+    } catch (SdkException | IOException | ConfigurationException e) {
       return false;
     }
   }
@@ -117,6 +119,11 @@ public final class TestS3 implements AutoCloseable {
 
   /** A client that is given all that the SDK would otherwise look for, so it asks no other host. */
   public static S3Client client(int port, String secret) {
+    return builder(port, secret).build();
+  }
+
+  /** As {@link #client}, for further settings. */
+  public static S3ClientBuilder builder(int port, String secret) {
     return S3Client.builder()
         .endpointOverride(URI.create("http://127.0.0.1:" + port))
         .region(Region.US_EAST_1)
@@ -130,8 +137,7 @@ public final class TestS3 implements AutoCloseable {
                     ProxyConfiguration.builder()
                         .useSystemPropertyValues(false)
                         .useEnvironmentVariablesValues(false)
-                        .build()))
-        .build();
+                        .build()));
   }
 
   @Override
