@@ -5,12 +5,12 @@ import com.fasterxml.jackson.annotation.Nulls;
 import dev.warren.engine.request.ErrorDetail;
 import dev.warren.engine.request.StrictJson;
 import dev.warren.engine.schedule.EntityTag;
+import dev.warren.engine.schedule.ScheduleStore;
 import dev.warren.engine.schedule.Schedules;
 import dev.warren.engine.schedule.Schedules.Put;
-import dev.warren.engine.schedule.WorkerDeclarations;
-import dev.warren.engine.schedule.ScheduleStore;
 import dev.warren.engine.schedule.StoredSchedule;
 import dev.warren.engine.schedule.StoredSchedule.Status;
+import dev.warren.engine.schedule.WorkerDeclarations;
 import dev.warren.producer.audit.AuditNote;
 import dev.warren.producer.audit.Audited;
 import dev.warren.producer.web.BasePath;
@@ -166,7 +166,7 @@ public final class ScheduleController {
       definition = StrictJson.read(body.read(request, memory));
     }
     String match = request.getHeader(HttpHeaders.IF_MATCH);
-    Put put = readLimiter.call(() -> schedules.put(id, views.withSecrets(id, definition), match));
+    Put put = readLimiter.call(() -> schedules.put(id, views.definitionIn(id, definition), match));
     AuditNote.add(request, put.isNew() ? "new" : "");
     return answer(put.isNew() ? HttpStatus.CREATED : HttpStatus.OK, put.schedule(), request);
   }

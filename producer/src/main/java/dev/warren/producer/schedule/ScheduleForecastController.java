@@ -81,9 +81,8 @@ final class ScheduleForecastController {
     String id = definition.path("id").asString("unnamed");
     if (definition instanceof ObjectNode object) {
       object.remove("n");
-      object.remove("id");
     }
-    return forecast.preview(id, definition, ticks, clock.instant());
+    return forecast.preview(id, ScheduleView.definitionIn(definition), ticks, clock.instant());
   }
 
   /** The ticks of all active schedules. Frequent ones are only named. */

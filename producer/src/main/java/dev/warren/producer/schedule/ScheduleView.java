@@ -1,15 +1,16 @@
 package dev.warren.producer.schedule;
 
 import dev.warren.engine.schedule.ScheduleHealth;
+import dev.warren.engine.schedule.ScheduleStore.RunOfTask;
 import dev.warren.engine.schedule.ScheduleWarnings;
 import dev.warren.engine.schedule.Schedules;
-import dev.warren.engine.schedule.TicksInWords;
-import dev.warren.engine.schedule.ScheduleStore.RunOfTask;
 import dev.warren.engine.schedule.StoredSchedule;
 import dev.warren.engine.schedule.StoredSchedule.Declaration;
 import dev.warren.engine.schedule.StoredSchedule.Progress;
+import dev.warren.engine.schedule.TicksInWords;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
@@ -21,7 +22,34 @@ final class ScheduleView {
 
   private static final Duration ORPHANED = Duration.ofDays(7);
 
+  /** The members of a view that are no part of the definition. */
+  private static final Set<String> STATE =
+      Set.of(
+          "id",
+          "status",
+          "note",
+          "health",
+          "problem",
+          "warnings",
+          "nextTick",
+          "nextAt",
+          "lastTick",
+          "fired",
+          "lastRun",
+          "origin",
+          "differs",
+          "orphaned",
+          "words",
+          "createdAt",
+          "updatedAt",
+          "redacted");
+
   private ScheduleView() {}
+
+  /** Returns the definition in a request's body, which may be a whole view. */
+  static JsonNode definitionIn(JsonNode body) {
+    return body instanceof ObjectNode view ? view.objectNode().setAll(view).remove(STATE) : body;
+  }
 
   /**
    * The view of a schedule.

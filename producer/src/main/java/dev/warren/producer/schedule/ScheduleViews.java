@@ -1,11 +1,14 @@
 package dev.warren.producer.schedule;
 
+import dev.warren.engine.request.FieldErrors;
+import dev.warren.engine.request.RefusalException.Refusal;
 import dev.warren.engine.schedule.ScheduleHealth;
-import dev.warren.engine.schedule.Schedules;
 import dev.warren.engine.schedule.ScheduleStore;
 import dev.warren.engine.schedule.ScheduleStore.RunOfTask;
 import dev.warren.engine.schedule.ScheduleStore.Standing;
+import dev.warren.engine.schedule.Schedules;
 import dev.warren.engine.schedule.StoredSchedule;
+import dev.warren.engine.schedule.StoredSchedule.Status;
 import dev.warren.engine.search.KnownSecrets;
 import dev.warren.producer.security.Scope;
 import dev.warren.producer.task.EditedCall;
@@ -54,10 +57,33 @@ final class ScheduleViews {
   }
 
   /**
+   * Returns the definition in the body of a PUT, which may be a whole view.
+   *
+   * @throws dev.warren.engine.request.RefusalException if the view lacks its arguments, or asks for
+   *     a pause or its end, which a PUT would not bring about
+   */
+  JsonNode definitionIn(String id, JsonNode body) {
+    FieldErrors errors = new FieldErrors();
+    if (body.path("redacted").asBoolean(false)) {
+      errors.add(
+          "/redacted",
+          "says that the arguments are missing; read the schedule with the scope read-args");
+    }
+    if (body.hasNonNull("status")) {
+      boolean isPaused = store.find(id).filter(one -> one.status() == Status.PAUSED).isPresent();
+      if (isPaused != Status.PAUSED.name().equals(body.path("status").asString(""))) {
+        errors.add("/status", "cannot be set here; leave it out, and use /pause or /resume");
+      }
+    }
+    errors.raise(Refusal.INVALID_SCHEDULE);
+    return withSecrets(id, ScheduleView.definitionIn(body));
+  }
+
+  /**
    * Returns a definition that a caller has made from a view, with the secrets that the view hid.
    * They get no marks, because a tick fills in placeholders.
    */
-  JsonNode withSecrets(String id, JsonNode definition) {
+  private JsonNode withSecrets(String id, JsonNode definition) {
     if (!(definition instanceof ObjectNode edited) || !EditedCall.hasHidden(edited)) {
       return definition;
     }

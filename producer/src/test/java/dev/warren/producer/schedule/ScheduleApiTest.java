@@ -16,9 +16,12 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The resource of schedules over HTTP, with a real database. The broker is away. */
 @ApiTest
@@ -57,6 +60,43 @@ class ScheduleApiTest {
     assertThat(http.send(http.request(PATH + id).DELETE()).status()).isEqualTo(204);
     http.get(PATH + id).isProblem(404, "schedule-not-found");
     http.send(http.request(PATH + id).DELETE()).isProblem(404, "schedule-not-found");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        YEARLY,
+        "{'when':[{'every':'36h'},{'at':['2200-01-01T00:00:00+01:00']},{'cron':'H 2 1 1 *'}],"
+            + "'except':{'dates':['2200-12-25'],'cron':['* * * * SUN']},'zone':'Europe/Berlin',"
+            + "'dialect':'crontab','start':'2100-01-01T00:00:00Z','end':'2300-01-01T00:00:00Z',"
+            + "'limit':9,'jitter':'90s','catchUp':'all','catchUpWindow':'2d','overlap':'queueOne',"
+            + "'pauseAfterFailures':2,'task':'report','args':['$${a}','${tick}'],'kwargs':{'a':1},"
+            + "'options':{'maxRetries':2}}"
+      })
+  void theViewOfAScheduleCanBeSentBackAndChangesNothing(String definition) throws Exception {
+    assertThat(put(definition).status()).isEqualTo(201);
+    post("/pause", "{'note':'maintenance'}");
+    Answer view = http.get(PATH + id);
+
+    Answer again = put(view.json().toString());
+
+    assertThat(again.json()).isEqualTo(view.json());
+    assertThat(again.header("ETag")).isEqualTo(view.header("ETag"));
+    assertThat(http.send(json("POST", PATH + "preview", view.json().toString())).status())
+        .isEqualTo(200);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"redacted, true, read-args", "status, \"PAUSED\", /pause", "statos, 1, ''"})
+  void aViewIsRefusedIfItWouldNotDoWhatItSays(String member, String value, String remedy)
+      throws Exception {
+    ObjectNode view = (ObjectNode) put(YEARLY).json();
+    view.set(member, JsonMapper.shared().readTree(value));
+
+    JsonNode errors = put(view.toString()).isProblem(422, "invalid-schedule").json().path("errors");
+
+    assertThat(errors.findValuesAsString("pointer")).containsExactly("/" + member);
+    assertThat(errors.toString()).contains(remedy);
   }
 
   @Test

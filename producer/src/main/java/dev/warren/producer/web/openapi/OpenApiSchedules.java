@@ -24,6 +24,14 @@ final class OpenApiSchedules {
     Schema<?> definition =
         AnnotationsUtils.clone(OpenApiSchemas.named(components, "NewSchedule"), true);
     components.addSchemas(SchemaNames.SCHEDULE, schedule(definition));
+    Schema<?> request = OpenApiSchemas.named(components, "NewSchedule");
+    for (String name : definition.getProperties().keySet()) {
+      if (!request.getProperties().containsKey(name)) {
+        request.addProperty(
+            name,
+            new Schema<>().description("changes nothing; a view can be sent back").readOnly(true));
+      }
+    }
   }
 
   /** A definition with all its defaults, and the state of the schedule. */

@@ -212,6 +212,10 @@ class OpenApiTest {
   void aScheduleHasTheFieldsThatTheDocumentNames() throws Exception {
     Set<String> fields = fields("NewSchedule");
     fields.removeAll(Set.of("id", "n")); // only of a preview
+    JsonNode described = document().at("/components/schemas/NewSchedule/properties");
+    assertThat(described.propertyNames())
+        .containsAll(fields("Schedule")); // a view can be sent back
+    fields.removeIf(name -> described.path(name).path("readOnly").asBoolean(false));
 
     assertThat(fields).isEqualTo(knownFields("/api/v1/schedules/preview", "{\"x\":1}"));
   }
