@@ -13,6 +13,7 @@ import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.EmbeddedWorker;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.WorkerProcess;
+import dev.warren.it.lingering.LingeringSlots;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -72,6 +73,24 @@ class DrainTest {
         assertThat(handles.get("k0").get(Deadline.HEALED)).isEqualTo("k0");
         assertThat(journal.begunBy(next.pid())).containsExactly("k0");
       }
+    }
+  }
+
+  @Test
+  void aTaskThatHasEndedIsNoReasonToWarnAlthoughItsSlotIsStillBusy() throws Exception {
+    try (EmbeddedWorker worker =
+            worker()
+                .running(LingeringSlots.class)
+                .set("warren.worker.drain-timeout", "30s")
+                .startEmbedded();
+        Warren warren = Warren.connect(uri)) {
+      warren.pool(queue).apply(Deadline.TASK, TaskRef.of("lingering.done", String.class));
+
+      worker.stop();
+
+      assertThat(worker.log())
+          .contains("3/4: 1 tasks run", "redelivers 0 tasks")
+          .doesNotContain("did not end in time");
     }
   }
 
