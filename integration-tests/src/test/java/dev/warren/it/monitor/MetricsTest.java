@@ -27,6 +27,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.ThrowingConsumer;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -50,7 +51,6 @@ class MetricsTest {
   private static TestPrometheus prometheus;
   private static Rest management;
   private static String ofWorker;
-  private static String ofProducer;
 
   @BeforeAll
   static void runTasks() {
@@ -109,18 +109,6 @@ class MetricsTest {
               String text = management.get("/metrics").body();
               return text.contains("warren_tasks_redelivered_total") ? text : null;
             });
-    ofProducer =
-        Deadline.awaitValue(
-            "the producer has read its queues",
-            Deadline.HEALED,
-            () -> {
-              String text = producer.management().get("/actuator/prometheus").body();
-              return text.contains("warren_queue_limit{")
-                      && text.contains("warren_key_waiting{")
-                      && text.contains("warren_schedule_lag")
-                  ? text
-                  : null;
-            });
   }
 
   @AfterAll
@@ -134,27 +122,42 @@ class MetricsTest {
   }
 
   @Test
-  void eachNameInDashboardAlertsAndDocumentationIsReported() throws IOException {
-    Set<String> reported = names(ofWorker + ofProducer);
-
-    for (String file :
-        Set.of(
-            "deploy/grafana/warren.json",
-            "deploy/prometheus/warren.rules.yml",
-            "docs/reference/metrics.md")) {
-      Set<String> used = names(Files.readString(ProjectFiles.module(file)));
-      used.removeIf(name -> reported.stream().anyMatch(known -> known.startsWith(name)));
-      assertThat(used).as("unknown names in " + file).isEmpty();
-    }
+  void eachNameInDashboardAlertsAndDocumentationIsReported() {
+    awaitScrape(
+        scrape -> {
+          Set<String> reported = names(scrape);
+          for (String file :
+              Set.of(
+                  "deploy/grafana/warren.json",
+                  "deploy/prometheus/warren.rules.yml",
+                  "docs/reference/metrics.md")) {
+            Set<String> used = names(Files.readString(ProjectFiles.module(file)));
+            used.removeIf(name -> reported.stream().anyMatch(known -> known.startsWith(name)));
+            assertThat(used).as("unknown names in " + file).isEmpty();
+          }
+        });
   }
 
   @Test
-  void everyReleasedMetricIsStillReported() throws IOException {
+  void everyReleasedMetricIsStillReported() {
     Pattern type = Pattern.compile("^# TYPE (warren_\\w+)", Pattern.MULTILINE);
 
-    Release.assertAllKept(
-        "metrics.txt",
-        type.matcher(ofWorker + "\n" + ofProducer).results().map(line -> line.group(1)).toList());
+    awaitScrape(
+        scrape ->
+            Release.assertAllKept(
+                "metrics.txt", type.matcher(scrape).results().map(line -> line.group(1)).toList()));
+  }
+
+  /** Gauges appear one by one, also during a scrape. So no gauge proves that another is there. */
+  private static void awaitScrape(ThrowingConsumer<String> assertion) {
+    Deadline.awaitAsserted(
+        "a scrape has all names",
+        Deadline.HEALED,
+        () ->
+            assertion.accept(
+                management.get("/metrics").body()
+                    + "\n"
+                    + producer.management().get("/actuator/prometheus").body()));
   }
 
   @Test
