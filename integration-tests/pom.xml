@@ -252,6 +252,8 @@
               <groups>campaign</groups>
               <excludedGroups>${it.excludedGroups}</excludedGroups>
               <forkCount>2</forkCount>
+              <!-- What a campaign finds is rare, so a second try would hide it. -->
+              <rerunFailingTestsCount>0</rerunFailingTestsCount>
             </configuration>
           </execution>
         </executions>
