@@ -36,9 +36,19 @@ class ReleasedJavaApiTest {
 
   /** The packages that programs may use, without those below them. All others are internal. */
   private static final List<String> API_PACKAGES =
-      List.of("dev.warren", "dev.warren.telemetry", "dev.warren.worker");
+      List.of(
+          "dev.warren",
+          "dev.warren.jdbc",
+          "dev.warren.payload",
+          "dev.warren.telemetry",
+          "dev.warren.test",
+          "dev.warren.worker",
+          "dev.warren.worker.plain");
 
-  private static final List<String> MODULES = List.of("common", "worker");
+  /** The engine has no API, but the test kit's sources name its classes. */
+  private static final List<String> MODULES =
+      List.of("common", "worker", "jdbc", "engine", "testkit");
+
   private static final String CLASS_PATH = System.getProperty("java.class.path");
 
   @TempDir private Path folder;
@@ -114,27 +124,34 @@ class ReleasedJavaApiTest {
   /** Returns a folder with the main sources of all modules. */
   private Path sourcesOf(Release release) throws IOException, InterruptedException {
     Path sources = folder.resolve("sources");
-    for (String module : MODULES) {
-      Path zip = folder.resolve(module + ".zip");
-      if (!git(
-          "archive", "-0", "--output=" + zip, release.commit() + ":" + module + "/src/main/java")) {
-        String message =
-            "NO HISTORY: the Java API was not compared; it needs git and a full clone with "
-                + release.commit();
-        System.err.println(message);
-        assumeTrue("true".equals(System.getenv("CI")), message);
-        throw new IllegalStateException(message);
-      }
-      try (FileSystem archive = FileSystems.newFileSystem(zip);
-          Stream<Path> files = Files.walk(archive.getPath(""))) {
-        for (Path file : files.filter(Files::isRegularFile).toList()) {
-          Path copy = sources.resolve(file.toString());
-          Files.createDirectories(copy.getParent());
-          Files.copy(file, copy);
+    Path zip = folder.resolve("sources.zip");
+    if (!git("archive", "-0", "--output=" + zip, release.commit(), ":(glob)*/src/main/java/**")) {
+      String message =
+          "NO HISTORY: the Java API was not compared; it needs git and a full clone with "
+              + release.commit();
+      System.err.println(message);
+      assumeTrue("true".equals(System.getenv("CI")), message);
+      throw new IllegalStateException(message);
+    }
+    try (FileSystem archive = FileSystems.newFileSystem(zip)) {
+      for (String module : MODULES) {
+        Path root = archive.getPath(module, "src/main/java");
+        if (Files.exists(root)) { // an early release lacks the later modules
+          copy(root, sources);
         }
       }
     }
     return sources;
+  }
+
+  private static void copy(Path root, Path target) throws IOException {
+    try (Stream<Path> files = Files.walk(root)) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        Path copy = target.resolve(root.relativize(file).toString());
+        Files.createDirectories(copy.getParent());
+        Files.copy(file, copy);
+      }
+    }
   }
 
   private static boolean git(String... arguments) throws InterruptedException {
