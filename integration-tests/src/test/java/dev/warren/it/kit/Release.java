@@ -19,25 +19,16 @@ public final class Release {
   public static final String EARLIER = "warren.test.earlier";
 
   private final Path checkout;
+  private final Path folder;
   private final String classPath;
 
   /** Unpacks the libraries of the checkout's worker into an empty folder. */
   public Release(Path checkout, Path folder) throws IOException {
     this.checkout = checkout;
+    this.folder = folder;
     Path first = checkout.resolve("worker/target/warren-worker-app.jar");
     Path later = checkout.resolve("examples/demo-worker/target/warren-demo-worker.jar");
-    List<String> entries = new ArrayList<>();
-    try (ZipFile jar = new ZipFile((Files.exists(later) ? later : first).toFile())) {
-      for (ZipEntry entry : Collections.list(jar.entries())) {
-        if (entry.getName().matches("BOOT-INF/lib/[^/]+\\.jar")) {
-          Path library = folder.resolve(Path.of(entry.getName()).getFileName());
-          try (InputStream content = jar.getInputStream(entry)) {
-            Files.copy(content, library);
-          }
-          entries.add(library.toString());
-        }
-      }
-    }
+    List<String> entries = unpack(Files.exists(later) ? later : first, ".+\\.jar");
     if (!Files.exists(later)) { // that worker holds its own classes unpacked
       entries.add(checkout.resolve("worker/target/warren-worker.jar").toString());
     }
@@ -45,14 +36,50 @@ public final class Release {
     this.classPath = String.join(File.pathSeparator, entries);
   }
 
+  private List<String> unpack(Path application, String names) throws IOException {
+    List<String> libraries = new ArrayList<>();
+    try (ZipFile jar = new ZipFile(application.toFile())) {
+      for (ZipEntry entry : Collections.list(jar.entries())) {
+        if (entry.getName().matches("BOOT-INF/lib/" + names)) {
+          Path library = folder.resolve(Path.of(entry.getName()).getFileName());
+          if (!Files.exists(library)) {
+            try (InputStream content = jar.getInputStream(entry)) {
+              Files.copy(content, library);
+            }
+          }
+          libraries.add(library.toString());
+        }
+      }
+    }
+    return libraries;
+  }
+
   /** Starts a class of these tests with this release as its library. */
   public AppProcess start(String name, Class<?> main, Map<String, String> settings) {
     return new AppProcess(name, List.of("-cp", classPath, main.getName()), settings) {};
   }
 
+  /** Whether this release has warren-jdbc, and with it stored, durable and ordered tasks. */
+  public boolean hasOutbox() {
+    return Files.exists(checkout.resolve("jdbc/pom.xml"));
+  }
+
+  /** As {@link #start}, with the release's warren-jdbc and what that needs for PostgreSQL. */
+  public AppProcess startWithDatabase(String name, Class<?> main, Map<String, String> settings)
+      throws IOException {
+    List<String> entries = unpack(producer(), WorkerProcess.Spec.JDBC_LIBRARIES.pattern());
+    entries.add(checkout.resolve("jdbc/target/classes").toString());
+    entries.add(classPath);
+    String all = String.join(File.pathSeparator, entries);
+    return new AppProcess(name, List.of("-cp", all, main.getName()), settings) {};
+  }
+
+  private Path producer() {
+    return checkout.resolve("producer/target/warren-producer-app.jar");
+  }
+
   /** Starts this release's producer. */
   public AppProcess startProducer(String name, Map<String, String> settings) {
-    String jar = checkout.resolve("producer/target/warren-producer-app.jar").toString();
-    return new AppProcess(name, List.of("-jar", jar), settings) {};
+    return new AppProcess(name, List.of("-jar", producer().toString()), settings) {};
   }
 }

@@ -58,7 +58,7 @@ public final class WorkerProcess extends AppProcess {
         "org.springframework.boot.micrometer.metrics.autoconfigure.MetricsAutoConfiguration,"
             + "org.springframework.boot.micrometer.metrics.autoconfigure.CompositeMeterRegistryAutoConfiguration";
 
-    private static final Pattern JDBC_LIBRARIES =
+    static final Pattern JDBC_LIBRARIES =
         Pattern.compile(
             "(spring-jdbc|spring-boot-(jdbc|sql|transaction|persistence)|HikariCP|postgresql)-\\d.*");
 

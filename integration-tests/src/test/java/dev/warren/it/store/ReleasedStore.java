@@ -21,7 +21,7 @@ import tools.jackson.databind.json.JsonMapper;
  * A store that a release has written, restored from the dump that {@code stores/record.py} makes.
  * All timestamps are moved by the dump's age, so that nothing in it is old or in the future.
  */
-final class ReleasedStore {
+public final class ReleasedStore {
 
   /** The queue that had a worker. */
   static final String BUSY = "released-busy";
@@ -39,27 +39,42 @@ final class ReleasedStore {
   private final String url;
   private final String user;
   private final JsonNode recorded;
+  private final Duration shift;
 
   /**
    * @param vendor {@code h2} or {@code postgresql}
    * @param folder takes the file of H2
    */
   ReleasedStore(String release, String vendor, Path folder) throws IOException {
+    this(release, vendor, folder, Duration.ZERO);
+  }
+
+  /** As above, but as if the release had stopped this long ago. */
+  public ReleasedStore(String release, String vendor, Path folder, Duration downtime)
+      throws IOException {
     Path stores = ProjectFiles.module("integration-tests/src/test/resources/stores");
     String answers = Files.readString(stores.resolve(release + "-" + vendor + ".json"));
     Instant at = Instant.parse(JSON.readTree(answers).path("at").asString());
-    long age = Duration.between(at, Instant.now()).toSeconds();
+    long age = Duration.between(at, Instant.now()).minus(downtime).toSeconds();
+    shift = Duration.ofSeconds(age);
     boolean isH2 = vendor.equals("h2");
     recorded = JSON.readTree(moved(answers, age));
     user = isH2 ? "" : TestPostgres.USER;
-    url =
-        isH2
-            ? "jdbc:h2:file:%s/producer;MODE=PostgreSQL;DATABASE_TO_LOWER=TRUE".formatted(folder)
-            : TestPostgres.shared().newDatabase();
+    url = isH2 ? h2Url(folder) : TestPostgres.shared().newDatabase();
     try (HikariDataSource restoring = open()) {
       new JdbcTemplate(restoring)
           .execute(moved(Files.readString(stores.resolve(release + "-" + vendor + ".sql")), age));
     }
+  }
+
+  /** The store of a producer that keeps its data in this folder. */
+  public static String h2Url(Path folder) {
+    return "jdbc:h2:file:%s/producer;MODE=PostgreSQL;DATABASE_TO_LOWER=TRUE".formatted(folder);
+  }
+
+  /** How far the timestamps were moved. */
+  public Duration shift() {
+    return shift;
   }
 
   private static String moved(String text, long seconds) {
@@ -74,7 +89,7 @@ final class ReleasedStore {
   }
 
   /** A connection of the test's own. With H2, close it before a producer's process starts. */
-  HikariDataSource open() {
+  public HikariDataSource open() {
     HikariDataSource source = new HikariDataSource();
     source.setJdbcUrl(url);
     source.setUsername(user);
@@ -89,7 +104,12 @@ final class ReleasedStore {
 
   /** Today's producer on this store. */
   ProducerProcess.Spec producer(String broker) {
-    return withQueues(ProducerProcess.on(broker)).database(url, user, password());
+    return in(withQueues(ProducerProcess.on(broker)));
+  }
+
+  /** Gives this store to a producer. */
+  public ProducerProcess.Spec in(ProducerProcess.Spec producer) {
+    return producer.database(url, user, password());
   }
 
   /** The release's queues, with room for everything. */

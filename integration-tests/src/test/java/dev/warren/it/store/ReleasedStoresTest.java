@@ -3,9 +3,9 @@ package dev.warren.it.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.warren.engine.schema.StoreFixture;
 import dev.warren.engine.task.StoreIds;
 import dev.warren.engine.task.TaskState;
-import dev.warren.engine.schema.StoreFixture;
 import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.EmbeddedProducer;
@@ -25,11 +25,13 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.jdbc.core.JdbcTemplate;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.util.RawValue;
@@ -48,8 +50,13 @@ class ReleasedStoresTest {
 
   @TempDir private Path folder;
 
+  static Stream<Arguments> stores() {
+    return Stream.of("90ec123", "1699a8be", "b9dd35bb")
+        .flatMap(name -> Stream.of(Arguments.of(name, "h2"), Arguments.of(name, "postgresql")));
+  }
+
   @ParameterizedTest
-  @CsvSource({"90ec123, h2", "90ec123, postgresql", "1699a8be, h2", "1699a8be, postgresql"})
+  @MethodSource("stores")
   void migrationsKeepEveryRowAndKnowTheSizes(String release, String vendor) throws IOException {
     try (HikariDataSource source = new ReleasedStore(release, vendor, folder).open()) {
       JdbcTemplate jdbc = new JdbcTemplate(source);
@@ -102,7 +109,7 @@ class ReleasedStoresTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"90ec123, h2", "90ec123, postgresql", "1699a8be, h2", "1699a8be, postgresql"})
+  @MethodSource("stores")
   void theProducerAnswersAsTheReleaseDidAndFinishesItsWork(String release, String vendor)
       throws IOException {
     ReleasedStore store = new ReleasedStore(release, vendor, folder);
@@ -191,7 +198,7 @@ class ReleasedStoresTest {
 
   /** Large arguments make a backlog that is larger than the heap; small ones make a long one. */
   @ParameterizedTest
-  @CsvSource({"90ec123, h2", "90ec123, postgresql", "1699a8be, h2", "1699a8be, postgresql"})
+  @MethodSource("stores")
   @Tag(Ci.NIGHTLY)
   @Timeout(value = 10, unit = TimeUnit.MINUTES)
   void aBacklogThatIsLargerThanTheHeapDrains(String release, String vendor) throws IOException {

@@ -16,8 +16,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
@@ -30,7 +32,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Replaces the worker, the producer and the client of an earlier release by today's, while tasks
- * flow. For a while all six run side by side. {@code .ci/rolling-upgrade} runs this.
+ * flow. For a while all six run side by side. If the release has an outbox, the load includes every
+ * kind of {@link SiteApplication#LOAD}. {@code .ci/rolling-upgrade} runs this.
  */
 @EnabledIfSystemProperty(named = Release.EARLIER, matches = ".+")
 class RollingUpgradeTest {
@@ -41,15 +44,26 @@ class RollingUpgradeTest {
   /** The tasks that each worker runs while all run side by side. */
   private static final int SIDE_BY_SIDE = 300;
 
+  /** The tasks of each kind whose runs or deliveries are on both sides. */
+  private static final int CROSSINGS = 5;
+
   private final List<AppProcess> processes = new ArrayList<>();
-  private final List<TaskApi> posting = new ArrayList<>();
+  private final List<Producer> posting = new ArrayList<>();
   private final Map<String, String> postedTags = new LinkedHashMap<>();
   private final String uri = TestBroker.shared().newVirtualHost();
   private final String database = TestPostgres.shared().newDatabase();
 
+  private final Site site = new Site();
+  private boolean hasSite;
+  private int rounds;
+
   @TempDir private Path folder;
 
-  private record Producer(AppProcess process, TaskApi api, Rest management) {}
+  private record Producer(String side, AppProcess process, Rest rest, Rest management) {
+    TaskApi api() {
+      return new TaskApi(rest);
+    }
+  }
 
   @AfterEach
   void stopAll() {
@@ -61,29 +75,33 @@ class RollingUpgradeTest {
   void nothingIsLostAndNothingRunsTwice() throws Exception {
     Release earlier = release("old", Path.of(System.getProperty(Release.EARLIER)));
     Release today = release("new", ProjectFiles.module("."));
+    hasSite = earlier.hasOutbox();
+    site.journal.createTables();
     AppProcess oldWorker = worker(earlier, "old");
     Producer oldProducer = producer(earlier, "old");
-    AppProcess oldClient = client(earlier, "old");
     whilePosting("the old producer is ready", () -> isReady(oldProducer));
-    posting.add(oldProducer.api());
+    AppProcess oldClient = client(earlier, "old");
+    posting.add(oldProducer);
     whilePosting("the old release works", () -> runs("old").size() >= 50);
 
     worker(today, "new");
     Producer newProducer = producer(today, "new");
     AppProcess newClient = client(today, "new");
     whilePosting("the new producer is ready", () -> isReady(newProducer));
-    posting.add(newProducer.api());
+    posting.add(newProducer);
     whilePosting(
         "the new client works", () -> runs("new").stream().anyMatch(t -> t.startsWith("new-")));
     int oldGoal = runs("old").size() + SIDE_BY_SIDE;
     int newGoal = runs("new").size() + SIDE_BY_SIDE;
     whilePosting("both work", () -> runs("old").size() >= oldGoal && runs("new").size() >= newGoal);
+    awaitCrossings("beside both engines");
 
-    posting.remove(oldProducer.api());
+    posting.remove(oldProducer);
     oldProducer.process().sigterm();
+    whilePosting("the old producer ends", () -> !oldProducer.process().isAlive());
+    awaitCrossings("beside the new engine");
     oldWorker.sigterm();
-    whilePosting(
-        "the old ones end", () -> !oldWorker.isAlive() && !oldProducer.process().isAlive());
+    whilePosting("the old worker ends", () -> !oldWorker.isAlive());
     int goal = runs("new").size() + 100;
     whilePosting("the new release works alone", () -> runs("new").size() >= goal);
     Files.createFile(folder.resolve("stop"));
@@ -101,6 +119,35 @@ class RollingUpgradeTest {
     System.out.printf(
         "[upgrade] %d tasks, %d of them over REST, ran once each: %d on the old worker, %d on the new%n",
         ran.size(), postedTags.size(), runs("old").size(), runs("new").size());
+    if (hasSite) {
+      site.assertAllSucceed(newProducer.rest());
+      System.out.printf(
+          "[upgrade] %d durable, ordered, limited and once tasks had their effects once%n",
+          site.journal.calls().size());
+    }
+  }
+
+  /** Waits until more tasks of each kind with several runs have changed sides between two runs. */
+  private void awaitCrossings(String when) {
+    if (hasSite) {
+      Map<SiteCall, Integer> goals = new EnumMap<>(SiteCall.class);
+      for (SiteCall kind :
+          List.of(SiteCall.DURABLE, SiteCall.KEYED, SiteCall.ONCE, SiteCall.KEYED_ONCE)) {
+        goals.put(kind, crossings(kind) + CROSSINGS);
+      }
+      whilePosting(
+          "tasks change sides " + when,
+          () -> goals.keySet().stream().allMatch(kind -> crossings(kind) >= goals.get(kind)));
+    }
+  }
+
+  private int crossings(SiteCall kind) {
+    return site.journal.count(
+        """
+        (select 1 from accepted a join effect e on e.tag in (a.tag, a.id)
+          where a.tag like '%s' group by a.tag having count(distinct side) = 2) crossed
+        """
+            .formatted(kind.name().toLowerCase(Locale.ROOT) + "-%"));
   }
 
   /** Posts a task to each serving producer between two looks at the condition. */
@@ -109,13 +156,28 @@ class RollingUpgradeTest {
         what,
         STEP,
         () -> {
-          for (TaskApi api : posting) {
+          for (Producer producer : posting) {
             String tag = "rest-" + postedTags.size();
             String task = postedTags.size() % 7 == 0 ? "user.flaky" : "user.mark";
-            postedTags.put(api.accepted(task, tag), tag);
+            postedTags.put(producer.api().accepted(task, tag), tag);
+            if (hasSite) {
+              postToTheSite(producer);
+            }
           }
+          rounds++;
           return condition.call();
         });
+  }
+
+  /** The ordered tasks of both producers share one key. */
+  private void postToTheSite(Producer producer) {
+    SiteCall kind = SiteApplication.LOAD.get(rounds % SiteApplication.LOAD.size());
+    String caller = kind == SiteCall.ORDERED ? "rest" : producer.side() + "_rest";
+    String tag = kind.tag(caller, postedTags.size());
+    String id = site.post(producer.rest(), tag, SiteApplication.SHORT_WAIT);
+    if (kind == SiteCall.SIGNALLED) {
+      Site.signal(posting.get(0).rest(), id, tag);
+    }
   }
 
   private static List<String> resultsOf(AppProcess client) {
@@ -151,7 +213,7 @@ class RollingUpgradeTest {
     return new Release(checkout, Files.createDirectory(folder.resolve(side)));
   }
 
-  private AppProcess worker(Release release, String side) {
+  private AppProcess worker(Release release, String side) throws IOException {
     Map<String, String> settings =
         Map.of(
             "spring.rabbitmq.addresses",
@@ -160,13 +222,32 @@ class RollingUpgradeTest {
             "8",
             "journal",
             folder.resolve(side + ".runs").toString());
-    return kept(release.start(side + "-worker", UserWorker.class, settings));
+    return start(release, side, "-worker", UserWorker.class, settings);
   }
 
-  private AppProcess client(Release release, String side) {
+  private AppProcess client(Release release, String side) throws IOException {
     Map<String, String> settings =
-        Map.of("broker", uri, "name", side, "until", folder.resolve("stop").toString());
-    return kept(release.start(side + "-client", UserClient.class, settings));
+        Map.of(
+            "broker",
+            uri,
+            "name",
+            side,
+            "until",
+            folder.resolve("stop").toString(),
+            "warren.worker.enabled",
+            "false");
+    return start(release, side, "-client", UserClient.class, settings);
+  }
+
+  private AppProcess start(
+      Release release, String side, String role, Class<?> plain, Map<String, String> settings)
+      throws IOException {
+    if (!hasSite) {
+      return kept(release.start(side + role, plain, settings));
+    }
+    Map<String, String> all = site.settings(uri, side);
+    all.putAll(settings);
+    return kept(release.startWithDatabase(side + role, SiteApplication.class, all));
   }
 
   private Producer producer(Release release, String side) {
@@ -185,10 +266,13 @@ class RollingUpgradeTest {
             "spring.datasource.username",
             TestPostgres.USER,
             "spring.datasource.password",
-            TestPostgres.PASSWORD);
+            TestPostgres.PASSWORD,
+            Site.LIMIT_SETTING,
+            "1");
     return new Producer(
+        side,
         kept(release.startProducer(side + "-producer", settings)),
-        new TaskApi(new Rest("http://127.0.0.1:" + port)),
+        new Rest("http://127.0.0.1:" + port),
         new Rest("http://127.0.0.1:" + management));
   }
 

@@ -33,16 +33,21 @@ class StoredBrokerTest {
   private static final String RECORD = "warren.test.record";
   private static final Pattern RESULT = Pattern.compile("\"result\":\"(\\w+)\"");
 
+  /** Where a delayed task waits for its missing queue: in the first two releases, and later. */
+  private static final List<String> STRANDED =
+      List.of("warren.delay.dead", "warren.delay.stranded");
+
   private final TestBroker broker = TestBroker.shared();
   private final String uri = broker.newVirtualHost();
   @AutoClose private final PlainAmqp amqp = PlainAmqp.to(uri);
 
   @ParameterizedTest
-  @ValueSource(strings = {"90ec123", "1699a8be"})
+  @ValueSource(strings = {"90ec123", "1699a8be", "b9dd35bb"})
   void eachTaskRunsOnceAndAllElseIsStillThere(String release) throws Exception {
     List<String> filled = BrokerRecording.replay(uri, Files.readAllLines(recording(release)));
     assertThat(filled)
-        .contains("idle", "tasks.due", "tasks.dead", "warren.delay.dead", "items")
+        .contains("idle", "tasks.due", "tasks.dead", "items")
+        .containsAnyElementsOf(STRANDED)
         .anyMatch(queue -> queue.matches("warren\\.delay\\.\\d+s?"));
     String replies = filled.stream().filter(q -> q.startsWith("warren.reply.")).findAny().get();
     List<String> results = new ArrayList<>();
@@ -51,7 +56,7 @@ class StoredBrokerTest {
       Deadline.await(
           "the stranded task is safe",
           Deadline.HEALED,
-          () -> amqp.count("warren.delay.dead") == 0 && amqp.count("warren.delay.stranded") == 1);
+          () -> count("warren.delay.dead") == 0 && count("warren.delay.stranded") == 1);
       try (EmbeddedWorker late = todaysWorker("gone")) {
         Deadline.await(
             "all results have arrived",
@@ -119,11 +124,15 @@ class StoredBrokerTest {
       Deadline.await(
           "the short delays are over",
           Deadline.TASK,
-          () -> amqp.count("tasks.due") == 1 && amqp.count("warren.delay.dead") == 1);
+          () -> count("tasks.due") == 1 && STRANDED.stream().anyMatch(queue -> count(queue) == 1));
       mover.kill9();
       worker.awaitExit();
     }
     Files.write(recording(System.getProperty(RECORD)), BrokerRecording.record(uri, definitions));
+  }
+
+  private long count(String queue) {
+    return amqp.exists(queue) ? amqp.count(queue) : 0;
   }
 
   private AppProcess workerOf(Release release, String queues, Path journal) {
