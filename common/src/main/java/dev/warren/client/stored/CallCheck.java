@@ -44,6 +44,10 @@ final class CallCheck {
                 <= OptionRules.LONGEST_HEADERS,
         "headers",
         "must have at most " + OptionRules.LONGEST_HEADERS + " characters");
+    check.that(
+        call.headers().values().stream().noneMatch(value -> value.contains("\0")),
+        "headers",
+        "must not have a NUL character");
     call.storedOptions()
         .forEach((name, value) -> check.option(name, JsonMapper.shared().valueToTree(value)));
     for (Workflows.Stage stage : EntryWriter.stages(call)) {

@@ -3,6 +3,7 @@ package dev.warren.engine.durable;
 import dev.warren.engine.db.DatabaseTime;
 import dev.warren.engine.durable.StepTables.Held;
 import dev.warren.engine.task.ExactJson;
+import dev.warren.engine.task.Flow;
 import dev.warren.engine.task.NewRow;
 import dev.warren.engine.task.StepState;
 import dev.warren.engine.task.StepState.Run;
@@ -359,6 +360,16 @@ public final class StepMachine {
       throw new IllegalArgumentException(
           "a child belongs to one parent, so it cannot be unique or debounced");
     }
+    Flow its = row.task().options().flow();
+    Flow own = parent.options().flow();
+    if (PlanFormat.is(parent.task())
+        && its.order() != Flow.Order.NONE
+        && own.order() != Flow.Order.NONE
+        && its.key().equals(own.key())
+        && row.task().queue().equals(parent.queue())) {
+      throw new IllegalArgumentException(
+          "a member would wait for ever for the ordered key of its workflow; give inOrder to only one of them");
+    }
     return row;
   }
 
@@ -369,6 +380,9 @@ public final class StepMachine {
     options
         .put("softTimeLimit", IntakeFormat.seconds(workflow.softTimeLimit()))
         .put("timeLimit", IntakeFormat.seconds(workflow.timeLimit()));
+    if (!workflow.flow().limits().isEmpty()) {
+      workflow.flow().limits().forEach(options.putArray("limits")::add);
+    }
     return options.removeNulls();
   }
 

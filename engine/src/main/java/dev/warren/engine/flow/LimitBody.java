@@ -83,7 +83,8 @@ public record LimitBody(
     String rate = body.rate == null ? null : RateText.portable(body.rate.asString(""));
     if (body.rate != null && rate == null) {
       errors.add(
-          pointer + "/rate", "must be less than a million a second, as " + RateText.EXAMPLES);
+          pointer + "/rate",
+          "must be a rate below a million a second, written as " + RateText.EXAMPLES);
     }
     if (body.rate == null && body.burst != null) {
       errors.add(pointer + "/burst", "needs a rate");

@@ -90,10 +90,11 @@ public final class UniqueKeys {
         (key, calls) -> {
           NewRow newest = calls.get(calls.size() - 1);
           Holder holder = Objects.requireNonNull(holders.get(key));
-          StoredTask task = tasks.get(holder.id);
+          StoredTask task =
+              tasks.containsKey(holder.id) ? tasks.get(holder.id) : seriesWithoutLane(key, newest);
           StoredTask first = calls.get(0).task();
           boolean isHeld = task != null && isHeld(task, holder, newest);
-          UUID winner = isHeld ? holder.id : first.id();
+          UUID winner = task != null && isHeld ? task.id() : first.id();
           for (NewRow call : calls.subList(isHeld ? 0 : 1, calls.size())) {
             kept.remove(call.task().id());
             duplicates.put(call.task().id(), winner);
@@ -116,6 +117,21 @@ public final class UniqueKeys {
         });
     take(taken);
     return new Sifted(List.copyOf(kept.values()), duplicates);
+  }
+
+  /** The series of a call as format 3 of the store has it: under its debounce key alone. */
+  private @Nullable StoredTask seriesWithoutLane(UUID key, NewRow call) {
+    Flow.Debounce debounce = call.task().options().flow().debounce();
+    return debounce == null
+        ? null
+        : database
+            .sql("select task_id from task_key where hash = ?")
+            .param(hash("debounce", call.task().task(), debounce.key()))
+            .query(UUID.class)
+            .optional()
+            .flatMap(reads::find)
+            .filter(task -> hash(NewRow.due(task, "[]", "{}")).equals(key))
+            .orElse(null);
   }
 
   /** The same for two unique or debounced calls if one may be the duplicate of the other. */

@@ -2,6 +2,7 @@ package dev.warren.engine.search;
 
 import dev.warren.engine.db.Database;
 import dev.warren.engine.search.TaskFilter.TextRange;
+import dev.warren.engine.task.Identity;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskRows;
 import dev.warren.wire.TraceHeaders;
@@ -52,7 +53,8 @@ public final class RelatedTasks {
       @Nullable String traceParent) {}
 
   /** The tasks that belong to a task; empty if the task is unknown. */
-  public Optional<Related> of(UUID task) {
+  public Optional<Related> of(UUID id) {
+    UUID task = database.read(() -> new Identity(database).own(id));
     return database.read(
         () ->
             database

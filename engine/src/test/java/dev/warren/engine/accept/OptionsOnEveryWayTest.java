@@ -2,6 +2,7 @@ package dev.warren.engine.accept;
 
 import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.warren.WarrenSettings;
 import dev.warren.engine.TaskStore;
@@ -65,7 +66,6 @@ class OptionsOnEveryWayTest {
           "key",
           "weight",
           "inOrder",
-          "limits",
           "unique",
           "debounce");
 
@@ -172,6 +172,15 @@ class OptionsOnEveryWayTest {
 
   private static ObjectNode json(String text) {
     return (ObjectNode) JsonMapper.shared().readTree(text.replace('\'', '"'));
+  }
+
+  @Test
+  void aMemberThatWouldWaitForTheOrderedKeyOfItsWorkflowIsRefused() {
+    String call = "{'task':'%s','options':{'key':'a','inOrder':true}}";
+
+    assertThatThrownBy(
+            () -> member(json(call.formatted(PlanFormat.WORKFLOW)), json(call.formatted("t"))))
+        .hasMessageContaining("wait for ever");
   }
 
   @Test

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.engine.intake.IntakeRows;
 import dev.warren.engine.retention.BlobOwners;
+import dev.warren.engine.search.RelatedTasks;
 import dev.warren.engine.task.Claim;
 import dev.warren.engine.task.NewRow;
+import dev.warren.schedule.Hash;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -257,7 +259,7 @@ public abstract class UniquenessContract extends FlowFixture {
   }
 
   @Test
-  void theBlobsOfADuplicateAreNeededAsLongAsItsTaskIsStored() {
+  void theIdAndTheBlobsOfADuplicateLastAsLongAsItsTask() {
     List<IntakeRows.Arrival> calls =
         Stream.of("[1]", "[2]")
             .map(args -> new IntakeRows.Arrival(call("t", args, SERIES), null, null))
@@ -266,8 +268,22 @@ public abstract class UniquenessContract extends FlowFixture {
         .add(calls, clock.instant());
     List<UUID> newest = List.of(calls.get(1).id());
 
+    assertThat(new RelatedTasks(store.database).of(newest.get(0))).isPresent();
     assertThat(new BlobOwners(store.database).needed(newest)).isNotEmpty();
     delete(calls.get(0).id());
     assertThat(new BlobOwners(store.database).needed(newest)).isEmpty();
+  }
+
+  @Test
+  void aSeriesThatAnEarlierReleaseBeganGoesOnInItsLane() {
+    String series = "'debounce':{'key':'d','quiet':5},'key':";
+    UUID waiting = submit(series + "'a'");
+    UUID hashOfFormat3 =
+        Hash.uuid(UUID.fromString("e3a9415d-6c08-47b2-b1f7-90d52c7a8e64"), "debounce\nt\nd");
+    new JdbcTemplate(source).update("update task_key set hash = ?", hashOfFormat3);
+
+    assertThat(submit(series + "'b'")).isNotEqualTo(waiting);
+    assertThat(submit(series + "'a'")).isEqualTo(waiting);
+    assertThat(submit(series + "'a'")).isEqualTo(waiting);
   }
 }

@@ -679,4 +679,20 @@ abstract class DurableContract {
 
     assertThat(result(tasks.enqueue(Workflows.call(Chain.of(flaky)).maxRetries(2)))).isEqualTo(3);
   }
+
+  @Test
+  void anUndoThatCouldNeverRunFailsItsTaskWhenItIsRecorded() {
+    TaskCall<Object> undo = plain(c -> note("undone")).unique("refund");
+
+    TaskId<Object> id =
+        tasks.enqueue(
+            durable(
+                c -> {
+                  c.undoWith("refund", undo);
+                  return note("went on");
+                }));
+
+    assertThatThrownBy(() -> result(id)).hasMessageContaining("cannot be unique");
+    assertThat(journal).isEmpty();
+  }
 }

@@ -291,6 +291,7 @@ class IntakeFaultsTest {
             entry(call.label("a", ""), "label 'a'"),
             entry(call.label("a b", "c"), "labels"),
             entry(call.header("a", "x".repeat(9000)), "headers"),
+            entry(call.header("a", "\0"), "headers"),
             entry(call.limits("no name"), "limits"),
             entry(call.unique("a\n"), "unique key"),
             entry(call.debounce("a", second, Duration.ofMillis(1)), "longest time"),

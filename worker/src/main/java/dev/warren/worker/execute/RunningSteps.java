@@ -197,6 +197,12 @@ final class RunningSteps implements Steps {
   @Override
   public void undoWith(String name, TaskCall<?> call) {
     if (journal.begin(name, Kind.UNDO) == null) {
+      if (call.storedOptions().containsKey("unique")
+          || call.storedOptions().containsKey("debounce")) {
+        throw new DoNotRetry(
+            "the undo '%s' belongs to one task, so it cannot be unique or debounced"
+                .formatted(name));
+      }
       journal.record(List.of(journal.next(name, Kind.UNDO, entry(name, call), Instant.now())));
     }
   }

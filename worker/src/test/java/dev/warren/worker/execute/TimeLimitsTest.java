@@ -232,7 +232,7 @@ class TimeLimitsTest {
     Outcome outcome = run(task, limits);
     limits.forEach(Runnable::run);
 
-    assertThat(limits).as("soft, hard, and the grace after it").hasSize(3);
+    assertThat(limits).as("soft and hard").hasSize(2);
     assertThat(outcome.kind()).isEqualTo(Kind.SUCCEEDED);
     assertThat(Thread.interrupted()).as("it is another task's thread by now").isFalse();
   }
@@ -241,7 +241,11 @@ class TimeLimitsTest {
   void aTaskThatGoesOnAfterItsInterruptIsToldAsStuck() {
     List<Runnable> limits = new ArrayList<>();
     List<Outcome> stuck = new ArrayList<>();
-    tasks.atRest = () -> limits.forEach(Runnable::run);
+    tasks.atRest =
+        () -> {
+          limits.get(0).run(); // the limit, which begins the grace
+          limits.get(1).run();
+        };
 
     ThreadExecutor ofHand = new ThreadExecutor(registry, byHand(limits));
     ofHand.run(task("stubborn", 1).limitedTo(SHORT), () -> false, progress -> {}, stuck::add);
