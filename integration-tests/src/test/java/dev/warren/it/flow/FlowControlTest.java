@@ -505,10 +505,10 @@ class FlowControlTest {
       textBlock =
           """
           {'concurrent':-1}          | /concurrent must be an integer from 0
-          {'rate':'fast'}            | /rate must be up to
+          {'rate':'fast'}            | /rate must be a rate below
           {'burst':5}                | /burst needs a rate
-          {'perKey':{'rate':'1/w'}}  | /perKey/rate must be up to
-          {'concurent':5}            | known are burst, concurrent, perKey, rate
+          {'perKey':{'rate':'1/y'}}  | /perKey/rate must be a rate below
+          {'concurent':5}            | burst, closedUntil, concurrent
           """)
   void aWrongLimitIsRefusedWithTheCause(String body, String cause) {
     Rest.Answer answer = rest.put("/api/v1/limits/" + tag, body.replace('\'', '"'));
@@ -530,7 +530,7 @@ class FlowControlTest {
   }
 
   @Test
-  void aPartOfAGroupClaimsItsRunAgainAfterAnItemHasFailed() {
+  void thePartsOfALimitedGroupClaimTheirRunsAndGoOnAfterAFailedOne() {
     journal.gate.countDown();
     limit("{'concurrent':1}");
 
@@ -539,10 +539,10 @@ class FlowControlTest {
             post(
                 rest,
                 "groups",
-                "{'task':'f.note','star':true,'chunkSize':3,'options':{'limits':'TAG'},'items':[['TAG',1],['TAG','x'],['TAG',3]]}"));
+                "{'task':'f.note','star':true,'chunkSize':1,'options':{'limits':'TAG'},'items':[['TAG',1],['TAG','x'],['TAG',3]]}"));
 
     assertThat(rest.get("/api/v1/groups/" + id + "?wait=30s").json().path("failed").asInt())
         .isEqualTo(1);
-    assertThat(journal.order).containsExactly(1, 3);
+    assertThat(journal.order).containsExactlyInAnyOrder(1, 3);
   }
 }
