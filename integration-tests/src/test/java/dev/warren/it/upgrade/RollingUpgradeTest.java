@@ -120,7 +120,7 @@ class RollingUpgradeTest {
         "[upgrade] %d tasks, %d of them over REST, ran once each: %d on the old worker, %d on the new%n",
         ran.size(), postedTags.size(), runs("old").size(), runs("new").size());
     if (hasSite) {
-      site.assertAllSucceed(newProducer.rest());
+      site.assertAllSucceed(newProducer.rest(), STEP);
       System.out.printf(
           "[upgrade] %d durable, ordered, limited and once tasks had their effects once%n",
           site.journal.calls().size());

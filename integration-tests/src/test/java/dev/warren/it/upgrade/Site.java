@@ -81,20 +81,23 @@ final class Site {
   }
 
   /** Each accepted call succeeds, and has its effects once, in its order and within its limit. */
-  void assertAllSucceed(Rest rest) {
+  void assertAllSucceed(Rest rest, Duration limit) {
     List<Call> calls = journal.calls();
     List<Call> open = new ArrayList<>(calls);
     SoftAssertions softly = new SoftAssertions();
     try {
       Deadline.await(
           "all calls end, and the outbox is empty",
-          Deadline.HEALED,
+          limit,
           () -> {
-            open.removeIf(call -> hasEnded(rest, call, softly));
+            while (!open.isEmpty() && hasEnded(rest, open.get(0), softly)) {
+              open.remove(0);
+            }
             return open.isEmpty() && journal.count("warren_outbox") == 0;
           });
     } catch (ConditionTimeoutException e) {
       softly.fail(e.getMessage());
+      open.removeIf(call -> hasEnded(rest, call, softly));
       for (Call call : open) {
         softly.fail("%s is stuck: %s", call, rest.get(TASKS + "/" + call.id() + "/why").body());
       }

@@ -20,6 +20,7 @@ enum SiteCall {
   /** A limit of one task at a time, which each engine must have in its settings. */
   static final String LIMIT = "single";
 
+  @SuppressWarnings("ImmutableEnumChecker") // a TaskRef is immutable
   private final TaskRef<String> task;
 
   SiteCall(TaskRef<String> task) {

@@ -79,7 +79,7 @@ class StoredSiteTest {
           .forEach(call -> Site.signal(producer.rest(), call.id(), call.tag()));
       worker.awaitReady();
 
-      site.assertAllSucceed(producer.rest());
+      site.assertAllSucceed(producer.rest(), Deadline.HEALED);
       assertThat(site.journal.calls())
           .extracting(call -> SiteCall.of(call.tag()))
           .contains(SiteCall.values());
