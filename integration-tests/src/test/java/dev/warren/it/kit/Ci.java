@@ -18,7 +18,7 @@ public final class Ci {
   /** Runs in both passes, because it depends on the JDK or on the broker's version. */
   public static final String EACH_PASS = "each-pass";
 
-  /** Starts so many processes that it runs after the other classes, two at a time; first pass. */
+  /** Runs after the other classes, two at a time, and gets no second try; first pass. */
   public static final String CAMPAIGN = "campaign";
 
   /**

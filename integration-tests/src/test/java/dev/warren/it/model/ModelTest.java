@@ -22,6 +22,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Runs the programs of many seeds side by side. For each rule that they break, it shrinks one
  * program and prints it. CONTRIBUTING.md names the properties.
  */
+@Tag(Ci.CAMPAIGN)
 @Timeout(value = 6, unit = TimeUnit.HOURS)
 class ModelTest {
   private static final long FIRST_SEED = Long.getLong("warren.model.seed", 1);
