@@ -222,8 +222,8 @@ public record DeclaredTask(
           null);
     }
     if (marked < 0 && !key.isEmpty() && registry.hidesArguments()) {
-      log.warn(
-          "The engine cannot read the key '{}' of task {} from encoded arguments, and refuses a call"
+      log.info(
+          "An engine without warren.payloads.keys cannot read the key '{}' of task {} from encoded arguments, and refuses a call"
               + " without a key. Mark the parameter with @TaskKey in its @TaskApi interface, or give"
               + " each call a key",
           key,
