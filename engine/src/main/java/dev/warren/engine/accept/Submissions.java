@@ -1,7 +1,7 @@
 package dev.warren.engine.accept;
 
-import dev.warren.engine.task.NotAcceptedException;
 import dev.warren.engine.task.Idempotency;
+import dev.warren.engine.task.NotAcceptedException;
 import dev.warren.engine.task.StoredTask;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;

@@ -1,8 +1,8 @@
 package dev.warren.engine.bulk;
 
 import dev.warren.engine.search.TaskFilter;
-import dev.warren.engine.task.TaskState;
 import dev.warren.engine.search.TaskQuery.Place;
+import dev.warren.engine.task.TaskState;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Set;

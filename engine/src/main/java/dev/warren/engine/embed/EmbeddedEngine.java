@@ -1,8 +1,8 @@
 package dev.warren.engine.embed;
 
 import dev.warren.WarrenSettings;
-import dev.warren.engine.schema.OwnDatabase;
 import dev.warren.engine.db.StoreHealth;
+import dev.warren.engine.schema.OwnDatabase;
 import dev.warren.rabbit.Broker;
 import dev.warren.telemetry.WarrenTelemetry;
 import dev.warren.wire.WireFormat;

@@ -2,10 +2,10 @@ package dev.warren.engine.flow;
 
 import dev.warren.engine.db.Database;
 import dev.warren.engine.db.ParameterBinder;
-import dev.warren.engine.task.TaskRows;
 import dev.warren.engine.db.SqlValues;
-import dev.warren.engine.task.Flow;
 import dev.warren.engine.flow.TurnRows.TurnOf;
+import dev.warren.engine.task.Flow;
+import dev.warren.engine.task.TaskRows;
 import dev.warren.wire.Turn;
 import java.sql.ResultSet;
 import java.sql.SQLException;

@@ -1,10 +1,10 @@
 package dev.warren.engine.history;
 
 import dev.warren.engine.db.Database;
-import dev.warren.engine.task.TaskRows;
 import dev.warren.engine.db.SqlValues;
 import dev.warren.engine.history.ErrorGroup.Example;
 import dev.warren.engine.history.ErrorGroup.Failures;
+import dev.warren.engine.task.TaskRows;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;

@@ -1,7 +1,7 @@
 package dev.warren.engine.history;
 
-import dev.warren.engine.task.TaskOutcome;
 import dev.warren.engine.search.TaskFilter;
+import dev.warren.engine.task.TaskOutcome;
 import java.util.Locale;
 import java.util.Set;
 

@@ -1,9 +1,9 @@
 package dev.warren.engine.observe;
 
+import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.engine.task.ObservedTask;
 import dev.warren.engine.task.ObservedTask.Call;
 import dev.warren.engine.task.ObservedTask.Step;
-import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.engine.task.TaskState;
 import dev.warren.wire.codec.ShortText;
 import java.util.LinkedHashMap;

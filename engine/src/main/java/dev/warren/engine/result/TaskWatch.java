@@ -2,8 +2,8 @@ package dev.warren.engine.result;
 
 import dev.warren.Progress;
 import dev.warren.engine.ProducerProperties;
-import dev.warren.engine.task.GroupPart;
 import dev.warren.engine.search.QueryStore;
+import dev.warren.engine.task.GroupPart;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskState;
 import java.util.Collection;

@@ -1,7 +1,7 @@
 package dev.warren.engine.schedule;
 
-import dev.warren.engine.request.RefusalException;
 import dev.warren.engine.db.DatabaseTime;
+import dev.warren.engine.request.RefusalException;
 import dev.warren.engine.schedule.ScheduleStore.ScheduleChange;
 import dev.warren.engine.schedule.ScheduleStore.Standing;
 import dev.warren.engine.schedule.ScheduleStore.TaskOfSchedule;

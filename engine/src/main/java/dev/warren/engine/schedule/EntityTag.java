@@ -1,6 +1,5 @@
 package dev.warren.engine.schedule;
 
-
 /**
  * The entity tag of a schedule, which changes with its definition and its status.
  *

@@ -2,10 +2,10 @@ package dev.warren.engine.schedule;
 
 import dev.warren.engine.schedule.SchedulePolicy.CatchUp;
 import dev.warren.engine.schedule.SchedulePolicy.Overlap;
-import dev.warren.engine.schedule.Ticks.Due;
 import dev.warren.engine.schedule.ScheduleRun.Kind;
 import dev.warren.engine.schedule.ScheduleRun.Outcome;
 import dev.warren.engine.schedule.StoredSchedule.Progress;
+import dev.warren.engine.schedule.Ticks.Due;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;

@@ -1,7 +1,6 @@
 package dev.warren.engine.schedule;
 
 import dev.warren.engine.db.ParameterBinder;
-import dev.warren.engine.task.TaskRows;
 import dev.warren.engine.db.SqlValues;
 import dev.warren.engine.schedule.ScheduleRun.Kind;
 import dev.warren.engine.schedule.ScheduleRun.Outcome;
@@ -11,6 +10,7 @@ import dev.warren.engine.schedule.StoredSchedule.Definition;
 import dev.warren.engine.schedule.StoredSchedule.Progress;
 import dev.warren.engine.schedule.StoredSchedule.Revision;
 import dev.warren.engine.schedule.StoredSchedule.Status;
+import dev.warren.engine.task.TaskRows;
 import dev.warren.engine.task.TaskState;
 import java.sql.ResultSet;
 import java.sql.SQLException;

@@ -1,9 +1,9 @@
 package dev.warren.engine.schedule;
 
 import dev.warren.engine.db.Database;
-import dev.warren.engine.task.TaskRows;
 import dev.warren.engine.db.SqlValues;
 import dev.warren.engine.schedule.ScheduleStore.LockedSchedule;
+import dev.warren.engine.task.TaskRows;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;

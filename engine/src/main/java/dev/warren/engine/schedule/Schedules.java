@@ -1,12 +1,10 @@
 package dev.warren.engine.schedule;
 
-import dev.warren.engine.task.NotAcceptedException;
-import dev.warren.engine.task.NotAcceptedException.Reason;
+import dev.warren.engine.db.DatabaseTime;
 import dev.warren.engine.request.RefusalException;
 import dev.warren.engine.request.RefusalException.Refusal;
 import dev.warren.engine.request.RequestBinder;
 import dev.warren.engine.request.StrictJson;
-import dev.warren.engine.db.DatabaseTime;
 import dev.warren.engine.schedule.ScheduleStore.LockedSchedule;
 import dev.warren.engine.schedule.ScheduleStore.ScheduleChange;
 import dev.warren.engine.schedule.StoredSchedule.Declaration;
@@ -14,6 +12,8 @@ import dev.warren.engine.schedule.StoredSchedule.Definition;
 import dev.warren.engine.schedule.StoredSchedule.Progress;
 import dev.warren.engine.schedule.StoredSchedule.Revision;
 import dev.warren.engine.schedule.StoredSchedule.Status;
+import dev.warren.engine.task.NotAcceptedException;
+import dev.warren.engine.task.NotAcceptedException.Reason;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Instant;

@@ -1,12 +1,12 @@
 package dev.warren.engine.schedule;
 
+import dev.warren.engine.accept.NewTask;
 import dev.warren.engine.db.DatabaseTime;
 import dev.warren.engine.task.Idempotency;
 import dev.warren.engine.task.NewRow;
 import dev.warren.engine.task.ScheduledTick;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskOrigin;
-import dev.warren.engine.accept.NewTask;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;

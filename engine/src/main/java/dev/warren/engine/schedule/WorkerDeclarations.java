@@ -2,10 +2,10 @@ package dev.warren.engine.schedule;
 
 import dev.warren.control.RemoteControl;
 import dev.warren.engine.SchedulesProperties;
-import dev.warren.engine.task.NotAcceptedException;
+import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.engine.request.RefusalException;
 import dev.warren.engine.request.RefusalException.Refusal;
-import dev.warren.engine.db.StoreUnavailableException;
+import dev.warren.engine.task.NotAcceptedException;
 import dev.warren.engine.worker.KnownWorker;
 import dev.warren.engine.worker.WorkerRegistry;
 import dev.warren.rabbit.connection.OncePerMinute;

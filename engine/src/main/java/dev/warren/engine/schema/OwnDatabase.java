@@ -1,7 +1,7 @@
 package dev.warren.engine.schema;
 
-import dev.warren.engine.db.DatabaseSettings;
 import com.zaxxer.hikari.HikariDataSource;
+import dev.warren.engine.db.DatabaseSettings;
 import java.util.Objects;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;

@@ -1,7 +1,7 @@
 package dev.warren.engine.schema;
 
-import dev.warren.engine.task.TaskRows;
 import dev.warren.engine.task.ErrorFingerprint;
+import dev.warren.engine.task.TaskRows;
 import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.UUID;

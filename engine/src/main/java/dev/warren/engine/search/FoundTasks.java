@@ -1,7 +1,7 @@
 package dev.warren.engine.search;
 
-import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.search.TaskQuery.Place;
+import dev.warren.engine.task.StoredTask;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

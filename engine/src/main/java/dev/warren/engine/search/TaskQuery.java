@@ -1,11 +1,11 @@
 package dev.warren.engine.search;
 
-import dev.warren.engine.task.TaskState;
-import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.search.TaskFilter.Condition;
 import dev.warren.engine.search.TaskFilter.Exact;
 import dev.warren.engine.search.TaskFilter.Field;
 import dev.warren.engine.search.TaskFilter.Id;
+import dev.warren.engine.task.StoredTask;
+import dev.warren.engine.task.TaskState;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,9 +1,9 @@
 package dev.warren.engine.dispatch;
 
-import dev.warren.engine.load.Backlogs;
-import dev.warren.engine.schema.StoreFixture;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.warren.engine.load.Backlogs;
+import dev.warren.engine.schema.StoreFixture;
 import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.Map;

@@ -1,10 +1,10 @@
 package dev.warren.engine.history;
 
-import dev.warren.engine.task.CountedTask;
-import dev.warren.engine.task.TaskOutcome;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.engine.history.TaskCounts.Count;
+import dev.warren.engine.task.CountedTask;
+import dev.warren.engine.task.TaskOutcome;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -1,10 +1,10 @@
 package dev.warren.engine.runtime;
 
-import dev.warren.engine.search.TaskConditions;
-import dev.warren.engine.db.Database;
-import dev.warren.engine.schema.StoreFixture;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.warren.engine.db.Database;
+import dev.warren.engine.schema.StoreFixture;
+import dev.warren.engine.search.TaskConditions;
 import dev.warren.engine.search.TaskFilter;
 import dev.warren.engine.search.TaskFilter.Condition;
 import dev.warren.engine.search.TaskFilter.Field;

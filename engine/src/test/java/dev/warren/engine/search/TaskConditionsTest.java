@@ -1,8 +1,8 @@
 package dev.warren.engine.search;
 
-import dev.warren.engine.runtime.TaskStoreContract;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.warren.engine.runtime.TaskStoreContract;
 import dev.warren.engine.search.TaskFilter.Condition;
 import dev.warren.engine.search.TaskFilter.Field;
 import dev.warren.engine.search.TaskFilter.Label;

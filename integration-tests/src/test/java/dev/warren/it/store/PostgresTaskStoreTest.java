@@ -2,9 +2,9 @@ package dev.warren.it.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.warren.engine.task.TaskState;
-import dev.warren.engine.schema.StoreFixture;
 import dev.warren.engine.runtime.TaskStoreContract;
+import dev.warren.engine.schema.StoreFixture;
+import dev.warren.engine.task.TaskState;
 import java.util.UUID;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AutoClose;

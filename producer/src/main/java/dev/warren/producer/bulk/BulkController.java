@@ -1,14 +1,14 @@
 package dev.warren.producer.bulk;
 
 import dev.warren.engine.bulk.BulkLoop;
-import dev.warren.engine.bulk.BulkSearch;
 import dev.warren.engine.bulk.BulkOperation;
 import dev.warren.engine.bulk.BulkOperation.Order;
 import dev.warren.engine.bulk.BulkOperation.Progress;
 import dev.warren.engine.bulk.BulkOperation.State;
+import dev.warren.engine.bulk.BulkOperations;
+import dev.warren.engine.bulk.BulkSearch;
 import dev.warren.engine.db.DatabaseTime;
 import dev.warren.engine.search.TaskQuery.Place;
-import dev.warren.engine.bulk.BulkOperations;
 import dev.warren.producer.audit.AuditNote;
 import dev.warren.producer.audit.Audited;
 import dev.warren.producer.bulk.BulkRequest.BulkBody;

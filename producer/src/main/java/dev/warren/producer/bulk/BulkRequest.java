@@ -1,10 +1,10 @@
 package dev.warren.producer.bulk;
 
-import dev.warren.engine.request.ErrorDetail;
-import dev.warren.engine.search.TaskFilterReader;
 import dev.warren.engine.bulk.BulkOperation.Action;
+import dev.warren.engine.request.ErrorDetail;
 import dev.warren.engine.search.TaskFilter;
 import dev.warren.engine.search.TaskFilter.Field;
+import dev.warren.engine.search.TaskFilterReader;
 import dev.warren.producer.security.Scope;
 import dev.warren.producer.web.Parameters;
 import dev.warren.producer.web.Problem;

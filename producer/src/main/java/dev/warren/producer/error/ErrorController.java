@@ -2,11 +2,11 @@ package dev.warren.producer.error;
 
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
-import dev.warren.engine.request.ErrorDetail;
 import dev.warren.engine.history.ErrorGroup;
 import dev.warren.engine.history.ErrorGroup.Failures;
 import dev.warren.engine.history.ErrorGroup.Status;
 import dev.warren.engine.history.ErrorGroups;
+import dev.warren.engine.request.ErrorDetail;
 import dev.warren.producer.audit.AuditNote;
 import dev.warren.producer.audit.Audited;
 import dev.warren.producer.web.ObjectBody;

@@ -2,9 +2,9 @@ package dev.warren.producer.group;
 
 import dev.warren.engine.GroupProperties;
 import dev.warren.engine.ProducerProperties;
+import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.engine.result.GroupWatch;
 import dev.warren.engine.search.QueryStore;
-import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskGroup;
 import dev.warren.producer.web.EventStreams;

@@ -2,9 +2,9 @@ package dev.warren.producer.group;
 
 import dev.warren.engine.GroupProperties;
 import dev.warren.engine.durable.GroupEnd;
-import dev.warren.engine.task.Idempotency;
 import dev.warren.engine.group.GroupUpload;
 import dev.warren.engine.group.Groups;
+import dev.warren.engine.task.Idempotency;
 import dev.warren.producer.web.BasePath;
 import dev.warren.producer.web.BodyText;
 import dev.warren.producer.web.IdempotencyKey;

@@ -3,8 +3,8 @@ package dev.warren.producer.limit;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import dev.warren.engine.flow.Limit;
 import dev.warren.engine.flow.FlowReads;
+import dev.warren.engine.flow.Limit;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 

@@ -1,14 +1,14 @@
 package dev.warren.producer.overview;
 
 import dev.warren.QueueStatus;
-import dev.warren.engine.load.RefreshedValue;
-import dev.warren.engine.load.Work;
-import dev.warren.engine.schedule.WorkerDeclarations;
-import dev.warren.engine.load.Backlog;
-import dev.warren.engine.schedule.ScheduleStore;
 import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.engine.flow.FlowReads;
 import dev.warren.engine.history.TaskSeries;
+import dev.warren.engine.load.Backlog;
+import dev.warren.engine.load.RefreshedValue;
+import dev.warren.engine.load.Work;
+import dev.warren.engine.schedule.ScheduleStore;
+import dev.warren.engine.schedule.WorkerDeclarations;
 import dev.warren.engine.worker.KnownWorker;
 import dev.warren.producer.overview.OverviewView.ProblemView;
 import dev.warren.producer.overview.OverviewView.TilesView;

@@ -1,9 +1,9 @@
 package dev.warren.producer.overview;
 
-import dev.warren.engine.db.DatabaseTime;
 import dev.warren.engine.console.ProducerInstance;
-import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.engine.console.ProducerInstances;
+import dev.warren.engine.db.DatabaseTime;
+import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.rabbit.connection.HostName;
 import java.time.Clock;
 import java.util.List;

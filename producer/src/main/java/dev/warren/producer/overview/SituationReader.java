@@ -1,9 +1,9 @@
 package dev.warren.producer.overview;
 
+import dev.warren.engine.db.StoreHealth;
 import dev.warren.engine.load.QueueLoad;
 import dev.warren.engine.load.QueueLoads;
 import dev.warren.engine.queue.PausedQueues;
-import dev.warren.engine.db.StoreHealth;
 import dev.warren.engine.worker.WorkerRegistry;
 import dev.warren.producer.overview.Situation.QueueSituation;
 import dev.warren.rabbit.Broker;

@@ -2,8 +2,8 @@ package dev.warren.producer.queue;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
-import dev.warren.engine.queue.QueuePauses;
 import dev.warren.engine.queue.QueuePause;
+import dev.warren.engine.queue.QueuePauses;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 

@@ -1,15 +1,15 @@
 package dev.warren.producer.schedule;
 
+import dev.warren.engine.accept.Submitted;
+import dev.warren.engine.schedule.ScheduleRun.Kind;
+import dev.warren.engine.schedule.ScheduleRun.RunKey;
 import dev.warren.engine.schedule.ScheduleRuns;
 import dev.warren.engine.schedule.ScheduleRuns.Backfill;
 import dev.warren.engine.schedule.ScheduleRuns.BackfillView;
-import dev.warren.engine.schedule.Schedules;
-import dev.warren.engine.task.Idempotency;
-import dev.warren.engine.schedule.ScheduleRun.Kind;
-import dev.warren.engine.schedule.ScheduleRun.RunKey;
 import dev.warren.engine.schedule.ScheduleStore;
 import dev.warren.engine.schedule.ScheduleStore.RunOfTask;
-import dev.warren.engine.accept.Submitted;
+import dev.warren.engine.schedule.Schedules;
+import dev.warren.engine.task.Idempotency;
 import dev.warren.producer.audit.AuditNote;
 import dev.warren.producer.audit.Audited;
 import dev.warren.producer.task.TaskView;

@@ -1,10 +1,10 @@
 package dev.warren.producer.series;
 
-import dev.warren.engine.search.TaskFilterReader;
-import dev.warren.engine.history.TaskSeries;
 import dev.warren.engine.history.SeriesQuery;
 import dev.warren.engine.history.SeriesQuery.Dimension;
 import dev.warren.engine.history.SeriesQuery.Metric;
+import dev.warren.engine.history.TaskSeries;
+import dev.warren.engine.search.TaskFilterReader;
 import dev.warren.producer.web.Parameters;
 import dev.warren.producer.web.ReadLimiter;
 import io.swagger.v3.oas.annotations.Operation;

@@ -1,12 +1,12 @@
 package dev.warren.producer.series;
 
+import dev.warren.engine.history.SeriesQuery.Dimension;
+import dev.warren.engine.history.SeriesQuery.Metric;
 import dev.warren.engine.search.TaskFilter;
 import dev.warren.engine.search.TaskFilter.Condition;
 import dev.warren.engine.search.TaskFilter.Field;
-import dev.warren.engine.task.TaskState;
-import dev.warren.engine.history.SeriesQuery.Dimension;
-import dev.warren.engine.history.SeriesQuery.Metric;
 import dev.warren.engine.task.TaskOutcome;
+import dev.warren.engine.task.TaskState;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;

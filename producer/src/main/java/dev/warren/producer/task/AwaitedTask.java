@@ -1,11 +1,11 @@
 package dev.warren.producer.task;
 
+import dev.warren.engine.accept.Submitted;
 import dev.warren.engine.result.TaskWatch;
 import dev.warren.engine.result.TooManyWaitersException;
 import dev.warren.engine.result.Watch;
 import dev.warren.engine.result.WatchListener;
 import dev.warren.engine.task.StoredTask;
-import dev.warren.engine.accept.Submitted;
 import dev.warren.rabbit.connection.Deadline;
 import java.time.Duration;
 import java.util.UUID;

@@ -1,9 +1,9 @@
 package dev.warren.producer.task;
 
+import dev.warren.engine.observe.ObservedTasks;
+import dev.warren.engine.search.KnownSecrets;
 import dev.warren.engine.task.ObservedTask;
 import dev.warren.engine.task.StoredTask;
-import dev.warren.engine.search.KnownSecrets;
-import dev.warren.engine.observe.ObservedTasks;
 import dev.warren.producer.web.Parameters;
 import dev.warren.producer.web.ProblemException;
 import dev.warren.producer.web.ReadLimiter;

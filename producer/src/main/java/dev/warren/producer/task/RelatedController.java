@@ -1,9 +1,9 @@
 package dev.warren.producer.task;
 
-import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.observe.ObservedTasks.Workflow;
 import dev.warren.engine.search.RelatedTasks;
 import dev.warren.engine.search.RelatedTasks.Related;
+import dev.warren.engine.task.StoredTask;
 import dev.warren.producer.web.ReadLimiter;
 import io.swagger.v3.oas.annotations.Operation;
 import java.util.List;

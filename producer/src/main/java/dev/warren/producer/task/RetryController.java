@@ -1,11 +1,11 @@
 package dev.warren.producer.task;
 
-import dev.warren.engine.request.StrictJson;
-import dev.warren.engine.task.Idempotency;
-import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.accept.NewTask;
 import dev.warren.engine.accept.Submissions;
 import dev.warren.engine.accept.Submitted;
+import dev.warren.engine.request.StrictJson;
+import dev.warren.engine.task.Idempotency;
+import dev.warren.engine.task.StoredTask;
 import dev.warren.producer.web.IdempotencyKey;
 import dev.warren.producer.web.InflightBytes;
 import dev.warren.producer.web.ObjectBody;

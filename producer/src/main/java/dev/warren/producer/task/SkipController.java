@@ -1,8 +1,8 @@
 package dev.warren.producer.task;
 
+import dev.warren.engine.flow.AdmissionRound;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskState;
-import dev.warren.engine.flow.AdmissionRound;
 import dev.warren.producer.audit.Audited;
 import dev.warren.producer.web.Parameters;
 import dev.warren.producer.web.Problem;

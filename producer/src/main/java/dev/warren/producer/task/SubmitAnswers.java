@@ -1,11 +1,11 @@
 package dev.warren.producer.task;
 
-import dev.warren.engine.task.NotAcceptedException;
-import dev.warren.engine.db.Failures;
-import dev.warren.engine.db.StoreUnavailableException;
-import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.accept.Submissions;
 import dev.warren.engine.accept.Submitted;
+import dev.warren.engine.db.Failures;
+import dev.warren.engine.db.StoreUnavailableException;
+import dev.warren.engine.task.NotAcceptedException;
+import dev.warren.engine.task.StoredTask;
 import dev.warren.producer.web.BasePath;
 import dev.warren.producer.web.DeferredAnswers;
 import dev.warren.producer.web.IdempotencyKey;

@@ -1,14 +1,14 @@
 package dev.warren.producer.task;
 
 import dev.warren.engine.ProducerProperties;
-import dev.warren.engine.request.StrictJson;
-import dev.warren.engine.result.TaskWatch;
-import dev.warren.engine.task.Idempotency;
 import dev.warren.engine.accept.NewTask;
 import dev.warren.engine.accept.NewTaskBody;
 import dev.warren.engine.accept.Submissions;
 import dev.warren.engine.accept.Submitted;
 import dev.warren.engine.accept.TaskReader;
+import dev.warren.engine.request.StrictJson;
+import dev.warren.engine.result.TaskWatch;
+import dev.warren.engine.task.Idempotency;
 import dev.warren.producer.web.IdempotencyKey;
 import dev.warren.producer.web.InflightBytes;
 import dev.warren.producer.web.Parameters;

@@ -1,8 +1,8 @@
 package dev.warren.producer.task;
 
+import dev.warren.engine.observe.ObservedTasks;
 import dev.warren.engine.search.QueryStore;
 import dev.warren.engine.task.TaskState;
-import dev.warren.engine.observe.ObservedTasks;
 import dev.warren.producer.web.ReadLimiter;
 import dev.warren.producer.web.SharedRead;
 import io.swagger.v3.oas.annotations.Operation;

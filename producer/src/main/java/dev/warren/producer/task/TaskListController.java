@@ -1,16 +1,16 @@
 package dev.warren.producer.task;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.warren.engine.observe.ObservedTasks;
 import dev.warren.engine.observe.Observer;
-import dev.warren.engine.search.TaskFilterReader;
+import dev.warren.engine.search.BriefArguments;
 import dev.warren.engine.search.FoundTasks;
 import dev.warren.engine.search.QueryStore;
-import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.search.TaskFilter;
+import dev.warren.engine.search.TaskFilterReader;
 import dev.warren.engine.search.TaskQuery;
 import dev.warren.engine.search.TaskQuery.Place;
-import dev.warren.engine.search.BriefArguments;
-import dev.warren.engine.observe.ObservedTasks;
+import dev.warren.engine.task.StoredTask;
 import dev.warren.producer.security.Scope;
 import dev.warren.producer.web.Cursor;
 import dev.warren.producer.web.Parameters;

@@ -1,10 +1,10 @@
 package dev.warren.producer.why;
 
 import dev.warren.QueueStatus;
+import dev.warren.engine.flow.FlowReads;
+import dev.warren.engine.load.TaskPlace;
 import dev.warren.engine.queue.QueuePause;
 import dev.warren.engine.task.StoredTask;
-import dev.warren.engine.load.TaskPlace;
-import dev.warren.engine.flow.FlowReads;
 import dev.warren.rabbit.Broker;
 import java.time.Duration;
 import java.time.Instant;

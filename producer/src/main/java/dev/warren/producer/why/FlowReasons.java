@@ -1,9 +1,9 @@
 package dev.warren.producer.why;
 
+import dev.warren.engine.flow.FlowReads;
+import dev.warren.engine.flow.Gate;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskState;
-import dev.warren.engine.flow.Gate;
-import dev.warren.engine.flow.FlowReads;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

@@ -1,10 +1,10 @@
 package dev.warren.producer.why;
 
 import dev.warren.QueueStatus;
+import dev.warren.engine.load.TaskPlace;
 import dev.warren.engine.queue.QueuePause;
 import dev.warren.engine.task.StepState;
 import dev.warren.engine.task.StoredTask;
-import dev.warren.engine.load.TaskPlace;
 import dev.warren.engine.task.TaskState;
 import dev.warren.producer.why.Facts.WorkerFacts;
 import dev.warren.rabbit.Broker;

@@ -1,8 +1,8 @@
 package dev.warren.producer.why;
 
 import dev.warren.control.RemoteControl;
-import dev.warren.engine.queue.PausedQueues;
 import dev.warren.engine.load.Backlogs;
+import dev.warren.engine.queue.PausedQueues;
 import dev.warren.engine.worker.Throughput;
 import dev.warren.engine.worker.WorkerRegistry;
 import dev.warren.rabbit.Broker;

@@ -1,7 +1,7 @@
 package dev.warren.producer.why;
 
-import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.load.TaskPlace;
+import dev.warren.engine.task.StoredTask;
 import dev.warren.producer.task.ObservedLookup;
 import dev.warren.producer.task.TaskLookup;
 import dev.warren.producer.web.Problem;

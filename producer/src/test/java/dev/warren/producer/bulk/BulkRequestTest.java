@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.warren.WarrenException;
-import dev.warren.engine.request.FieldErrors;
+import dev.warren.engine.accept.RequestFixture;
 import dev.warren.engine.bulk.BulkOperation.Action;
 import dev.warren.engine.bulk.BulkOperation.Matches;
-import dev.warren.engine.accept.RequestFixture;
+import dev.warren.engine.request.FieldErrors;
 import dev.warren.producer.web.ProblemAdvice;
 import java.time.Duration;
 import java.time.Instant;

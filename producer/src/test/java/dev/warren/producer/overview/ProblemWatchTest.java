@@ -3,8 +3,8 @@ package dev.warren.producer.overview;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.QueueStatus;
-import dev.warren.engine.load.Backlog;
 import dev.warren.engine.console.ProducerInstance;
+import dev.warren.engine.load.Backlog;
 import dev.warren.engine.queue.QueuePause;
 import dev.warren.engine.worker.KnownWorker;
 import dev.warren.engine.worker.WorkerEvent;

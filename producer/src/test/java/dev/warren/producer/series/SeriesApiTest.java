@@ -2,8 +2,8 @@ package dev.warren.producer.series;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.warren.engine.history.TaskSeries;
 import dev.warren.engine.history.TaskCounts.Count;
+import dev.warren.engine.history.TaskSeries;
 import dev.warren.engine.task.TaskOutcome;
 import dev.warren.producer.web.ApiTest;
 import dev.warren.producer.web.Http;

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.warren.engine.MapTaskStore;
 import dev.warren.engine.Tasks;
-import dev.warren.engine.task.NotAcceptedException.Reason;
-import dev.warren.engine.task.Idempotency;
-import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.accept.Submitted;
+import dev.warren.engine.task.Idempotency;
+import dev.warren.engine.task.NotAcceptedException.Reason;
+import dev.warren.engine.task.StoredTask;
 import dev.warren.producer.web.Http.Answer;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.security.Principal;

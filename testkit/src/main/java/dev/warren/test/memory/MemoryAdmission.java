@@ -1,14 +1,14 @@
 package dev.warren.test.memory;
 
-import dev.warren.engine.task.StoredTask;
-import dev.warren.engine.task.TaskState;
 import dev.warren.engine.flow.Choice;
-import dev.warren.engine.task.Flow;
 import dev.warren.engine.flow.Gate;
 import dev.warren.engine.flow.Gates;
 import dev.warren.engine.flow.Lane;
 import dev.warren.engine.flow.LaneSet;
 import dev.warren.engine.flow.Limit;
+import dev.warren.engine.task.Flow;
+import dev.warren.engine.task.StoredTask;
+import dev.warren.engine.task.TaskState;
 import dev.warren.wire.Turn;
 import dev.warren.wire.TurnNote;
 import java.time.Instant;

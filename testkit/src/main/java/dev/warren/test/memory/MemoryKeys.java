@@ -1,9 +1,9 @@
 package dev.warren.test.memory;
 
+import dev.warren.engine.flow.UniqueKeys;
+import dev.warren.engine.task.Flow;
 import dev.warren.engine.task.NewRow;
 import dev.warren.engine.task.StoredTask;
-import dev.warren.engine.task.Flow;
-import dev.warren.engine.flow.UniqueKeys;
 import dev.warren.engine.task.TaskBuilder;
 import dev.warren.test.memory.MemoryStore.Row;
 import java.time.Instant;
