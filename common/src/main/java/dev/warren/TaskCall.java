@@ -354,8 +354,8 @@ public final class TaskCall<R> implements Callable<R> {
 
   /**
    * Returns this call as one of a series that runs once, with the arguments and options of the
-   * newest call. Calls with another queue, key or limit are another series. A call that comes after
-   * the task went to its queue begins a new series. Only for {@link StoredTasks}.
+   * newest call. Calls with another queue, key, order or limit are another series. A call that
+   * comes after the task went to its queue begins a new series. Only for {@link StoredTasks}.
    *
    * @param quiet the task is due when no call has come for this time
    * @param longest and at the latest this time after the first call

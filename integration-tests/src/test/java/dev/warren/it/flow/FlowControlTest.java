@@ -545,4 +545,23 @@ class FlowControlTest {
         .isEqualTo(1);
     assertThat(journal.order).containsExactlyInAnyOrder(1, 3);
   }
+
+  @Test
+  void theDeclaredKeyOfAnEditedRetryFollowsItsArgumentAndANamedOneStays() throws Exception {
+    FlowWork.of(tag + "b").gate.countDown();
+    List<TaskId<Integer>> ids =
+        List.of(
+            tasks.enqueue(DECLARED.with(tag, 1)),
+            tasks.enqueue(DECLARED.with(tag, 2).key("named")));
+    finish(ids);
+
+    assertThat(ids)
+        .map(
+            id ->
+                post(rest, "tasks/" + id + "/retry", "{'args':['TAGb',3]}")
+                    .json()
+                    .findValue("key")
+                    .asString())
+        .containsExactly(tag + "b", "named");
+  }
 }

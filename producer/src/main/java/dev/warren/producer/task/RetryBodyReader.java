@@ -18,6 +18,7 @@ import dev.warren.engine.task.TaskOrigin;
 import dev.warren.producer.web.ReadLimiter;
 import dev.warren.wire.ArrivalCipher;
 import dev.warren.wire.SecretCalls;
+import dev.warren.wire.Turn;
 import dev.warren.wire.codec.Json;
 import dev.warren.wire.codec.Secrets;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -112,16 +113,17 @@ final class RetryBodyReader {
       call.set("kwargs", json.readTree(content.kwargs()));
     }
     ObjectNode edited = json.createObjectNode().setAll(call);
-    String key = earlier.options().flow().key();
-    if (!key.isEmpty()) { // it cannot be taken from a secret argument again
+    change.forEachEntry(edited::set);
+    String key = key(earlier, edited);
+    if (!key.isEmpty() && !change.has("options")) {
       edited.putObject("options").put("key", key);
     }
-    change.forEachEntry(edited::set);
     NewTask task = reader.read(EditedCall.withSecrets(edited, call));
     TaskOptions options =
         change.has("options")
             ? withUnseen(task.options(), earlier, change.path("options"))
-            : Resubmission.options(earlier);
+            : Resubmission.options(earlier)
+                .withFlow(earlier.options().flow().undebounced().with(new Turn(key, List.of())));
     return reader.withOptions(
         earlier.steps().isDurable() ? asBefore(task, earlier) : task, options);
   }
@@ -162,5 +164,25 @@ final class RetryBodyReader {
               named.has("onFailure") ? draft.onFailure : earlier.options().onFailure();
           draft.origin = new TaskOrigin(null, null, earlier.id());
         });
+  }
+
+  /** A key that the task takes from an argument follows that argument, unless it is hidden. */
+  private String key(StoredTask earlier, ObjectNode edited) {
+    String key = earlier.options().flow().key();
+    Content content =
+        key.isEmpty() ? null : readLimiter.call(() -> store.content(earlier.id())).orElse(null);
+    if (content == null || EditedCall.hasHidden(edited)) {
+      return key;
+    }
+    JsonNode before =
+        SecretCalls.call(
+            earlier.task(), json.readTree(content.args()), json.readTree(content.kwargs()));
+    String now =
+        key.equals(declaredKey(before)) ? declaredKey(edited.deepCopy().without("options")) : "";
+    return now.isEmpty() ? key : now;
+  }
+
+  private String declaredKey(JsonNode call) {
+    return reader.read(call, new FieldErrors()).options().flow().key();
   }
 }
