@@ -15,7 +15,7 @@ import java.util.function.Function;
  *
  * <p>Arguments beside those of {@link Benchmark}: {@code callers} (32), {@code batch} (100000),
  * {@code heap} (1000000 tasks), and {@code parts}: some of {@code
- * calls,batch,transaction,rest,one,start,heap,engines}.
+ * calls,batch,transaction,rest,one,start,heap,engines,before}.
  */
 final class StoredBenchmark {
 
@@ -78,6 +78,7 @@ final class StoredBenchmark {
                   1);
           case StoredLoad.HEAP -> heap(client);
           case "engines" -> twoEngines(warren);
+          case "before" -> besideEarlier(warren);
           default -> throw new IllegalArgumentException("no part: " + part);
         }
       }
@@ -101,6 +102,24 @@ final class StoredBenchmark {
         side.warmUp(1, warmUp.dividedBy(8));
       }
       measure("one at a time; p50 is from the call to its result", sides, 1);
+    }
+  }
+
+  /** Compares with the build of {@code --before}, after the same warm-up. */
+  private void besideEarlier(StoredStack now) throws Exception {
+    try (StoredStack earlier =
+        new StoredStack(arguments, arguments.builds().get(0), folder, "before")) {
+      earlier.addEngine(Map.of());
+      earlier.addWorker(SLOTS);
+      earlier.addClient(StoredLoad.WARREN);
+      earlier.side("before", StoredLoad.CALLS).warmUp(callers, warmUp);
+      for (String way : List.of(StoredLoad.CALLS, StoredLoad.TRANSACTION)) {
+        List<SideRounds> sides = List.of(earlier.side("before", way), now.side("now", way));
+        for (SideRounds side : sides) {
+          side.warmUp(callers, warmUp.dividedBy(2));
+        }
+        measure(way + ", " + callers + " callers", sides, callers);
+      }
     }
   }
 

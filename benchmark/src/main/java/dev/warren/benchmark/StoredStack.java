@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class StoredStack implements AutoCloseable {
 
   private final Arguments arguments;
+  private final Build build;
   private final Path folder;
   private final String name;
   private final List<Server> engines = new ArrayList<>();
@@ -27,7 +28,13 @@ final class StoredStack implements AutoCloseable {
 
   /** Starts nothing yet. */
   StoredStack(Arguments arguments, Path folder, String name) {
+    this(arguments, arguments.build(), folder, name);
+  }
+
+  /** As above, with the programs of a build. */
+  StoredStack(Arguments arguments, Build build, Path folder, String name) {
     this.arguments = arguments;
+    this.build = build;
     this.folder = folder;
     this.name = name;
   }
@@ -64,8 +71,7 @@ final class StoredStack implements AutoCloseable {
     settings.putAll(Build.postgres(arguments.text("postgres", ""), name));
     settings.put("warren.producer.max-tasks", "5000000");
     settings.putAll(more);
-    Server engine =
-        Server.start(log("engine" + engines.size()), arguments.build().producer(), settings);
+    Server engine = Server.start(log("engine" + engines.size()), build.producer(), settings);
     engines.add(engine);
     return engine.awaitAnswer("/api/v1/queues");
   }
@@ -76,7 +82,7 @@ final class StoredStack implements AutoCloseable {
     settings.put("spring.main.web-application-type", "none");
     settings.putAll(Workers.telemetry(Workers.Kind.THREAD));
     settings.put("warren.worker.concurrency", String.valueOf(slots));
-    worker = Server.start(log("worker"), arguments.build().benchmark(NothingWorker.ROLE), settings);
+    worker = Server.start(log("worker"), build.benchmark(NothingWorker.ROLE), settings);
     return worker;
   }
 
@@ -84,7 +90,7 @@ final class StoredStack implements AutoCloseable {
   RemoteClient addClient(String kind) throws IOException {
     client =
         RemoteClient.java(
-            arguments.build(),
+            build,
             log("client"),
             kind,
             "--postgres=" + arguments.text("postgres", ""),
