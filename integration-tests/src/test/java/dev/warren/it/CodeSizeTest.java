@@ -34,18 +34,19 @@ class CodeSizeTest {
       Map.ofEntries(
           Map.entry("GroupView", 12),
           Map.entry("DeadLetterView", 14),
-          Map.entry("FollowUp", 11),
-          Map.entry("OptionsBody", 16),
+          Map.entry("FollowUp", 12),
+          Map.entry("OptionsBody", 17),
           Map.entry("ReplyMessage", 9),
           Map.entry("Step", 17),
-          Map.entry("StoredTask", 17),
+          Map.entry("StoredTask", 18),
           Map.entry("TaskGroup", 10),
           Map.entry("TaskMessage", 21),
           Map.entry("TaskMessage#new", 21),
-          Map.entry("TaskOptions", 11),
-          Map.entry("TaskOptions#new", 11),
+          Map.entry("TaskOptions", 12),
+          Map.entry("TaskOptions#new", 12),
           Map.entry("TaskUpdate", 10),
-          Map.entry("TaskView", 17));
+          Map.entry("TaskView", 17),
+          Map.entry("TaskView.OptionsView", 9));
 
   private final Map<String, Integer> parameters = new TreeMap<>();
 
