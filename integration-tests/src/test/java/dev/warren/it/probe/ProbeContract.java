@@ -353,7 +353,7 @@ abstract class ProbeContract {
     assertThatThrownBy(() -> tasks.enqueue(SHOP.call(shop -> shop.flaky(0)).idempotencyKey("one")))
         .isInstanceOf(TaskRefusedException.class);
     assertThatThrownBy(() -> tasks.enqueue(SHOP.call(shop -> shop.flaky(0)).maxRetries(101)))
-        .hasMessageContaining("/options/maxRetries must be");
+        .hasMessageContaining("maxRetries");
     assertThatThrownBy(
             () ->
                 tasks.enqueue(

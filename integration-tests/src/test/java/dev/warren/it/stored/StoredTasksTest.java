@@ -160,18 +160,14 @@ class StoredTasksTest {
     return Stream.of(
         Arguments.of(call.onQueue("nowhere"), "/queue must be one of the queues"),
         Arguments.of(call.onQueue("warren.intake"), "/queue must be one of the queues"),
-        Arguments.of(call.maxRetries(101), "/options/maxRetries must be an integer from 0 to 100"),
-        Arguments.of(call.label("a b", "c"), "/options/labels must have names"),
-        Arguments.of(
-            call.header("big", "x".repeat(9000)), "/options/headers must be an object of at most"),
-        Arguments.of(call.countdown(Duration.ofDays(400)), "/options/eta must be"),
-        Arguments.of(COUNT.with("\0"), "a NUL character"),
-        Arguments.of(TaskRef.of("no name", Integer.class).with(), "/task must be a name"));
+        Arguments.of(call.limits("unknown"), "/options/limits"),
+        Arguments.of(call.inOrder(), "/options/inOrder needs"),
+        Arguments.of(COUNT.with("\0"), "a NUL character"));
   }
 
   @ParameterizedTest
   @MethodSource("wrongCalls")
-  void aWrongCallIsRefusedAsOverRestAndIsAFailedTaskUntilItIsPutRight(
+  void aCallThatOnlyAnEngineCanRefuseIsAFailedTaskUntilItIsPutRight(
       TaskCall<Integer> call, String reason) throws Exception {
     assertThatThrownBy(() -> tasks.enqueue(call.withId(tag)))
         .isInstanceOf(TaskRefusedException.class)
