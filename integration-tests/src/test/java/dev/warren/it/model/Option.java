@@ -27,8 +27,7 @@ enum Option {
   UNIQUE((call, its) -> call.unique(its.program())),
   UNIQUE_UNTIL_STARTED(
       (call, its) -> call.unique(Unique.of(its.program() + "-s").until(Unique.Until.STARTED))),
-  DEBOUNCE(
-      (call, its) -> call.debounce(its.program(), Duration.ofMillis(200), Duration.ofSeconds(1))),
+  DEBOUNCE((call, its) -> call.debounce(its.program(), quiet(), Duration.ofSeconds(1))),
   DELAY((call, its) -> call.countdown(Duration.ofMillis(50))),
   /** Is not due while the test runs, so it waits however slow the machine is. */
   TOMORROW((call, its) -> call.countdown(Duration.ofDays(1))),
@@ -73,5 +72,10 @@ enum Option {
     List<String> members = new ArrayList<>(List.of("a", "b", "c", "d", "e"));
     Collections.shuffle(members);
     return new LinkedHashSet<>(members);
+  }
+
+  /** The quiet time of a debounced call. */
+  static Duration quiet() {
+    return Duration.ofMillis(200);
   }
 }

@@ -107,7 +107,8 @@ final class Site implements AutoCloseable {
                     "id, state from task where finished_at is null",
                     "* from turn",
                     "* from lane",
-                    "* from turn_request")
+                    // The timer of a cancelled task stays until it is due.
+                    "* from turn_request where due_at <= current_timestamp")
                 .flatMap(query -> rows(store, query)),
             rows(new JdbcTemplate(pool), "task_id from warren_outbox"))
         .toList();

@@ -116,8 +116,11 @@ final class Trial {
     try {
       id = send(line.door(), task);
     } catch (TaskRefusedException | IllegalArgumentException e) {
-      // REST refuses an expiry that has passed.
-      boolean isLate = task.expires() != null && task.expires().isBefore(Instant.now());
+      // An expiry that has passed, or comes before the end of the quiet time, is refused.
+      Instant start =
+          Instant.now()
+              .plus(line.options().contains(Option.DEBOUNCE) ? Option.quiet() : Duration.ZERO);
+      boolean isLate = task.expires() != null && !task.expires().isAfter(start);
       if (!isWrong
           && !(holder == null && isLate)
           && !(holder != null && holder.line.number() != line.number())
