@@ -11,8 +11,10 @@ import dev.warren.rabbit.connection.IntakeTopology;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.locks.LockSupport;
 import javax.sql.DataSource;
@@ -107,10 +109,12 @@ public final class Outbox implements AutoCloseable {
         throw e.getCause() instanceof WarrenException cause ? cause : e;
       }
     }
-    sender.announce(rows);
+    Set<RowKey> announced = new HashSet<>();
     for (Deadline end = Deadline.in(IntakeTopology.REQUEST_TIMEOUT);
-        !committed(rows).isEmpty();
-        LockSupport.parkNanos(POLL.toNanos())) {
+        !waiting.isEmpty();
+        waiting = committed(rows)) {
+      sender.announce(waiting.keySet().stream().filter(announced::add).toList());
+      LockSupport.parkNanos(POLL.toNanos());
       if (end.hasPassed() || Thread.currentThread().isInterrupted()) {
         throw new EngineUnavailableException(
             "task %s still waits in warren_outbox, and nothing was changed; see that an engine runs, and try again"

@@ -84,7 +84,10 @@ final class OutboxRows {
     return firsts;
   }
 
-  /** The messages of those rows that exist, in the order of the keys. */
+  /**
+   * The messages of those rows that exist, in the order of the keys. Of two calls with one id the
+   * first stays, so a row is left out while an earlier one of its task waits in another series.
+   */
   static Map<RowKey, byte[]> read(Connection connection, List<RowKey> keys) throws SQLException {
     Map<RowKey, byte[]> found = new LinkedHashMap<>();
     if (keys.isEmpty()) {
@@ -95,17 +98,21 @@ final class OutboxRows {
         connection.prepareStatement(
             "select task_id, nonce, message, order_key from warren_outbox where task_id in ("
                 + places
-                + ")")) {
+                + ") order by place")) {
       for (int i = 0; i < keys.size(); i++) {
         select.setString(i + 1, keys.get(i).task().toString());
       }
       try (ResultSet row = select.executeQuery()) {
+        Map<UUID, UUID> waitsIn = new HashMap<>();
         while (row.next()) {
           byte[] message = row.getBytes(3);
-          found.put(
+          RowKey key =
               new RowKey(
-                  UUID.fromString(row.getString(1)), row.getLong(2), message.length, order(row)),
-              message);
+                  UUID.fromString(row.getString(1)), row.getLong(2), message.length, order(row));
+          if (Objects.equals(
+              waitsIn.computeIfAbsent(key.task(), first -> key.order()), key.order())) {
+            found.put(key, message);
+          }
         }
       }
     }

@@ -551,8 +551,7 @@ class FlowControlTest {
     FlowWork.of(tag + "b").gate.countDown();
     List<TaskId<Integer>> ids =
         List.of(
-            tasks.enqueue(DECLARED.with(tag, 1)),
-            tasks.enqueue(DECLARED.with(tag, 2).key("named")));
+            tasks.enqueue(DECLARED.with(tag, 1)), tasks.enqueue(NOTE.with(tag, 2).key("named")));
     finish(ids);
 
     assertThat(ids)

@@ -671,4 +671,29 @@ class OutboxTest {
       assertThat(app.effects(entry)).isOne();
     }
   }
+
+  @ParameterizedTest
+  @EnumSource
+  void ofTwoCommittedCallsWithOneKeyTheFirstStaysThoughItWaitsInASeries(UserDatabase database)
+      throws Exception {
+    site.engine();
+    LedgerContext app = site.on(database);
+    String key = "first-" + entry;
+    long other = LedgerContext.newEntry();
+
+    TaskId<String> id =
+        app.transaction()
+            .execute(
+                open -> {
+                  app.tasks()
+                      .enqueue(Ledger.NOTE.with(LedgerContext.newEntry()).key(key).inOrder());
+                  app.tasks()
+                      .enqueue(Ledger.NOTE.with(entry).key(key).inOrder().idempotencyKey(key));
+                  return app.tasks().enqueue(Ledger.NOTE.with(other).idempotencyKey(key));
+                });
+
+    app.result(id);
+    app.awaitEmptyOutbox();
+    assertThat(List.of(app.effects(entry), app.effects(other))).containsExactly(1, 0);
+  }
 }
