@@ -105,7 +105,7 @@ final class StoredBenchmark {
     }
   }
 
-  /** Compares with the build of {@code --before}, after the same warm-up. */
+  /** Compares with the build of {@code --before}, after the same warm-up, in the {@code ways}. */
   private void besideEarlier(StoredStack now) throws Exception {
     try (StoredStack earlier =
         new StoredStack(arguments, arguments.builds().get(0), folder, "before")) {
@@ -113,7 +113,7 @@ final class StoredBenchmark {
       earlier.addWorker(SLOTS);
       earlier.addClient(StoredLoad.WARREN);
       earlier.side("before", StoredLoad.CALLS).warmUp(callers, warmUp);
-      for (String way : List.of(StoredLoad.CALLS, StoredLoad.TRANSACTION)) {
+      for (String way : arguments.list("ways", "calls,transaction")) {
         List<SideRounds> sides = List.of(earlier.side("before", way), now.side("now", way));
         for (SideRounds side : sides) {
           side.warmUp(callers, warmUp.dividedBy(2));
