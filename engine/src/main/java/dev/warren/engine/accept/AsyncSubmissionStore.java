@@ -7,6 +7,7 @@ import dev.warren.engine.db.GroupCommit;
 import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.engine.search.QueryStore;
 import dev.warren.engine.task.Content;
+import dev.warren.engine.task.Idempotency;
 import dev.warren.engine.task.NewRow;
 import dev.warren.engine.task.TaskCapacity;
 import java.util.ArrayList;
@@ -65,6 +66,10 @@ public final class AsyncSubmissionStore implements AutoCloseable {
         .add(row)
         .handle((earlier, failure) -> settled(row.task().id(), earlier, Failures.cause(failure)))
         .thenCompose(settled -> settled);
+  }
+
+  CompletableFuture<Boolean> knows(Idempotency request) {
+    return CompletableFuture.supplyAsync(() -> store.knows(request), blocking);
   }
 
   /** As {@link QueryStore#content}. */

@@ -101,6 +101,11 @@ public final class StoredSubmissions implements Submissions, AutoCloseable {
   }
 
   @Override
+  public CompletableFuture<Boolean> knows(Idempotency request) {
+    return store.knows(request);
+  }
+
+  @Override
   public CompletableFuture<@Nullable Submitted> again(
       StoredTask finished, @Nullable Idempotency idempotency) {
     TaskOptions options = Resubmission.options(finished).tracedBy(trace.get());

@@ -39,4 +39,9 @@ public interface Submissions {
    */
   CompletableFuture<@Nullable Submitted> again(
       StoredTask finished, @Nullable Idempotency idempotency);
+
+  /** Whether an earlier request had this key. */
+  default CompletableFuture<Boolean> knows(Idempotency request) {
+    return CompletableFuture.completedFuture(false);
+  }
 }

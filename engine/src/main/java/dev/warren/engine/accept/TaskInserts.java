@@ -230,6 +230,18 @@ public final class TaskInserts {
     return all;
   }
 
+  /** Whether an earlier request had this key. */
+  boolean knows(Idempotency request) {
+    return database.read(
+        () ->
+            !database
+                .sql(EARLIER)
+                .param("keys", SqlValues.texts(List.of(request.key())))
+                .query(Known::of)
+                .list()
+                .isEmpty());
+  }
+
   private Map<String, Earlier> known(Collection<NewRow> repeated) {
     List<Known> found =
         database

@@ -158,6 +158,14 @@ public final class TaskReader {
     return task;
   }
 
+  /** Reads a body that was accepted before, so that its expiry may have passed. */
+  public NewTask readRepeated(JsonNode body) {
+    FieldErrors errors = new FieldErrors();
+    NewTask task = read(body, asOf(body, clock.instant()), ownCipher(), errors);
+    errors.raise();
+    return task;
+  }
+
   /** Returns a task with the options of another call. */
   public NewTask withOptions(NewTask task, TaskOptions options) {
     return compared(

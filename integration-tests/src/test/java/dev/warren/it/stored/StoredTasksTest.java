@@ -38,6 +38,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
@@ -430,5 +431,28 @@ class StoredTasksTest {
       assertThat(producer.rest().get("/api/v1/tasks?q=label.from:" + tag).body())
           .contains("s.fail");
     }
+  }
+
+  @Test
+  void aRequestThatIsRepeatedAfterItsExpiryGetsItsFirstAnswer() {
+    Instant expires = Instant.now().plusSeconds(5);
+    Map<String, Object> call =
+        Map.of(
+            "task",
+            COUNT.name(),
+            "args",
+            List.of(tag),
+            "options",
+            Map.of("expires", expires.toString()));
+    Function<String, Rest.Answer> post =
+        key -> producer.rest().post("/api/v1/tasks", Map.of("Idempotency-Key", key), call);
+    String id = TaskApi.id(post.apply(tag));
+
+    Deadline.await(
+        "a new request is refused",
+        Deadline.TASK,
+        () -> post.apply(UUID.randomUUID().toString()).status() == 422);
+
+    assertThat(post.apply(tag).json().path("id").asString("")).isEqualTo(id);
   }
 }

@@ -6,6 +6,7 @@ import dev.warren.engine.accept.NewTaskBody;
 import dev.warren.engine.accept.Submissions;
 import dev.warren.engine.accept.Submitted;
 import dev.warren.engine.accept.TaskReader;
+import dev.warren.engine.request.RefusalException;
 import dev.warren.engine.request.StrictJson;
 import dev.warren.engine.result.TaskWatch;
 import dev.warren.engine.task.Idempotency;
@@ -30,6 +31,7 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
+import tools.jackson.databind.JsonNode;
 
 /** Accepts tasks. {@link SubmitAnswers} decides how a call waits for database and broker. */
 @RestController
@@ -92,7 +94,7 @@ final class SubmitController {
     try {
       byte[] bytes = body.read(request, memory);
       Idempotency idempotency = IdempotencyKey.of(request, bytes);
-      NewTask task = reader.read(StrictJson.read(bytes));
+      NewTask task = read(StrictJson.read(bytes), idempotency);
       CompletableFuture<Submitted> submitted =
           submissions.submit(task, idempotency, awaited::watch);
       submitted.whenComplete((done, failure) -> memory.close());
@@ -101,6 +103,19 @@ final class SubmitController {
     } catch (RuntimeException | Error e) {
       memory.close();
       throw e;
+    }
+  }
+
+  /** A repeated request gets its first answer, also if its expiry has passed since. */
+  private NewTask read(JsonNode call, @Nullable Idempotency idempotency) {
+    try {
+      return reader.read(call);
+    } catch (RefusalException refusal) {
+      if (idempotency == null
+          || !submissions.knows(idempotency).exceptionally(down -> false).join()) {
+        throw refusal;
+      }
+      return reader.readRepeated(call);
     }
   }
 
