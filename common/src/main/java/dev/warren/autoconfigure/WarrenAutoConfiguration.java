@@ -10,6 +10,7 @@ import dev.warren.WarrenSettings;
 import dev.warren.WorkerPool;
 import dev.warren.client.RabbitWarren;
 import dev.warren.rabbit.Broker;
+import dev.warren.rabbit.inprocess.InProcessBroker;
 import dev.warren.telemetry.WarrenTelemetry;
 import dev.warren.wire.WireFormat;
 import org.jspecify.annotations.Nullable;
@@ -42,15 +43,36 @@ import tools.jackson.databind.JacksonModule;
  */
 @AutoConfiguration
 @ConditionalOnClass(CachingConnectionFactory.class)
-@EnableConfigurationProperties({WarrenSettings.class, ContextSettings.class, PayloadSettings.class})
+@EnableConfigurationProperties({
+  WarrenSettings.class,
+  ContextSettings.class,
+  PayloadSettings.class,
+  EmbeddedSettings.class
+})
 public class WarrenAutoConfiguration {
+
+  /**
+   * No bean unless the setting asks for it: a broker that is away must not become a private one.
+   */
+  @Bean
+  @ConditionalOnMissingBean
+  @Nullable InProcessBroker warrenInProcessBroker(EmbeddedSettings settings) {
+    return settings.embedded() ? new InProcessBroker() : null;
+  }
 
   @Bean
   @ConditionalOnMissingBean
   Broker warrenBroker(
+      ObjectProvider<InProcessBroker> inProcess,
       ApplicationContext context,
       WarrenSettings settings,
       @Value("${spring.application.name:warren-client}") String name) {
+    InProcessBroker own = inProcess.getIfAvailable();
+    if (own != null) {
+      Broker broker = new Broker(own, settings, name);
+      broker.start();
+      return broker;
+    }
     SpringConnection connection = SpringConnection.of(context);
     Broker broker = new Broker(connection.factory(), connection.addresses(), settings, name);
     WarrenException failure = broker.start();

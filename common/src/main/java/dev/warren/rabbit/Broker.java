@@ -16,6 +16,7 @@ import dev.warren.rabbit.connection.QueueCounts;
 import dev.warren.rabbit.connection.QueueDeletion;
 import dev.warren.rabbit.connection.QueueInspection;
 import dev.warren.rabbit.connection.QueueState;
+import dev.warren.rabbit.inprocess.InProcessBroker;
 import dev.warren.rabbit.publish.BrokerClock;
 import dev.warren.rabbit.publish.ConfirmedPublisher;
 import dev.warren.rabbit.publish.DelayQueues;
@@ -65,6 +66,7 @@ public final class Broker implements AutoCloseable {
   private final BrokerClock clock;
   private final DeclaredQueues queues;
   private final KnownQueues known;
+  private final @Nullable InProcessBroker inProcess;
 
   /**
    * Prepares both connections; {@link #start} opens them.
@@ -77,6 +79,11 @@ public final class Broker implements AutoCloseable {
     this(factory, addresses, settings, name, Clock.systemUTC());
   }
 
+  /** Prepares both connections to a broker in this process, and takes its time. */
+  public Broker(InProcessBroker inProcess, WarrenSettings settings, String name) {
+    this(inProcess.factory(), InProcessBroker.ADDRESSES, settings, name, inProcess.clock());
+  }
+
   /**
    * @param machine this machine's time
    */
@@ -86,8 +93,10 @@ public final class Broker implements AutoCloseable {
       WarrenSettings settings,
       String name,
       Clock machine) {
-    ConnectionFactory prepared = ConnectionFactories.prepare(factory);
+    ConnectionFactory prepared =
+        ConnectionFactories.prepare(ConnectionFactories.standIn.apply(factory, addresses));
     this.settings = settings;
+    this.inProcess = InProcessBroker.behind(prepared);
     this.known = new KnownQueues(settings);
     this.connectionProperties = ConnectionProperties.of(factory, addresses);
     this.publishing = new BrokerLink(name + ".publish", prepared, addresses);
@@ -95,7 +104,8 @@ public final class Broker implements AutoCloseable {
     this.publisher = new ConfirmedPublisher(publishing, settings.confirmTimeout());
     publisher.onOutcome(new SilentNode(publishing, consuming, settings.confirmTimeout())::note);
     this.clock = new BrokerClock(consuming, publisher, machine, System::nanoTime);
-    this.delays = new DelayQueues(consuming, publisher, clock);
+    this.delays =
+        new DelayQueues(consuming, publisher, inProcess == null ? clock : inProcess.clock());
     this.queues = new DeclaredQueues(consuming, settings, delays);
     this.fullCheck =
         new QueueFullCheck(
@@ -124,6 +134,11 @@ public final class Broker implements AutoCloseable {
       return State.DOWN;
     }
     return publishing.blockedReason() == null ? State.UP : State.BLOCKED;
+  }
+
+  /** The broker, if it is in this process; null if it is RabbitMQ. */
+  public @Nullable InProcessBroker inProcess() {
+    return inProcess;
   }
 
   /** The settings of this process. */
@@ -168,6 +183,9 @@ public final class Broker implements AutoCloseable {
    * blocks.
    */
   public Clock clock() {
+    if (inProcess != null) {
+      return inProcess.clock();
+    }
     clock.start();
     return clock;
   }

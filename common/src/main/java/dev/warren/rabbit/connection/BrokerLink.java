@@ -20,6 +20,7 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Keeps one connection to the broker open. A lost connection is opened again, with everything that
@@ -42,9 +43,9 @@ import org.slf4j.LoggerFactory;
  */
 public final class BrokerLink implements AutoCloseable {
 
-  /** Connects, as {@link FrameGuard#connect}. */
+  /** Connects, as {@link FrameGuard#connect}. A factory that is one connects in its own way. */
   @FunctionalInterface
-  interface Connector {
+  public interface Connector {
     Connection connect(String name) throws IOException, TimeoutException;
   }
 
@@ -81,7 +82,7 @@ public final class BrokerLink implements AutoCloseable {
   private boolean started; // supervisor only
 
   public BrokerLink(String name, ConnectionFactory factory, List<Address> addresses) {
-    this(name, factory, addresses, null);
+    this(name, factory, addresses, factory instanceof Connector own ? own : null);
   }
 
   public BrokerLink(
@@ -276,11 +277,12 @@ public final class BrokerLink implements AutoCloseable {
         return null;
       }
       connection.addShutdownListener(cause -> lost(connection, cause));
-      log.info(
-          "{}: connected to {}:{}",
-          name,
-          connection.getAddress().getHostAddress(),
-          connection.getPort());
+      log.atLevel(factory instanceof Connector ? Level.DEBUG : Level.INFO)
+          .log(
+              "{}: connected to {}:{}",
+              name,
+              connection.getAddress().getHostAddress(),
+              connection.getPort());
       proven = Deadline.in(PROVEN);
       isFailureLogged = false;
       kept.forEach(this::open);
