@@ -40,6 +40,7 @@ final class LoggedProcess {
   }
 
   static LoggedProcess start(String name, ProcessBuilder builder) {
+    InProcessTestBroker.refuseProcess(builder);
     try {
       Path folder =
           Files.createDirectories(ProjectFiles.module("integration-tests/target/it-logs"));

@@ -4,6 +4,7 @@ import com.rabbitmq.client.AMQP.BasicProperties;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.ConnectionFactory;
+import com.rabbitmq.client.DefaultConsumer;
 import com.rabbitmq.client.GetResponse;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -53,7 +54,7 @@ public final class PlainAmqp implements AutoCloseable {
       ConnectionFactory factory = new ConnectionFactory();
       factory.setUri(uri);
       factory.setAutomaticRecoveryEnabled(false);
-      return factory;
+      return InProcessTestBroker.ONLY.at(factory, factory.getPort());
     } catch (URISyntaxException | GeneralSecurityException e) {
       throw new IllegalArgumentException(e);
     }
@@ -79,7 +80,7 @@ public final class PlainAmqp implements AutoCloseable {
     run(
         () -> {
           channel.basicPublish("", queue, true, properties, body);
-          channel.waitForConfirmsOrDie(CONFIRM_MILLIS);
+          awaitConfirms();
           return true;
         });
   }
@@ -94,7 +95,7 @@ public final class PlainAmqp implements AutoCloseable {
     run(
         () -> {
           channel.basicPublish(exchange, key, properties, body);
-          channel.waitForConfirmsOrDie(CONFIRM_MILLIS);
+          awaitConfirms();
           return true;
         });
   }
@@ -106,9 +107,15 @@ public final class PlainAmqp implements AutoCloseable {
           for (byte[] body : bodies) {
             channel.basicPublish("", queue, true, properties, body);
           }
-          channel.waitForConfirmsOrDie(CONFIRM_MILLIS);
+          awaitConfirms();
           return true;
         });
+  }
+
+  private void awaitConfirms() throws IOException, InterruptedException, TimeoutException {
+    if (!channel.waitForConfirms(CONFIRM_MILLIS)) {
+      throw new IOException("nacks received");
+    }
   }
 
   /** Removes all messages that wait in a queue. */
@@ -138,7 +145,7 @@ public final class PlainAmqp implements AutoCloseable {
 
   /** Adds a consumer that holds what it gets, until this client is closed. */
   public void hold(String queue) {
-    run(() -> channel.basicConsume(queue, false, (tag, delivery) -> {}, tag -> {}));
+    run(() -> channel.basicConsume(queue, false, new DefaultConsumer(channel)));
   }
 
   /** Who consumes from a queue; none if there is no such queue. */

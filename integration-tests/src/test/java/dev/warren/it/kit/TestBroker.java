@@ -6,9 +6,9 @@ import java.util.UUID;
  * A real RabbitMQ: a container where a Docker engine answers, else a private node of the {@code
  * rabbitmq-server} that is installed.
  *
- * <p>The system property {@code warren.test.broker} chooses: {@code docker}, {@code local} or
- * {@code auto}, the default. Where {@code auto} finds neither, a test is skipped with a line that
- * says so; with the environment's {@code CI=true} it fails.
+ * <p>The system property {@code warren.test.broker} chooses: {@code docker}, {@code local}, {@code
+ * in-process} or {@code auto}, the default. Where {@code auto} finds neither, a test is skipped
+ * with a line that says so; with the environment's {@code CI=true} it fails.
  */
 public interface TestBroker extends TestServer {
 
@@ -28,7 +28,12 @@ public interface TestBroker extends TestServer {
    * The broker that all test classes of this JVM share: use queues of your own, and break nothing.
    */
   static TestBroker shared() {
-    return TestServers.BROKERS.shared();
+    return isInProcess() ? InProcessTestBroker.ONLY : TestServers.BROKERS.shared();
+  }
+
+  /** Whether {@link #shared} is the broker in this JVM, and no RabbitMQ is to be started. */
+  static boolean isInProcess() {
+    return TestServers.isInProcess();
   }
 
   /** A running broker of the caller's own, to be stopped, killed, frozen and closed. */

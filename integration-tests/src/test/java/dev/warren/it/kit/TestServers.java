@@ -41,6 +41,12 @@ final class TestServers<T extends TestServers.Closable> {
           LocalPostgres::isInstalled,
           LocalPostgres::started);
 
+  private static final String IN_PROCESS = "in-process";
+
+  static boolean isInProcess() {
+    return IN_PROCESS.equals(System.getProperty(BROKERS.property));
+  }
+
   /** What can be closed without a checked exception. */
   interface Closable extends AutoCloseable {
     @Override
@@ -124,6 +130,7 @@ final class TestServers<T extends TestServers.Closable> {
           DockerClientFactory.instance().isDockerAvailable()
               ? Kind.DOCKER
               : isInstalled.getAsBoolean() ? Kind.LOCAL : Kind.NONE;
+      case IN_PROCESS -> InProcessTestBroker.needsRabbit();
       default ->
           throw new IllegalArgumentException(
               property + " is docker, local or auto, not '" + wanted + "'");
