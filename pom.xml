@@ -53,6 +53,7 @@
     <module>producer</module>
     <module>starters/engine</module>
     <module>starters/console</module>
+    <module>starters/all</module>
     <module>cli</module>
     <module>examples/demo-worker</module>
     <module>examples/word-worker</module>
@@ -123,6 +124,11 @@
       <dependency>
         <groupId>dev.warren</groupId>
         <artifactId>warren-console-spring-boot-starter</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.warren</groupId>
+        <artifactId>warren-spring-boot-starter</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -44,6 +44,11 @@
       </dependency>
       <dependency>
         <groupId>dev.warren</groupId>
+        <artifactId>warren-spring-boot-starter</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.warren</groupId>
         <artifactId>warren-worker-spring-boot-starter</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -2,6 +2,7 @@ package dev.warren.autoconfigure;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.core.env.Environment;
 
 /**
  * Where the broker is.
@@ -15,5 +16,11 @@ public record EmbeddedSettings(Boolean embedded) {
   /** Sets the default for null. */
   public EmbeddedSettings(@Nullable Boolean embedded) {
     this.embedded = embedded != null && embedded;
+  }
+
+  /** Whether this is a child process, whose worker has the broker in its own process. */
+  public static boolean isChildOfEmbedded(Environment environment) {
+    return "child".equals(environment.getProperty("warren.worker.role"))
+        && environment.getProperty("warren.embedded", Boolean.class, false);
   }
 }

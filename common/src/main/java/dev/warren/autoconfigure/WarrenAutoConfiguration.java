@@ -13,6 +13,7 @@ import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.inprocess.InProcessBroker;
 import dev.warren.telemetry.WarrenTelemetry;
 import dev.warren.wire.WireFormat;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.springframework.amqp.rabbit.connection.CachingConnectionFactory;
 import org.springframework.beans.factory.ListableBeanFactory;
@@ -23,7 +24,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
-import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Fallback;
 import org.springframework.context.annotation.Lazy;
@@ -56,21 +57,46 @@ public class WarrenAutoConfiguration {
    */
   @Bean
   @ConditionalOnMissingBean
-  @Nullable InProcessBroker warrenInProcessBroker(EmbeddedSettings settings) {
-    return settings.embedded() ? new InProcessBroker() : null;
+  @Nullable InProcessBroker warrenInProcessBroker(
+      EmbeddedSettings settings, Environment environment) {
+    if (!settings.embedded()) {
+      return null;
+    }
+    InProcessBroker broker = new InProcessBroker();
+    if (EmbeddedSettings.isChildOfEmbedded(environment)) {
+      broker.refuseMessages(
+          "with warren.embedded=true a task in a child process cannot reach Warren: enqueue in a"
+              + " transaction, start a child of a durable task, run this task in a thread, or use RabbitMQ");
+    }
+    return broker;
+  }
+
+  /** Another thread must not create beans while the application starts; it waits for the engine. */
+  private static void startEngineOnDemand(Broker broker, ConfigurableApplicationContext context) {
+    Thread starter = Thread.currentThread();
+    AtomicBoolean isAsked = new AtomicBoolean();
+    broker.onEngineNeeded(
+        () -> {
+          if (starter.equals(Thread.currentThread())
+              && !isAsked.getAndSet(true)
+              && !context.isRunning()) {
+            context.getBeanProvider(EarlyEngine.class).ifAvailable(EarlyEngine::start);
+          }
+        });
   }
 
   @Bean
   @ConditionalOnMissingBean
   Broker warrenBroker(
       ObjectProvider<InProcessBroker> inProcess,
-      ApplicationContext context,
+      ConfigurableApplicationContext context,
       WarrenSettings settings,
       @Value("${spring.application.name:warren-client}") String name) {
     InProcessBroker own = inProcess.getIfAvailable();
     if (own != null) {
       Broker broker = new Broker(own, settings, name);
       broker.start();
+      startEngineOnDemand(broker, context);
       return broker;
     }
     SpringConnection connection = SpringConnection.of(context);

@@ -67,6 +67,7 @@ public final class Broker implements AutoCloseable {
   private final DeclaredQueues queues;
   private final KnownQueues known;
   private final @Nullable InProcessBroker inProcess;
+  private volatile Runnable engineNeeded = () -> {}; // set once
 
   /**
    * Prepares both connections; {@link #start} opens them.
@@ -139,6 +140,21 @@ public final class Broker implements AutoCloseable {
   /** The broker, if it is in this process; null if it is RabbitMQ. */
   public @Nullable InProcessBroker inProcess() {
     return inProcess;
+  }
+
+  /** Whether a store is to keep the tasks of a queue for now, to spare this process's memory. */
+  public boolean isCrowded(String queue) {
+    return inProcess != null && inProcess.isCrowded(queue);
+  }
+
+  /** Sets what starts this process's engine, if a caller needs it before its turn. */
+  public void onEngineNeeded(Runnable start) {
+    engineNeeded = start;
+  }
+
+  /** Call it before a message to an engine, on the caller's thread. */
+  public void needsEngine() {
+    engineNeeded.run();
   }
 
   /** The settings of this process. */

@@ -59,9 +59,15 @@ public final class Outbox implements AutoCloseable {
    *     not PostgreSQL, MySQL, MariaDB or H2
    */
   public static Outbox start(StoredTasks tasks, DataSource source, JdbcSettings settings) {
+    Outbox outbox = forOthersToSend(tasks, source, settings);
+    outbox.sender.start();
+    return outbox;
+  }
+
+  /** Returns an outbox for a process that cannot reach an engine. */
+  static Outbox forOthersToSend(StoredTasks tasks, DataSource source, JdbcSettings settings) {
     Outbox outbox = new Outbox(tasks.atOnce(), source, settings);
     outbox.catalog = JdbcTables.prepare(source, settings.createTables());
-    outbox.sender.start();
     return outbox;
   }
 

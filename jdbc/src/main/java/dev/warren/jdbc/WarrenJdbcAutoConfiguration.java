@@ -2,9 +2,11 @@ package dev.warren.jdbc;
 
 import dev.warren.StoredTasks;
 import dev.warren.Warren;
+import dev.warren.autoconfigure.EmbeddedSettings;
 import dev.warren.autoconfigure.TransactionOutbox;
 import dev.warren.autoconfigure.WarrenAutoConfiguration;
 import dev.warren.client.stored.Intake;
+import java.time.Duration;
 import java.util.Map;
 import java.util.function.Predicate;
 import javax.sql.DataSource;
@@ -18,6 +20,7 @@ import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitializat
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.DependsOn;
 import org.springframework.context.annotation.Lazy;
+import org.springframework.core.env.Environment;
 
 /** Gives an application with a data source the outbox, and tasks with {@code once}. */
 @AutoConfiguration(
@@ -41,15 +44,26 @@ public class WarrenJdbcAutoConfiguration {
   @Bean
   @Lazy(false)
   @DependsOnDatabaseInitialization
-  Outbox warrenOutbox(Warren warren, SpringTransactions transactions, JdbcSettings settings) {
-    return Outbox.start(warren.stored(), transactions.source(), settings);
+  Outbox warrenOutbox(
+      Warren warren,
+      SpringTransactions transactions,
+      JdbcSettings settings,
+      Environment environment) {
+    return EmbeddedSettings.isChildOfEmbedded(environment)
+        ? Outbox.forOthersToSend(warren.stored(), transactions.source(), settings)
+        : Outbox.start(warren.stored(), transactions.source(), settings);
   }
 
   @Bean
   TransactionOutbox warrenTransactionOutbox(
-      Outbox outbox, SpringTransactions transactions, JdbcSettings settings) {
+      Outbox outbox,
+      SpringTransactions transactions,
+      JdbcSettings settings,
+      Environment environment) {
+    Duration leftToThis =
+        EmbeddedSettings.isChildOfEmbedded(environment) ? Duration.ZERO : settings.takeOverAfter();
     ThreadTransaction transaction =
-        new ThreadTransaction(transactions, outbox.sender(), settings.takeOverAfter());
+        new ThreadTransaction(transactions, outbox.sender(), leftToThis);
     StoredTasks tasks = new OutboxTasks(outbox, transaction);
     return new TransactionOutbox() {
       @Override

@@ -103,8 +103,13 @@ final class EngineLine implements ReplyListener.Handler, SharedRequests.Line, Au
    *
    * @throws PoolClosedException if it is closed already
    */
+  <T extends @Nullable Object> CompletableFuture<T> future() {
+    broker.needsEngine();
+    return opened();
+  }
+
   @SuppressWarnings("CollectionUndefinedEquality") // by identity
-  synchronized <T extends @Nullable Object> CompletableFuture<T> future() {
+  private synchronized <T extends @Nullable Object> CompletableFuture<T> opened() {
     if (isClosed) {
       throw closed();
     }
@@ -248,6 +253,10 @@ final class EngineLine implements ReplyListener.Handler, SharedRequests.Line, Au
   }
 
   private Throwable explained(Throwable why, String queue) {
+    if (why instanceof NoSuchQueueException && isInProcess()) {
+      return new EngineUnavailableException(
+          "stored tasks need an engine, and this process runs none; use warren-spring-boot-starter with a database, or RabbitMQ and a producer");
+    }
     if (why instanceof NoSuchQueueException) {
       return new EngineUnavailableException(
           "no engine has run in this virtual host, because queue '%s' does not exist; start the producer, or add warren-engine-spring-boot-starter to an application"
@@ -278,6 +287,11 @@ final class EngineLine implements ReplyListener.Handler, SharedRequests.Line, Au
   @Override
   public void onRepliesLost(String queue, String why) {
     // Each wait for an answer has a timeout.
+  }
+
+  /** Whether the broker's messages end with this process. */
+  boolean isInProcess() {
+    return broker.inProcess() != null;
   }
 
   synchronized boolean isClosed() {

@@ -1,5 +1,7 @@
 package dev.warren.client.stored;
 
+import dev.warren.WarrenException;
+import dev.warren.WarrenException.EngineUnavailableException;
 import dev.warren.WarrenException.OutcomeUnknownException;
 import dev.warren.WarrenException.StoreFullException;
 import dev.warren.WarrenException.TaskRefusedException;
@@ -42,7 +44,7 @@ import tools.jackson.databind.node.MissingNode;
  *   <li><b>I4</b> A message with ordered entries is not sent while another one is open, which may
  *       have to be sent again.
  *   <li><b>I5</b> For an entry from an outbox only an engine's answer counts, because the broker
- *       may lose its data.
+ *       may lose its data. In one process that holds for every entry.
  * </ol>
  */
 final class IntakeSender {
@@ -129,7 +131,7 @@ final class IntakeSender {
         new Waiting(
             entry,
             !entry.series().isEmpty(),
-            needsCommit,
+            needsCommit || line.isInProcess(),
             Deadline.in(settings.publishTimeout()),
             new CompletableFuture<>());
     synchronized (this) {
@@ -213,7 +215,7 @@ final class IntakeSender {
                   commit.complete(value);
                 } else {
                   line.after(
-                      LONGEST_COMMIT, commit, () -> commit.completeExceptionally(line.silent()));
+                      LONGEST_COMMIT, commit, () -> commit.completeExceptionally(uncommitted()));
                 }
                 sendWaiting();
               });
@@ -222,6 +224,15 @@ final class IntakeSender {
       ended(batch);
       batch.forEach(one -> one.sent.completeExceptionally(e));
     }
+  }
+
+  private WarrenException uncommitted() {
+    return line.isInProcess()
+        ? new OutcomeUnknownException(
+            "the engine has not committed it",
+            "",
+            new EngineUnavailableException("the database does not answer"))
+        : line.silent();
   }
 
   private void answered(ReplyMessage reply, CompletableFuture<JsonNode> answer) {
@@ -272,7 +283,9 @@ final class IntakeSender {
     isSilent = true;
     if (logLimit.tryAcquire("silent")) {
       log.warn(
-          "No engine has answered within {} s; new tasks wait in queue '{}' until one stores them",
+          line.isInProcess()
+              ? "The engine has not answered within {} s on queue '{}'; callers wait for its database"
+              : "No engine has answered within {} s; new tasks wait in queue '{}' until one stores them",
           PATIENCE.toSeconds(),
           settings.intake());
     }

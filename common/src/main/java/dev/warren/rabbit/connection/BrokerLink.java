@@ -201,9 +201,14 @@ public final class BrokerLink implements AutoCloseable {
   public Connection connection() {
     Connection connection = current;
     if (connection == null || !connection.isOpen()) {
-      throw new BrokerUnavailableException("the broker cannot be reached at " + addresses, null);
+      throw new BrokerUnavailableException(unreachable(), null);
     }
     return connection;
+  }
+
+  /** Says that there is no connection, and to where. */
+  public String unreachable() {
+    return ConnectionFailures.unreachable(addresses, "");
   }
 
   /**

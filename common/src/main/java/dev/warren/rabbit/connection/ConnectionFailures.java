@@ -31,7 +31,20 @@ final class ConnectionFailures {
               .formatted(addresses, factory.getUsername(), factory.getVirtualHost(), reason),
           e);
     }
-    return new BrokerUnavailableException(
-        "the broker cannot be reached at %s: %s".formatted(addresses, reason), e);
+    return new BrokerUnavailableException(unreachable(addresses, ": " + reason), e);
+  }
+
+  /** With the default address, its user may not know that a broker is needed. */
+  static String unreachable(List<Address> addresses, String reason) {
+    boolean isDefault =
+        addresses.equals(
+            List.of(
+                new Address(ConnectionFactory.DEFAULT_HOST, ConnectionFactory.DEFAULT_AMQP_PORT)));
+    return "the broker cannot be reached at "
+        + addresses
+        + reason
+        + (isDefault
+            ? "; start RabbitMQ, name its address, or run in one process without it: warren.embedded=true, or Warren.local()"
+            : "");
   }
 }

@@ -6,11 +6,13 @@ import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.ConnectionFactory;
 import dev.warren.rabbit.connection.BrokerLink;
 import dev.warren.rabbit.connection.Threads;
+import dev.warren.rabbit.connection.Topology;
 import java.io.IOException;
 import java.time.Clock;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -40,7 +42,9 @@ public final class InProcessBroker implements AutoCloseable {
   public static final List<Address> ADDRESSES = List.of(new Address("in-process", 0));
 
   private static final long EXPIRY_MILLIS = 100;
+  private static final long CROWDED_BYTES = 8L * 1024 * 1024;
 
+  private final UUID id = UUID.randomUUID();
   private final Callbacks callbacks = new Callbacks();
   private final VirtualHost host;
   private final Clock clock;
@@ -68,6 +72,38 @@ public final class InProcessBroker implements AutoCloseable {
     var unused =
         timer.scheduleWithFixedDelay(
             this::expire, EXPIRY_MILLIS, EXPIRY_MILLIS, TimeUnit.MILLISECONDS);
+  }
+
+  /** Tells this broker from all others. */
+  public UUID id() {
+    return id;
+  }
+
+  /**
+   * Whether a task queue has as much as should wait in memory, or the delay levels have. A store
+   * then keeps its backlog.
+   */
+  public boolean isCrowded(String queue) {
+    synchronized (host) {
+      long own = 0;
+      long delayed = 0;
+      for (MessageQueue one : host.queues()) {
+        String name = one.name();
+        own +=
+            name.startsWith(queue) && (name.equals(queue) || name.equals(Topology.due(queue)))
+                ? one.memory()
+                : 0;
+        delayed += name.startsWith("warren.delay.") ? one.memory() : 0;
+      }
+      return own > CROWDED_BYTES || delayed > 4 * CROWDED_BYTES;
+    }
+  }
+
+  /** From now on each publish fails with this reason, because nobody could receive it. */
+  public void refuseMessages(String why) {
+    synchronized (host) {
+      host.refusal = why;
+    }
   }
 
   /** The broker's time. */

@@ -14,6 +14,7 @@ import com.rabbitmq.client.ReturnCallback;
 import com.rabbitmq.client.ReturnListener;
 import com.rabbitmq.client.ShutdownSignalException;
 import com.rabbitmq.client.impl.ShutdownNotifierComponent;
+import dev.warren.WarrenException.ConfigurationException;
 import dev.warren.rabbit.inprocess.MessageQueue.Entry;
 import java.io.IOException;
 import java.util.LinkedHashMap;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -39,7 +41,7 @@ final class InProcessChannel extends ShutdownNotifierComponent {
    */
   private record Held(MessageQueue queue, Entry entry, @Nullable Subscription consumer) {}
 
-  private interface Operation<T extends @Nullable Object> {
+  private interface Operation<T> {
     T run() throws Refusal;
   }
 
@@ -72,7 +74,7 @@ final class InProcessChannel extends ShutdownNotifierComponent {
     return connection.face();
   }
 
-  private <T extends @Nullable Object> T ask(Operation<T> operation) throws IOException {
+  private <T> T ask(Operation<T> operation) throws IOException {
     synchronized (host) {
       requireOpen();
       try {
@@ -209,6 +211,9 @@ final class InProcessChannel extends ShutdownNotifierComponent {
     Message message = new Message(exchange, key, properties, body.clone());
     synchronized (host) {
       requireOpen();
+      if (host.refusal != null) {
+        throw new ConfigurationException(host.refusal, null);
+      }
       try {
         publish(message, mandatory, nextPublish == 0 ? 0 : nextPublish++);
       } catch (Refusal refusal) {
@@ -341,18 +346,19 @@ final class InProcessChannel extends ShutdownNotifierComponent {
   }
 
   public @Nullable GetResponse basicGet(String name, boolean autoAck) throws IOException {
-    return this.<@Nullable GetResponse>ask(
-        () -> {
+    return ask(() -> {
           MessageQueue queue = host.queue(name, connection);
           Entry entry = queue.get();
           return entry == null
-              ? null
-              : new GetResponse(
-                  hold(new Held(queue, entry, null), autoAck),
-                  entry.message().properties(queue.headersOf(entry)),
-                  entry.message().body,
-                  queue.view().ready());
-        });
+              ? Optional.<GetResponse>empty()
+              : Optional.of(
+                  new GetResponse(
+                      hold(new Held(queue, entry, null), autoAck),
+                      entry.message().properties(queue.headersOf(entry)),
+                      entry.message().body,
+                      queue.view().ready()));
+        })
+        .orElse(null);
   }
 
   private Envelope hold(Held one, boolean autoAck) {

@@ -75,6 +75,11 @@ final class MessageQueue {
         name, ready.size(), unacknowledged, consumers.size(), memory);
   }
 
+  /** The memory of all its messages, roughly. */
+  long memory() {
+    return memory;
+  }
+
   /** Postpones the expiry of the queue. */
   void use() {
     usedAt = host.now();

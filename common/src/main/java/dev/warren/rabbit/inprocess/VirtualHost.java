@@ -14,6 +14,9 @@ final class VirtualHost {
   private final Map<String, MessageQueue> queues = new LinkedHashMap<>();
   private final Map<String, Exchange> exchanges = new HashMap<>();
 
+  /** Why no message may be published; null if they may. */
+  @Nullable String refusal;
+
   VirtualHost(Clock clock) {
     this.clock = clock;
   }

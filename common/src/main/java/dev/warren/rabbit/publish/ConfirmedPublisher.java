@@ -138,7 +138,7 @@ public final class ConfirmedPublisher implements AutoCloseable {
     } else if (blocked != null) {
       message.refuse("the broker accepts no messages: " + blocked, true);
     } else if (closed || !isOpen()) {
-      message.refuse("the broker cannot be reached", false);
+      message.refuse(link.unreachable(), false);
     } else if (inFlight.get() > MOST_IN_FLIGHT) {
       message.refuse(MOST_IN_FLIGHT + " messages wait for the broker already", false);
     } else {
@@ -288,7 +288,7 @@ public final class ConfirmedPublisher implements AutoCloseable {
     ConfirmChannel open = channel;
     if (open == null) {
       if (first.claim()) { // else the sweeper has refused it
-        first.refuse("the broker cannot be reached", false);
+        first.refuse(link.unreachable(), false);
       }
       return;
     }

@@ -284,27 +284,6 @@ public final class OutboxClaims {
     List<Silent> sorted = lost.stream().sorted(Comparator.comparing(Silent::id)).toList();
     return database.write(
         () -> {
-          // a lost task that was cancelled while it ran is revoked
-          List<Silent> revoked =
-              database.changed(
-                  """
-                  update task set state = 'REVOKED', finished_at = ?, heard_at = null, due_at = null,
-                    error_type = ?, error_message = ?, error_trace = null
-                  where id = ? and heard_at = ? and publish_at is null and cancel_requested = true
-                  """,
-                  sorted,
-                  (to, task) ->
-                      to.timestamp(now)
-                          .text(TaskStateMachine.CANCELLED.type())
-                          .text(TaskStateMachine.CANCELLED.message())
-                          .id(task.id())
-                          .timestamp(task.since()));
-          TaskReads reads = new TaskReads(database);
-          List<StoredTask> ended = reads.findAll(revoked.stream().map(Silent::id).toList());
-          after.count(
-              ended.stream().map(task -> CountedTask.of(task, TaskOutcome.REVOKED)).toList());
-          after.changed(ended);
-          relatives.changed(ended, now);
           Set<UUID> again = new HashSet<>();
           database
               .changed(
@@ -314,10 +293,33 @@ public final class OutboxClaims {
                   sorted,
                   (to, task) -> to.timestamp(now).id(task.id()).timestamp(task.since()))
               .forEach(task -> again.add(task.id()));
-          after.count(reads.counted(again, TaskOutcome.LOST));
+          again.removeAll(revokeCancelled(again, now));
+          after.count(new TaskReads(database).counted(again, TaskOutcome.LOST));
           after.wakeRelay();
           return again;
         });
+  }
+
+  /** Ends those of some lost tasks that were cancelled while they ran, within a transaction. */
+  List<UUID> revokeCancelled(Collection<UUID> lost, Instant now) {
+    List<UUID> revoked =
+        database.changed(
+            """
+            update task set state = 'REVOKED', finished_at = ?, heard_at = null, due_at = null,
+              publish_at = null, error_type = ?, error_message = ?, error_trace = null
+            where id = ? and cancel_requested = true
+            """,
+            List.copyOf(lost),
+            (to, id) ->
+                to.timestamp(now)
+                    .text(TaskStateMachine.CANCELLED.type())
+                    .text(TaskStateMachine.CANCELLED.message())
+                    .id(id));
+    List<StoredTask> ended = new TaskReads(database).findAll(revoked);
+    after.count(ended.stream().map(task -> CountedTask.of(task, TaskOutcome.REVOKED)).toList());
+    after.changed(ended);
+    relatives.changed(ended, now);
+    return revoked;
   }
 
   /**

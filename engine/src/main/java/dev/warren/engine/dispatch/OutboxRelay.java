@@ -25,6 +25,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -85,6 +86,7 @@ public final class OutboxRelay implements AutoCloseable {
   private final Semaphore wake = new Semaphore(0);
   private final BackgroundLoop loop = new BackgroundLoop("warren-relay", this::round);
   private volatile BooleanSupplier hasUnreadReplies = () -> true; // set once
+  private volatile Predicate<String> isCrowded = queue -> false; // set once
   private Deadline attentive = Deadline.in(Duration.ZERO); // the thread's
   private boolean databaseAway; // the thread's
 
@@ -110,6 +112,11 @@ public final class OutboxRelay implements AutoCloseable {
   /** Sets what tells whether replies wait for this engine (I4). */
   public void readsRepliesFirst(BooleanSupplier areWaiting) {
     hasUnreadReplies = areWaiting;
+  }
+
+  /** Sets which queues count as full, although the broker would take more. */
+  public void spares(Predicate<String> crowdedQueues) {
+    isCrowded = crowdedQueues;
   }
 
   /** Starts the thread. */
@@ -244,6 +251,9 @@ public final class OutboxRelay implements AutoCloseable {
       ends.expired(task);
       return;
     }
+    if (isCrowded.test(task.queue())) {
+      full(task.queue());
+    }
     if (fullSince.containsKey(task.queue())) {
       marker.postponed(claim.lease(), soon());
       return;
@@ -281,8 +291,7 @@ public final class OutboxRelay implements AutoCloseable {
       marker.sent(answer.lease());
       offers.computeIfPresent(task.queue(), (queue, offer) -> offer >= BATCH ? null : offer + 1);
     } else if (outcome == PublishOutcome.FULL) {
-      fullSince.put(task.queue(), System.nanoTime());
-      offers.put(task.queue(), FIRST_OFFER);
+      full(task.queue());
       marker.postponed(answer.lease(), soon());
     } else if (outcome == PublishOutcome.UNROUTABLE) {
       if (logLimit.tryAcquire("no queue")) {
@@ -296,6 +305,11 @@ public final class OutboxRelay implements AutoCloseable {
     } else if (outcome == null) {
       marker.postponed(answer.lease(), clock.instant().plus(TRY_AGAIN));
     } // UNKNOWN: the lease ends, and the relay tries again
+  }
+
+  private void full(String queue) {
+    fullSince.put(queue, System.nanoTime());
+    offers.put(queue, FIRST_OFFER);
   }
 
   /** The share of a task in the limit: its arguments, and a fixed part for the rest. */

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,7 +32,7 @@ public final class Reconciler implements LostTaskDetector.Tracked {
 
   private static final Logger log = LoggerFactory.getLogger(Reconciler.class);
 
-  private final Set<String> queues;
+  private final Supplier<Set<String>> queues;
   private final OutboxClaims store;
 
   private final ReplyBatches results;
@@ -41,9 +42,10 @@ public final class Reconciler implements LostTaskDetector.Tracked {
   private Map<String, Silent> silent = Map.of();
 
   /**
-   * @param queues all queues that tasks are submitted to
+   * @param queues the queues to search
    */
-  public Reconciler(Set<String> queues, OutboxClaims store, ReplyBatches results, Clock clock) {
+  public Reconciler(
+      Supplier<Set<String>> queues, OutboxClaims store, ReplyBatches results, Clock clock) {
     this.queues = queues;
     this.store = store;
 
@@ -57,7 +59,7 @@ public final class Reconciler implements LostTaskDetector.Tracked {
     long nanos = System.nanoTime();
     Map<String, Silent> found = new HashMap<>();
     List<LostTaskDetector.Silent> reported = new ArrayList<>();
-    for (String queue : queues) {
+    for (String queue : queues.get()) {
       for (Silent one : store.silent(queue, now.minus(time), MOST)) {
         String id = one.messageId().toString();
         found.put(id, one);

@@ -47,6 +47,7 @@ public final class TaskMessages {
   private final String intake;
   private final Clock clock;
   private final Clock brokerClock;
+  private boolean claimsAll;
 
   /**
    * Creates a writer for the tasks of one store.
@@ -61,6 +62,15 @@ public final class TaskMessages {
     this.intake = intake;
     this.clock = clock;
     this.brokerClock = brokerClock;
+  }
+
+  /**
+   * Makes the runs of all tasks claim them, which a broker in this process needs. Only so does the
+   * store know which runs had begun when the process ended. Call it before the first message.
+   */
+  public TaskMessages claimingAll(boolean all) {
+    claimsAll = all;
+    return this;
   }
 
   /**
@@ -82,6 +92,8 @@ public final class TaskMessages {
       String id = parent.task().toString();
       message = message.in(new Canvas(id, id, null, null, List.of(), List.of(), List.of()));
     }
+    StepState.Run run = task.steps().run();
+    int losses = run.owner() == null ? run.losses() : 0; // those before its broker was gone
     WireMessage written =
         wire.writeTask(
             message
@@ -91,7 +103,7 @@ public final class TaskMessages {
                 .withPriority(options.priority())
                 .softlyLimitedTo(options.softTimeLimit())
                 .limitedTo(options.timeLimit())
-                .retriedTimes(task.attempts())
+                .retriedTimes(Math.max(0, task.attempts() - losses))
                 .trackingStart()
                 .bundlingReplies());
     Map<String, Object> more = new LinkedHashMap<>();
@@ -102,7 +114,12 @@ public final class TaskMessages {
     if (task.takesTurns()) {
       more.put(Turn.HEADER, options.flow().turn().text());
     }
-    if (options.flow().order() != Flow.Order.NONE || !options.flow().limits().isEmpty()) {
+    if (losses > 0) {
+      more.put(WireFormat.LOST_ATTEMPTS, losses);
+    }
+    if (claimsAll
+        || options.flow().order() != Flow.Order.NONE
+        || !options.flow().limits().isEmpty()) {
       more.put(Ticket.CLAIM, true);
     }
     if (!intake.equals(WarrenSettings.DEFAULT_INTAKE)) {

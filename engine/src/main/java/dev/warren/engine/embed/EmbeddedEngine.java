@@ -1,7 +1,9 @@
 package dev.warren.engine.embed;
 
 import dev.warren.WarrenSettings;
+import dev.warren.autoconfigure.EarlyEngine;
 import dev.warren.engine.db.StoreHealth;
+import dev.warren.engine.dispatch.EngineLease;
 import dev.warren.engine.schema.OwnDatabase;
 import dev.warren.rabbit.Broker;
 import dev.warren.telemetry.WarrenTelemetry;
@@ -23,7 +25,7 @@ import org.springframework.validation.beanvalidation.LocalValidatorFactoryBean;
  * connections to the broker, its format and its meters. It starts before the application's worker
  * and web server, and stops after them.
  */
-public final class EmbeddedEngine implements SmartLifecycle {
+public final class EmbeddedEngine implements SmartLifecycle, EarlyEngine {
   /** The phase in which the engine starts and stops. */
   public static final int PHASE = -1000;
 
@@ -40,6 +42,9 @@ public final class EmbeddedEngine implements SmartLifecycle {
 
   @Override
   public void start() {
+    if (running != null) {
+      return;
+    }
     OwnDatabase database =
         OwnDatabase.open(
             EngineAddress.pool(settings, application.getBeanProvider(DataSource.class)),
@@ -88,9 +93,14 @@ public final class EmbeddedEngine implements SmartLifecycle {
 
   Health health() {
     Running now = running;
-    return now == null
-        ? Health.outOfService().build()
-        : now.context().getBean(StoreHealth.class).health();
+    if (now == null) {
+      return Health.outOfService().build();
+    }
+    Health store = now.context().getBean(StoreHealth.class).health();
+    return Health.status(store.getStatus())
+        .withDetails(now.context().getBean(EngineLease.class).health().getDetails())
+        .withDetails(store.getDetails())
+        .build();
   }
 
   @Override

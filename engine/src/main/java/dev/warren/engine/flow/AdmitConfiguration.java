@@ -1,7 +1,7 @@
 package dev.warren.engine.flow;
 
 import dev.warren.engine.dispatch.OutboxRelay;
-import dev.warren.engine.queue.PausedQueues;
+import dev.warren.engine.dispatch.StoreKeeps;
 import dev.warren.engine.request.RequestBinder;
 import dev.warren.engine.task.AfterCommit;
 import dev.warren.engine.worker.WorkerRegistry;
@@ -27,8 +27,7 @@ class AdmitConfiguration {
       AdmissionRound rounds,
       Limits limits,
       OutboxRelay relay,
-      Broker broker,
-      PausedQueues paused,
+      StoreKeeps keeps,
       WorkerRegistry workers,
       AfterCommit after,
       Clock clock) {
@@ -37,7 +36,7 @@ class AdmitConfiguration {
             rounds,
             limits,
             relay,
-            queue -> broker.state() == Broker.State.UP && !paused.isPaused(queue),
+            queue -> keeps.brokerState() == Broker.State.UP && !keeps.paused().isPaused(queue),
             workers,
             clock);
     after.onTurns(admission::wake);

@@ -4,6 +4,7 @@ import dev.warren.WarrenException.BrokerUnavailableException;
 import dev.warren.engine.accept.Resubmission;
 import dev.warren.engine.db.DatabaseTime;
 import dev.warren.engine.db.StoreUnavailableException;
+import dev.warren.engine.dispatch.EngineLease;
 import dev.warren.engine.durable.DurableTasks;
 import dev.warren.engine.durable.StepMachine;
 import dev.warren.engine.history.AuditWriter;
@@ -73,6 +74,7 @@ final class ClientRequests {
       TaskCapacity capacity,
       TaskWatch watch,
       IntakeBarrier barrier,
+      EngineLease lease,
       ExecutorService blockingExecutor) {}
 
   private final Parts parts;
@@ -118,7 +120,8 @@ final class ClientRequests {
 
   void answer(List<Request> requests) {
     Deadline wanted = Deadline.in(IntakeTopology.REQUEST_TIMEOUT);
-    new StepRequests(durable, answers).answer(requests.stream().filter(StepRequests::is).toList());
+    new StepRequests(durable, answers, parts.lease)
+        .answer(requests.stream().filter(StepRequests::is).toList());
     for (Request request : requests) {
       if (!StepRequests.is(request) && !guarded(request, wanted, false)) {
         var unused =

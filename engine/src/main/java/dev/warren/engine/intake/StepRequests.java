@@ -2,6 +2,7 @@ package dev.warren.engine.intake;
 
 import dev.warren.WarrenException.BrokerUnavailableException;
 import dev.warren.engine.db.StoreUnavailableException;
+import dev.warren.engine.dispatch.EngineLease;
 import dev.warren.engine.durable.DurableTasks;
 import dev.warren.engine.intake.ClientRequests.Request;
 import dev.warren.wire.IntakeFormat;
@@ -14,7 +15,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.util.RawValue;
 
 /** Answers the requests of durable tasks' runs, many in one transaction. One thread; blocks. */
-record StepRequests(DurableTasks tasks, Answers answers) {
+record StepRequests(DurableTasks tasks, Answers answers, EngineLease lease) {
   static boolean is(Request request) {
     return IntakeFormat.Operation.STEP.name().equals(request.body().path("operation").asString(""));
   }
@@ -24,8 +25,20 @@ record StepRequests(DurableTasks tasks, Answers answers) {
     List<StepRequest> read = new ArrayList<>();
     for (Request request : requests) {
       try {
-        read.add(StepRequestReader.read(request.body().path("request")));
-        runs.add(request.from());
+        StepRequest step = StepRequestReader.read(request.body().path("request"));
+        EngineLease.Role role =
+            step.verb() == StepRequest.Verb.CLAIM ? lease.role() : EngineLease.Role.SERVES;
+        switch (role) {
+          case SERVES -> {
+            read.add(step);
+            runs.add(request.from());
+          }
+          case UNSURE ->
+              answers.fail(
+                  request.from(), ClientRequests.UNAVAILABLE, "the engine cannot renew its lease");
+          // The holder of the lease has taken the task back.
+          case STANDS_BY -> answer(request.from(), StepAnswer.of(StepAnswer.Verdict.RELEASED));
+        }
       } catch (IllegalArgumentException e) {
         answers.fail(request.from(), IntakeFormat.REFUSED, String.valueOf(e.getMessage()));
       }
@@ -35,13 +48,16 @@ record StepRequests(DurableTasks tasks, Answers answers) {
       answers.together(
           () -> {
             for (int i = 0; i < all.size(); i++) {
-              answers.answer(
-                  runs.get(i), new RawValue(JsonMapper.shared().writeValueAsString(all.get(i))));
+              answer(runs.get(i), all.get(i));
             }
           });
     } catch (StoreUnavailableException | BrokerUnavailableException e) {
       runs.forEach(
           run -> answers.fail(run, ClientRequests.UNAVAILABLE, String.valueOf(e.getMessage())));
     }
+  }
+
+  private void answer(Recipient run, StepAnswer answer) {
+    answers.answer(run, new RawValue(JsonMapper.shared().writeValueAsString(answer)));
   }
 }

@@ -1,11 +1,15 @@
 package dev.warren.engine.result;
 
 import dev.warren.WarrenException;
+import dev.warren.WarrenException.BrokerUnavailableException;
 import dev.warren.control.LostTaskDetector;
+import dev.warren.rabbit.connection.Deadline;
 import dev.warren.rabbit.connection.Threads;
 import dev.warren.rabbit.reply.ReplyBatches;
+import java.time.Duration;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -18,9 +22,12 @@ import org.slf4j.LoggerFactory;
 public final class ResultConsumer implements AutoCloseable {
 
   private static final long PAUSE_MILLIS = 500;
+  private static final Duration LONGEST_DRAIN = Duration.ofSeconds(10);
+  private static final Duration DRAIN_POLL = Duration.ofMillis(5);
   private static final Logger log = LoggerFactory.getLogger(ResultConsumer.class);
 
   private final ResultQueue queue;
+  private final boolean drains;
   private final Function<String, ReplyBatches> consumer;
   private final Function<ReplyBatches, LostTaskDetector> search;
   private final ScheduledExecutorService starter = Threads.scheduler("warren-results-start");
@@ -31,11 +38,15 @@ public final class ResultConsumer implements AutoCloseable {
   /**
    * @param consumer creates the consumer of a queue
    * @param search creates the search for lost tasks
+   * @param drains whether to record the replies that wait before closing, because the broker would
+   *     lose them
    */
   public ResultConsumer(
       ResultQueue queue,
       Function<String, ReplyBatches> consumer,
-      Function<ReplyBatches, LostTaskDetector> search) {
+      Function<ReplyBatches, LostTaskDetector> search,
+      boolean drains) {
+    this.drains = drains;
     this.queue = queue;
     this.consumer = consumer;
     this.search = search;
@@ -91,8 +102,20 @@ public final class ResultConsumer implements AutoCloseable {
         lost.close();
       }
       if (results != null) {
+        drain(results);
         results.close();
       }
+    }
+  }
+
+  private void drain(ReplyBatches replies) {
+    Deadline end = Deadline.in(LONGEST_DRAIN);
+    try {
+      while (drains && !end.hasPassed() && replies.waiting() > 0) {
+        LockSupport.parkNanos(DRAIN_POLL.toNanos());
+      }
+    } catch (BrokerUnavailableException e) {
+      log.debug("The broker is closed; tasks without a result run again", e);
     }
   }
 }

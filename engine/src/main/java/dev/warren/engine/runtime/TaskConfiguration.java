@@ -1,5 +1,6 @@
 package dev.warren.engine.runtime;
 
+import com.zaxxer.hikari.HikariDataSource;
 import dev.warren.QueueType;
 import dev.warren.WarrenException.BrokerUnavailableException;
 import dev.warren.control.ControlSender;
@@ -10,18 +11,21 @@ import dev.warren.engine.accept.CallerTrace;
 import dev.warren.engine.accept.FirstPublish;
 import dev.warren.engine.accept.StoredSubmissions;
 import dev.warren.engine.accept.TaskInserts;
+import dev.warren.engine.db.Database;
 import dev.warren.engine.db.OldRows;
+import dev.warren.engine.dispatch.EngineLease;
+import dev.warren.engine.dispatch.HandedOutTasks;
 import dev.warren.engine.dispatch.OutboxClaims;
 import dev.warren.engine.dispatch.OutboxRelay;
 import dev.warren.engine.dispatch.PublishedMarker;
 import dev.warren.engine.dispatch.Reconciler;
+import dev.warren.engine.dispatch.StoreKeeps;
 import dev.warren.engine.dispatch.TaskMessages;
 import dev.warren.engine.dispatch.TaskPublisher;
 import dev.warren.engine.dispatch.TaskTerminator;
 import dev.warren.engine.durable.DurableTasks;
 import dev.warren.engine.durable.PlanSender;
 import dev.warren.engine.history.TaskCounts;
-import dev.warren.engine.queue.PausedQueues;
 import dev.warren.engine.result.ReplyRecorder;
 import dev.warren.engine.result.ResultConsumer;
 import dev.warren.engine.result.ResultQueue;
@@ -57,6 +61,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
@@ -69,7 +74,14 @@ import org.springframework.context.annotation.Import;
 /** Assembles the classes that move tasks between the store and the broker. */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(ProducerProperties.class)
-@Import({PublishedMarker.class, DurableTasks.class, ResultQueue.class, StoredCancellations.class})
+@Import({
+  PublishedMarker.class,
+  DurableTasks.class,
+  ResultQueue.class,
+  StoredCancellations.class,
+  HandedOutTasks.class,
+  StoreKeeps.class
+})
 class TaskConfiguration {
 
   private static final int BLOCKING_THREADS = 8;
@@ -81,6 +93,17 @@ class TaskConfiguration {
   @DependsOn("queueDiscovery")
   KnownQueues knownQueues(Broker broker) {
     return broker.knownQueues();
+  }
+
+  /** Closed after all that publishes tasks or records their ends. */
+  @Bean(initMethod = "start", destroyMethod = "close")
+  EngineLease engineHealthIndicator(
+      Database database,
+      HikariDataSource pool,
+      Broker broker,
+      HandedOutTasks tasks,
+      AfterCommit after) {
+    return new EngineLease(database, pool, broker, tasks, after);
   }
 
   /** Declares the configured queues. A queue that exists with other arguments stops the start. */
@@ -109,7 +132,8 @@ class TaskConfiguration {
             (queue, message) -> spans.send(queue, message, traced -> sender.send(queue, traced)),
             plans::getObject,
             blockingExecutor),
-        new TaskMessages(wire, results::name, broker.settings().intake(), clock, broker.clock()),
+        new TaskMessages(wire, results::name, broker.settings().intake(), clock, broker.clock())
+            .claimingAll(broker.inProcess() != null),
         store,
         clock);
   }
@@ -185,7 +209,7 @@ class TaskConfiguration {
       TaskPublisher publisher,
       FirstPublish firstPublish,
       AsyncSubmissionStore async,
-      PausedQueues paused,
+      StoreKeeps keeps,
       Clock clock,
       ObjectProvider<CallerTrace> trace) {
     return new StoredSubmissions(
@@ -193,7 +217,7 @@ class TaskConfiguration {
         publisher,
         firstPublish,
         async,
-        paused::isPaused,
+        keeps::tasksOf,
         wire.mapper(),
         clock,
         trace.getIfAvailable(() -> () -> null));
@@ -232,19 +256,20 @@ class TaskConfiguration {
       PublishedMarker marker,
       OutboxClaims store,
       TaskTerminator ends,
-      PausedQueues paused,
+      StoreKeeps keeps,
       AfterCommit after,
       Clock clock) {
     OutboxRelay relay =
         new OutboxRelay(
-            broker::state,
-            paused::names,
+            keeps::brokerState,
+            keeps.paused()::names,
             queue -> redeclare(broker, queue),
             publisher,
             marker,
             store,
             ends,
             clock);
+    relay.spares(broker::isCrowded);
     after.onDue(relay::wake);
     relay.start();
     return relay;
@@ -256,9 +281,16 @@ class TaskConfiguration {
   }
 
   @Bean
-  TaskRevoker revocations(ControlSender control, AfterCommit after, TaskWatch watch) {
+  TaskRevoker revocations(
+      ControlSender control, AfterCommit after, TaskWatch watch, EngineLease lease) {
     TaskRevoker workers = control::revoke;
-    after.onStop(workers::revokeAll);
+    after.onStop(
+        tasks -> {
+          workers.revokeAll(tasks);
+          if (!tasks.isEmpty()) {
+            lease.cancelled();
+          }
+        });
     after.onChanged(watch::changed);
     return workers;
   }
@@ -281,8 +313,9 @@ class TaskConfiguration {
       OutboxClaims store,
       OutboxRelay relay,
       ControlSender control,
+      EngineLease lease,
       Clock clock) {
-    Set<String> queues = broker.knownQueues().names();
+    Supplier<Set<String>> queues = () -> lease.serves() ? broker.knownQueues().names() : Set.of();
     return results -> {
       Reconciler reconciler = new Reconciler(queues, store, results, clock);
       relay.readsRepliesFirst(reconciler::hasUnheardReplies);
@@ -301,7 +334,10 @@ class TaskConfiguration {
     QueueType type = properties.resultQueueTypeBeside(broker.settings().queues().values());
     boolean isDefault = properties.resultQueueType() == null;
     return new ResultConsumer(
-        queue, name -> new ReplyBatches(broker, wire, name, type, isDefault, results), lostTasks);
+        queue,
+        name -> new ReplyBatches(broker, wire, name, type, isDefault, results),
+        lostTasks,
+        broker.inProcess() != null);
   }
 
   /** A queue that was learned is its workers' to declare. */

@@ -38,6 +38,12 @@ public final class AfterCommit {
     Database.afterCommit(() -> admission.accept(onlyStarts));
   }
 
+  /** Wakes the relay and the admission now, outside a transaction. */
+  public void wakeAll() {
+    relay.run();
+    admission.accept(false);
+  }
+
   /** Counts new tasks against the store's bound; a negative number removes them. */
   public void added(int tasks) {
     Database.afterCommit(() -> capacity.accept(tasks));

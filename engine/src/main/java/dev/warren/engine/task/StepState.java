@@ -35,6 +35,11 @@ public record StepState(
       return text == null ? NONE : JsonMapper.shared().readValue(text, Run.class);
     }
 
+    /** Returns the state for a new dispatch, after the broker of this one is gone. */
+    public Run abandoned(boolean isLost) {
+      return new Run(-1, null, losses + (isLost ? 1 : 0), forgiven, waits);
+    }
+
     public @Nullable String text() {
       return equals(NONE) ? null : JsonMapper.shared().writeValueAsString(this);
     }

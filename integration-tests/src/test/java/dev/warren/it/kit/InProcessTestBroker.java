@@ -6,7 +6,7 @@ import dev.warren.rabbit.inprocess.InProcessBroker;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.Assumptions;
+import org.opentest4j.TestAbortedException;
 
 /**
  * Brokers in the JVM of the tests, one for each virtual host, behind a port on which nothing
@@ -42,12 +42,12 @@ final class InProcessTestBroker implements TestBroker {
 
   static void refuse(String uri) {
     if (ADDRESS.matcher(uri).find()) {
-      needsRabbit();
+      throw needsRabbit();
     }
   }
 
-  static <T> T needsRabbit() {
-    return Assumptions.abort("this test needs RabbitMQ");
+  static TestAbortedException needsRabbit() {
+    return new TestAbortedException("this test needs RabbitMQ");
   }
 
   @Override
@@ -64,7 +64,7 @@ final class InProcessTestBroker implements TestBroker {
 
   @Override
   public String ctl(String... arguments) {
-    return needsRabbit();
+    throw needsRabbit();
   }
 
   @Override
@@ -74,27 +74,27 @@ final class InProcessTestBroker implements TestBroker {
 
   @Override
   public void stop() {
-    needsRabbit();
+    throw needsRabbit();
   }
 
   @Override
   public void start() {
-    needsRabbit();
+    throw needsRabbit();
   }
 
   @Override
   public void kill9() {
-    needsRabbit();
+    throw needsRabbit();
   }
 
   @Override
   public void freeze() {
-    needsRabbit();
+    throw needsRabbit();
   }
 
   @Override
   public void thaw() {
-    needsRabbit();
+    throw needsRabbit();
   }
 
   @Override

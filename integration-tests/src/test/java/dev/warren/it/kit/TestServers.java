@@ -130,7 +130,7 @@ final class TestServers<T extends TestServers.Closable> {
           DockerClientFactory.instance().isDockerAvailable()
               ? Kind.DOCKER
               : isInstalled.getAsBoolean() ? Kind.LOCAL : Kind.NONE;
-      case IN_PROCESS -> InProcessTestBroker.needsRabbit();
+      case IN_PROCESS -> throw InProcessTestBroker.needsRabbit();
       default ->
           throw new IllegalArgumentException(
               property + " is docker, local or auto, not '" + wanted + "'");

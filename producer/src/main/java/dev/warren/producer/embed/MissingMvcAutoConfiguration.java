@@ -16,8 +16,8 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingClas
 public class MissingMvcAutoConfiguration {
   MissingMvcAutoConfiguration() {
     throw new ConfigurationException(
-        "the console needs Spring MVC: add spring-boot-starter-webmvc, or use"
-            + " warren-engine-spring-boot-starter and a separate producer for the console",
+        "the console needs Spring MVC: add spring-boot-starter-webmvc, or set"
+            + " warren.console.enabled=false and use a separate producer for the console",
         null);
   }
 }

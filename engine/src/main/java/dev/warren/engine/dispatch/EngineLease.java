@@ -1,0 +1,195 @@
+package dev.warren.engine.dispatch;
+
+import com.zaxxer.hikari.HikariDataSource;
+import dev.warren.engine.db.Database;
+import dev.warren.engine.db.Periodic;
+import dev.warren.engine.db.StoreUnavailableException;
+import dev.warren.engine.task.AfterCommit;
+import dev.warren.rabbit.Broker;
+import dev.warren.rabbit.connection.Deadline;
+import dev.warren.rabbit.inprocess.InProcessBroker;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.boot.health.contributor.Health;
+import org.springframework.boot.health.contributor.HealthIndicator;
+
+/**
+ * Decides whether this engine gives the store's tasks to its broker. Only one broker may have them:
+ * RabbitMQ, which all its engines share, or the broker in one process. Any other engine stands by.
+ * It accepts, finds, signals and cancels tasks through the store. Thread-safe.
+ *
+ * <ol>
+ *   <li><b>I1</b> A new holder first makes all tasks due again that the earlier one had handed out.
+ *   <li><b>I2</b> An engine in one process serves only until shortly before its lease would end.
+ *   <li><b>I3</b> An engine on RabbitMQ serves unless it has seen another holder. So an outage of
+ *       the database changes nothing for it.
+ * </ol>
+ */
+public final class EngineLease implements HealthIndicator, AutoCloseable {
+  /** What this engine may do. */
+  public enum Role {
+    SERVES,
+    /** It had the lease, and cannot tell now whether it still has. */
+    UNSURE,
+    STANDS_BY
+  }
+
+  private static final Duration EVERY = Duration.ofSeconds(1);
+  private static final Duration IN_PROCESS = Duration.ofSeconds(5);
+  private static final Duration ON_RABBITMQ = Duration.ofSeconds(15);
+  private static final Logger log = LoggerFactory.getLogger(EngineLease.class);
+
+  private final LeaseRow row;
+  private final HandedOutTasks tasks;
+  private final AfterCommit after;
+  private final boolean isInProcess;
+  private final Periodic job = new Periodic("warren-engine-lease");
+  private final AtomicBoolean hasCancelled = new AtomicBoolean();
+
+  // All are written under this object's lock.
+  private volatile Deadline serves;
+  private volatile @Nullable String whyStandingBy;
+  private Deadline renewal = Deadline.in(Duration.ZERO);
+  private long cancels;
+  private boolean isClosed;
+
+  public EngineLease(
+      Database database,
+      HikariDataSource pool,
+      Broker broker,
+      HandedOutTasks tasks,
+      AfterCommit after) {
+    InProcessBroker inProcess = broker.inProcess();
+    this.isInProcess = inProcess != null;
+    this.row =
+        inProcess == null
+            ? new LeaseRow(database, pool, null, ON_RABBITMQ)
+            : new LeaseRow(database, pool, inProcess.id(), IN_PROCESS);
+    this.tasks = tasks;
+    this.after = after;
+    this.serves = isInProcess ? Deadline.in(Duration.ZERO) : Deadline.NEVER;
+  }
+
+  /** Tries for the lease now, and then every second. */
+  public void start() {
+    try {
+      keep();
+    } catch (StoreUnavailableException e) {
+      log.debug("Database unavailable; asking for the lease later", e);
+    }
+    job.every(EVERY, this::keep);
+  }
+
+  /** Never blocks. */
+  public Role role() {
+    return whyStandingBy != null ? Role.STANDS_BY : serves.hasPassed() ? Role.UNSURE : Role.SERVES;
+  }
+
+  /** Whether this engine may publish tasks, and let them begin. Never blocks. */
+  public boolean serves() {
+    return role() == Role.SERVES;
+  }
+
+  /** Why this engine stands by, for people; null if it does not. Never blocks. */
+  public @Nullable String whyStandingBy() {
+    return whyStandingBy;
+  }
+
+  /** Tells the holder, if that is another engine, that tasks were cancelled. Never blocks. */
+  public void cancelled() {
+    if (!serves()) {
+      hasCancelled.set(true);
+    }
+  }
+
+  private synchronized void keep() {
+    if (isClosed || !renewal.hasPassed()) {
+      return;
+    }
+    if (hasCancelled.getAndSet(false)) {
+      row.noteCancel();
+    }
+    int takenBack = 0;
+    while (true) {
+      Deadline end = isInProcess ? Deadline.in(IN_PROCESS.minus(EVERY)) : Deadline.NEVER;
+      boolean isHeld = row.hold();
+      LeaseRow.Holder holder = row.read();
+      if (!isHeld || !row.isMine(holder)) {
+        standBy(holder);
+        return;
+      }
+      if (holder.leftBehind() == null) {
+        serve(end, takenBack, holder.cancels());
+        return;
+      }
+      serves = Deadline.in(Duration.ZERO);
+      takenBack += row.clear(tasks::takeBack);
+    }
+  }
+
+  private void serve(Deadline end, int takenBack, long cancelsSoFar) {
+    boolean wasServing = serves();
+    if (whyStandingBy != null || takenBack > 0) {
+      log.info(
+          "This instance runs the stored tasks now; {} that the last one had handed out are due again",
+          takenBack);
+    }
+    serves = end;
+    whyStandingBy = null;
+    renewal = Deadline.in(isInProcess ? Duration.ZERO : ON_RABBITMQ.dividedBy(5));
+    if (!wasServing) {
+      after.wakeAll();
+    }
+    if (cancels != cancelsSoFar) {
+      tasks.stopCancelled();
+      cancels = cancelsSoFar;
+    }
+  }
+
+  private void standBy(LeaseRow.Holder holder) {
+    String why =
+        holder.name().equals(LeaseRow.RABBITMQ)
+            ? "engines on RabbitMQ run the tasks of this store; this instance has warren.embedded=true, and takes over when they have all stopped"
+            : ("an instance on %s has warren.embedded=true and runs the tasks of this store; this one takes over when it stops"
+                    + (isInProcess ? ". With RabbitMQ, all instances run tasks" : ""))
+                .formatted(holder.host());
+    if (!why.equals(whyStandingBy)) {
+      log.warn("Standing by: {}", why);
+    }
+    serves = Deadline.in(Duration.ZERO);
+    whyStandingBy = why;
+  }
+
+  /**
+   * Always up: an engine that stands by accepts tasks, and a deployment waits for it to be ready.
+   */
+  @Override
+  public Health health() {
+    String why = whyStandingBy;
+    Health.Builder health =
+        Health.up()
+            .withDetail("broker", isInProcess ? "in this process" : "RabbitMQ")
+            .withDetail(
+                "role",
+                why != null ? "stands by" : serves() ? "runs tasks" : "waits for the database");
+    return (why == null ? health : health.withDetail("reason", why)).build();
+  }
+
+  /** Lets another instance take over at once. Other engines may share RabbitMQ's lease. */
+  @Override
+  public synchronized void close() {
+    isClosed = true;
+    job.close();
+    serves = Deadline.in(Duration.ZERO);
+    try {
+      if (isInProcess) {
+        row.release();
+      }
+    } catch (StoreUnavailableException e) {
+      log.debug("Database unavailable; the lease ends by itself", e);
+    }
+  }
+}

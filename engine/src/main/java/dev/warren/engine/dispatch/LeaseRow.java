@@ -1,0 +1,112 @@
+package dev.warren.engine.dispatch;
+
+import com.zaxxer.hikari.HikariDataSource;
+import dev.warren.engine.db.Database;
+import dev.warren.rabbit.connection.HostName;
+import java.time.Duration;
+import java.util.UUID;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The row of {@link EngineLease}, as one holder sees it. All times are the database's. Thread-safe;
+ * blocks.
+ */
+final class LeaseRow {
+  /** The holder that all engines on RabbitMQ are together. */
+  static final String RABBITMQ = "rabbitmq";
+
+  /** Begins the names of the holders in this JVM. */
+  private static final String THIS_JVM = UUID.randomUUID() + "/";
+
+  /** One statement, so that an engine which freezes holds no lock. */
+  private static final String HOLD =
+      """
+      update engine_lease set
+        left_behind = case when holder = :me then left_behind
+                           when held_until is null then coalesce(left_behind, 'stopped')
+                           else 'lost' end,
+        holder = :me, host = :host, held_until = current_timestamp + interval '%d' second
+      where holder = :me or held_until is null or held_until < current_timestamp or %s
+      """;
+
+  private final Database database;
+  private final String me;
+  private final String hold;
+
+  /**
+   * @param leftBehind null if no task remains that an earlier holder had handed out
+   */
+  record Holder(String name, @Nullable String host, @Nullable String leftBehind, long cancels) {}
+
+  /**
+   * @param broker names a broker in this process; null for RabbitMQ
+   */
+  LeaseRow(Database database, HikariDataSource pool, @Nullable UUID broker, Duration length) {
+    this.database = database;
+    this.me = broker == null ? RABBITMQ : THIS_JVM + broker;
+    // One process at a time opens such a database, so a holder in another one has ended.
+    boolean isAlone =
+        String.valueOf(pool.getJdbcUrl()).matches("(?i)jdbc:h2:(?!tcp:|ssl:|mem:|.*AUTO_SERVER).*");
+    this.hold =
+        HOLD.formatted(
+            length.toSeconds(), isAlone ? "holder not like '" + THIS_JVM + "%'" : "false");
+  }
+
+  /** Takes or extends the lease, unless another holder has it. Returns whether this one has it. */
+  boolean hold() {
+    return database.read(
+            () -> database.sql(hold).param("me", me).param("host", HostName.get()).update())
+        > 0;
+  }
+
+  Holder read() {
+    return database.read(() -> holder(""));
+  }
+
+  boolean isMine(Holder holder) {
+    return holder.name.equals(me);
+  }
+
+  private Holder holder(String lock) {
+    return database
+        .sql("select holder, host, left_behind, cancels from engine_lease" + lock)
+        .query(
+            (row, index) ->
+                new Holder(row.getString(1), row.getString(2), row.getString(3), row.getLong(4)))
+        .single();
+  }
+
+  /**
+   * Takes back some of what an earlier holder has left, while no other engine does.
+   *
+   * @param batch is told whether that holder was lost, and returns how many tasks it has found
+   */
+  int clear(Function<Boolean, Integer> batch) {
+    return database.write(
+        () -> {
+          Holder now = holder(" for update");
+          if (!isMine(now) || now.leftBehind == null) {
+            return 0;
+          }
+          int found = batch.apply(now.leftBehind.equals("lost"));
+          if (found == 0) {
+            database.sql("update engine_lease set left_behind = null").update();
+          }
+          return found;
+        });
+  }
+
+  void noteCancel() {
+    database.read(() -> database.sql("update engine_lease set cancels = cancels + 1").update());
+  }
+
+  void release() {
+    database.read(
+        () ->
+            database
+                .sql("update engine_lease set held_until = null where holder = :me")
+                .param("me", me)
+                .update());
+  }
+}

@@ -1,0 +1,17 @@
+package dev.warren.engine.dispatch;
+
+import dev.warren.engine.queue.PausedQueues;
+import dev.warren.rabbit.Broker;
+
+/** The reasons for which due tasks wait in the store, and not on the broker. Never blocks. */
+public record StoreKeeps(Broker broker, PausedQueues paused, EngineLease lease) {
+  /** The broker's state; an engine that stands by has none for its tasks. */
+  public Broker.State brokerState() {
+    return lease.serves() ? broker.state() : Broker.State.DOWN;
+  }
+
+  /** Whether a new task of this queue is accepted without being published. */
+  public boolean tasksOf(String queue) {
+    return paused.isPaused(queue) || !lease.serves() || broker.isCrowded(queue);
+  }
+}
