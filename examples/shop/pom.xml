@@ -23,19 +23,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.warren</groupId>
-      <artifactId>warren-worker-spring-boot-starter</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.warren</groupId>
-      <artifactId>warren-jdbc-spring-boot-starter</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.warren</groupId>
-      <artifactId>warren-engine-spring-boot-starter</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.warren</groupId>
-      <artifactId>warren-console-spring-boot-starter</artifactId>
+      <artifactId>warren-spring-boot-starter</artifactId>
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>

@@ -10,12 +10,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.warren</groupId>
-      <artifactId>warren-worker-spring-boot-starter</artifactId>
-      <version>WARREN_VERSION</version>
-    </dependency>
-    <dependency>
-      <groupId>dev.warren</groupId>
-      <artifactId>warren-console-spring-boot-starter</artifactId>
+      <artifactId>warren-spring-boot-starter</artifactId>
       <version>WARREN_VERSION</version>
     </dependency>
     <dependency>
@@ -25,11 +20,6 @@
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-actuator</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.warren</groupId>
-      <artifactId>warren-jdbc-spring-boot-starter</artifactId>
-      <version>WARREN_VERSION</version>
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>

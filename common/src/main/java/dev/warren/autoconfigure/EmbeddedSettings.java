@@ -18,9 +18,13 @@ public record EmbeddedSettings(Boolean embedded) {
     this.embedded = embedded != null && embedded;
   }
 
+  /** Whether this is a worker's child process. */
+  public static boolean isChild(Environment environment) {
+    return "child".equals(environment.getProperty("warren.worker.role"));
+  }
+
   /** Whether this is a child process, whose worker has the broker in its own process. */
   public static boolean isChildOfEmbedded(Environment environment) {
-    return "child".equals(environment.getProperty("warren.worker.role"))
-        && environment.getProperty("warren.embedded", Boolean.class, false);
+    return isChild(environment) && environment.getProperty("warren.embedded", Boolean.class, false);
   }
 }

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.function.Predicate;
 import javax.sql.DataSource;
 import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.boot.LazyInitializationExcludeFilter;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
@@ -18,8 +19,6 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
 import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.DependsOn;
-import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
 
 /** Gives an application with a data source the outbox, and tasks with {@code once}. */
@@ -40,9 +39,17 @@ public class WarrenJdbcAutoConfiguration {
     return new SpringTransactions(beans, sources, settings.dataSource());
   }
 
-  /** Never lazy: it sends what an earlier process has left. */
+  /**
+   * The outbox sends what an earlier process has left, so it is never lazy. But a child opens no
+   * database until a task needs it: its worker may hold a file of H2.
+   */
   @Bean
-  @Lazy(false)
+  static LazyInitializationExcludeFilter warrenEagerOutbox(Environment environment) {
+    return (name, definition, type) ->
+        type == Outbox.class && !EmbeddedSettings.isChild(environment);
+  }
+
+  @Bean
   @DependsOnDatabaseInitialization
   Outbox warrenOutbox(
       Warren warren,
@@ -82,7 +89,6 @@ public class WarrenJdbcAutoConfiguration {
   @ConditionalOnClass(name = "dev.warren.worker.execute.OnceTransactions")
   static class InAWorker {
     @Bean
-    @DependsOn("warrenOutbox") // for the tables
     OnceTasks warrenOnceTasks(SpringTransactions transactions, JdbcSettings settings) {
       return new OnceTasks(transactions, settings.onceRetention());
     }

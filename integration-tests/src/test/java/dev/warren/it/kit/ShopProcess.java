@@ -6,6 +6,7 @@ import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,20 +42,34 @@ public final class ShopProcess extends AppProcess {
 
   /** As above, for an application of these tests that has the shop's libraries. */
   public static ShopProcess start(
-      Class<?> main, Path folder, Pattern leftOut, Map<String, String> settings)
+      Class<?> main,
+      Path folder,
+      Pattern leftOut,
+      Map<String, String> settings,
+      String... jvmOptions)
       throws IOException {
     return start(
-        "integration-tests/target/test-classes", main.getName(), folder, leftOut, settings);
+        "integration-tests/target/test-classes",
+        main.getName(),
+        folder,
+        leftOut,
+        settings,
+        jvmOptions);
   }
 
   private static ShopProcess start(
-      String classes, String main, Path folder, Pattern leftOut, Map<String, String> settings)
+      String classes,
+      String main,
+      Path folder,
+      Pattern leftOut,
+      Map<String, String> settings,
+      String... jvmOptions)
       throws IOException {
     try (FileSystem jar = FileSystems.newFileSystem(AppJar.EXAMPLE_SHOP.file());
         Stream<Path> libraries = Files.list(jar.getPath("BOOT-INF/lib"))) {
       for (Path library : libraries.toList()) {
         String name = library.getFileName().toString();
-        if (!leftOut.matcher(name).matches()) {
+        if (!leftOut.matcher(name).matches() && !Files.exists(folder.resolve(name))) {
           Files.copy(library, Files.createDirectories(folder).resolve(name));
         }
       }
@@ -62,7 +77,9 @@ public final class ShopProcess extends AppProcess {
     Map<String, String> all = new HashMap<>(settings);
     all.put("server.port", String.valueOf(FreePort.next()));
     String classPath = ProjectFiles.module(classes) + File.pathSeparator + folder.resolve("*");
-    return new ShopProcess(List.of("-cp", classPath, main), all);
+    List<String> program = new ArrayList<>(List.of(jvmOptions));
+    program.addAll(List.of("-cp", classPath, main));
+    return new ShopProcess(program, all);
   }
 
   /** Waits until it has started. */
@@ -72,8 +89,13 @@ public final class ShopProcess extends AppProcess {
         Deadline.APP_START,
         () -> {
           mustBeAlive();
-          return STARTED.matcher(log()).find();
+          return isReady();
         });
+  }
+
+  /** Whether it has started. */
+  public boolean isReady() {
+    return STARTED.matcher(log()).find();
   }
 
   /** Its port. */

@@ -1,0 +1,56 @@
+package dev.warren.it.oneprocess;
+
+import dev.warren.StoredTasks;
+import dev.warren.TaskCall;
+import java.util.List;
+import org.springframework.boot.SpringApplication;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.context.annotation.Import;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.transaction.support.TransactionTemplate;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RestController;
+
+/** A web application with all of Warren, as a process of its own. */
+@EnableAutoConfiguration
+@RestController
+@Import({Chores.class, Chores.Isolated.class})
+class ChoresApplication {
+  private final StoredTasks tasks;
+  private final JdbcTemplate jdbc;
+  private final TransactionTemplate transaction;
+
+  ChoresApplication(StoredTasks tasks, JdbcTemplate jdbc, TransactionTemplate transaction) {
+    this.tasks = tasks;
+    this.jdbc = jdbc;
+    this.transaction = transaction;
+  }
+
+  public static void main(String[] args) {
+    SpringApplication.run(ChoresApplication.class, args);
+  }
+
+  /** Enqueues a task whose options follow from its number, and returns its id. */
+  @PostMapping("/chores/{number}")
+  String enqueue(@PathVariable("number") int number) {
+    String tag = String.valueOf(number);
+    TaskCall<String> call =
+        switch (number % 5) {
+          case 0 -> Chores.JOURNEY.with(tag, 100);
+          case 1 -> Chores.ONCE.with(tag).key("key").inOrder();
+          case 2 -> Chores.ONCE.with(tag).limits("single");
+          default -> Chores.ONCE.with(tag);
+        };
+    return (number % 2 == 0
+            ? tasks.enqueue(call)
+            : transaction.execute(open -> tasks.enqueue(call)))
+        .toString();
+  }
+
+  @GetMapping("/effects/{what}")
+  List<String> effects(@PathVariable("what") String what) {
+    return jdbc.queryForList("select tag from effect where what = ?", String.class, what);
+  }
+}

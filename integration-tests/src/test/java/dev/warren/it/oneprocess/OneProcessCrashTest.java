@@ -1,0 +1,252 @@
+package dev.warren.it.oneprocess;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.warren.engine.FailPoint;
+import dev.warren.it.kit.Ci;
+import dev.warren.it.kit.Deadline;
+import dev.warren.it.kit.Rest;
+import dev.warren.it.kit.ShopProcess;
+import dev.warren.it.kit.TaskApi;
+import dev.warren.it.kit.TestPostgres;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+
+/** An application with its broker in the process is killed and frozen, and loses no stored task. */
+@Tag(Ci.CAMPAIGN)
+@Timeout(value = 30, unit = TimeUnit.MINUTES)
+class OneProcessCrashTest {
+  private static final Pattern LEFT_OUT =
+      Pattern.compile(
+          "spring-security-config.*|spring-boot.*-(security|hibernate|jpa|flyway)-.*|spring-data.*|spring-boot-data.*|hibernate-core.*");
+  private static final String API = "/warren/api/v1";
+  private static final String TASKS = API + "/tasks";
+  private static final List<FailPoint> IN_SHORT =
+      List.of(FailPoint.INTAKE_COMMITTED, FailPoint.S12_BEFORE_COMMIT);
+
+  @TempDir private Path folder;
+  private final Map<String, String> settings = new HashMap<>();
+
+  /** The ids that callers have got, by their tags. */
+  private final Map<String, String> accepted = new LinkedHashMap<>();
+
+  private int calls;
+
+  private void use(String database) {
+    boolean isH2 = database.equals("h2");
+    settings.putAll(
+        Map.of(
+            "server.address", "127.0.0.1",
+            "warren.embedded", "true",
+            "warren.engine.schema", "store",
+            "warren.jdbc.create-tables", "true",
+            "warren.jdbc.take-over-after", "1s",
+            "warren.limits.single.concurrent", "1",
+            "warren.producer.trust-localhost", "true",
+            "logging.level.root", "info",
+            "spring.datasource.username", TestPostgres.USER,
+            "spring.datasource.password", TestPostgres.PASSWORD));
+    settings.put(
+        "spring.datasource.url",
+        isH2
+            ? "jdbc:h2:file:" + folder.resolve("data") + ";WRITE_DELAY=0"
+            : TestPostgres.shared().newDatabase());
+  }
+
+  private ShopProcess launch(String... jvmOptions) throws IOException {
+    return ShopProcess.start(
+        ChoresApplication.class, folder.resolve("lib"), LEFT_OUT, settings, jvmOptions);
+  }
+
+  private ShopProcess start() throws IOException {
+    ShopProcess application = launch();
+    application.awaitReady();
+    return application;
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"h2", "postgresql"})
+  void whereverItIsKilledEachAcceptedTaskSucceedsAndHasItsEffectOnce(String database)
+      throws Exception {
+    use(database);
+    List<FailPoint> points = Ci.count(0, 1) == 0 ? IN_SHORT : List.of(FailPoint.values());
+    for (FailPoint point : points) {
+      int hit = point.name().matches("S0_.*|BULK_.*") ? 1 : 12;
+      try (ShopProcess application = launch("-Dwarren.fail-at=" + point + ":" + hit)) {
+        loadUntilDead(application, point);
+        assertThat(application.awaitExit()).as("%s", point).isEqualTo(137);
+      }
+    }
+    try (ShopProcess application = start()) {
+      assertAllSucceed(application.rest());
+    }
+  }
+
+  private void loadUntilDead(ShopProcess application, FailPoint point) {
+    Deadline.await(
+        "it starts", Deadline.APP_START, () -> !application.isAlive() || application.isReady());
+    Rest rest = application.rest();
+    Deadline.await(
+        "it dies at " + point,
+        Deadline.HEALED,
+        () -> {
+          try {
+            load(rest, 10);
+            reachRarePoints(rest, point);
+          } catch (UncheckedIOException e) {
+            // The caller of this task has got no answer.
+          }
+          return !application.isAlive();
+        });
+  }
+
+  private void load(Rest rest, int tasks) {
+    for (int i = 0; i < tasks; i++) {
+      String tag = String.valueOf(++calls);
+      if (calls % 3 == 0) {
+        accepted.put(
+            tag, TaskApi.id(rest.post(TASKS, Map.of("task", "one.once", "args", List.of(tag)))));
+      } else {
+        Rest.Answer answer = rest.post("/chores/" + tag, "text/plain", "");
+        assertThat(answer.status()).as(answer.body()).isEqualTo(200);
+        accepted.put(tag, answer.body());
+      }
+    }
+  }
+
+  private static void reachRarePoints(Rest rest, FailPoint point) {
+    Map<String, ?> task = Map.of("task", "one.length", "args", List.of("abc"));
+    if (point.name().startsWith("S0_")) {
+      rest.put(
+          API + "/schedules/tick",
+          "{\"when\":[{\"every\":\"1s\"}],\"task\":\"one.length\",\"args\":[\"abc\"]}");
+    } else if (point.name().startsWith("BULK_")) {
+      rest.post(
+          TASKS,
+          Map.of(
+              "task", "one.length", "args", List.of("abc"), "options", Map.of("countdown", 9999)));
+      Map<String, Object> order =
+          new HashMap<>(
+              Map.of(
+                  "action", "cancel", "filter", "task:one.length state:scheduled", "dryRun", true));
+      order.put("token", rest.post(API + "/bulk", order).json().path("token").asString(""));
+      order.remove("dryRun");
+      rest.post(API + "/bulk", order);
+    } else {
+      rest.get(TASKS + "/" + TaskApi.id(rest.post(TASKS, task)) + "?wait=1s");
+    }
+  }
+
+  /** A task may also fail, if it ran during three of the crashes. */
+  private void assertAllSucceed(Rest rest) {
+    assertThat(accepted).isNotEmpty();
+    List<String> succeeded = new ArrayList<>();
+    accepted.forEach(
+        (tag, id) -> {
+          JsonNode task = awaitEnd(rest, id);
+          if (task.path("state").asString().equals("SUCCEEDED")) {
+            assertThat(task.path("result").asString()).isEqualTo(tag);
+            succeeded.add(tag);
+          } else {
+            assertThat(task.path("error").path("type").asString())
+                .as("%s", task)
+                .isEqualTo("WorkerLostError");
+          }
+        });
+    assertThat(effects(rest, "once")).doesNotHaveDuplicates().containsAll(succeeded);
+    assertThat(succeeded).hasSizeGreaterThan(accepted.size() * 9 / 10);
+  }
+
+  private static JsonNode awaitEnd(Rest rest, String id) {
+    return Deadline.awaitValue(
+        "task " + id + " ends",
+        Deadline.TASK,
+        () -> {
+          JsonNode task = rest.get(TASKS + "/" + id + "?wait=1s").json();
+          return task.path("state").asString("").matches("SUCCEEDED|FAILED") ? task : null;
+        });
+  }
+
+  private static List<String> effects(Rest rest, String what) {
+    return rest.get("/effects/" + what).json().valueStream().map(JsonNode::asString).toList();
+  }
+
+  @Test
+  void aTaskThatKillsItsJvmFailsAfterThreeStartsAndAChildStartsBesideAFileOfH2() throws Exception {
+    use("h2");
+    String killer;
+    try (ShopProcess application = start()) {
+      Map<String, ?> soon = Map.of("countdown", 1);
+      killer =
+          TaskApi.id(
+              application
+                  .rest()
+                  .post(TASKS, Map.of("task", "one.halt", "args", List.of("k"), "options", soon)));
+      application.awaitExit();
+    }
+    for (int start = 2; start <= 3; start++) {
+      try (ShopProcess application = launch()) {
+        assertThat(application.awaitExit(Deadline.APP_START)).isEqualTo(137);
+      }
+    }
+    try (ShopProcess application = start()) {
+      Rest rest = application.rest();
+      assertThat(awaitEnd(rest, killer).path("error").path("type").asString())
+          .isEqualTo("WorkerLostError");
+      assertThat(effects(rest, "began")).hasSize(3);
+
+      String child = TaskApi.id(rest.post(TASKS, Map.of("task", "one.pid")));
+      assertThat(awaitEnd(rest, child).path("result").asLong())
+          .isPositive()
+          .isNotEqualTo(application.pid());
+    }
+  }
+
+  @Test
+  void theSecondInstanceTakesOverFromAFrozenOneAndItsChildEnqueuesOnlyInATransaction()
+      throws Exception {
+    use("postgresql");
+    try (ShopProcess first = start();
+        ShopProcess second = start()) {
+      load(first.rest(), 60);
+      first.sigstop();
+      load(second.rest(), 30);
+      Deadline.await(
+          "the second takes over",
+          Deadline.TASK,
+          () -> second.log().contains("runs the stored tasks now"));
+
+      first.sigcont();
+
+      Deadline.await(
+          "the first stands by", Deadline.TASK, () -> first.log().contains("Standing by"));
+      load(first.rest(), 30);
+      assertAllSucceed(second.rest());
+
+      String child =
+          TaskApi.id(
+              second.rest().post(TASKS, Map.of("task", "one.enqueue", "args", List.of("c"))));
+      assertThat(awaitEnd(second.rest(), child).path("error").path("message").asString())
+          .contains("a task in a child process cannot reach Warren");
+      Deadline.await(
+          "the child's transaction has made a task",
+          Deadline.TASK,
+          () -> effects(second.rest(), "ran").contains("c"));
+    }
+  }
+}

@@ -1,0 +1,101 @@
+package dev.warren.it.oneprocess;
+
+import static dev.warren.it.oneprocess.Chores.HOLD;
+import static dev.warren.it.oneprocess.Chores.JOURNEY;
+import static dev.warren.it.oneprocess.Chores.LENGTH;
+import static dev.warren.it.oneprocess.Chores.PLAIN;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.warren.StoredTasks;
+import dev.warren.TaskId;
+import dev.warren.Warren;
+import dev.warren.WarrenException.EngineUnavailableException;
+import dev.warren.it.kit.Ci;
+import dev.warren.rabbit.inprocess.InProcessBroker;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** An application whose broker is in its own process. */
+@Tag(Ci.MAIN_JOB)
+@Timeout(300)
+class OneProcessTest {
+  private final String database = Instance.newH2();
+
+  /** Enqueues while the application starts. */
+  static class Early {
+    final TaskId<String> id;
+
+    Early(StoredTasks tasks) {
+      id = tasks.enqueue(PLAIN.with("early"));
+    }
+  }
+
+  @Test
+  void directAndStoredTasksRunAndABeanMayEnqueueWhileItIsCreated() throws Exception {
+    try (Instance one = new Instance(database).start(Early.class)) {
+      TaskId<String> journey =
+          one.transaction.execute(open -> one.tasks().enqueue(JOURNEY.with("j", 10)));
+
+      assertThat(one.result(one.beans.getBean(Early.class).id)).isEqualTo("early");
+      assertThat(one.result(journey)).isEqualTo("j");
+      assertThat(one.beans.getBean(Warren.class).pool().map(LENGTH, List.of("a", "bb")))
+          .containsExactly(1, 2);
+      assertThat(one.health())
+          .containsEntry("broker", "in this process")
+          .containsEntry("role", "runs tasks");
+    }
+  }
+
+  @Test
+  void withoutAnEngineEnqueueNamesTheStarter() {
+    try (Instance one = new Instance(database).startWithoutEngine()) {
+      assertThatThrownBy(() -> one.tasks().enqueue(PLAIN.with("a")))
+          .isInstanceOf(EngineUnavailableException.class)
+          .hasMessageContaining("warren-spring-boot-starter");
+    }
+  }
+
+  @Test
+  void theNextStartRunsWhatWasHandedOutAndAnOrderlyStopCountsNoLoss() throws Exception {
+    List<TaskId<String>> ids = new ArrayList<>();
+    for (int start = 1; start <= 4; start++) {
+      try (Instance one = new Instance(database).set("warren.worker.concurrency", 1).start()) {
+        if (ids.isEmpty()) {
+          ids.add(one.tasks().enqueue(HOLD.with("held")));
+          ids.add(one.tasks().enqueue(PLAIN.with("behind")));
+        }
+        one.awaitEffects("held", "began", start);
+        if (start == 4) {
+          Chores.release(one.jdbc, "held");
+          assertThat(one.result(ids.get(0))).isEqualTo("held");
+          assertThat(one.result(ids.get(1))).isEqualTo("behind");
+          assertThat(one.count("behind", "ran")).isOne();
+        }
+      }
+    }
+  }
+
+  @Test
+  void aBacklogOfLargeTasksWaitsInTheStore() throws Exception {
+    String text = "x".repeat(200_000);
+    try (Instance one = new Instance(database).set("warren.worker.concurrency", 1).start()) {
+      one.tasks().enqueue(HOLD.with("held"));
+      one.awaitEffects("held", "began", 1);
+
+      List<TaskId<Integer>> ids =
+          Stream.generate(() -> one.tasks().enqueue(LENGTH.with(text))).limit(120).toList();
+
+      assertThat(one.beans.getBean(InProcessBroker.class).queues("tasks"::equals).get(0).ready())
+          .isBetween(1, 60);
+      Chores.release(one.jdbc, "held");
+      for (TaskId<Integer> id : ids) {
+        assertThat(one.result(id)).isEqualTo(text.length());
+      }
+    }
+  }
+}

@@ -1,0 +1,171 @@
+package dev.warren.it.oneprocess;
+
+import static dev.warren.it.oneprocess.Chores.APPROVAL;
+import static dev.warren.it.oneprocess.Chores.APPROVED;
+import static dev.warren.it.oneprocess.Chores.FLAKY;
+import static dev.warren.it.oneprocess.Chores.HOLD;
+import static dev.warren.it.oneprocess.Chores.JOURNEY;
+import static dev.warren.it.oneprocess.Chores.LENGTH;
+import static dev.warren.it.oneprocess.Chores.ONCE;
+import static dev.warren.it.oneprocess.Chores.PLAIN;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+
+import dev.warren.StoredTasks;
+import dev.warren.TaskCall;
+import dev.warren.TaskId;
+import dev.warren.TaskStatus.State;
+import dev.warren.Warren;
+import dev.warren.WarrenException.OutcomeUnknownException;
+import dev.warren.it.kit.Deadline;
+import dev.warren.it.kit.TestBroker;
+import dev.warren.it.kit.TestPostgres;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Several instances on one PostgreSQL, of which one at least has its broker in the process. */
+@Timeout(300)
+class OneStoreTest {
+  private final String database = TestPostgres.shared().newDatabase();
+
+  @Test
+  void whileTheStoreCannotCommitEnqueueFailsAndTheOutboxKeepsItsRow() throws Exception {
+    try (Instance one = new Instance(database).start();
+        Connection lock =
+            DriverManager.getConnection(database, TestPostgres.USER, TestPostgres.PASSWORD)) {
+      lock.setAutoCommit(false);
+      lock.createStatement().execute("lock table store.task in exclusive mode");
+      TaskId<String> committed =
+          one.transaction.execute(open -> one.tasks().enqueue(ONCE.with("committed")));
+
+      OutcomeUnknownException unknown =
+          catchThrowableOfType(
+              OutcomeUnknownException.class, () -> one.tasks().enqueue(ONCE.with("alone")));
+
+      assertThat(unknown).hasMessageContaining("withId");
+      assertThat(one.jdbc.queryForObject("select count(*) from warren_outbox", Integer.class))
+          .isOne();
+      lock.rollback();
+      assertThat(one.result(committed)).isEqualTo("committed");
+      assertThat(one.result(one.tasks().enqueue(ONCE.with("alone").withId(unknown.taskId()))))
+          .isEqualTo("alone");
+      assertThat(one.count("alone", "once")).isOne();
+    }
+  }
+
+  @Test
+  void aSecondInstanceAcceptsFindsSignalsAndCancelsAndTakesOverWhenTheFirstStops()
+      throws Exception {
+    try (Instance first = new Instance(database).start();
+        Instance second = new Instance(database).start()) {
+      assertThat(second.health()).containsEntry("role", "stands by");
+      assertThat(second.health().get("reason"))
+          .asString()
+          .contains("With RabbitMQ, all instances run tasks");
+      StoredTasks tasks = second.tasks();
+
+      TaskId<String> approval = tasks.enqueue(APPROVAL.with("approval"));
+      TaskId<String> cancelled = tasks.enqueue(HOLD.with("cancelled").limits("single"));
+      TaskId<String> limited = tasks.enqueue(PLAIN.with("limited").limits("single"));
+      TaskId<String> held =
+          second.transaction.execute(open -> tasks.enqueue(HOLD.with("held").key("k").inOrder()));
+      TaskId<String> ordered = tasks.enqueue(PLAIN.with("ordered").key("k").inOrder());
+      second.awaitEffects("cancelled", "began", 1);
+      second.awaitEffects("approval", "once", 1);
+      tasks.signal(approval, APPROVED, "yes");
+      assertThat(tasks.cancel(cancelled)).isTrue();
+
+      assertThat(second.result(approval)).isEqualTo("yes");
+      assertThat(second.result(limited)).isEqualTo("limited");
+      second.awaitState(cancelled, State.REVOKED);
+      second.awaitEffects("held", "began", 1);
+      assertThat(second.runs()).isZero();
+
+      first.stop();
+
+      second.awaitEffects("held", "began", 2);
+      assertThat(second.count("ordered", "ran")).isZero();
+      Chores.release(second.jdbc, "held");
+      assertThat(second.result(held)).isEqualTo("held");
+      assertThat(second.result(ordered)).isEqualTo("ordered");
+      assertThat(second.health()).containsEntry("role", "runs tasks");
+    }
+  }
+
+  @Test
+  void anInstanceThatHasLostItsLeaseBeginsNoTaskOfItsQueue() throws Exception {
+    try (Instance one = new Instance(database).set("warren.worker.concurrency", 1).start()) {
+      one.tasks().enqueue(HOLD.with("held"));
+      one.awaitEffects("held", "began", 1);
+      TaskId<String> queued = one.tasks().enqueue(PLAIN.with("queued"));
+
+      one.jdbc.update(
+          "update store.engine_lease set holder = 'other', held_until = now() + interval '1 hour'");
+      Deadline.await("it stands by", Deadline.TASK, () -> one.health().containsValue("stands by"));
+      Chores.release(one.jdbc, "held");
+
+      assertThat(one.beans.getBean(Warren.class).pool().apply(LENGTH, "behind it")).isEqualTo(9);
+      assertThat(one.count("queued", "ran")).isZero();
+      one.jdbc.update("update store.engine_lease set held_until = null");
+      assertThat(one.result(queued)).isEqualTo("queued");
+      assertThat(one.count("queued", "ran")).isOne();
+    }
+  }
+
+  @Test
+  void switchingToRabbitMqAndBackLosesNoTaskInAnyState() throws Exception {
+    String broker = TestBroker.shared().newVirtualHost();
+    try (Instance alone = new Instance(database).start();
+        Instance rabbit = new Instance(database).onRabbit(broker);
+        Instance again = new Instance(database);
+        Instance rabbitAgain = new Instance(database).onRabbit(broker)) {
+      handOver("a", alone, rabbit);
+      handOver("b", rabbit, again);
+      handOver("c", again, rabbitAgain); // RabbitMQ still has messages of round b
+      assertThat(rabbitAgain.result(rabbitAgain.tasks().enqueue(PLAIN.with("last"))))
+          .isEqualTo("last");
+      assertThat(rabbitAgain.count("b-behind", "once")).isOne();
+    }
+  }
+
+  private static void handOver(String round, Instance from, Instance to) throws Exception {
+    to.start();
+    assertThat(to.health().get("reason")).asString().contains("takes over");
+    StoredTasks tasks = from.tasks();
+    Map<String, TaskId<String>> ids = new LinkedHashMap<>();
+    BiConsumer<String, Function<String, TaskCall<String>>> enqueue =
+        (kind, call) -> ids.put(round + kind, tasks.enqueue(call.apply(round + kind)));
+    enqueue.accept("-waiting", APPROVAL::with);
+    enqueue.accept("-sleeping", tag -> JOURNEY.with(tag, 3000));
+    enqueue.accept("-retrying", FLAKY::with);
+    enqueue.accept("-delayed", tag -> ONCE.with(tag).countdown(Duration.ofSeconds(3)));
+    from.awaitEffects(round + "-waiting", "once", 1);
+    from.awaitEffects(round + "-sleeping", "once", 1);
+    from.awaitEffects(round + "-retrying", "ran", 1);
+    for (int slot = 0; slot < 4; slot++) {
+      enqueue.accept("-running" + slot, tag -> HOLD.with(round).key(tag).inOrder());
+    }
+    enqueue.accept("-behind", tag -> ONCE.with(tag).key(round + "-running0").inOrder());
+    from.awaitEffects(round, "began", 4);
+    enqueue.accept("-queued", PLAIN::with);
+    assertThat(to.count(round + "-queued", "ran")).isZero();
+
+    from.stop();
+    to.jdbc.update(
+        "update store.engine_lease set held_until = now() where held_until > now() + interval '6 s'");
+    Chores.release(to.jdbc, round);
+    to.tasks().signal(ids.get(round + "-waiting"), APPROVED, round + "-waiting");
+
+    for (Map.Entry<String, TaskId<String>> task : ids.entrySet()) {
+      assertThat(to.result(task.getValue())).isIn(task.getKey(), round);
+      assertThat(to.count(task.getKey(), "once")).as(task.getKey()).isLessThan(2);
+    }
+  }
+}
