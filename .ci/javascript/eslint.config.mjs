@@ -3,6 +3,6 @@ import globals from "globals";
 
 export default [
   js.configs.recommended,
-  { files: ["**/src/main/**"], languageOptions: { globals: globals.browser } },
+  { files: ["**/src/main/**", "**/theme/**"], languageOptions: { globals: globals.browser } },
   { ignores: ["**/src/main/**"], languageOptions: { globals: globals.node } },
 ];
