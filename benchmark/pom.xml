@@ -93,6 +93,11 @@
       <version>${jmh.version}</version>
     </dependency>
     <dependency>
+      <groupId>dev.warren</groupId>
+      <artifactId>warren-test</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-test</artifactId>
       <scope>test</scope>

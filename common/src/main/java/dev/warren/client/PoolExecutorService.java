@@ -31,9 +31,14 @@ public final class PoolExecutorService implements ExecutorService {
   private final WorkerPool pool;
   private final PoolLifecycle life;
 
-  public PoolExecutorService(WorkerPool pool, PoolLifecycle life) {
+  PoolExecutorService(WorkerPool pool, PoolLifecycle life) {
     this.pool = pool;
     this.life = life;
+  }
+
+  /** Returns the view of a pool that passes its calls on to one of a {@link RabbitWarren}. */
+  public static ExecutorService of(WorkerPool front, WorkerPool behind) {
+    return ((RabbitWorkerPool) behind).asExecutorService(front);
   }
 
   @Override

@@ -82,7 +82,8 @@ final class PoolMaps {
    * until the publish timeout.
    */
   private int listeningSlots() throws InterruptedException {
-    Deadline deadline = Deadline.in(warren.broker().settings().publishTimeout());
+    Deadline deadline =
+        Deadline.in(warren.broker().patience(warren.broker().settings().publishTimeout()));
     while (true) {
       try {
         warren.requireOpen();

@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -66,6 +67,7 @@ public final class Broker implements AutoCloseable {
   private final BrokerClock clock;
   private final DeclaredQueues queues;
   private final KnownQueues known;
+  private final AtomicInteger commands = new AtomicInteger();
   private final @Nullable InProcessBroker inProcess;
   private volatile Runnable engineNeeded = () -> {}; // set once
 
@@ -155,6 +157,26 @@ public final class Broker implements AutoCloseable {
   /** Call it before a message to an engine, on the caller's thread. */
   public void needsEngine() {
     engineNeeded.run();
+  }
+
+  /** Whether a test gives the tasks to the worker, one at a time. No message is lost then. */
+  public boolean isStepped() {
+    return inProcess != null && inProcess.turnstile().isInUse();
+  }
+
+  /** How long a caller tries to reach the broker: not at all while a test has stopped it. */
+  public Duration patience(Duration timeout) {
+    return inProcess != null && inProcess.isStopped() ? Duration.ZERO : timeout;
+  }
+
+  /** Whether a message or a command is on its way to the broker. Never blocks. */
+  public boolean isSending() {
+    return publisher.isBusy() || commands.get() > 0;
+  }
+
+  /** Counts the commands that are on their way. */
+  AtomicInteger commands() {
+    return commands;
   }
 
   /** The settings of this process. */

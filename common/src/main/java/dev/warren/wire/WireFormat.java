@@ -70,6 +70,7 @@ public final class WireFormat {
   private final ItemFormat items;
   private final PlainValues plainValues;
   private final Payloads payloads;
+  private final CallClock clock;
 
   /**
    * @param maxBytes the largest body to write or read
@@ -87,10 +88,12 @@ public final class WireFormat {
   }
 
   private WireFormat(Json json) {
-    this(json, new ControlFormat(), ZoneOffset.UTC, new Payloads(json));
+    this(json, new ControlFormat(), ZoneOffset.UTC, new Payloads(json), new CallClock());
   }
 
-  private WireFormat(Json json, ControlFormat control, ZoneId zone, Payloads payloads) {
+  private WireFormat(
+      Json json, ControlFormat control, ZoneId zone, Payloads payloads, CallClock clock) {
+    this.clock = clock;
     this.payloads = payloads;
     this.json = json;
     this.control = control;
@@ -106,14 +109,14 @@ public final class WireFormat {
    * limit.
    */
   public WireFormat ofAnySize() {
-    return new WireFormat(json.ofAnySize(), control, zone, payloads);
+    return new WireFormat(json.ofAnySize(), control, zone, payloads, clock);
   }
 
   /**
    * Returns the same format with another time zone for the timestamps of tasks that have no offset.
    */
   public WireFormat inZone(ZoneId newZone) {
-    return new WireFormat(json, control, newZone, payloads);
+    return new WireFormat(json, control, newZone, payloads, clock);
   }
 
   /** Returns the mapper that binds arguments and results to Java types. */
@@ -124,6 +127,11 @@ public final class WireFormat {
   /** Returns the codecs for arguments and results. No other method here applies them. */
   public Payloads payloads() {
     return payloads;
+  }
+
+  /** The time at which calls are made. */
+  public CallClock clock() {
+    return clock;
   }
 
   /** Returns the format of the messages between a client and an engine. */

@@ -85,7 +85,7 @@ class ArchitectureTest {
               "dev.warren.queue",
               "dev.warren.client..",
               "dev.warren.autoconfigure",
-              "dev.warren.test",
+              "dev.warren.test..",
               "dev.warren.worker.consume",
               "dev.warren.worker.control",
               "dev.warren.worker.plain",

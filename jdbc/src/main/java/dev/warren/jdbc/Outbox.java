@@ -61,6 +61,7 @@ public final class Outbox implements AutoCloseable {
   public static Outbox start(StoredTasks tasks, DataSource source, JdbcSettings settings) {
     Outbox outbox = forOthersToSend(tasks, source, settings);
     outbox.sender.start();
+    Intake.of(outbox.direct).fedBy(outbox::hurry);
     return outbox;
   }
 
@@ -74,6 +75,19 @@ public final class Outbox implements AutoCloseable {
   /** See {@link StoredTasks#on}. The connection must be to the database of this outbox. */
   public StoredTasks on(Connection connection) {
     return new OutboxTasks(this, new PlainTransaction(connection, this));
+  }
+
+  /** Returns whether committed rows wait. */
+  private boolean hurry() {
+    try {
+      boolean hasRows = !sender.isClosing() && !SqlWork.apart(source, OutboxRows::isEmpty);
+      if (hasRows) {
+        sender.hurry();
+      }
+      return hasRows;
+    } catch (SQLException e) {
+      throw unreadable(e);
+    }
   }
 
   StoredTasks direct() {

@@ -68,6 +68,7 @@ final class OutboxSender implements AutoCloseable {
   private final Queue<Answer> answers = new ConcurrentLinkedQueue<>();
   private volatile Deadline eager = Deadline.in(Duration.ZERO); // written by callers
   private volatile Deadline end = Deadline.NEVER; // written by close
+  private volatile boolean isHurried; // written by callers
 
   // Only the thread uses these.
   private final Map<RowKey, Deadline> underWay = new LinkedHashMap<>();
@@ -119,6 +120,13 @@ final class OutboxSender implements AutoCloseable {
     }
   }
 
+  /** Sweeps often for a moment, and from now on deletes each row as soon as an engine has it. */
+  void hurry() {
+    isHurried = true;
+    expectRows();
+    LockSupport.unpark(thread);
+  }
+
   private void run() {
     while (!end.hasPassed()) {
       try {
@@ -143,7 +151,7 @@ final class OutboxSender implements AutoCloseable {
     }
   }
 
-  private boolean isClosing() {
+  boolean isClosing() {
     return end.leftNanos() != Long.MAX_VALUE;
   }
 
@@ -160,7 +168,7 @@ final class OutboxSender implements AutoCloseable {
   private boolean step() throws SQLException {
     takeAnswers();
     if (confirmed.size() >= BATCH
-        || (!confirmed.isEmpty() && (nextDelete.hasPassed() || !orders.isEmpty()))) {
+        || (!confirmed.isEmpty() && (isHurried || nextDelete.hasPassed() || !orders.isEmpty()))) {
       SqlWork.apart(source, connection -> OutboxRows.delete(connection, confirmed));
       confirmed.clear();
       nextDelete = Deadline.in(DELETES);

@@ -1,22 +1,24 @@
 package dev.warren.test;
 
-import com.rabbitmq.client.ConnectionFactory;
 import dev.warren.CallInterceptor;
 import dev.warren.Warren;
 import dev.warren.WarrenSettings;
 import dev.warren.autoconfigure.TransactionalTasks;
 import dev.warren.rabbit.Broker;
-import dev.warren.test.memory.MemoryWarren;
+import dev.warren.test.rig.Rig;
 import dev.warren.wire.WireFormat;
-import dev.warren.worker.execute.TaskRegistry;
-import dev.warren.worker.execute.WorkerTasks;
+import dev.warren.worker.Isolation;
+import dev.warren.worker.WorkerProperties;
 import dev.warren.worker.runtime.WorkerRuntime;
+import java.time.Clock;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.config.BeanDefinitionCustomizer;
+import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.event.ContextClosedEvent;
+import org.springframework.context.event.ContextRefreshedEvent;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.test.context.ContextConfigurationAttributes;
@@ -24,13 +26,13 @@ import org.springframework.test.context.ContextCustomizer;
 import org.springframework.test.context.ContextCustomizerFactory;
 import org.springframework.test.context.MergedContextConfiguration;
 import org.springframework.test.context.TestContextAnnotationUtils;
-import org.springframework.util.function.SingletonSupplier;
 
 /**
- * Gives the application of a {@link WarrenTest} its probe, and a Warren in memory unless it has a
- * broker.
+ * Gives the application of a {@link WarrenTest} its probe, and a broker and an engine in this
+ * process unless it has its own.
  */
 record ProbeBeans(WarrenProbe.Mode mode) implements ContextCustomizer {
+  private static final String RIG = "warrenTestRig";
 
   /** Spring finds this in {@code spring.factories}. */
   static final class Factory implements ContextCustomizerFactory {
@@ -53,7 +55,7 @@ record ProbeBeans(WarrenProbe.Mode mode) implements ContextCustomizer {
     if (mode == WarrenProbe.Mode.BROKER) {
       onBroker(beans);
     } else {
-      inMemory(beans);
+      inProcess(beans);
     }
   }
 
@@ -75,8 +77,10 @@ record ProbeBeans(WarrenProbe.Mode mode) implements ContextCustomizer {
         });
   }
 
-  /** The role also keeps an embedded engine from starting. The broker is never connected. */
-  private void inMemory(GenericApplicationContext beans) {
+  /**
+   * The kit has an engine of its own, so that of the application does not start, nor its console.
+   */
+  private void inProcess(GenericApplicationContext beans) {
     beans
         .getEnvironment()
         .getPropertySources()
@@ -84,56 +88,86 @@ record ProbeBeans(WarrenProbe.Mode mode) implements ContextCustomizer {
             new MapPropertySource(
                 "warren-test",
                 Map.of(
-                    "warren.worker.role",
-                    WorkerTasks.ROLE,
+                    "warren.embedded",
+                    false,
+                    "warren.engine.enabled",
+                    false,
+                    "warren.producer.observe",
+                    "workers",
+                    "warren.worker.management.port",
+                    "",
                     "management.health.warren.enabled",
                     false,
                     "management.health.rabbit.enabled",
                     false)));
     beans.registerBean(
-        Broker.class,
+        RIG,
+        Rig.class,
         () ->
-            new Broker(
-                new ConnectionFactory(),
-                List.of(),
+            Rig.forApplication(
                 beans.getBean(WarrenSettings.class),
-                "warren-test"));
+                beans.getBean(WireFormat.class),
+                beans.getEnvironment(),
+                mode == WarrenProbe.Mode.INLINE));
+    BeanDefinitionCustomizer ofTheRig = bean -> bean.setDependsOn(RIG);
+    beans.registerBean(
+        "warrenTestBroker", Broker.class, () -> beans.getBean(Rig.class).broker(), ofTheRig);
+    beans.registerBean(
+        "warrenClock",
+        Clock.class,
+        () -> beans.getBean(Rig.class).clock(),
+        bean -> bean.setFallback(true));
     beans.registerBean(
         "warren",
-        MemoryWarren.class,
+        Warren.class,
         () -> {
-          WireFormat wire = beans.getBean(WireFormat.class);
-          Supplier<WorkerTasks> tasks =
-              SingletonSupplier.of(
-                      () ->
-                          beans
-                              .getBeanProvider(WorkerTasks.class)
-                              .getIfAvailable(
-                                  () -> new WorkerTasks(new TaskRegistry(wire), List.of())))
-                  ::obtain;
-          MemoryWarren warren =
-              new MemoryWarren(
-                  beans.getBean(WarrenSettings.class),
-                  wire,
-                  tasks,
-                  beans.getBean(SubmittedCalls.class)::add,
-                  mode == WarrenProbe.Mode.INLINE,
-                  stored -> new TransactionalTasks(stored, beans));
+          Warren warren =
+              beans
+                  .getBean(Rig.class)
+                  .warren(
+                      beans.getBean(SubmittedCalls.class)::add,
+                      stored -> new TransactionalTasks(stored, beans));
           beans.getBeanProvider(CallInterceptor.class).orderedStream().forEach(warren::intercept);
-          warren.declareLimits(beans.getEnvironment());
           return warren;
-        });
+        },
+        ofTheRig);
     beans.registerBean(
         WarrenProbe.class,
-        () -> {
-          MemoryWarren warren = beans.getBean(MemoryWarren.class);
-          return new WarrenProbe(
-              warren, beans.getBean(SubmittedCalls.class), warren::advance, () -> {});
+        () ->
+            new WarrenProbe(
+                beans.getBean("warren", Warren.class),
+                beans.getBean(SubmittedCalls.class),
+                beans.getBean(Rig.class),
+                () -> {}));
+    beans.getBeanFactory().addBeanPostProcessor(new WorkerOfTheRig(beans));
+    beans.addApplicationListener(
+        event -> {
+          if (event instanceof ContextRefreshedEvent started
+              && started.getApplicationContext().equals(beans)) {
+            beans.getBean(Rig.class).begin();
+          } else if (event instanceof ContextClosedEvent closed
+              && closed.getApplicationContext().equals(beans)) {
+            beans.getBean(Rig.class).empty();
+          }
         });
-    // A wrong task stops the start, as it does outside of tests.
-    beans.registerBean(
-        "warrenTestTasks",
-        SmartInitializingSingleton.class,
-        () -> () -> beans.getBeanProvider(WorkerTasks.class).ifAvailable(tasks -> {}));
+  }
+
+  /**
+   * Gives the application's worker to the rig. It must not end the JVM, or tell a cluster that it
+   * is ready.
+   */
+  private record WorkerOfTheRig(GenericApplicationContext beans) implements BeanPostProcessor {
+    @Override
+    public Object postProcessAfterInitialization(Object bean, String name) {
+      if (bean instanceof WorkerRuntime worker) {
+        beans.getBean(Rig.class).attach(worker);
+      }
+      return bean instanceof WorkerProperties own
+          ? own.withConcurrency(Rig.SLOTS)
+              .withIsolation(Isolation.THREAD)
+              .withMaxTasks(null)
+              .withReadyFile(null)
+          : bean;
+    }
   }
 }

@@ -1,7 +1,7 @@
 package dev.warren.test;
 
 import dev.warren.TaskCall;
-import dev.warren.test.memory.Transactions;
+import dev.warren.test.rig.Transactions;
 import dev.warren.wire.codec.StyledValue;
 import dev.warren.wire.codec.StyledValue.Style;
 import java.util.ArrayList;

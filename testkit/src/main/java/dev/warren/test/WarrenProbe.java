@@ -4,18 +4,17 @@ import dev.warren.PayloadCodec;
 import dev.warren.Signal;
 import dev.warren.TaskCall;
 import dev.warren.TaskId;
+import dev.warren.TaskStatus;
 import dev.warren.Warren;
 import dev.warren.WarrenException;
 import dev.warren.WarrenException.ConfigurationException;
 import dev.warren.WarrenSettings;
-import dev.warren.test.memory.Faults;
-import dev.warren.test.memory.MemoryWarren;
+import dev.warren.test.rig.Rig;
 import dev.warren.wire.WireFormat;
 import dev.warren.worker.TaskInterceptor;
 import dev.warren.worker.execute.DeclaredTask;
 import dev.warren.worker.execute.PlainTasks;
 import dev.warren.worker.execute.TaskRegistry;
-import dev.warren.worker.execute.WorkerTasks;
 import dev.warren.worker.plain.Worker;
 import java.time.Clock;
 import java.time.Duration;
@@ -38,8 +37,8 @@ import org.jspecify.annotations.Nullable;
  * }
  * }</pre>
  *
- * Arguments and results travel as JSON, and tasks run through the binding, the interceptors and the
- * retries of a real worker. Thread-safe; probes are independent of each other.
+ * It runs the real client, engine and worker, on a broker and a store in memory. Thread-safe;
+ * probes are independent of each other.
  */
 public final class WarrenProbe implements AutoCloseable {
 
@@ -58,9 +57,20 @@ public final class WarrenProbe implements AutoCloseable {
   private final Warren warren;
   private final SubmittedCalls calls;
   private final Consumer<Duration> advance;
+  private final @Nullable Rig rig;
   private final Runnable end;
 
-  WarrenProbe(Warren warren, SubmittedCalls calls, Consumer<Duration> advance, Runnable end) {
+  WarrenProbe(Warren warren, SubmittedCalls calls, Rig rig, Runnable end) {
+    this(warren, calls, rig::advance, rig, end);
+  }
+
+  private WarrenProbe(
+      Warren warren,
+      SubmittedCalls calls,
+      Consumer<Duration> advance,
+      @Nullable Rig rig,
+      Runnable end) {
+    this.rig = rig;
     this.warren = warren;
     this.calls = calls;
     this.advance = advance;
@@ -77,7 +87,11 @@ public final class WarrenProbe implements AutoCloseable {
           return call;
         });
     return new WarrenProbe(
-        warren, calls, time -> worker.await(time, queues.stream().map(warren::pool).toList()), end);
+        warren,
+        calls,
+        time -> worker.await(time, queues.stream().map(warren::pool).toList()),
+        null,
+        end);
   }
 
   /** Returns a probe in the mode MANUAL, for the tasks of these objects. */
@@ -99,7 +113,7 @@ public final class WarrenProbe implements AutoCloseable {
 
   /** Returns the time by which tasks are due, for the code under test. */
   public Clock clock() {
-    return warren instanceof MemoryWarren memory ? memory.clock() : Clock.systemUTC();
+    return rig == null ? Clock.systemUTC() : rig.clock();
   }
 
   /**
@@ -172,17 +186,50 @@ public final class WarrenProbe implements AutoCloseable {
    * @throws UnsupportedOperationException in the mode BROKER, where the engine has the limits
    */
   public WarrenProbe limit(String name, Map<String, ?> definition) {
-    if (!(warren instanceof MemoryWarren memory)) {
+    if (rig == null) {
       throw new UnsupportedOperationException(
           "on a real broker, set warren.limits." + name + " in the engine");
     }
-    memory.limit(name, definition);
+    rig.limit(name, definition);
     return this;
+  }
+
+  /**
+   * Returns the stored tasks that match a search of the console, the oldest first: {@code
+   * "task:mail.* state:failed"}. Those of one moment are in no order. An empty search matches all.
+   *
+   * @throws IllegalArgumentException if the search is wrong
+   * @throws UnsupportedOperationException in the mode BROKER, where the engine has the store
+   */
+  public List<TaskStatus<Object>> tasks(String search) {
+    return lookUps().search(search).stream()
+        .flatMap(id -> warren.stored().find(id).stream())
+        .toList();
+  }
+
+  /**
+   * Returns the steps of a durable task, in the order in which it began them. Not in the mode
+   * BROKER.
+   */
+  public List<StepStatus> steps(TaskId<?> id) {
+    return lookUps().steps(id);
+  }
+
+  /** Returns the attempts of a stored task, the oldest first. Not in the mode BROKER. */
+  public List<AttemptStatus> attempts(TaskId<?> id) {
+    return lookUps().attempts(id);
+  }
+
+  private LookUps lookUps() {
+    if (rig == null) {
+      throw new UnsupportedOperationException("on a real broker, ask the engine's REST API");
+    }
+    return new LookUps(rig);
   }
 
   /** From now on each task is delivered twice, as after a lost acknowledgement. */
   public WarrenProbe deliverTwice() {
-    faults().deliverTwice();
+    faulty().faults().deliverTwice();
     return this;
   }
 
@@ -191,13 +238,13 @@ public final class WarrenProbe implements AutoCloseable {
    * again.
    */
   public WarrenProbe loseWorker() {
-    faults().loseWorker();
+    faulty().faults().loseWorker();
     return this;
   }
 
   /** From now on durable tasks lose their workers, as with {@link CrashAtEveryStep}. */
   public WarrenProbe crashAtEveryStep() {
-    faults().crashAtEveryStep();
+    faulty().faults().crashAtEveryStep();
     return this;
   }
 
@@ -209,35 +256,35 @@ public final class WarrenProbe implements AutoCloseable {
 
   /** From now on a queue is full: a direct task fails, and a stored one waits. */
   public WarrenProbe fillQueue(String queue) {
-    faults().fill(queue);
+    faulty().fillQueue(queue);
     return this;
   }
 
   /** From now on the broker is away: nothing runs, and only an outbox takes tasks. */
   public WarrenProbe stopBroker() {
-    faults().stopBroker();
+    faulty().stopBroker();
     return this;
   }
 
   /** Ends all faults. */
   public WarrenProbe heal() {
-    faults().heal();
+    faulty().heal();
     return this;
   }
 
-  private Faults faults() {
-    if (warren instanceof MemoryWarren memory) {
-      return memory.faults();
+  private Rig faulty() {
+    if (rig != null) {
+      return rig;
     }
     throw new UnsupportedOperationException("a real broker has no faults on request");
   }
 
   /** Forgets the calls of an earlier test. */
   void reset() {
-    calls.clear();
-    if (warren instanceof MemoryWarren memory) {
-      memory.reset();
+    if (rig != null) {
+      rig.reset();
     }
+    calls.clear();
   }
 
   @Override
@@ -319,11 +366,9 @@ public final class WarrenProbe implements AutoCloseable {
         return startOn(uri, calls, queues);
       }
       registry.intercept(interceptors);
-      WorkerTasks tasks = new WorkerTasks(registry, queues);
-      MemoryWarren warren =
-          new MemoryWarren(
-              settings, wire, () -> tasks, calls::add, isInline, UnaryOperator.identity());
-      return new WarrenProbe(warren, calls, warren::advance, warren::close);
+      Rig rig = Rig.withWorker(settings, wire, registry, queues, isInline);
+      return new WarrenProbe(
+          rig.warren(calls::add, UnaryOperator.identity()), calls, rig, rig::close);
     }
 
     private WarrenProbe startOn(String brokerUri, SubmittedCalls calls, List<String> queues) {

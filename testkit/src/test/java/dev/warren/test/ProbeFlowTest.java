@@ -136,7 +136,7 @@ class ProbeFlowTest {
 
     probe.advance(ofMinutes(1));
 
-    assertThat(journal).containsExactly("c@5");
+    assertThat(journal).containsExactly("c@6"); // an engine allows a second for other clocks
     assertThatThrownBy(() -> tasks.result(expires).get(ofSeconds(30)))
         .isInstanceOf(TaskRevokedException.class);
   }

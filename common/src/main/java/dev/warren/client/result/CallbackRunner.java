@@ -10,6 +10,8 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,6 +46,7 @@ public final class CallbackRunner implements AutoCloseable {
         }
       };
   private final long limitMillis;
+  private final AtomicInteger open = new AtomicInteger();
 
   private volatile @Nullable Turn current; // written by the callbacks' thread
   private volatile @Nullable Turn overdue; // written by the timer; valid while equal to current
@@ -58,7 +61,17 @@ public final class CallbackRunner implements AutoCloseable {
    * @param complete completes the handle; may be called twice
    */
   void run(Runnable callback, Runnable complete) {
-    Turn turn = new Turn(callback, complete);
+    AtomicBoolean isOpen = new AtomicBoolean(true);
+    open.incrementAndGet();
+    Turn turn =
+        new Turn(
+            callback,
+            () -> {
+              complete.run();
+              if (isOpen.getAndSet(false)) {
+                open.decrementAndGet();
+              }
+            });
     try {
       thread.execute(turn);
       if (isStuck() && thread.remove(turn)) {
@@ -66,7 +79,7 @@ public final class CallbackRunner implements AutoCloseable {
       }
     } catch (RejectedExecutionException e) {
       log.warn("a callback does not run, because its Warren is closed");
-      complete.run();
+      turn.complete.run();
     }
   }
 
@@ -74,6 +87,17 @@ public final class CallbackRunner implements AutoCloseable {
   @Override
   public void close() {
     thread.shutdown();
+  }
+
+  /** Whether a handle waits for its callback. */
+  public boolean isBusy() {
+    return open.get() > 0;
+  }
+
+  /** Whether this thread runs a callback. */
+  public boolean isInCallback() {
+    Turn turn = current;
+    return turn != null && Thread.currentThread().equals(turn.runner);
   }
 
   private boolean isStuck() {
@@ -84,6 +108,7 @@ public final class CallbackRunner implements AutoCloseable {
   private final class Turn implements Runnable {
     private final Runnable callback;
     private final Runnable complete;
+    private volatile @Nullable Thread runner;
 
     Turn(Runnable callback, Runnable complete) {
       this.callback = callback;
@@ -92,6 +117,7 @@ public final class CallbackRunner implements AutoCloseable {
 
     @Override
     public void run() {
+      runner = Thread.currentThread();
       current = this;
       ScheduledFuture<?> limit =
           timer.schedule(this::isOverdue, limitMillis, TimeUnit.MILLISECONDS);

@@ -10,6 +10,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.JsonNode;
@@ -29,6 +30,7 @@ public final class ResultReader implements AutoCloseable {
   private final JsonMapper mapper;
   private final PlainValues plain;
   private final Payloads payloads;
+  private final AtomicInteger jobs = new AtomicInteger();
   private final ThreadPoolExecutor threads =
       new ThreadPoolExecutor(
           THREADS,
@@ -58,11 +60,23 @@ public final class ResultReader implements AutoCloseable {
 
   /** Runs a job that may block. After {@link #close} it does not run: all handles have ended. */
   public void later(Runnable job) {
+    jobs.incrementAndGet();
     try {
-      threads.execute(Threads.guarded("warren-payloads", job));
+      threads.execute(
+          () -> {
+            Threads.guarded("warren-payloads", job).run();
+            jobs.decrementAndGet();
+          });
     } catch (RejectedExecutionException closed) {
+      jobs.decrementAndGet();
+
       // A blob that is left expires.
     }
+  }
+
+  /** Whether a job waits or runs. */
+  public boolean isBusy() {
+    return jobs.get() > 0;
   }
 
   /** Deletes blobs in the background. */

@@ -23,8 +23,10 @@ final class CallCheck {
 
   private final UUID id;
   private final TaskCall<?> call;
+  private final Instant now;
 
-  private CallCheck(UUID id, TaskCall<?> call) {
+  private CallCheck(UUID id, TaskCall<?> call, Instant now) {
+    this.now = now;
     this.id = id;
     this.call = call;
   }
@@ -34,8 +36,8 @@ final class CallCheck {
    *
    * @throws TaskRefusedException with the first reason
    */
-  static void require(UUID id, TaskCall<?> call) {
-    CallCheck check = new CallCheck(id, call);
+  static void require(UUID id, TaskCall<?> call, Instant now) {
+    CallCheck check = new CallCheck(id, call, now);
     check.that(NAME.matcher(call.task().name()).matches(), "name", OptionRules.NAME_RULE);
     check.times();
     check.that(
@@ -52,17 +54,17 @@ final class CallCheck {
         .forEach((name, value) -> check.option(name, JsonMapper.shared().valueToTree(value)));
     for (Workflows.Stage stage : EntryWriter.stages(call)) {
       for (TaskCall<?> member : stage.calls()) {
-        new CallCheck(id, member)
+        new CallCheck(id, member, now)
             .that(
                 !member.storedOptions().containsKey("unique")
                     && !member.storedOptions().containsKey("debounce"),
                 "call",
                 "belongs to one workflow, so it cannot be unique or debounced");
-        require(id, member);
+        require(id, member, now);
       }
     }
     if (call.followUp() != null) {
-      require(id, call.followUp());
+      require(id, call.followUp(), now);
     }
   }
 
@@ -74,7 +76,7 @@ final class CallCheck {
   }
 
   private void times() {
-    Instant latest = Instant.now().plusSeconds(OptionRules.YEAR);
+    Instant latest = now.plusSeconds(OptionRules.YEAR);
     Instant eta = call.eta();
     Instant expires = call.expires();
     String start = call.countdown() == null ? "notBefore" : "countdown";
@@ -166,7 +168,7 @@ final class CallCheck {
         "longest time",
         "must not be shorter than its quiet time");
     that(
-        call.expires() == null || call.expires().isAfter(Instant.now().plus(quiet)),
+        call.expires() == null || call.expires().isAfter(now.plus(quiet)),
         "expiresAt",
         "must be later than the end of its quiet time");
   }

@@ -232,7 +232,7 @@ final class EngineLine implements ReplyListener.Handler, SharedRequests.Line, Au
       @Override
       protected PublishRetries.Policy policy() {
         return new PublishRetries.Policy(
-            queue, false, null, timeout, new Backoff(FIRST_PAUSE, LONGEST_PAUSE));
+            queue, false, null, broker.patience(timeout), new Backoff(FIRST_PAUSE, LONGEST_PAUSE));
       }
 
       @Override

@@ -4,6 +4,7 @@ import dev.warren.TaskCall;
 import dev.warren.Workflows;
 import dev.warren.client.submit.Messages;
 import dev.warren.schedule.Hash;
+import dev.warren.wire.CallClock;
 import dev.warren.wire.CallEncoder;
 import dev.warren.wire.IntakeFormat;
 import dev.warren.wire.Payloads;
@@ -31,12 +32,14 @@ public final class EntryWriter {
 
   private final IntakeFormat format;
   private final Payloads payloads;
+  private final CallClock clock;
   private final JsonMapper mapper;
   private final String defaultQueue;
 
   public EntryWriter(WireFormat wire, String defaultQueue) {
     this.format = wire.intake();
     this.payloads = wire.payloads();
+    this.clock = wire.clock();
     this.mapper = wire.mapper();
     this.defaultQueue = defaultQueue;
   }
@@ -181,7 +184,7 @@ public final class EntryWriter {
         plan.isEmpty()
             ? CallEncoder.encode(isCompared ? sorted(plain) : plain, payloads, true)
             : plain.calling(plain.task(), plan, Map.of());
-    return Messages.timed(encoded, call).withHeaders(headers);
+    return Messages.timed(encoded, clock.counted(call)).withHeaders(headers);
   }
 
   private static UUID id(TaskCall<?> call) {

@@ -88,6 +88,13 @@ public interface Intake {
   }
 
   /**
+   * Announces an outbox that sends to this intake.
+   *
+   * @param hasRows returns whether the outbox has committed rows, and hurries them; blocks
+   */
+  default void fedBy(BooleanSupplier hasRows) {}
+
+  /**
    * As {@link StoredTasks#enqueueAll}.
    *
    * @param goesAnotherWay sees each entry first, and returns whether it has taken care of it

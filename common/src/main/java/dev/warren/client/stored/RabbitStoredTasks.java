@@ -54,7 +54,7 @@ public final class RabbitStoredTasks implements StoredTasks, Intake, AutoCloseab
   public Entry write(TaskCall<?> call) {
     TaskCall<?> sent = warren.interceptors().apply(call);
     Entry entry = entries.write(sent, warren.telemetry().traceParent());
-    CallCheck.require(entry.id(), sent);
+    CallCheck.require(entry.id(), sent, warren.wire().clock().now());
     return entry;
   }
 

@@ -75,7 +75,7 @@ public final class ChordQueues {
 
   private void attempt(String failed, BooleanSupplier goesOn, Call call)
       throws InterruptedException {
-    Duration longest = warren.broker().settings().publishTimeout();
+    Duration longest = warren.broker().patience(warren.broker().settings().publishTimeout());
     Deadline deadline = Deadline.in(longest);
     while (goesOn.getAsBoolean()) {
       try {

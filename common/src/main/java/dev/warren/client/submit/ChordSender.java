@@ -186,7 +186,7 @@ public final class ChordSender<R> {
     Signature signature =
         new Signature(
             call.task().name(), Messages.args(call), call.kwargs(), Map.of(), null, false);
-    Instant until = Instant.now().plus(chord.waitAtMost());
+    Instant until = tasks.now().plus(chord.waitAtMost());
     ChordMessage message = new ChordMessage(signature, replies, parts, until);
     callbackSent = true;
     tasks.publish(

@@ -13,6 +13,7 @@ import dev.warren.rabbit.connection.ErrorText;
 import dev.warren.wire.CallEncoder;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.codec.WireMessage;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -154,6 +155,10 @@ public final class PoolTasks {
 
   Interceptors interceptors() {
     return warren.interceptors();
+  }
+
+  Instant now() {
+    return warren.wire().clock().now();
   }
 
   JsonMapper mapper() {

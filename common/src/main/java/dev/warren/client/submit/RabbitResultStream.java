@@ -43,6 +43,10 @@ public final class RabbitResultStream<R> implements ResultStream<R> {
   private final StreamSender<R> sender;
   private final Revoker revoker;
   private final Semaphore places;
+
+  /** The free places, less the one that the feeder waits for. */
+  private final AtomicLong credit;
+
   private final StreamResults<R> results;
 
   /** Chunks that have not ended, plus one while the input is read. */
@@ -71,7 +75,8 @@ public final class RabbitResultStream<R> implements ResultStream<R> {
     this.ordered = ordered;
     this.revoker = revoker;
     this.places = new Semaphore(Math.min(UNBOUNDED, options.bufferSize()));
-    this.results = new StreamResults<>(places::release);
+    this.credit = new AtomicLong(places.availablePermits());
+    this.results = new StreamResults<>(() -> free(1));
   }
 
   /**
@@ -90,6 +95,7 @@ public final class RabbitResultStream<R> implements ResultStream<R> {
       Iterator<? extends @Nullable Object> items = iterator();
       List<@Nullable Object> chunk;
       do {
+        credit.decrementAndGet();
         places.acquire();
         chunk = read(items);
         if (!chunk.isEmpty()) {
@@ -105,6 +111,16 @@ public final class RabbitResultStream<R> implements ResultStream<R> {
     } finally {
       readingEnded();
     }
+  }
+
+  private void free(int more) {
+    credit.addAndGet(more);
+    places.release(more);
+  }
+
+  /** Whether more of the input will be sent, although the reader takes no result. */
+  public boolean isFeeding() {
+    return feeding.get() && credit.get() >= 0;
   }
 
   private Iterator<? extends @Nullable Object> iterator() {
@@ -200,7 +216,7 @@ public final class RabbitResultStream<R> implements ResultStream<R> {
    */
   public void poolClosed() {
     if (input instanceof Collection<?>) {
-      places.release(UNBOUNDED);
+      free(UNBOUNDED);
     } else {
       stop(
           new PoolClosedException(
@@ -224,7 +240,7 @@ public final class RabbitResultStream<R> implements ResultStream<R> {
         reading.interrupt();
       }
     }
-    places.release(); // for a feeder that waits for a free place
+    free(1); // for a feeder that waits for a free place
   }
 
   /**

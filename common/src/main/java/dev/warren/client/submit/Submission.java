@@ -79,7 +79,7 @@ final class Submission extends RetryingPublish {
         queue,
         waitForRoom,
         mayDeclare ? () -> broker.redeclare(queue) : null,
-        broker.settings().publishTimeout(),
+        broker.patience(broker.settings().publishTimeout()),
         new Backoff(FIRST_PAUSE, LONGEST_PAUSE));
   }
 

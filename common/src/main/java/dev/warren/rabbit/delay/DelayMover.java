@@ -147,7 +147,9 @@ public final class DelayMover implements AutoCloseable {
   private void checkExpiry() {
     List<Channel> open = channels;
     if (isMoving() && !open.isEmpty()) {
-      expiry.check(open.get(0).getConnection());
+      if (broker.inProcess() == null) { // only RabbitMQ has policies
+        expiry.check(open.get(0).getConnection());
+      }
     }
   }
 

@@ -8,6 +8,7 @@ import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,6 +29,7 @@ final class Callbacks {
           new SynchronousQueue<>(),
           Threads.named("warren-in-process"));
   private final AtomicInteger pending = new AtomicInteger();
+  private final AtomicLong added = new AtomicLong();
 
   /** A call of a receiver. */
   interface Call {
@@ -36,6 +38,10 @@ final class Callbacks {
 
   int pending() {
     return pending.get();
+  }
+
+  long added() {
+    return added.get();
   }
 
   Line line() {
@@ -50,6 +56,7 @@ final class Callbacks {
     /** Never blocks. */
     void add(Call call) {
       pending.incrementAndGet();
+      added.incrementAndGet();
       synchronized (this) {
         waiting.add(call);
         if (isRunning) {

@@ -51,6 +51,7 @@ public final class InProcessBroker implements AutoCloseable {
   private final ScheduledExecutorService timer = Threads.scheduler("warren-in-process-expiry");
   private final Set<InProcessConnection> connections = new LinkedHashSet<>(); // guarded by host
   private boolean isClosed; // guarded by host
+  private volatile boolean isStopped; // written under host
 
   /**
    * The state of a queue.
@@ -124,7 +125,9 @@ public final class InProcessBroker implements AutoCloseable {
   /** Removes what has expired. The broker does so by itself, ten times a second. */
   public void expire() {
     synchronized (host) {
-      host.expire();
+      if (!isStopped) {
+        host.expire();
+      }
     }
   }
 
@@ -141,6 +144,39 @@ public final class InProcessBroker implements AutoCloseable {
   /** How many deliveries, confirms and notices wait for their receivers, or are being handled. */
   public int pendingCallbacks() {
     return callbacks.pending();
+  }
+
+  /** How many deliveries, confirms and notices there have been. */
+  public long callbacksSoFar() {
+    return callbacks.added();
+  }
+
+  /** What holds messages back for a test. */
+  public Turnstile turnstile() {
+    return host.turnstile;
+  }
+
+  /**
+   * Closes all connections, and accepts none until {@link #resume}. The queues keep their messages.
+   */
+  public void stop() {
+    synchronized (host) {
+      isStopped = true;
+      disconnect(name -> true);
+    }
+  }
+
+  /** Whether it is between {@link #stop} and {@link #resume}. */
+  public boolean isStopped() {
+    return isStopped;
+  }
+
+  /** Accepts connections again. */
+  public void resume() {
+    synchronized (host) {
+      host.queues().forEach(MessageQueue::use);
+      isStopped = false;
+    }
   }
 
   /** Closes the connections whose names match, as an operator would. */
@@ -171,8 +207,9 @@ public final class InProcessBroker implements AutoCloseable {
     @Override
     public Connection connect(String name) throws IOException {
       synchronized (host) {
-        if (isClosed) {
-          throw new IOException("the broker in this process is closed");
+        if (isClosed || isStopped) {
+          throw new IOException(
+              "the broker in this process is " + (isClosed ? "closed" : "stopped"));
         }
         connections.removeIf(connection -> !connection.isOpen());
         InProcessConnection connection = new InProcessConnection(host, callbacks, name);

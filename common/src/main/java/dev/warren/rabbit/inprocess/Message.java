@@ -12,6 +12,7 @@ import java.util.Date;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +24,10 @@ final class Message {
   private static final int OVERHEAD = 200;
 
   private static final String DEATHS = "x-death";
+  private static final AtomicLong NUMBERS = new AtomicLong();
+
+  /** Grows with each message. */
+  final long number = NUMBERS.incrementAndGet();
 
   final String exchange;
   final String routingKey;

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -18,7 +19,8 @@ import org.slf4j.LoggerFactory;
  * A classic queue, a quorum queue or a stream, with its consumers. Callers hold the broker's lock.
  *
  * <ol>
- *   <li><b>I1</b> After each operation no message waits that a consumer has room for.
+ *   <li><b>I1</b> After each operation no message waits that a consumer has room for, unless the
+ *       {@link Turnstile} holds the queue.
  *   <li><b>I2</b> A bound counts only the messages that wait. Only the first of them can expire.
  *   <li><b>I3</b> A message that returns keeps its place. In a quorum queue it goes ahead of all
  *       that were never delivered.
@@ -71,8 +73,9 @@ final class MessageQueue {
 
   InProcessBroker.QueueView view() {
     dispatch();
-    return new InProcessBroker.QueueView(
-        name, ready.size(), unacknowledged, consumers.size(), memory);
+    int bound = rules.maxLength > Integer.MAX_VALUE ? 1 : (int) rules.maxLength;
+    int waiting = host.turnstile.isFilled(name) ? Math.max(bound, ready.size()) : ready.size();
+    return new InProcessBroker.QueueView(name, waiting, unacknowledged, consumers.size(), memory);
   }
 
   /** The memory of all its messages, roughly. */
@@ -94,12 +97,13 @@ final class MessageQueue {
   /** Returns false if the queue is full and rejects the message. */
   boolean offer(Message message) {
     dispatch();
-    if (rules.rejectsPublishes && exceeds(1, message.body.length) && !isTakenAtOnce()) {
+    if (host.turnstile.isFilled(name)
+        || (rules.rejectsPublishes && exceeds(1, message.body.length) && !isTakenAtOnce())) {
       return false;
     }
     Entry entry = new Entry(message, rules.priorityOf(message), nextPlace++, host.now(), 0);
     memory += message.size();
-    Subscription taker = ready.isEmpty() && !rules.isStream ? nextConsumer() : null;
+    Subscription taker = ready.isEmpty() && !rules.isStream && !isHeld() ? nextConsumer() : null;
     if (taker != null) { // even a message that expires at once
       deliver(taker, entry);
       return true;
@@ -121,7 +125,39 @@ final class MessageQueue {
   }
 
   private boolean isTakenAtOnce() {
-    return ready.isEmpty() && consumers.stream().anyMatch(Subscription::hasRoom);
+    return ready.isEmpty() && !isHeld() && hasTaker();
+  }
+
+  private boolean isHeld() {
+    return host.turnstile.holds(name);
+  }
+
+  boolean hasTaker() {
+    return consumers.stream().anyMatch(Subscription::hasRoom);
+  }
+
+  /** The messages that wait, in the order of their delivery. */
+  Stream<Entry> waiting() {
+    dispatch();
+    return ready.stream();
+  }
+
+  /** Delivers a message in the place of an entry, if a consumer has room. */
+  void pass(Entry entry, Message message) {
+    Subscription taker = nextConsumer();
+    if (taker != null) {
+      remove(entry);
+      memory += message.size();
+      deliver(taker, new Entry(message, entry.rank, entry.place, entry.arrivedAt, entry.returns));
+    }
+  }
+
+  /** Removes an entry, if it waits. */
+  void remove(Entry entry) {
+    if (ready.remove(entry)) {
+      readyBodyBytes -= entry.message.body.length;
+      memory -= entry.message.size();
+    }
   }
 
   private void drop(Entry entry) {
@@ -201,7 +237,7 @@ final class MessageQueue {
         die(takeFirst(), "expired");
         continue;
       }
-      Subscription taker = nextConsumer();
+      Subscription taker = isHeld() ? null : nextConsumer();
       if (taker == null) {
         return;
       }

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The queues and exchanges, and the routes between them. Callers hold this object's lock. */
 final class VirtualHost {
+  final Turnstile turnstile = new Turnstile(this);
   private final Clock clock;
   private final Map<String, MessageQueue> queues = new LinkedHashMap<>();
   private final Map<String, Exchange> exchanges = new HashMap<>();

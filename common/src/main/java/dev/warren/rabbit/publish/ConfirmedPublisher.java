@@ -207,6 +207,11 @@ public final class ConfirmedPublisher implements AutoCloseable {
     return largestProperties;
   }
 
+  /** Whether a message has no outcome yet. */
+  public boolean isBusy() {
+    return inFlight.get() > 0;
+  }
+
   /** Whether a message can be written right now. */
   public boolean isOpen() {
     ConfirmChannel open = channel;

@@ -19,7 +19,6 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.boot.jdbc.DataSourceUnwrapper;
 import org.springframework.dao.ConcurrencyFailureException;
 import org.springframework.dao.DataAccessException;
 import org.springframework.dao.DataIntegrityViolationException;
@@ -66,13 +65,23 @@ public final class Database {
   private final TransactionTemplate transactions;
 
   public Database(DataSource source) {
-    HikariDataSource pool = DataSourceUnwrapper.unwrap(source, HikariDataSource.class);
+    HikariDataSource pool = poolOf(source);
     this.postgres =
         pool != null && pool.getDataSource() instanceof PostgresConnections its ? its : null;
     this.jdbc = new JdbcTemplate(source);
     jdbc.setQueryTimeout(STATEMENT_SECONDS);
     this.client = JdbcClient.create(jdbc);
     this.transactions = new TransactionTemplate(new JdbcTransactionManager(source));
+  }
+
+  private static @Nullable HikariDataSource poolOf(DataSource source) {
+    try {
+      return source.isWrapperFor(HikariDataSource.class)
+          ? source.unwrap(HikariDataSource.class)
+          : null;
+    } catch (SQLException e) {
+      return null;
+    }
   }
 
   // --- transactions ----------------------------------------------------------------------------

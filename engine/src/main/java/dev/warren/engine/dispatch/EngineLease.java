@@ -9,12 +9,12 @@ import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.connection.Deadline;
 import dev.warren.rabbit.inprocess.InProcessBroker;
 import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.boot.health.contributor.Health;
-import org.springframework.boot.health.contributor.HealthIndicator;
 
 /**
  * Decides whether this engine gives the store's tasks to its broker. Only one broker may have them:
@@ -28,7 +28,7 @@ import org.springframework.boot.health.contributor.HealthIndicator;
  *       the database changes nothing for it.
  * </ol>
  */
-public final class EngineLease implements HealthIndicator, AutoCloseable {
+public final class EngineLease implements AutoCloseable {
   /** What this engine may do. */
   public enum Role {
     SERVES,
@@ -46,6 +46,10 @@ public final class EngineLease implements HealthIndicator, AutoCloseable {
   private final HandedOutTasks tasks;
   private final AfterCommit after;
   private final boolean isInProcess;
+
+  /** A test's store has no other engine, and a debugger may hold the test for any time. */
+  private final boolean isForGood;
+
   private final Periodic job = new Periodic("warren-engine-lease");
   private final AtomicBoolean hasCancelled = new AtomicBoolean();
 
@@ -64,6 +68,7 @@ public final class EngineLease implements HealthIndicator, AutoCloseable {
       AfterCommit after) {
     InProcessBroker inProcess = broker.inProcess();
     this.isInProcess = inProcess != null;
+    this.isForGood = broker.isStepped();
     this.row =
         inProcess == null
             ? new LeaseRow(database, pool, null, ON_RABBITMQ)
@@ -80,7 +85,9 @@ public final class EngineLease implements HealthIndicator, AutoCloseable {
     } catch (StoreUnavailableException e) {
       log.debug("Database unavailable; asking for the lease later", e);
     }
-    job.every(EVERY, this::keep);
+    if (!isForGood) {
+      job.every(EVERY, this::keep);
+    }
   }
 
   /** Never blocks. */
@@ -114,7 +121,8 @@ public final class EngineLease implements HealthIndicator, AutoCloseable {
     }
     int takenBack = 0;
     while (true) {
-      Deadline end = isInProcess ? Deadline.in(IN_PROCESS.minus(EVERY)) : Deadline.NEVER;
+      Deadline end =
+          isInProcess && !isForGood ? Deadline.in(IN_PROCESS.minus(EVERY)) : Deadline.NEVER;
       boolean isHeld = row.hold();
       LeaseRow.Holder holder = row.read();
       if (!isHeld || !row.isMine(holder)) {
@@ -163,19 +171,17 @@ public final class EngineLease implements HealthIndicator, AutoCloseable {
     whyStandingBy = why;
   }
 
-  /**
-   * Always up: an engine that stands by accepts tasks, and a deployment waits for it to be ready.
-   */
-  @Override
-  public Health health() {
+  /** The details of this engine's health. Never blocks. */
+  public Map<String, String> details() {
     String why = whyStandingBy;
-    Health.Builder health =
-        Health.up()
-            .withDetail("broker", isInProcess ? "in this process" : "RabbitMQ")
-            .withDetail(
-                "role",
-                why != null ? "stands by" : serves() ? "runs tasks" : "waits for the database");
-    return (why == null ? health : health.withDetail("reason", why)).build();
+    Map<String, String> details = new LinkedHashMap<>();
+    details.put("broker", isInProcess ? "in this process" : "RabbitMQ");
+    details.put(
+        "role", why != null ? "stands by" : serves() ? "runs tasks" : "waits for the database");
+    if (why != null) {
+      details.put("reason", why);
+    }
+    return details;
   }
 
   /** Lets another instance take over at once. Other engines may share RabbitMQ's lease. */

@@ -148,15 +148,36 @@ public final class OutboxRelay implements AutoCloseable {
     wake.release();
   }
 
+  /** Ends the thread. From then on only {@link #step} claims tasks. */
+  public void stopLoop() {
+    loop.stop();
+    wake();
+    loop.join(CLOSE_LIMIT);
+  }
+
+  /**
+   * Publishes some due tasks on this thread, also to queues that were full. Returns whether it
+   * found any.
+   */
+  public boolean step() throws InterruptedException {
+    fullSince.clear();
+    offers.clear();
+    return broker.get() == Broker.State.UP
+        && publishAll(store.claimDue(clock.instant(), publisher.leaseEnd(), BATCH, Set.of())) > 0;
+  }
+
+  /** Whether a task waits for the broker's answer. Never blocks. */
+  public boolean isPublishing() {
+    return room.availablePermits() < MOST_IN_FLIGHT_KB;
+  }
+
   /**
    * Stops, and waits briefly for pending confirms, so that the next producer does not publish these
    * tasks again.
    */
   @Override
   public void close() {
-    loop.stop();
-    wake();
-    loop.join(CLOSE_LIMIT);
+    stopLoop();
     try {
       if (room.tryAcquire(MOST_IN_FLIGHT_KB, CLOSE_LIMIT.toMillis(), TimeUnit.MILLISECONDS)) {
         log.debug("All published tasks are confirmed or refused");
@@ -269,8 +290,11 @@ public final class OutboxRelay implements AutoCloseable {
           .publish(claim.lease(), task.queue(), publisher.message(claim))
           .whenComplete(
               (answer, impossible) -> {
-                room.release(size);
-                settle(task, answer);
+                try {
+                  settle(task, answer);
+                } finally {
+                  room.release(size);
+                }
               });
     } catch (EncodingException e) { // the limit was lowered since
       room.release(size);

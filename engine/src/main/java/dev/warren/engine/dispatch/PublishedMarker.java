@@ -43,7 +43,7 @@ public final class PublishedMarker implements AutoCloseable {
   private final LinkedBlockingQueue<Mark> waiting = new LinkedBlockingQueue<>(MOST);
   private final List<Mark> batch = new ArrayList<>(); // the loop's; kept until it is written
   private final BackgroundLoop loop =
-      new BackgroundLoop("warren-marks", this::writeNext, this::writeRest);
+      new BackgroundLoop("warren-marks", this::writeNext, this::flush);
 
   public PublishedMarker(OutboxClaims store, Clock clock) {
     this.store = store;
@@ -85,7 +85,8 @@ public final class PublishedMarker implements AutoCloseable {
     }
   }
 
-  private void writeRest() {
+  /** Writes the waiting marks on this thread. Call it only after {@link #close}. */
+  public void flush() {
     while (!batch.isEmpty() || !waiting.isEmpty()) {
       waiting.drainTo(batch, MOST_AT_ONCE - batch.size());
       if (!writeBatch()) {

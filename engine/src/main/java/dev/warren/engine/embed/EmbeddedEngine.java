@@ -11,7 +11,6 @@ import dev.warren.wire.WireFormat;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import javax.sql.DataSource;
-import org.hibernate.validator.messageinterpolation.ParameterMessageInterpolator;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.health.contributor.Health;
@@ -54,7 +53,7 @@ public final class EmbeddedEngine implements SmartLifecycle, EarlyEngine {
       PrivateContext.scan(context, application, "dev.warren.engine");
       share(context.getBeanFactory());
       context.getBeanFactory().registerSingleton("storePool", database.pool());
-      context.registerBean("validator", LocalValidatorFactoryBean.class, EmbeddedEngine::validator);
+      context.registerBean("validator", LocalValidatorFactoryBean.class, PrivateContext::validator);
       context.refresh();
       running = new Running(database, context);
     } catch (RuntimeException | Error e) {
@@ -75,13 +74,6 @@ public final class EmbeddedEngine implements SmartLifecycle, EarlyEngine {
         .ifUnique(telemetry -> beans.registerSingleton("telemetry", telemetry));
   }
 
-  private static LocalValidatorFactoryBean validator() {
-    LocalValidatorFactoryBean validator = new LocalValidatorFactoryBean();
-    validator.setMessageInterpolator(new ParameterMessageInterpolator());
-    validator.setConfigurationInitializer(configuration -> configuration.ignoreXmlConfiguration());
-    return validator;
-  }
-
   /** The beans of the engine, while it runs. */
   public ApplicationContext context() {
     Running now = running;
@@ -98,7 +90,7 @@ public final class EmbeddedEngine implements SmartLifecycle, EarlyEngine {
     }
     Health store = now.context().getBean(StoreHealth.class).health();
     return Health.status(store.getStatus())
-        .withDetails(now.context().getBean(EngineLease.class).health().getDetails())
+        .withDetails(now.context().getBean(EngineLease.class).details())
         .withDetails(store.getDetails())
         .build();
   }

@@ -1,12 +1,14 @@
 package dev.warren.engine.embed;
 
 import dev.warren.engine.Standalone;
+import org.hibernate.validator.messageinterpolation.ParameterMessageInterpolator;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.ClassPathBeanDefinitionScanner;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.type.filter.AnnotationTypeFilter;
+import org.springframework.validation.beanvalidation.LocalValidatorFactoryBean;
 
 /**
  * Fills a context that reads the settings of an application, but is no child of it. So neither side
@@ -18,12 +20,25 @@ public final class PrivateContext {
   /** Registers the components of a package, except those that are {@link Standalone}. */
   public static void scan(
       GenericApplicationContext context, ApplicationContext application, String root) {
-    context.setId(root);
+
     context.setClassLoader(application.getClassLoader());
     context.setEnvironment((ConfigurableEnvironment) application.getEnvironment());
+    scan(context, root);
+  }
+
+  /** As above, for a context that has its class loader and its settings. */
+  static void scan(GenericApplicationContext context, String root) {
+    context.setId(root);
     ClassPathBeanDefinitionScanner scanner = new ClassPathBeanDefinitionScanner(context);
     scanner.addExcludeFilter(new AnnotationTypeFilter(Standalone.class));
     scanner.addExcludeFilter(new AnnotationTypeFilter(AutoConfiguration.class));
     scanner.scan(root);
+  }
+
+  static LocalValidatorFactoryBean validator() {
+    LocalValidatorFactoryBean validator = new LocalValidatorFactoryBean();
+    validator.setMessageInterpolator(new ParameterMessageInterpolator());
+    validator.setConfigurationInitializer(configuration -> configuration.ignoreXmlConfiguration());
+    return validator;
   }
 }

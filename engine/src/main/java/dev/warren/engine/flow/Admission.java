@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
  * <p>The broker's queue knows no fairness. So only about twice as many admitted tasks wait there as
  * the queue has slots, and as many more as have finished in the last 100 ms.
  */
-final class Admission implements AdmissionRound.Queues, AutoCloseable {
+public final class Admission implements AdmissionRound.Queues, AutoCloseable {
 
   private static final Duration LOOK_EVERY = Duration.ofMillis(500);
   private static final Duration CLOSE_LIMIT = Duration.ofSeconds(2);
@@ -81,7 +81,7 @@ final class Admission implements AdmissionRound.Queues, AutoCloseable {
   }
 
   /** Never blocks. */
-  void wake(boolean onlyStarts) {
+  public void wake(boolean onlyStarts) {
     if (!onlyStarts || awaitsStarts) {
       wake.release();
     }
@@ -100,7 +100,7 @@ final class Admission implements AdmissionRound.Queues, AutoCloseable {
         next = rounds.next(clock.instant());
       }
       if (!loop.isStopping() && (isWoken || !next.isAfter(clock.instant()))) {
-        admit();
+        admit(this);
       }
     } catch (StoreUnavailableException e) {
       log.debug("Database unavailable; tasks wait for their turns", e);
@@ -108,8 +108,38 @@ final class Admission implements AdmissionRound.Queues, AutoCloseable {
     }
   }
 
-  private void admit() throws InterruptedException {
-    AdmissionRound.Admitted admitted = rounds.run(clock, this);
+  /**
+   * Runs a round on this thread if one is due, and returns whether it was. Call it only after
+   * {@link #close}.
+   *
+   * @param window how many admitted tasks may wait in each queue
+   */
+  public boolean step(int window) throws InterruptedException {
+    if (wake.drainPermits() == 0 && next.isAfter(clock.instant())) {
+      return false;
+    }
+    admit(
+        new AdmissionRound.Queues() {
+          @Override
+          public int window(String queue) {
+            return isOpen.test(queue) ? window : 0;
+          }
+
+          @Override
+          public @Nullable Instant lease(String queue) {
+            return relay.leaseFor(queue);
+          }
+        });
+    return true;
+  }
+
+  /** When another {@link #step} has work, unless tasks change before; at most a day ahead. */
+  public Instant next() {
+    return next;
+  }
+
+  private void admit(AdmissionRound.Queues queues) throws InterruptedException {
+    AdmissionRound.Admitted admitted = rounds.run(clock, queues);
     if (!admitted.claims().isEmpty()) {
       FailPoint.ADMISSION_COMMITTED.hit();
     }

@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -27,8 +28,13 @@ final class LaneRows {
 
   private static final int MOST_WOKEN = 1000;
 
+  /**
+   * Far less than a turn of any weight. It keeps the lanes of one round in their order of arrival.
+   */
+  private static final double TIE_BREAK = 1e-9;
+
   private final Database database;
-  private final Map<UUID, Lane> lanes = new HashMap<>();
+  private final Map<UUID, Lane> lanes = new LinkedHashMap<>();
   private final Map<UUID, Row> rows = new HashMap<>();
   private final Map<String, LaneSet> sets = new HashMap<>();
   private final Map<String, Long> servedOfRows = new HashMap<>();
@@ -158,11 +164,13 @@ final class LaneRows {
     List<Lane> added = new ArrayList<>();
     List<Lane> changed = new ArrayList<>();
     List<Lane> idle = new ArrayList<>();
+    int arrived = 0;
     for (Lane lane : lanes.values()) {
       Row before = rows.remove(lane.id);
       String set = lane.readyIn();
       if (set != null && (before == null || !set.equals(before.readyIn))) {
         sets.computeIfAbsent(set, LaneSet::new).enqueue(lane);
+        lane.pass += arrived++ * TIE_BREAK;
       }
       if (!lane.isIdle()) {
         Row after = Row.of(lane);

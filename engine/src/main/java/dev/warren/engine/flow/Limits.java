@@ -53,6 +53,14 @@ public final class Limits implements FlowRules {
     }
   }
 
+  /** Stores the limits of the settings again, and forgets what it has read. */
+  public void readAgain() {
+    isDeclared = ofSettings.isEmpty();
+    declare();
+    readNames();
+    rules = new Read<>(Map.of(), KNOWN_FOR);
+  }
+
   @Override
   public boolean hasLimit(String name) {
     Read<Set<String>> read = names;

@@ -35,7 +35,7 @@ import tools.jackson.databind.util.RawValue;
  * Sends the final reply of a stored task to the Celery client that waits for it, at least once. One
  * thread in each engine.
  */
-final class ReplyForwarder implements AutoCloseable {
+public final class ReplyForwarder implements AutoCloseable {
 
   private static final Duration BUSY_PAUSE = Duration.ofMillis(20);
   private static final Duration IDLE_PAUSE = Duration.ofMillis(250);
@@ -62,14 +62,21 @@ final class ReplyForwarder implements AutoCloseable {
     loop.start();
   }
 
+  /** Sends some replies that are due, on this thread. Returns whether there were any. */
+  public boolean step() throws InterruptedException {
+    Instant now = clock.instant();
+    Instant lease = DatabaseTime.micros(now.plus(LEASE));
+    List<Recipients.Due> due = store.claim(now, lease, BATCH);
+    if (!due.isEmpty()) {
+      store.sent(send(due), lease);
+    }
+    return !due.isEmpty();
+  }
+
   private void round() throws InterruptedException {
     try {
-      Instant now = clock.instant();
-      Instant lease = DatabaseTime.micros(now.plus(LEASE));
-      List<Recipients.Due> due = store.claim(now, lease, BATCH);
-      if (!due.isEmpty()) {
+      if (step()) {
         busy = Deadline.in(BUSY_FOR);
-        store.sent(send(due), lease);
         return;
       }
     } catch (StoreUnavailableException e) {

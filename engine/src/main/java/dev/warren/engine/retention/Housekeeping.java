@@ -68,6 +68,13 @@ public final class Housekeeping implements AutoCloseable {
     jobs.close();
   }
 
+  /** Deletes all that is old, on this thread. */
+  public void pruneNow() {
+    while (prune() || others.stream().anyMatch(other -> other.test(clock.instant()))) {
+      // more is left
+    }
+  }
+
   private boolean prune() {
     Instant now = clock.instant();
     int deleted = store.prune(now.minus(retention), now.minus(OPEN_GROUP), PRUNE_AT_ONCE);

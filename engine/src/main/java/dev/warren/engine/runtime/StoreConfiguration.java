@@ -114,10 +114,15 @@ class StoreConfiguration {
     return Objects.requireNonNull(now, "a database knows the time").toInstant();
   }
 
-  @Bean(initMethod = "start", destroyMethod = "close")
-  @DependsOnDatabaseInitialization
-  StoreHealth storeHealthIndicator(HikariDataSource source) {
-    return new StoreHealth(source);
+  /** The test kit has no classes of health. */
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnClass(name = "org.springframework.boot.health.contributor.HealthIndicator")
+  static class WithHealth {
+    @Bean(initMethod = "start", destroyMethod = "close")
+    @DependsOnDatabaseInitialization
+    StoreHealth storeHealthIndicator(HikariDataSource source) {
+      return new StoreHealth(source);
+    }
   }
 
   @Bean(initMethod = "start", destroyMethod = "close")

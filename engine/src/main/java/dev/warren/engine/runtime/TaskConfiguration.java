@@ -65,7 +65,10 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.health.contributor.Health;
+import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.DependsOn;
@@ -97,13 +100,26 @@ class TaskConfiguration {
 
   /** Closed after all that publishes tasks or records their ends. */
   @Bean(initMethod = "start", destroyMethod = "close")
-  EngineLease engineHealthIndicator(
+  EngineLease engineLease(
       Database database,
       HikariDataSource pool,
       Broker broker,
       HandedOutTasks tasks,
       AfterCommit after) {
     return new EngineLease(database, pool, broker, tasks, after);
+  }
+
+  /** The test kit has no classes of health. */
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnClass(name = "org.springframework.boot.health.contributor.HealthIndicator")
+  static class WithHealth {
+    /**
+     * Always up: an engine that stands by accepts tasks, and a deployment waits for it to be ready.
+     */
+    @Bean
+    HealthIndicator engineHealthIndicator(EngineLease lease) {
+      return () -> Health.up().withDetails(lease.details()).build();
+    }
   }
 
   /** Declares the configured queues. A queue that exists with other arguments stops the start. */
@@ -343,7 +359,7 @@ class TaskConfiguration {
   /** A queue that was learned is its workers' to declare. */
   private static void redeclare(Broker broker, String queue) {
     if (broker.settings().queues().containsKey(queue)) {
-      broker.redeclare(queue);
+      var unused = broker.redeclare(queue);
     }
   }
 }

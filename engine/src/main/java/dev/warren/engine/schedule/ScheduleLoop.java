@@ -49,6 +49,18 @@ public final class ScheduleLoop implements AutoCloseable {
     loop.finish(CLOSE_LIMIT);
   }
 
+  /** Whether this engine fires schedules. */
+  public boolean isEnabled() {
+    return properties.enabled();
+  }
+
+  /** Handles the ticks that are due, on this thread. */
+  public void fireDue() {
+    while (isEnabled() && due.handleSome()) {
+      // more may be due
+    }
+  }
+
   private void round() {
     try {
       if (!hasTimeZones) {

@@ -124,7 +124,21 @@ public final class WorkerDeclarations implements AutoCloseable {
     return schedule.path("off").asBoolean(false);
   }
 
-  private void check() {
+  /**
+   * Takes over all declarations anew, on this thread. Returns whether all workers have answered.
+   */
+  public synchronized boolean declareNow() {
+    if (!isEnabled) {
+      return true;
+    }
+    noted.clear();
+    check();
+    return workers.live().stream()
+        .map(WorkerDeclarations::hash)
+        .allMatch(hash -> hash.isEmpty() || answers.containsKey(hash));
+  }
+
+  private synchronized void check() {
     Map<String, Set<String>> live = new HashMap<>(); // the queues of the workers with each hash
     for (KnownWorker worker : workers.all()) {
       String hash = hash(worker);

@@ -75,6 +75,11 @@ public final class WorkerRegistry {
     workers.put(event.worker(), new Heard(complete, now));
   }
 
+  /** Forgets all workers. */
+  public synchronized void clear() {
+    workers.clear();
+  }
+
   /** All known workers, by name. */
   public synchronized List<KnownWorker> all() {
     long now = nanoTime.getAsLong();

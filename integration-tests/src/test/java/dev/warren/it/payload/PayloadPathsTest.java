@@ -226,8 +226,9 @@ class PayloadPathsTest {
             .codec(FIRST_KEY)
             .codec(blobs(Duration.ofDays(1)))
             .start()) {
-      assertThat(probe.perform(UPPER_CALL)).isEqualTo(UPPER);
-      assertThat(files()).hasSize(2);
+      var upper = probe.warren().pool().applyAsync(UPPER_CALL);
+      assertThat(files()).hasSize(1);
+      assertThat(upper.get()).isEqualTo(UPPER);
 
       takeEachDirectPath(probe.warren().pool(), () -> probe.advance(Duration.ofSeconds(1)));
       takeEachReplacement(probe.warren().pool());

@@ -7,7 +7,6 @@ import dev.warren.rabbit.Broker;
 import dev.warren.telemetry.WarrenTelemetry;
 import dev.warren.wire.DeclaredTurns;
 import dev.warren.wire.WireFormat;
-import dev.warren.worker.ConsumedQueue;
 import dev.warren.worker.Isolation;
 import dev.warren.worker.WorkerProperties;
 import dev.warren.worker.WorkerProperties.ChildProperties;
@@ -20,7 +19,6 @@ import dev.warren.worker.execute.TaskLogs;
 import dev.warren.worker.execute.TaskRegistry;
 import dev.warren.worker.execute.TaskRules;
 import dev.warren.worker.execute.ThreadExecutor;
-import dev.warren.worker.execute.WorkerTasks;
 import dev.warren.worker.process.ChildMain;
 import dev.warren.worker.process.ChildSettings;
 import dev.warren.worker.process.ChildTasks;
@@ -48,7 +46,6 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.context.annotation.Lazy;
 import org.springframework.context.support.AbstractApplicationContext;
 import org.springframework.core.env.Environment;
 import org.springframework.core.task.VirtualThreadTaskExecutor;
@@ -122,7 +119,7 @@ public class WorkerAutoConfiguration {
               slotThreads(properties, application.getEnvironment()),
               timer ->
                   executor(
-                      broker.settings(),
+                      broker,
                       wire,
                       registry,
                       properties,
@@ -180,7 +177,7 @@ public class WorkerAutoConfiguration {
     }
 
     private static TaskExecutor executor(
-        WarrenSettings settings,
+        Broker broker,
         WireFormat wire,
         TaskRegistry registry,
         WorkerProperties properties,
@@ -194,12 +191,18 @@ public class WorkerAutoConfiguration {
               properties.timeLimit(),
               RetryPolicy.NONE,
               null);
+      ThreadExecutor threads =
+          new ThreadExecutor(
+              registry, timer, TaskLogs.orWarning(properties.captureLogs()), properties.stackAt());
+      // A child would have neither the time nor the mocks of a test.
       return new IsolationRouter(
           registry,
           rules,
-          new ThreadExecutor(
-              registry, timer, TaskLogs.orWarning(properties.captureLogs()), properties.stackAt()),
-          () -> processes(settings, wire, registry, properties, origin, tasks));
+          threads,
+          () ->
+              broker.isStepped()
+                  ? threads
+                  : processes(broker.settings(), wire, registry, properties, origin, tasks));
     }
 
     private static ProcessExecutor processes(
@@ -284,44 +287,6 @@ public class WorkerAutoConfiguration {
     EndAfterMaxTasks warrenEndAfterMaxTasks(
         WorkerRuntime runtime, ConfigurableApplicationContext context) {
       return new EndAfterMaxTasks(runtime, context);
-    }
-  }
-
-  /** A worker whose tasks the test kit runs. */
-  @Configuration(proxyBeanMethods = false)
-  @ConditionalOnProperty(name = ChildMain.ROLE, havingValue = WorkerTasks.ROLE)
-  static class InATest {
-
-    /** Lazy, because tasks may depend on the kit. */
-    @Bean
-    @Lazy
-    WorkerTasks warrenWorkerTasks(
-        ApplicationContext application,
-        TaskBeans tasks,
-        TaskRegistry registry,
-        Initializer initializer,
-        WorkerProperties properties,
-        WarrenSettings settings,
-        WireFormat wire) {
-      tasks.register();
-      ScheduleBeans schedules =
-          new ScheduleBeans(
-              application,
-              application.getEnvironment(),
-              BuildTime.of(application.getBeanProvider(BuildProperties.class)),
-              wire.mapper());
-      if (properties.declareSchedules()) {
-        registry.declare(schedules.find());
-        schedules.requireFit(registry.schedules(), registry);
-      }
-      initializer.run();
-      return new WorkerTasks(
-          registry,
-          TaskBeans.withQueues(properties, application, settings.defaultQueue())
-              .consumed(settings.defaultQueue())
-              .stream()
-              .map(ConsumedQueue::name)
-              .toList());
     }
   }
 

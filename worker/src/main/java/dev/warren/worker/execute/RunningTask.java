@@ -6,6 +6,7 @@ import dev.warren.Progress;
 import dev.warren.Signal;
 import dev.warren.TaskCall;
 import dev.warren.client.submit.Messages;
+import dev.warren.wire.CallClock;
 import dev.warren.wire.ChunkMessage;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.celery.Signature;
@@ -40,6 +41,8 @@ final class RunningTask implements TaskContext {
   private static final Steps NO_STEPS = new Steps() {};
 
   private final TaskMessage task;
+  private volatile CallClock clock = new CallClock(); // set before the task runs
+
   private final @Nullable Instant deadline;
   private final Consumer<Progress> reports;
   private final BooleanSupplier askedToEnd;
@@ -226,10 +229,7 @@ final class RunningTask implements TaskContext {
 
   @Override
   public <R> R replaceWith(Chain<R> chain) {
-    throw replacedBy(
-        chain.links().stream()
-            .map(link -> Messages.following(null, link, link.call().queue(), null))
-            .toList());
+    throw replacedBy(chain.links().stream().map(this::following).toList());
   }
 
   /**
@@ -241,13 +241,26 @@ final class RunningTask implements TaskContext {
         group.calls().stream()
             .map(Chain::of)
             .map(one -> one.links().get(0))
-            .map(link -> Messages.following(null, link, link.call().queue(), null))
+            .map(this::following)
             .toList();
     Signature results =
         new Signature(AccumulateTask.NAME, List.of(), Map.of("index", 0), Map.of(), null, false);
     Map<String, Object> parts = Map.of("header", tasks, "body", results);
     throw replacedBy(
         List.of(new Signature(Signature.CHORD, List.of(), parts, Map.of(), "chord", false)));
+  }
+
+  /** Sets the time from which the countdown of a replacement counts. */
+  void callsAt(CallClock time) {
+    clock = time;
+  }
+
+  private Signature following(Chain.Link link) {
+    return Messages.following(
+        null,
+        new Chain.Link(clock.counted(link.call()), link.takesResult()),
+        link.call().queue(),
+        null);
   }
 
   private ReplacedException replacedBy(List<Signature> steps) {

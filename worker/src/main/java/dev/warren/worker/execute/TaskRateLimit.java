@@ -1,8 +1,12 @@
 package dev.warren.worker.execute;
 
+import dev.warren.rabbit.connection.Nanos;
 import dev.warren.schedule.RateText;
+import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Locale;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,7 +23,7 @@ public final class TaskRateLimit {
    * caller is not notified. The caller takes a task for lost if two queries, 5 s apart, find it in
    * no worker.
    */
-  static final Duration LONGEST_WAIT = Duration.ofSeconds(3);
+  public static final Duration LONGEST_WAIT = Duration.ofSeconds(3);
 
   /** Differences of {@link System#nanoTime} must not overflow. */
   private static final long LONGEST_BETWEEN = Long.MAX_VALUE / 4;
@@ -28,6 +32,8 @@ public final class TaskRateLimit {
   private String rate; // guarded by this; empty without one
   private long nanosBetween; // guarded by this; 0 without a rate
   private int running; // guarded by this
+  private LongSupplier nanoTime = System::nanoTime; // guarded by this
+  private long longestWait = LONGEST_WAIT.toNanos(); // guarded by this
   private long nextAt = System.nanoTime(); // guarded by this
 
   private TaskRateLimit(int mostRunning, String rate) {
@@ -65,7 +71,15 @@ public final class TaskRateLimit {
   synchronized void changeRate(String changed) {
     nanosBetween = nanosBetween(changed);
     rate = changed;
-    nextAt = System.nanoTime();
+    nextAt = nanoTime.getAsLong();
+  }
+
+  /** Begins anew with the time of a test, in which no caller takes a silent task for lost. */
+  synchronized void follow(Clock clock) {
+    Instant start = clock.instant();
+    nanoTime = () -> Nanos.of(Duration.between(start, clock.instant()));
+    longestWait = Long.MAX_VALUE;
+    nextAt = 0;
   }
 
   /** The rate as it was set; null for no limit. */
@@ -94,10 +108,10 @@ public final class TaskRateLimit {
     if (mostRunning > 0 && running >= mostRunning) {
       return ASK_AGAIN;
     }
-    long now = System.nanoTime();
+    long now = nanoTime.getAsLong();
     if (nanosBetween > 0) {
       if (nextAt - now > 0) {
-        return Duration.ofNanos(Math.min(nextAt - now, LONGEST_WAIT.toNanos()));
+        return Duration.ofNanos(Math.min(nextAt - now, longestWait));
       }
       nextAt = Math.max(nextAt, now - nanosBetween) + nanosBetween;
     }

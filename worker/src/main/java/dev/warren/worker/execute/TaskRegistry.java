@@ -2,6 +2,7 @@ package dev.warren.worker.execute;
 
 import dev.warren.ContextCarrier;
 import dev.warren.WarrenException.ConfigurationException;
+import dev.warren.wire.CallClock;
 import dev.warren.wire.Payloads;
 import dev.warren.wire.SecretCalls;
 import dev.warren.wire.SecretPlaces;
@@ -12,6 +13,7 @@ import dev.warren.worker.CeleryProperties;
 import dev.warren.worker.TaskContext;
 import dev.warren.worker.TaskInterceptor;
 import java.lang.reflect.Method;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashSet;
@@ -42,6 +44,7 @@ public final class TaskRegistry {
 
   private final JsonMapper mapper;
   private final Payloads payloads;
+  private CallClock clock = new CallClock(); // set by a constructor
   private final Map<String, SecretPlaces> secrets = new ConcurrentHashMap<>();
   private final PythonNames pythonNames;
   private final PythonValues pythonValues;
@@ -73,6 +76,7 @@ public final class TaskRegistry {
   public TaskRegistry(
       WireFormat wire, Map<String, String> exceptions, CeleryProperties.Results results) {
     this(wire.mapper(), wire.payloads(), exceptions, results);
+    this.clock = wire.clock();
   }
 
   private TaskRegistry(
@@ -324,5 +328,18 @@ public final class TaskRegistry {
   /** What the task of a message, or of its items, declares; null if nothing. */
   public @Nullable TurnRule turnRule(TaskMessage task) {
     return turnRules.isEmpty() ? null : turnRules.get(MapTask.called(task));
+  }
+
+  /** Lets the rates of all tasks begin anew, and count by the time of a test. */
+  public void countRatesBy(Clock time) {
+    rules.values().stream()
+        .map(TaskRules::quota)
+        .filter(Objects::nonNull)
+        .forEach(quota -> quota.follow(time));
+  }
+
+  /** The time at which tasks make calls. */
+  CallClock clock() {
+    return clock;
   }
 }

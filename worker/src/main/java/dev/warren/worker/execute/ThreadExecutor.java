@@ -110,6 +110,7 @@ public final class ThreadExecutor implements TaskExecutor {
             task, reports, () -> stopping || limits.havePassed() || revoked.getAsBoolean());
     context.commitsIf(
         isLast -> !revoked.getAsBoolean() && (isLast ? limits.mayCommit() : limits.hard() == null));
+    context.callsAt(registry.clock());
     CurrentTask.set(context);
     try {
       Object value = registry.call(task.task(), args(task), kwargs(task), context);

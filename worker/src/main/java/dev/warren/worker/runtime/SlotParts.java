@@ -48,6 +48,7 @@ record SlotParts(
         new LostAttempts(
             context.properties().maxLostAttempts(), settle.republisher(), context.timer());
     lostAttempts.exempt(registry::isDurable);
+    lostAttempts.arriveAlone(context.broker().isStepped());
     DurableRuns durable =
         new DurableRuns(
             registry,

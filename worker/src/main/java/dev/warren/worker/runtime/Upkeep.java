@@ -51,7 +51,9 @@ final class Upkeep implements Executor, AutoCloseable {
 
   void start() {
     repeat(SWEEP, this::offerWaitingLong);
-    repeat(PREFETCH_CHECK, this::adaptPrefetch);
+    if (!broker.isStepped()) {
+      repeat(PREFETCH_CHECK, this::adaptPrefetch);
+    }
     repeat(renewAfter.dividedBy(RENEWAL_CHECKS), this::renewRunningLong);
   }
 

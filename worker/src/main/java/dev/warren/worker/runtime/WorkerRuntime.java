@@ -6,14 +6,17 @@ import dev.warren.rabbit.connection.Threads;
 import dev.warren.telemetry.WarrenTelemetry;
 import dev.warren.wire.SecretCalls;
 import dev.warren.wire.SecretPlaces;
+import dev.warren.wire.TaskMessage;
 import dev.warren.wire.WireFormat;
 import dev.warren.worker.WorkerProperties;
 import dev.warren.worker.consume.CeleryDelays;
 import dev.warren.worker.consume.SlotCount;
 import dev.warren.worker.event.Events;
 import dev.warren.worker.event.TaskEvents;
+import dev.warren.worker.execute.Outcome;
 import dev.warren.worker.execute.TaskExecutor;
 import dev.warren.worker.execute.TaskRegistry;
+import dev.warren.worker.slot.TaskRunner;
 import dev.warren.worker.telemetry.WorkerTelemetry;
 import java.time.Duration;
 import java.util.List;
@@ -23,7 +26,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadFactory;
+import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
@@ -106,6 +111,21 @@ public final class WorkerRuntime {
   /** Returns the queues that this worker consumes from its start. */
   public List<String> queueNames() {
     return List.copyOf(context.queueNames());
+  }
+
+  /** Returns the worker's name. */
+  public String name() {
+    return context.worker();
+  }
+
+  /** Returns the worker's tasks. */
+  public TaskRegistry registry() {
+    return slot.registry();
+  }
+
+  /** As {@link TaskRunner#surround}, for the faults of a test. */
+  public void surroundRuns(BiFunction<TaskMessage, Supplier<Outcome>, Outcome> runs) {
+    slot.runner().surround(runs);
   }
 
   /** Returns how many tasks run now. */

@@ -10,6 +10,7 @@ import dev.warren.wire.codec.OneLine;
 import dev.warren.worker.WorkerProperties;
 import dev.warren.worker.event.TaskEvents;
 import dev.warren.worker.execute.Outcome;
+import dev.warren.worker.execute.TaskRateLimit;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -234,7 +235,8 @@ public final class Settlement {
 
   /** Defers a task that exceeds the limits of its name, with jitter so that tasks spread out. */
   public void delayFor(Delivery delivery, TaskMessage task, Duration wait) {
-    long spread = ThreadLocalRandom.current().nextLong(Math.max(1, wait.toMillis() / 2));
+    long half = Math.min(wait.toMillis(), TaskRateLimit.LONGEST_WAIT.toMillis()) / 2;
+    long spread = ThreadLocalRandom.current().nextLong(Math.max(1, half));
     delays.defer(delivery, task, wait.plusMillis(spread), Map.of());
   }
 

@@ -60,6 +60,7 @@ public final class LostAttempts {
   private static final int MOST_OF_A_DURABLE = 1000;
 
   private volatile Predicate<String> isDurable = task -> false;
+  private volatile boolean areAlone;
   private final int most;
   private final Republisher republisher;
   private final ScheduledExecutorService timer;
@@ -135,7 +136,12 @@ public final class LostAttempts {
   }
 
   private boolean isLastChance(Delivery delivery) {
-    return !delivery.isRedelivered() && delivery.history().lostAttempts() >= most - 1;
+    return !areAlone && !delivery.isRedelivered() && delivery.history().lostAttempts() >= most - 1;
+  }
+
+  /** Sets whether tasks arrive one at a time, so that a last chance need not wait to be alone. */
+  public void arriveAlone(boolean oneAtATime) {
+    areAlone = oneAtATime;
   }
 
   /** Whether a delivery was lost, and its task may run once more. */

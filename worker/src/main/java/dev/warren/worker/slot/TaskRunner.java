@@ -20,9 +20,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -50,6 +52,8 @@ public final class TaskRunner {
   private final Clock clock;
   private final Map<Thread, Delivery> running = new ConcurrentHashMap<>();
   private volatile LongConsumer listener = nanos -> {};
+  private volatile BiFunction<TaskMessage, Supplier<Outcome>, Outcome> around =
+      (task, run) -> run.get();
   private volatile BiPredicate<Delivery, TaskMessage> guard = (delivery, task) -> true;
 
   /** What a task must get before it runs, beside a place within the limits of its name. */
@@ -87,6 +91,11 @@ public final class TaskRunner {
    */
   public void guard(BiPredicate<Delivery, TaskMessage> mayRun) {
     guard = mayRun;
+  }
+
+  /** Sets what surrounds each run on its slot's thread, and may change its outcome. */
+  public void surround(BiFunction<TaskMessage, Supplier<Outcome>, Outcome> runs) {
+    around = runs;
   }
 
   /** The deliveries of the running tasks. */
@@ -213,17 +222,20 @@ public final class TaskRunner {
     long began = System.nanoTime();
     ProgressReports progress = reports.progressOf(delivery, task, startedAt);
     try {
-      return revocations.run(
-          executor,
+      return around.apply(
           task,
-          progress,
-          outcome -> {
-            if (settled.compareAndSet(false, true)) {
-              progress.close();
-              threads.stuck();
-              settle.accept(outcome);
-            }
-          });
+          () ->
+              revocations.run(
+                  executor,
+                  task,
+                  progress,
+                  outcome -> {
+                    if (settled.compareAndSet(false, true)) {
+                      progress.close();
+                      threads.stuck();
+                      settle.accept(outcome);
+                    }
+                  }));
     } finally {
       progress.close();
       running.remove(Thread.currentThread());

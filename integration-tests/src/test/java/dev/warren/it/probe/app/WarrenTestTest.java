@@ -7,6 +7,7 @@ import dev.warren.Calls;
 import dev.warren.StoredTasks;
 import dev.warren.TaskApi;
 import dev.warren.TaskId;
+import dev.warren.TaskRef;
 import dev.warren.Warren;
 import dev.warren.WorkerPool;
 import dev.warren.it.kit.Ci;
@@ -16,12 +17,15 @@ import dev.warren.test.WarrenTest;
 import dev.warren.worker.Schedule;
 import dev.warren.worker.Task;
 import dev.warren.worker.TaskInterceptor;
+import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.slf4j.LoggerFactory;
 import org.slf4j.MDC;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Qualifier;
@@ -102,6 +106,12 @@ class WarrenTestTest {
           + caller.getName()
           + " "
           + caller.getAuthorities();
+    }
+
+    @Task("books.audit")
+    public void audit() {
+      LoggerFactory.getLogger(BookTasks.class).error("a page is missing");
+      throw new IllegalStateException("incomplete");
     }
 
     @Task("books.close")
@@ -208,7 +218,39 @@ class WarrenTestTest {
   }
 
   @Test
+  void theApplicationsClockFollowsTheTest(@Autowired Clock clock, WarrenProbe warren) {
+    Instant before = clock.instant();
+
+    warren.advance(Duration.ofMinutes(90));
+    jdbc.update("delete from booking where what = 'midnight'");
+
+    assertThat(clock.instant()).isEqualTo(before.plus(Duration.ofMinutes(90)));
+  }
+
+  @Test
+  void aTaskThatCommitsWhileTheBrokerIsAwayRunsOnceItIsBack(WarrenProbe warren) {
+    warren.stopBroker();
+    transactions.executeWithoutResult(
+        status -> tasks.enqueue(BOOKS.run(books -> books.book("late"))));
+    warren.drain();
+    assertThat(bookings("late")).isZero();
+
+    warren.heal().drain();
+
+    assertThat(bookings("late")).isEqualTo(1);
+  }
+
+  @Test
+  void aFailedAttemptKeepsItsLog(WarrenProbe warren) {
+    TaskId<Object> id =
+        tasks.enqueue(TaskRef.of("books.audit", Object.class).with().onQueue("books"));
+
+    assertThat(warren.drain().attempts(id).get(0).log()).contains("a page is missing");
+  }
+
+  @Test
   void schedulesFireAsTimeMoves(WarrenProbe warren) {
+
     warren.advance(Duration.ofDays(3));
 
     assertThat(bookings("midnight")).isEqualTo(3);

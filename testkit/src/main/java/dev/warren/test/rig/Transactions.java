@@ -1,4 +1,4 @@
-package dev.warren.test.memory;
+package dev.warren.test.rig;
 
 import java.util.function.Consumer;
 import org.springframework.transaction.support.TransactionSynchronization;

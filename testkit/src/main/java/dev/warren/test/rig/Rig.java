@@ -1,0 +1,349 @@
+package dev.warren.test.rig;
+
+import dev.warren.QueueSettings;
+import dev.warren.StoredTasks;
+import dev.warren.TaskCall;
+import dev.warren.Warren;
+import dev.warren.WarrenSettings;
+import dev.warren.client.RabbitWarren;
+import dev.warren.engine.flow.Limit;
+import dev.warren.engine.flow.LimitSettings;
+import dev.warren.engine.flow.Limits;
+import dev.warren.engine.request.RefusalException;
+import dev.warren.engine.request.RequestBinder;
+import dev.warren.rabbit.Broker;
+import dev.warren.rabbit.connection.Threads;
+import dev.warren.rabbit.inprocess.InProcessBroker.QueueView;
+import dev.warren.rabbit.publish.DelayLevels;
+import dev.warren.telemetry.WarrenTelemetry;
+import dev.warren.wire.WireFormat;
+import dev.warren.worker.execute.TaskRegistry;
+import dev.warren.worker.runtime.WorkerRuntime;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.env.ConfigurableEnvironment;
+
+/**
+ * An application's client and worker at a {@link Site}, with what a test does to them. Thread-safe.
+ */
+public final class Rig implements AutoCloseable {
+  /** The slots of the worker. Only tasks that wait for other tasks use more than one. */
+  public static final int SLOTS = 16;
+
+  private static final ExecutorService HELPERS =
+      Executors.newCachedThreadPool(Threads.named("warren-test"));
+
+  final Site site;
+  final RabbitWarren client;
+  final UnderWay underWay;
+  final Runs runs;
+  final Drain drain;
+  final StoredHandles handles = new StoredHandles(this);
+
+  private final Faults faults = new Faults();
+  private final Broker broker;
+  private final Deliveries deliveries;
+  private final boolean isInline;
+  private final AtomicBoolean isClosed = new AtomicBoolean();
+  private volatile @Nullable WorkerRuntime worker; // set once
+  private volatile boolean isBorrowed; // set once
+  private volatile CompletableFuture<@Nullable Void> brokerIsBack =
+      CompletableFuture.completedFuture(null);
+  private volatile List<QueueView> beforeTheStop = List.of();
+
+  private Rig(Site site, WireFormat wire, boolean isInline) {
+    this.site = site;
+    this.isInline = isInline;
+    wire.clock().follow(site.clock);
+    this.broker = new Broker(site.broker, site.ofTheEngine.settings(), "warren-test");
+    broker.start();
+    this.client = (RabbitWarren) RabbitWarren.on(broker, wire, WarrenTelemetry.NONE);
+    this.underWay = new UnderWay(site, client);
+    this.runs = new Runs(faults);
+    this.deliveries = new Deliveries(site, wire, faults, runs);
+    this.drain = new Drain(site, runs, deliveries, underWay);
+  }
+
+  /**
+   * Starts a rig for a Spring application, whose engine reads its settings. The application brings
+   * the worker.
+   */
+  public static Rig forApplication(
+      WarrenSettings settings,
+      WireFormat wire,
+      ConfigurableEnvironment environment,
+      boolean isInline) {
+    return new Rig(apart(() -> new Site(settings, wire, environment)), wire, isInline);
+  }
+
+  /** Starts a rig with a worker for these tasks. */
+  public static Rig withWorker(
+      WarrenSettings settings,
+      WireFormat wire,
+      TaskRegistry tasks,
+      List<String> queues,
+      boolean isInline) {
+    return apart(
+        () -> {
+          Rig rig = new Rig(Site.borrow(settings), wire, isInline);
+          rig.isBorrowed = true;
+          try {
+            WorkerRuntime runtime = PlainWorker.of(rig.broker, wire, tasks, queues);
+            rig.attach(runtime);
+            runtime.start();
+            rig.begin();
+            return rig;
+          } catch (RuntimeException | Error e) {
+            rig.close();
+            throw e;
+          }
+        });
+  }
+
+  /** Runs work on a daemon thread that has no transaction. */
+  static <T extends @Nullable Object> T apart(Callable<T> work) {
+    return Patience.join(HELPERS.submit(work));
+  }
+
+  private static void runApart(Runnable work) {
+    Patience.join(HELPERS.submit(work));
+  }
+
+  /** Takes charge of a worker that has not started. */
+  public void attach(WorkerRuntime runtime) {
+    runtime.queueNames().forEach(site::consume);
+    runtime.surroundRuns(runs::run);
+    worker = runtime;
+  }
+
+  /** Waits until the worker is ready, and lets the engine take over what it declares. */
+  public void begin() {
+    WorkerRuntime runtime = worker;
+    if (runtime != null) {
+      runtime.registry().countRatesBy(site.clock);
+      Patience.await(
+          "the worker is ready",
+          () ->
+              runtime.health().reasonNotReady() == null
+                  && site.engine.knows(runtime.name())
+                  && isMovingDelays());
+    }
+    runApart(
+        () ->
+            Patience.await("the engine has the worker's schedules", site.engine::readDeclarations));
+  }
+
+  private boolean isMovingDelays() {
+    return site.broker.queues(Site::isDelayLevel).stream()
+            .filter(level -> level.consumers() > 0)
+            .count()
+        == DelayLevels.LEVELS;
+  }
+
+  /**
+   * Returns a client for the code under test. Call it once.
+   *
+   * @param recorder receives each call, and whether it goes with the transaction of its thread
+   * @param around makes the stored tasks that callers get
+   */
+  public Warren warren(
+      BiConsumer<TaskCall<?>, Boolean> recorder, UnaryOperator<StoredTasks> around) {
+    return new ProbeWarren(this, recorder, around);
+  }
+
+  /** The application's connections. */
+  public Broker broker() {
+    return broker;
+  }
+
+  public Clock clock() {
+    return site.clock;
+  }
+
+  public Faults faults() {
+    return faults;
+  }
+
+  /**
+   * Asks one of the engine's services, once all that is on its way has arrived. No task begins for
+   * that.
+   */
+  public <S, T extends @Nullable Object> T ask(Class<S> service, Function<S, T> question) {
+    drain.settle();
+    return apart(() -> question.apply(site.engine.bean(service)));
+  }
+
+  // --- time --------------------------------------------------------------------------------------
+
+  /** Moves the time, and runs all that is due on the way. */
+  public void advance(Duration time) {
+    Instant end = site.now().plus(time);
+    drain.all();
+    while (site.now().isBefore(end)) {
+      runApart(() -> moveTowards(end));
+      drain.all();
+    }
+    runApart(
+        () -> {
+          handles.awaitFinished();
+          site.engine.keepHouse();
+        });
+  }
+
+  private void moveTowards(Instant end) {
+    site.moveTo(
+        Stream.of(site.engine.nextDue(), deliveries.nextDue())
+            .flatMap(Optional::stream)
+            .reduce(end, (one, other) -> other.isBefore(one) ? other : one));
+    site.engine.keepHouse();
+    runs.timeHasMoved();
+  }
+
+  /**
+   * In the mode INLINE, runs what has become due. While a task runs, a drain is under way already.
+   */
+  void submitted() {
+    if (isInline && !drain.isInside()) {
+      drain.all();
+    }
+  }
+
+  /** As {@link #submitted}, for the thread of an outbox, which a drain waits for. */
+  void submittedInTheBackground() {
+    if (isInline) {
+      HELPERS.execute(Threads.guarded("warren-test", this::submitted));
+    }
+  }
+
+  /** Creates or replaces a limit. */
+  public void limit(String name, Map<String, ?> definition) {
+    try {
+      Limit limit = LimitSettings.read(name, definition, site.engine.bean(RequestBinder.class));
+      var unused = apart(() -> site.engine.bean(Limits.class).put(name, limit));
+    } catch (RefusalException e) {
+      throw new IllegalArgumentException("limit " + name + ": " + e.getMessage(), e);
+    }
+    submitted();
+  }
+
+  // --- faults of the broker ----------------------------------------------------------------------
+
+  /** From now on a queue rejects each task. */
+  public void fillQueue(String queue) {
+    QueueSettings settings = broker.settings().queue(queue);
+    if (settings.maxLength() != null && !settings.isBounded()) {
+      throw new IllegalArgumentException(
+          "queue '%s' is never full, because its settings say that it has no bound; give it one for this test"
+              .formatted(queue));
+    }
+    site.broker.turnstile().fill(queue);
+  }
+
+  /** Closes all connections, and accepts none until {@link #heal}. */
+  public void stopBroker() {
+    if (!site.broker.isStopped()) {
+      drain.settle();
+      beforeTheStop = site.workQueues();
+      brokerIsBack = new CompletableFuture<>();
+      site.broker.stop();
+    }
+  }
+
+  /** Completes once the broker is not stopped. */
+  CompletableFuture<@Nullable Void> brokerIsBack() {
+    return brokerIsBack;
+  }
+
+  /** Ends all faults. */
+  public void heal() {
+    faults.heal();
+    site.broker.turnstile().makeRoom();
+    if (site.broker.isStopped()) {
+      site.broker.resume();
+      site.ofTheEngine.start();
+      broker.start();
+      Map<String, Integer> wanted =
+          beforeTheStop.stream().collect(Collectors.toMap(QueueView::name, QueueView::consumers));
+      Patience.await(
+          "all consumers are back",
+          () ->
+              site.workQueues().stream()
+                  .allMatch(queue -> queue.consumers() >= wanted.getOrDefault(queue.name(), 0)));
+      brokerIsBack.complete(null);
+    }
+  }
+
+  // --- the end of a test -------------------------------------------------------------------------
+
+  /** Ends all faults, and drops the tasks that wait in the broker. */
+  public void empty() {
+    heal();
+    underWay.stopFeeds();
+    runs.all().forEach(run -> run.thread().interrupt());
+    runApart(
+        () ->
+            Patience.await(
+                "the tasks of the last test have ended",
+                () -> !underWay.hasOutboxRows() && site.isQuiet(0, () -> underWay.isBusy(true))));
+    site.broker.turnstile().clear(queue -> false);
+  }
+
+  /** Forgets all tasks, items and faults, and returns to the present. */
+  public void reset() {
+    empty();
+    underWay.forgetRefusals();
+    handles.clear();
+    deliveries.clear();
+    runs.clear();
+    site.returnToThePresent();
+    runApart(site.engine::clear);
+    begin();
+  }
+
+  /** A second call does nothing. */
+  @Override
+  public void close() {
+    if (isClosed.getAndSet(true)) {
+      return;
+    }
+    drain.close();
+    if (!isBorrowed) {
+      client.close();
+      broker.close();
+      site.close();
+      return;
+    }
+    try {
+      empty();
+      broker.close();
+      Patience.await("the engine is idle", () -> site.isQuiet(0, () -> false));
+      runApart(site::giveBack);
+    } catch (RuntimeException | Error e) {
+      broker.close();
+      site.close();
+      throw e;
+    } finally {
+      HELPERS.execute(this::stopThreads); // a graceful stop takes up to a second
+    }
+  }
+
+  private void stopThreads() {
+    client.close();
+    Optional.ofNullable(worker).ifPresent(WorkerRuntime::stop);
+  }
+}

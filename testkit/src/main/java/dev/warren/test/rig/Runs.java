@@ -1,0 +1,127 @@
+package dev.warren.test.rig;
+
+import dev.warren.wire.TaskMessage;
+import dev.warren.worker.execute.Outcome;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** The tasks that run now, and how they have come about. Thread-safe. */
+final class Runs {
+  /** This many tasks in a row, each submitted by the one before at the same time, are a loop. */
+  private static final int DEEPEST = 200;
+
+  /** A task on its slot's thread. */
+  record Run(String id, String task, Thread thread) {}
+
+  @SuppressWarnings("ThreadLocalUsage") // each probe has its own slots
+  private final ThreadLocal<@Nullable Run> ofThisThread = new InheritableThreadLocal<>();
+
+  private final Faults faults;
+  private final Deque<Run> running = new ConcurrentLinkedDeque<>();
+  private final Map<String, Integer> depths = new ConcurrentHashMap<>();
+  private final Set<String> ended = ConcurrentHashMap.newKeySet();
+  private final AtomicLong begun = new AtomicLong();
+  private final AtomicReference<@Nullable String> unknown = new AtomicReference<>();
+
+  Runs(Faults faults) {
+    this.faults = faults;
+  }
+
+  /** Surrounds each run of the worker. */
+  Outcome run(TaskMessage task, Supplier<Outcome> code) {
+    Run run = new Run(task.id(), task.task(), Thread.currentThread());
+    begun.incrementAndGet();
+    running.push(run);
+    ofThisThread.set(run);
+    try {
+      Outcome outcome = faults.run(task, code);
+      if (outcome.kind() == Outcome.Kind.UNKNOWN_TASK) {
+        unknown.set(
+            "task %s goes nowhere: %s"
+                .formatted(task.task(), Objects.requireNonNull(outcome.error()).message()));
+      } else if (outcome.kind() != Outcome.Kind.LOST && faults.deliversTwice()) {
+        ended.add(task.id());
+      }
+      return outcome;
+    } finally {
+      ofThisThread.remove();
+      running.remove(run);
+    }
+  }
+
+  /** The run that this thread belongs to, or was started by; null if there is none. */
+  @Nullable Run current() {
+    Run run = ofThisThread.get();
+    return run != null && running.contains(run) ? run : null;
+  }
+
+  /** The latest first. */
+  List<Run> all() {
+    return List.copyOf(running);
+  }
+
+  /** How many runs have begun. */
+  long begun() {
+    return begun.get();
+  }
+
+  /**
+   * Whether a task has run to its end since the last such question, while tasks are delivered
+   * twice.
+   */
+  boolean takeEnded(String id) {
+    return ended.remove(id);
+  }
+
+  /**
+   * @throws AssertionError once for a task that no bean has
+   */
+  void requireKnownTasks() {
+    String why = unknown.getAndSet(null);
+    if (why != null) {
+      throw new AssertionError(why);
+    }
+  }
+
+  /** Notes a task that this thread has submitted. */
+  void submitted(String id) {
+    Run parent = current();
+    if (parent != null) {
+      depths.put(id, depths.getOrDefault(parent.id(), 0) + 1);
+    }
+  }
+
+  /**
+   * @throws AssertionError if a task is the last of too many that have submitted each other
+   */
+  void requireNoLoop(TaskMessage task) {
+    String parent = task.canvas().parentId();
+    int inherited = parent == null ? 0 : depths.getOrDefault(parent, 0) + 1;
+    int depth = depths.merge(task.id(), inherited, Math::max);
+    if (depth > DEEPEST) {
+      throw new AssertionError(
+          "the drain does not end: task %s submits itself, directly or through others, %d times in a row"
+              .formatted(task.task(), DEEPEST));
+    }
+  }
+
+  /** A task that submits itself for a later time is no loop. */
+  void timeHasMoved() {
+    depths.clear();
+  }
+
+  void clear() {
+    depths.clear();
+    ended.clear();
+    unknown.set(null);
+  }
+}

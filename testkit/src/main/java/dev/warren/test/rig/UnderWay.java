@@ -1,0 +1,114 @@
+package dev.warren.test.rig;
+
+import dev.warren.AsyncResult;
+import dev.warren.client.RabbitWarren;
+import dev.warren.client.submit.RabbitResultStream;
+import dev.warren.engine.search.QueryStore;
+import dev.warren.engine.task.StoredTask;
+import dev.warren.wire.IntakeFormat;
+import dev.warren.wire.TaskError;
+import java.util.List;
+import java.util.Queue;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
+
+/** What the application's client has begun, and the broker does not show. Thread-safe. */
+final class UnderWay {
+  /**
+   * @param stop ends it
+   */
+  private record Feed(
+      String queue, BooleanSupplier isFeeding, BooleanSupplier isOver, Runnable stop) {}
+
+  private final Site site;
+  private final RabbitWarren client;
+  private final Queue<Feed> feeds = new ConcurrentLinkedQueue<>();
+  private final List<BooleanSupplier> outboxes = new CopyOnWriteArrayList<>();
+  private final Queue<UUID> unanswered = new ConcurrentLinkedQueue<>();
+
+  UnderWay(Site site, RabbitWarren client) {
+    this.site = site;
+    this.client = client;
+  }
+
+  boolean isInCallback() {
+    return client.callbacks().isInCallback();
+  }
+
+  /** Whether it decodes a result, runs a callback, or publishes. */
+  boolean isBusy(boolean withCallbacks) {
+    return client.results().isBusy()
+        || (withCallbacks && client.callbacks().isBusy())
+        || client.broker().isSending();
+  }
+
+  /** Notes a map, a group or a chord, which is sent in the background. */
+  void feeds(String queue, AsyncResult<?> handle) {
+    CompletableFuture<Void> accepted = handle.acceptance();
+    feeds.add(new Feed(queue, () -> !accepted.isDone(), accepted::isDone, handle::cancel));
+  }
+
+  void feeds(String queue, RabbitResultStream<?> stream) {
+    feeds.add(new Feed(queue, stream::isFeeding, stream.done()::isDone, stream::close));
+  }
+
+  /**
+   * Whether more tasks will reach the broker by themselves, or as soon as others have left their
+   * queue.
+   */
+  boolean isFeeding() {
+    feeds.removeIf(feed -> feed.isOver.getAsBoolean());
+    return !site.broker.isStopped()
+        && feeds.stream()
+            .anyMatch(
+                feed ->
+                    feed.isFeeding.getAsBoolean() && !site.broker.turnstile().isFilled(feed.queue));
+  }
+
+  void addOutbox(BooleanSupplier hasRows) {
+    outboxes.add(hasRows);
+  }
+
+  /** Blocks for the application's database. */
+  boolean hasOutboxRows() {
+    return outboxes.stream().anyMatch(BooleanSupplier::getAsBoolean);
+  }
+
+  /** Notes a stored task whose caller does not learn of a refusal. */
+  void storedUnseen(UUID id) {
+    unanswered.add(id);
+  }
+
+  /**
+   * @throws AssertionError if the engine has refused such a task
+   */
+  void requireNoRefusal() {
+    for (UUID id = unanswered.poll(); id != null; id = unanswered.poll()) {
+      StoredTask task = site.engine.bean(QueryStore.class).find(id).orElse(null);
+      TaskError error = task == null ? null : task.error();
+      if (task != null
+          && error != null
+          && task.attempts() == 0
+          && error.type().equals(IntakeFormat.REFUSED)) {
+        throw new AssertionError(
+            "the engine has refused task %s: %s".formatted(task.task(), error.message()));
+      }
+    }
+  }
+
+  /** Ends the maps and streams that are still sent. */
+  void stopFeeds() {
+    for (Feed feed = feeds.poll(); feed != null; feed = feeds.poll()) {
+      if (!feed.isOver.getAsBoolean()) {
+        feed.stop.run();
+      }
+    }
+  }
+
+  void forgetRefusals() {
+    unanswered.clear();
+  }
+}
