@@ -45,7 +45,7 @@ public final class InProcessBroker implements AutoCloseable {
   private static final long CROWDED_BYTES = 8L * 1024 * 1024;
 
   private final UUID id = UUID.randomUUID();
-  private final Callbacks callbacks = new Callbacks();
+  private final Notifier callbacks = new Notifier();
   private final VirtualHost host;
   private final Clock clock;
   private final ScheduledExecutorService timer = Threads.scheduler("warren-in-process-expiry");

@@ -47,7 +47,7 @@ final class InProcessChannel extends ShutdownNotifierComponent {
 
   private final InProcessConnection connection;
   private final VirtualHost host;
-  private final Callbacks.Line deliveries;
+  private final Notifier.Line deliveries;
   private final Channel face = FACES.of(this);
   private final List<ConfirmListener> confirmListeners = new CopyOnWriteArrayList<>();
   private final List<ReturnCallback> returnListeners = new CopyOnWriteArrayList<>();

@@ -28,16 +28,16 @@ final class InProcessConnection extends ShutdownNotifierComponent {
       new Faces<>(Connection.class, InProcessConnection.class);
 
   final VirtualHost host;
-  final Callbacks callbacks;
+  final Notifier callbacks;
 
   /** Has what the AMQP client does on a connection's reader thread. */
-  final Callbacks.Line reader;
+  final Notifier.Line reader;
 
   private final String name;
   private final Connection face = FACES.of(this);
   private final Set<InProcessChannel> channels = new LinkedHashSet<>(); // guarded by host
 
-  InProcessConnection(VirtualHost host, Callbacks callbacks, String name) {
+  InProcessConnection(VirtualHost host, Notifier callbacks, String name) {
     this.host = host;
     this.callbacks = callbacks;
     this.reader = callbacks.line();

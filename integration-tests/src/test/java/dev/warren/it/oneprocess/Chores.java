@@ -3,12 +3,14 @@ package dev.warren.it.oneprocess;
 import dev.warren.Signal;
 import dev.warren.StoredTasks;
 import dev.warren.TaskRef;
+import dev.warren.autoconfigure.EmbeddedSettings;
 import dev.warren.worker.Isolation;
 import dev.warren.worker.Task;
 import dev.warren.worker.TaskContext;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
+import org.springframework.core.env.Environment;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -32,10 +34,12 @@ public class Chores {
   /** How many runs have noted something in this instance. */
   final AtomicInteger runs = new AtomicInteger();
 
-  Chores(DataSource source, StoredTasks tasks) {
+  Chores(DataSource source, StoredTasks tasks, Environment settings) {
     this.jdbc = new JdbcTemplate(source);
     this.tasks = tasks;
-    jdbc.execute(TABLE);
+    if (!EmbeddedSettings.isChild(settings)) {
+      jdbc.execute(TABLE);
+    }
   }
 
   static int count(JdbcTemplate jdbc, String tag, String what) {

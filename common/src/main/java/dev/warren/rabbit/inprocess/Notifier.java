@@ -17,8 +17,8 @@ import org.slf4j.LoggerFactory;
  * Calls consumers and listeners. A receiver that blocks delays only its own {@link Line}. Idle
  * threads end, so there is nothing to close. Thread-safe.
  */
-final class Callbacks {
-  private static final Logger log = LoggerFactory.getLogger(Callbacks.class);
+final class Notifier {
+  private static final Logger log = LoggerFactory.getLogger(Notifier.class);
 
   private final Executor threads =
       new ThreadPoolExecutor(
