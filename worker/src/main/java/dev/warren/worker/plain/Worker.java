@@ -7,6 +7,7 @@ import dev.warren.WarrenException.ConfigurationException;
 import dev.warren.WarrenSettings;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.connection.BrokerUris;
+import dev.warren.rabbit.inprocess.InProcessBroker;
 import dev.warren.telemetry.WarrenTelemetry;
 import dev.warren.wire.WireFormat;
 import dev.warren.worker.Isolation;
@@ -28,6 +29,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 
 /**
  * A worker that needs no Spring, for plain Java, Quarkus and Micronaut. It runs tasks in threads.
@@ -42,6 +44,8 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 public final class Worker implements AutoCloseable {
 
+  private static final String NAME = "warren-worker";
+
   private final Broker broker;
   private final WorkerRuntime runtime;
   private boolean isClosed; // guarded by this
@@ -55,7 +59,16 @@ public final class Worker implements AutoCloseable {
    * Begins a worker for a broker, whose URI is as for {@link dev.warren.Warren#connect(String)}.
    */
   public static Builder builder(String uri) {
-    return new Builder(uri);
+    return new Builder(
+        settings -> {
+          BrokerUris uris = BrokerUris.parse(uri);
+          return new Broker(uris.factory(), uris.addresses(), settings, NAME);
+        });
+  }
+
+  /** Begins a worker for a broker in this process. For Warren's own modules. */
+  public static Builder builder(InProcessBroker broker) {
+    return new Builder(settings -> new Broker(broker, settings, NAME));
   }
 
   /** Whether the worker takes tasks now. */
@@ -76,7 +89,7 @@ public final class Worker implements AutoCloseable {
   /** Collects what a worker needs. Not thread-safe. */
   public static final class Builder {
 
-    private final String uri;
+    private final Function<WarrenSettings, Broker> connect;
     private final List<Object> objects = new ArrayList<>();
     private final List<String> queues = new ArrayList<>();
     private final List<TaskInterceptor> interceptors = new ArrayList<>();
@@ -85,8 +98,8 @@ public final class Worker implements AutoCloseable {
     private WarrenSettings settings = WarrenSettings.defaults();
     private WorkerProperties properties = WorkerProperties.defaults();
 
-    private Builder(String uri) {
-      this.uri = uri;
+    private Builder(Function<WarrenSettings, Broker> connect) {
+      this.connect = connect;
     }
 
     /**
@@ -153,8 +166,7 @@ public final class Worker implements AutoCloseable {
               .toList();
       requireNoSpring(tasks);
       registry.intercept(carriers, interceptors);
-      BrokerUris uris = BrokerUris.parse(uri);
-      Broker broker = new Broker(uris.factory(), uris.addresses(), settings, "warren-worker");
+      Broker broker = connect.apply(settings);
       WorkerRuntime runtime = null;
       try {
         if (broker.start() instanceof AccessRefusedException refused) {
