@@ -2,6 +2,7 @@ package dev.warren;
 
 import dev.warren.client.RabbitWarren;
 import dev.warren.telemetry.WarrenTelemetry;
+import java.util.List;
 import tools.jackson.core.type.TypeReference;
 
 /**
@@ -51,6 +52,36 @@ public interface Warren extends AutoCloseable {
    */
   static Warren connect(String uri, WarrenSettings settings, WarrenTelemetry telemetry) {
     return RabbitWarren.connect(uri, settings, telemetry);
+  }
+
+  /**
+   * Returns a Warren that needs no RabbitMQ: its broker is in this JVM. No other process can reach
+   * it, and its tasks and items end with it. It has no stored tasks, and does not keep the JVM
+   * alive.
+   *
+   * <pre>{@code
+   * try (Warren warren = Warren.local(new MailTasks())) {
+   *   warren.pool().apply(SEND, "ada@example.com");          // in a thread
+   *   warren.pool(4, ImageTasks.class).map(SHRINK, files);   // in four child processes
+   * }
+   * }</pre>
+   *
+   * <p>Tasks need the dependency {@code warren-worker}. For a worker with other settings, use
+   * {@code Worker.builder(warren)}. {@link #close} lets the tasks finish that run in threads, for
+   * up to 30 s.
+   *
+   * @param tasks objects with tasks for {@link #pool()}. They run in as many threads as there are
+   *     processors
+   * @throws WarrenException.ConfigurationException if an object has no task or a wrong one, or the
+   *     worker is not on the class path
+   */
+  static Warren local(Object... tasks) {
+    return local(WarrenSettings.defaults(), tasks);
+  }
+
+  /** Like {@link #local(Object...)}, with settings. */
+  static Warren local(WarrenSettings settings, Object... tasks) {
+    return RabbitWarren.local(settings, List.of(tasks));
   }
 
   /** Returns a pool for the default queue. Like {@link #pool(String)}. */
@@ -169,6 +200,10 @@ public interface Warren extends AutoCloseable {
    * <p>A process knows the tasks of {@link ProcessPoolSettings#taskClasses} and loads no other part
    * of this application. The logger {@code dev.warren.pool.output} logs the output of the
    * processes.
+   *
+   * <p>If the broker is in this process, the processes are the children of a worker in this JVM. A
+   * task's time limit then kills its process, the processes cannot call back, and the logger is
+   * {@code dev.warren.worker.child.output}.
    *
    * @throws IllegalArgumentException if the settings name no task class and the demo worker's are
    *     not on the class path

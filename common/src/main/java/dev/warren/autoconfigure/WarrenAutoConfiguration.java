@@ -19,6 +19,7 @@ import org.springframework.amqp.rabbit.connection.CachingConnectionFactory;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Value;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -124,6 +125,12 @@ public class WarrenAutoConfiguration {
     WireFormat wire = new WireFormat(settings.maxMessageBytes(), modules.orderedStream().toList());
     PayloadCodecs.addTo(wire.payloads(), payloads, beans);
     return wire;
+  }
+
+  @Bean
+  @Nullable UnreachableParts warrenUnreachableParts(
+      EmbeddedSettings settings, ConfigurableListableBeanFactory beans, Environment environment) {
+    return settings.embedded() ? new UnreachableParts(beans, environment) : null;
   }
 
   @Bean

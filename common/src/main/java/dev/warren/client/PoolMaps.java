@@ -10,7 +10,7 @@ import dev.warren.client.result.ItemSender;
 import dev.warren.client.result.MapResult;
 import dev.warren.client.submit.ClientContext;
 import dev.warren.client.submit.PoolTasks;
-import dev.warren.process.WorkerProcessPool;
+import dev.warren.process.OwnProcesses;
 import dev.warren.rabbit.connection.Deadline;
 import java.util.Collection;
 import java.util.List;
@@ -71,7 +71,7 @@ final class PoolMaps {
 
   /** The chunk size of Python's {@code Pool.map}: four chunks for each slot. */
   int defaultChunkSize(int items) throws InterruptedException {
-    WorkerProcessPool owned = tasks.processes();
+    OwnProcesses owned = tasks.processes();
     int slots = owned == null ? listeningSlots() : owned.maximum();
     long chunks = 4L * Math.max(1, slots);
     return (int) Math.max(1, (items + chunks - 1) / chunks);

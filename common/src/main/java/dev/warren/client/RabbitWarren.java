@@ -26,8 +26,10 @@ import dev.warren.client.submit.Acceptances;
 import dev.warren.client.submit.ClientContext;
 import dev.warren.client.submit.InputFeeders;
 import dev.warren.client.submit.Interceptors;
+import dev.warren.client.submit.UnservedQueues;
 import dev.warren.control.ControlSender;
 import dev.warren.control.LostTaskDetector;
+import dev.warren.process.LocalWorkers;
 import dev.warren.process.ProcessOrders;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.BrokerNode;
@@ -36,11 +38,14 @@ import dev.warren.rabbit.connection.QueueState;
 import dev.warren.rabbit.connection.Threads;
 import dev.warren.rabbit.connection.Topology;
 import dev.warren.rabbit.event.SentEvents;
+import dev.warren.rabbit.inprocess.InProcessBroker;
 import dev.warren.rabbit.reply.ReplyListener;
 import dev.warren.telemetry.WarrenTelemetry;
 import dev.warren.wire.WireFormat;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -78,6 +83,8 @@ public final class RabbitWarren implements Warren, ClientContext {
 
   private final WarrenTelemetry telemetry;
   private final OwnedPools owned;
+  private final UnservedQueues unserved;
+  private final Deque<Runnable> closedLast = new ArrayDeque<>(); // guarded by this
   private final Interceptors interceptors = new Interceptors();
   private final RabbitStoredTasks stored;
   private final StoredTasks storedForCallers;
@@ -94,6 +101,7 @@ public final class RabbitWarren implements Warren, ClientContext {
     this.broker = broker;
     this.telemetry = telemetry.on(() -> BrokerNode.address(broker));
     this.owned = new OwnedPools(broker, timer);
+    this.unserved = new UnservedQueues(broker.inProcess(), timer);
     this.wire = wire;
     this.ownsBroker = ownsBroker;
     this.results = new ResultReader(wire);
@@ -120,6 +128,43 @@ public final class RabbitWarren implements Warren, ClientContext {
     }
     WireFormat wire = new WireFormat(settings.maxMessageBytes());
     return new RabbitWarren(broker, wire, telemetry, true, UnaryOperator.identity());
+  }
+
+  /** Starts a broker in this process; see {@link Warren#local(WarrenSettings, Object...)}. */
+  public static Warren local(WarrenSettings settings, List<Object> tasks) {
+    for (Object object : tasks) {
+      if (object instanceof Class<?> type) {
+        throw new IllegalArgumentException(
+            "Warren.local takes objects: pass new %1$s(), or run the class in processes with pool(4, %1$s.class)"
+                .formatted(type.getSimpleName()));
+      }
+    }
+    InProcessBroker inProcess = new InProcessBroker();
+    Broker broker = new Broker(inProcess, settings, "warren-client");
+    broker.start();
+    WireFormat wire = new WireFormat(settings.maxMessageBytes());
+    RabbitWarren warren =
+        new RabbitWarren(broker, wire, WarrenTelemetry.NONE, true, UnaryOperator.identity());
+    warren.closeLast(inProcess::close);
+    try {
+      if (!tasks.isEmpty()) {
+        LocalWorkers.load().start(warren, tasks);
+      }
+      return warren;
+    } catch (RuntimeException e) {
+      warren.close();
+      throw e;
+    }
+  }
+
+  /**
+   * Adds an action to the end of {@link #close}, before those that were added earlier.
+   *
+   * @throws PoolClosedException if this Warren is closed
+   */
+  public synchronized void closeLast(Runnable action) {
+    requireOpen();
+    closedLast.push(action);
   }
 
   /** Returns a Warren on a broker connection that the caller opens and closes. */
@@ -211,6 +256,16 @@ public final class RabbitWarren implements Warren, ClientContext {
   @Override
   public long unacceptedTasks() {
     return acceptances.unaccepted();
+  }
+
+  @Override
+  public UnservedQueues unserved() {
+    return unserved;
+  }
+
+  @Override
+  public boolean belongsToSpring() {
+    return !ownsBroker;
   }
 
   @Override
@@ -348,6 +403,7 @@ public final class RabbitWarren implements Warren, ClientContext {
     if (ownsBroker) {
       broker.close();
     }
+    closedLast.forEach(Runnable::run); // nothing is added any more
   }
 
   @Override

@@ -25,6 +25,7 @@ import dev.warren.client.submit.GroupSender;
 import dev.warren.client.submit.Messages;
 import dev.warren.client.submit.PoolLifecycle;
 import dev.warren.client.submit.PoolTasks;
+import dev.warren.process.OwnProcesses;
 import dev.warren.process.WorkerProcessPool;
 import dev.warren.rabbit.connection.Deadline;
 import dev.warren.rabbit.connection.ErrorText;
@@ -49,7 +50,7 @@ final class RabbitWorkerPool extends BlockingCalls {
   private final String queue;
   private final PoolLifecycle life;
   private final PoolTasks tasks;
-  private final @Nullable WorkerProcessPool owned;
+  private final @Nullable OwnProcesses owned;
 
   // The maps and streams that have not ended, for terminate().
   private final PoolMaps maps;

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.jar.JarFile;
 import java.util.jar.Manifest;
 import java.util.regex.Pattern;
@@ -19,6 +20,13 @@ import org.jspecify.annotations.Nullable;
  * processes then have the same classes. Immutable.
  */
 public final class JvmCommand {
+
+  /**
+   * Variables that configure a JVM. A child has its own JVM, and a debugger's port can be used only
+   * once.
+   */
+  public static final Set<String> VARIABLES =
+      Set.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
 
   private static final String BOOT_LOADER = "org.springframework.boot.loader.";
   private static final String BOOT_LAUNCHER = BOOT_LOADER + "launch.PropertiesLauncher";

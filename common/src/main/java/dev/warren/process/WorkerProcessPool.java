@@ -36,7 +36,7 @@ import org.slf4j.LoggerFactory;
  *       has ended.
  * </ul>
  */
-public final class WorkerProcessPool {
+public final class WorkerProcessPool implements OwnProcesses {
 
   /** Receives the events of the pool. Called on the supervisor's thread. */
   public interface Listener {
@@ -114,12 +114,12 @@ public final class WorkerProcessPool {
     return JvmCommand.of(MAIN, settings.jvmArgs());
   }
 
-  /** The largest number of processes. */
+  @Override
   public int maximum() {
     return settings.processes();
   }
 
-  /** Starts processes if there are too few for the tasks. Cheap; called for every task. */
+  @Override
   public void need(int tasks) {
     if (!ending
         && broken == null
@@ -129,7 +129,7 @@ public final class WorkerProcessPool {
     }
   }
 
-  /** Why no process can be started, or null. */
+  @Override
   public @Nullable WarrenException broken() {
     return broken;
   }
@@ -137,11 +137,12 @@ public final class WorkerProcessPool {
   /**
    * Asks the processes to end after their last task, and kills them after {@link #STOP_TIMEOUT}.
    */
+  @Override
   public void stop() {
     end(WorkerProcess::terminate);
   }
 
-  /** Kills all processes at once, even if they run tasks. */
+  @Override
   public void kill() {
     end(WorkerProcess::kill);
   }
@@ -151,6 +152,7 @@ public final class WorkerProcessPool {
    *
    * @return false if a process is left after the timeout
    */
+  @Override
   public boolean awaitGone(long nanos) throws InterruptedException {
     try {
       gone.get(nanos, TimeUnit.NANOSECONDS);

@@ -14,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -32,8 +33,10 @@ class TutorialTest {
   void theTutorialOfPoolsPrintsWhatPythonsPrints() throws Exception {
     List<String> python = run(List.of("python3", EXAMPLE.resolve("pool_tutorial.py").toString()));
     List<String> warren = run(warren("pool"));
+    List<String> local = run(warren("pool"), Map.of());
 
     assertThat(comparable(warren)).isEqualTo(comparable(python));
+    assertThat(comparable(local)).as("without a broker").isEqualTo(comparable(python));
     assertThat(warren).first().isEqualTo("[0, 1, 4, 9, 16, 25, 36, 49, 64, 81]");
   }
 
@@ -64,11 +67,17 @@ class TutorialTest {
   }
 
   private List<String> run(List<String> command) throws IOException, InterruptedException {
+    return run(command, Map.of("WARREN_BROKER", TestBroker.shared().uri()));
+  }
+
+  private List<String> run(List<String> command, Map<String, String> broker)
+      throws IOException, InterruptedException {
     Path output = Files.createTempFile(folder, "output", ".txt");
     Path errors = Files.createTempFile(folder, "errors", ".txt");
     ProcessBuilder builder =
         new ProcessBuilder(command).redirectOutput(output.toFile()).redirectError(errors.toFile());
-    builder.environment().put("WARREN_BROKER", TestBroker.shared().uri());
+    builder.environment().remove("WARREN_BROKER");
+    builder.environment().putAll(broker);
     builder.environment().put("JAVA_TOOL_OPTIONS", String.join(" ", ShortLivedJvm.options()));
     Process process = builder.start();
     try {

@@ -33,6 +33,11 @@ public interface ClientContext {
 
   InputFeeders feeders();
 
+  UnservedQueues unserved();
+
+  /** Returns whether this client is a bean of a Spring application. */
+  boolean belongsToSpring();
+
   /** Returns what records the tasks that are sent. */
   WarrenTelemetry telemetry();
 

@@ -4,11 +4,15 @@ import dev.warren.ProcessPoolSettings;
 import dev.warren.TaskCall;
 import dev.warren.WarrenException.EncodingException;
 import dev.warren.WarrenSettings;
+import dev.warren.process.LocalWorkers;
+import dev.warren.process.OwnProcesses;
 import dev.warren.process.ProcessOrders;
+import dev.warren.process.WorkerProcessPool;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 
@@ -27,6 +31,29 @@ final class PoolProcesses {
   private PoolProcesses() {}
 
   /**
+   * Prepares the processes of a pool. On RabbitMQ each is a worker. They cannot reach a broker in
+   * this process, so there they are the children of one worker.
+   *
+   * @param unfinished returns the number of unfinished tasks
+   */
+  static OwnProcesses prepare(
+      ClientContext warren,
+      String queue,
+      ProcessPoolSettings pool,
+      IntSupplier unfinished,
+      WorkerProcessPool.Listener listener) {
+    ProcessOrders orders = orders(warren, queue, pool);
+    if (warren.broker().inProcess() == null) {
+      return new WorkerProcessPool(pool, orders, unfinished, listener);
+    }
+    return LocalWorkers.load()
+        .prepare(
+            new LocalWorkers.Pool(
+                warren.broker(), warren.wire(), queue, pool, orders, warren.belongsToSpring()),
+            listener);
+  }
+
+  /**
    * Returns the settings for processes that consume from a queue.
    *
    * @throws EncodingException if the initializer's arguments cannot be written as JSON
@@ -34,7 +61,12 @@ final class PoolProcesses {
   static ProcessOrders orders(ClientContext warren, String queue, ProcessPoolSettings pool) {
     WarrenSettings settings = warren.broker().settings();
     TaskCall<?> initializer = pool.initializer();
-    Map<String, String> all = new LinkedHashMap<>(warren.broker().connectionProperties());
+    Map<String, String> all = new LinkedHashMap<>();
+    if (warren.broker().inProcess() != null) {
+      all.put("warren.embedded", "true");
+    } else {
+      all.putAll(warren.broker().connectionProperties());
+    }
     all.put("warren.max-message-bytes", String.valueOf(settings.maxMessageBytes()));
     all.put("warren.publish-timeout", settings.publishTimeout().toString());
     all.put("warren.confirm-timeout", settings.confirmTimeout().toString());

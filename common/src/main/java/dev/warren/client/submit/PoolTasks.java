@@ -7,6 +7,7 @@ import dev.warren.WarrenException.EncodingException;
 import dev.warren.WarrenException.PoolTerminatedException;
 import dev.warren.client.result.PendingResult;
 import dev.warren.client.result.Revoker;
+import dev.warren.process.OwnProcesses;
 import dev.warren.process.WorkerProcessPool;
 import dev.warren.rabbit.TaskSender;
 import dev.warren.rabbit.connection.ErrorText;
@@ -37,7 +38,7 @@ public final class PoolTasks {
   private final Supplier<String> replyQueue; // the name may change
   private final TaskSender sender;
   private final PoolLifecycle life;
-  private final @Nullable WorkerProcessPool owned;
+  private final @Nullable OwnProcesses owned;
 
   /** The handles that have not ended. */
   private final Set<PendingResult<?>> handles = ConcurrentHashMap.newKeySet();
@@ -61,8 +62,7 @@ public final class PoolTasks {
     this.owned =
         processes == null
             ? null
-            : new WorkerProcessPool(
-                processes, PoolProcesses.orders(warren, queue, processes), handles::size, listener);
+            : PoolProcesses.prepare(warren, queue, processes, handles::size, listener);
   }
 
   public String queueName() {
@@ -70,7 +70,7 @@ public final class PoolTasks {
   }
 
   /** The pool's own processes, or null. */
-  public @Nullable WorkerProcessPool processes() {
+  public @Nullable OwnProcesses processes() {
     return owned;
   }
 
@@ -243,6 +243,9 @@ public final class PoolTasks {
       boolean waitForRoom) {
     handle.isSentAs(message);
     String target = otherQueue == null ? queue : otherQueue;
+    if (owned == null || !target.equals(queue)) {
+      warren.unserved().watch(target);
+    }
     warren
         .telemetry()
         .send(

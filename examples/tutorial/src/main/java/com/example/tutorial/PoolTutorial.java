@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.IntStream;
-import org.springframework.stereotype.Component;
 
 /** Python's "Using a pool of workers", beside it in {@code pool_tutorial.py}. */
 final class PoolTutorial {
@@ -26,7 +25,6 @@ final class PoolTutorial {
   private PoolTutorial() {}
 
   /** What the pool's processes can do. */
-  @Component
   static class Tasks {
 
     @Task("f")

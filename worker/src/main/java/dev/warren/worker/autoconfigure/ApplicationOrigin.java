@@ -1,5 +1,6 @@
 package dev.warren.worker.autoconfigure;
 
+import dev.warren.process.JvmCommand;
 import dev.warren.process.ProcessOrders;
 import dev.warren.worker.WorkerProperties;
 import java.lang.management.ManagementFactory;
@@ -44,13 +45,6 @@ record ApplicationOrigin(
   private static final List<String> SECRET = List.of("SPRING_RABBITMQ_", "WARREN_PRODUCER_");
 
   private static final String JSON = "spring.application.json";
-
-  /**
-   * Variables that configure a JVM. A child has its own JVM, and a debugger's port can be used only
-   * once.
-   */
-  private static final Set<String> OF_A_JVM =
-      Set.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
 
   /** System properties that a JVM, its logging or its web server set themselves. */
   private static final Pattern SET_BY_ITSELF =
@@ -135,7 +129,8 @@ record ApplicationOrigin(
   List<String> inherited(Set<String> variables) {
     return variables.stream()
         .filter(name -> !isSecret(name) && !secrets.contains(variable(name)))
-        .filter(name -> !OF_A_JVM.contains(name) && !variable(name).equals(variable(JSON)))
+        .filter(
+            name -> !JvmCommand.VARIABLES.contains(name) && !variable(name).equals(variable(JSON)))
         .toList();
   }
 

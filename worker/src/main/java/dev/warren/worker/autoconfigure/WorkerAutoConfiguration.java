@@ -9,7 +9,6 @@ import dev.warren.wire.DeclaredTurns;
 import dev.warren.wire.WireFormat;
 import dev.warren.worker.Isolation;
 import dev.warren.worker.WorkerProperties;
-import dev.warren.worker.WorkerProperties.ChildProperties;
 import dev.warren.worker.execute.DeclaredSchedules;
 import dev.warren.worker.execute.Initializer;
 import dev.warren.worker.execute.IsolationRouter;
@@ -25,9 +24,7 @@ import dev.warren.worker.process.ChildTasks;
 import dev.warren.worker.process.ProcessExecutor;
 import dev.warren.worker.runtime.WorkerRuntime;
 import dev.warren.worker.telemetry.WorkerTelemetry;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ScheduledExecutorService;
@@ -50,7 +47,6 @@ import org.springframework.context.support.AbstractApplicationContext;
 import org.springframework.core.env.Environment;
 import org.springframework.core.task.VirtualThreadTaskExecutor;
 import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
-import org.springframework.util.unit.DataSize;
 
 /**
  * Turns a Spring application into a worker: callers can run every bean's {@link
@@ -219,25 +215,13 @@ public class WorkerAutoConfiguration {
                 + " set warren.worker.isolation=thread",
             null);
       }
-      ChildProperties child = properties.child();
-      List<String> environment = new ArrayList<>(application.inherited(System.getenv().keySet()));
-      environment.addAll(child.environment());
-      DataSize maxMemory = child.maxMemory();
       return new ProcessExecutor(
           registry,
           wire,
-          new ChildSettings(
-              properties.concurrency(),
-              child.maxTasks(),
-              child.maxAge(),
-              maxMemory == null ? null : maxMemory.toBytes(),
-              child.startTimeout(),
-              child.silence(),
-              child.jvmArgs(),
-              environment,
-              settings.maxMessageBytes(),
-              child.cache(),
-              child.exposeOutput()),
+          ChildSettings.of(
+              properties,
+              application.inherited(System.getenv().keySet()),
+              settings.maxMessageBytes()),
           () ->
               application
                   .with(TaskBeans.NAMES, tasks.names())

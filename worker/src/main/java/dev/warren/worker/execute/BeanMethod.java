@@ -15,6 +15,11 @@ import java.lang.reflect.Type;
 public record BeanMethod(
     Object receiver, Method written, Method invocable, Class<?> beanClass, Type declared) {
 
+  /** A method that only a child calls. Its worker needs the rules, and creates no object. */
+  public static BeanMethod inChild(Class<?> type, Method method) {
+    return new BeanMethod(type, method, method, type, type);
+  }
+
   /** A method of an object without a proxy. */
   public static BeanMethod of(Object bean, Method method) {
     return new BeanMethod(bean, method, method, bean.getClass(), bean.getClass());

@@ -1,9 +1,13 @@
 package dev.warren.worker.execute;
 
 import dev.warren.WarrenException.ConfigurationException;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -68,6 +72,35 @@ public final class Initializer {
           "the initializer '%s' failed: %s%s".formatted(task, e, place(e)), e);
     }
     log.info("the initializer '{}' has run", task);
+  }
+
+  /**
+   * Runs a method with {@code @PoolInitializer}.
+   *
+   * @throws ConfigurationException if it has parameters, is not public, or throws
+   */
+  public static void call(Method method, Supplier<BeanMethod> receiver) {
+    String place = method.getDeclaringClass().getSimpleName() + "." + method.getName();
+    if (method.getParameterCount() > 0 || !Modifier.isPublic(method.getModifiers())) {
+      throw new ConfigurationException(
+          "@PoolInitializer %s: such a method must be public and have no parameters"
+              .formatted(place),
+          null);
+    }
+    BeanMethod way = receiver.get();
+    try {
+      Method callable = way.invocable();
+      callable.setAccessible(true); // a public method of a package-private bean
+      callable.invoke(way.receiver());
+    } catch (InvocationTargetException e) { // the user's code
+      Throwable thrown = e.getCause() == null ? e : e.getCause();
+      throw new ConfigurationException(
+          "@PoolInitializer %s failed: %s".formatted(place, thrown), thrown);
+    } catch (IllegalAccessException e) {
+      throw new ConfigurationException(
+          "@PoolInitializer %s cannot be called: %s".formatted(place, e), e);
+    }
+    log.info("@PoolInitializer {} has run", place);
   }
 
   private List<JsonNode> arguments() {

@@ -24,7 +24,7 @@ public final class PlainTasks {
    */
   public static List<DeclaredTask> register(Object object, TaskRegistry registry) {
     Class<?> type = object.getClass();
-    List<DeclaredTask> tasks = DeclaredTask.of(type, annotated(type));
+    List<DeclaredTask> tasks = of(type);
     if (tasks.isEmpty()) {
       throw new ConfigurationException(
           "%s has no task: annotate a public method with @Task, or implement an interface with @TaskApi"
@@ -35,14 +35,22 @@ public final class PlainTasks {
     return tasks;
   }
 
+  /** Returns the tasks of a class. */
+  public static List<DeclaredTask> of(Class<?> type) {
+    return DeclaredTask.of(type, annotated(type));
+  }
+
+  /** Returns the methods of a class and of its superclasses. */
+  public static Stream<Method> methods(Class<?> type) {
+    return Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass)
+        .flatMap(owner -> Arrays.stream(owner.getDeclaredMethods()));
+  }
+
   /** A method that overrides a task is that task. */
   private static Map<Method, Task> annotated(Class<?> type) {
     Map<Method, Task> found = new LinkedHashMap<>();
     Set<List<Object>> signatures = new HashSet<>();
-    Stream.concat(
-            Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass)
-                .flatMap(owner -> Arrays.stream(owner.getDeclaredMethods())),
-            interfaceMethods(type))
+    Stream.concat(methods(type), interfaceMethods(type))
         .filter(method -> !method.isBridge() && method.isAnnotationPresent(Task.class))
         .filter(
             method ->

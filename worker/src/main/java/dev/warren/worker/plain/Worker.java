@@ -2,9 +2,11 @@ package dev.warren.worker.plain;
 
 import dev.warren.ContextCarrier;
 import dev.warren.PayloadCodec;
+import dev.warren.Warren;
 import dev.warren.WarrenException.AccessRefusedException;
 import dev.warren.WarrenException.ConfigurationException;
 import dev.warren.WarrenSettings;
+import dev.warren.client.RabbitWarren;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.connection.BrokerUris;
 import dev.warren.rabbit.inprocess.InProcessBroker;
@@ -23,6 +25,9 @@ import dev.warren.worker.execute.TaskLogs;
 import dev.warren.worker.execute.TaskRegistry;
 import dev.warren.worker.execute.TaskRules;
 import dev.warren.worker.execute.ThreadExecutor;
+import dev.warren.worker.process.ChildSettings;
+import dev.warren.worker.process.PlainChild;
+import dev.warren.worker.process.ProcessExecutor;
 import dev.warren.worker.runtime.WorkerRuntime;
 import dev.warren.worker.telemetry.WorkerTelemetry;
 import java.util.ArrayList;
@@ -30,17 +35,23 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A worker that needs no Spring, for plain Java, Quarkus and Micronaut. It runs tasks in threads.
- * Child processes, {@code once} and {@code @Schedule} need Spring, and stop its start.
+ * A worker that needs no Spring, for plain Java, Quarkus and Micronaut. {@code once} and
+ * {@code @Schedule} need Spring, and stop its start.
+ *
+ * <p>Tasks run in threads, or in child processes if their {@link Isolation} says so. A child
+ * creates its own task objects, interceptors, contexts and codecs, so their classes then need a
+ * constructor without parameters.
  *
  * <pre>{@code
  * Worker worker = Worker.builder("amqp://user:secret@localhost").register(new MailTasks()).start();
  * Runtime.getRuntime().addShutdownHook(new Thread(worker::close));
  * }</pre>
  *
- * It keeps the JVM alive until it is closed. Thread-safe.
+ * Unless it belongs to a local {@link Warren}, it keeps the JVM alive until it is closed.
+ * Thread-safe.
  */
 public final class Worker implements AutoCloseable {
 
@@ -64,6 +75,24 @@ public final class Worker implements AutoCloseable {
           BrokerUris uris = BrokerUris.parse(uri);
           return new Broker(uris.factory(), uris.addresses(), settings, NAME);
         });
+  }
+
+  /**
+   * Begins a worker for a {@link Warren#local(Object...) local} Warren, with that Warren's settings
+   * and codecs. The worker ends with the Warren, and does not keep the JVM alive.
+   *
+   * @throws IllegalArgumentException if the Warren is connected to RabbitMQ
+   */
+  public static Builder builder(Warren local) {
+    RabbitWarren owner = local instanceof RabbitWarren ours ? ours : null;
+    InProcessBroker broker = owner == null ? null : owner.broker().inProcess();
+    if (owner == null || broker == null) {
+      throw new IllegalArgumentException(
+          "this Warren is not local; for a worker on RabbitMQ, use Worker.builder(uri)");
+    }
+    Builder builder = builder(broker).settings(owner.broker().settings());
+    builder.owner = owner;
+    return builder;
   }
 
   /** Begins a worker for a broker in this process. For Warren's own modules. */
@@ -97,6 +126,7 @@ public final class Worker implements AutoCloseable {
     private final List<PayloadCodec> codecs = new ArrayList<>();
     private WarrenSettings settings = WarrenSettings.defaults();
     private WorkerProperties properties = WorkerProperties.defaults();
+    private @Nullable RabbitWarren owner;
 
     private Builder(Function<WarrenSettings, Broker> connect) {
       this.connect = connect;
@@ -156,7 +186,10 @@ public final class Worker implements AutoCloseable {
      * @throws AccessRefusedException if the broker refuses the user
      */
     public Worker start() {
-      WireFormat wire = new WireFormat(settings.maxMessageBytes());
+      WireFormat wire =
+          owner != null && codecs.isEmpty()
+              ? owner.wire()
+              : new WireFormat(settings.maxMessageBytes());
       codecs.forEach(wire.payloads()::add);
       TaskRegistry registry =
           new TaskRegistry(wire, properties.celery().exceptions(), properties.celery().results());
@@ -165,6 +198,7 @@ public final class Worker implements AutoCloseable {
               .flatMap(object -> PlainTasks.register(object, registry).stream())
               .toList();
       requireNoSpring(tasks);
+      PlainChild child = child();
       registry.intercept(carriers, interceptors);
       Broker broker = connect.apply(settings);
       WorkerRuntime runtime = null;
@@ -172,9 +206,14 @@ public final class Worker implements AutoCloseable {
         if (broker.start() instanceof AccessRefusedException refused) {
           throw refused;
         }
-        runtime = runtime(broker, wire, registry, withQueues(tasks));
+        runtime = runtime(broker, wire, registry, withQueues(tasks), child);
         Worker worker = new Worker(broker, runtime);
-        runtime.start();
+        if (owner == null) {
+          runtime.start();
+        } else {
+          runtime.startAsDaemon();
+          owner.closeLast(worker::close);
+        }
         var unused = runtime.spent().thenRunAsync(worker::close);
         return worker;
       } catch (RuntimeException e) {
@@ -190,21 +229,15 @@ public final class Worker implements AutoCloseable {
       if (tasks.isEmpty()) {
         throw new ConfigurationException("this worker knows no task: register an object", null);
       }
-      if (properties.isolation() == Isolation.PROCESS
-          || properties.initializer() != null
-          || properties.readyFile() != null) {
+      if (properties.initializer() != null || properties.readyFile() != null) {
         throw new ConfigurationException(
-            "child processes, an initializer and a ready file need a worker with Spring; remove that setting",
-            null);
+            "an initializer and a ready file need a worker with Spring; remove that setting", null);
       }
       for (DeclaredTask task : tasks) {
-        Task rules = task.annotation();
-        if (task.isOnce()
-            || (rules != null && rules.isolation() == Isolation.PROCESS)
-            || task.method().getAnnotationsByType(Schedule.class).length > 0) {
+        if (task.isOnce() || task.method().getAnnotationsByType(Schedule.class).length > 0) {
+
           throw new ConfigurationException(
-              "task %s needs a worker with Spring, for a child process, once or @Schedule"
-                  .formatted(task.name()),
+              "task %s needs a worker with Spring, for once or @Schedule".formatted(task.name()),
               null);
         }
       }
@@ -219,31 +252,61 @@ public final class Worker implements AutoCloseable {
           : properties;
     }
 
-    private static WorkerRuntime runtime(
-        Broker broker, WireFormat wire, TaskRegistry registry, WorkerProperties properties) {
+    /** What a child creates: nothing if all tasks run in threads. */
+    private PlainChild child() {
+      List<Class<?>> tasks =
+          classes(objects).stream()
+              .filter(type -> PlainTasks.of(type).stream().anyMatch(this::runsInChild))
+              .toList();
+      return tasks.isEmpty()
+          ? new PlainChild(tasks, List.of(), List.of(), List.of())
+          : new PlainChild(tasks, classes(carriers), classes(interceptors), classes(codecs));
+    }
+
+    private boolean runsInChild(DeclaredTask task) {
+      Task rules = task.annotation();
+      Isolation own = rules == null ? Isolation.DEFAULT : rules.isolation();
+      return (own == Isolation.DEFAULT ? properties.isolation() : own) == Isolation.PROCESS;
+    }
+
+    private static List<Class<?>> classes(List<?> objects) {
+      return objects.stream().<Class<?>>map(Object::getClass).toList();
+    }
+
+    private WorkerRuntime runtime(
+        Broker broker,
+        WireFormat wire,
+        TaskRegistry registry,
+        WorkerProperties own,
+        PlainChild child) {
       AtomicInteger slots = new AtomicInteger();
+      boolean isDaemon = owner != null;
+      int maxBytes = settings.maxMessageBytes();
       TaskRules rules =
           new TaskRules(
-              Isolation.THREAD,
-              properties.softTimeLimit(),
-              properties.timeLimit(),
-              RetryPolicy.NONE,
-              null);
+              own.isolation(), own.softTimeLimit(), own.timeLimit(), RetryPolicy.NONE, null);
       return new WorkerRuntime(
           broker,
           wire,
           registry,
-          properties,
-          slot -> new Thread(slot, "warren-slot-" + slots.incrementAndGet()),
+          own,
+          slot -> {
+            Thread thread = new Thread(slot, "warren-slot-" + slots.incrementAndGet());
+            thread.setDaemon(isDaemon || thread.isDaemon());
+            return thread;
+          },
           timer ->
               new IsolationRouter(
                   registry,
                   rules,
                   new ThreadExecutor(
-                      registry, timer, TaskLogs.of(properties.captureLogs()), properties.stackAt()),
-                  () -> {
-                    throw new IllegalStateException("no task runs in a process");
-                  }),
+                      registry, timer, TaskLogs.of(own.captureLogs()), own.stackAt()),
+                  () ->
+                      new ProcessExecutor(
+                          registry,
+                          wire,
+                          ChildSettings.of(own, PlainChild.inheritedVariables(), maxBytes),
+                          () -> child.orders(own, maxBytes, PlainChild.inheritedProperties()))),
           WorkerTelemetry.NONE,
           WarrenTelemetry.NONE);
     }

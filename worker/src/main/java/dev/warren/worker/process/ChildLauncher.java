@@ -24,7 +24,6 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Starts children. Thread-safe.
@@ -62,13 +61,14 @@ final class ChildLauncher implements AutoCloseable {
   private static final List<Path> PROGRAMS = List.of(Path.of("/usr/bin"), Path.of("/bin"));
 
   private final ChildSettings settings;
-  private final SingletonSupplier<Frame> orders;
+  private final Supplier<ProcessOrders> orders;
   private final ChildClassPath code;
   private final JvmCommand java;
   private final List<String> prefix = new ArrayList<>();
   private final boolean ownGroup;
   private final ChildRunDirectory folder;
   private final AtomicInteger number = new AtomicInteger();
+  private @Nullable Frame ordersFrame; // used by the starter's thread
 
   /**
    * Starts all children, because the kernel treats the death of the starting thread as the death of
@@ -88,7 +88,7 @@ final class ChildLauncher implements AutoCloseable {
    */
   ChildLauncher(ChildSettings settings, Supplier<ProcessOrders> orders) {
     this.settings = settings;
-    this.orders = SingletonSupplier.of(() -> OrderFrames.frame(orders.get()));
+    this.orders = orders;
     Path setsid = program("setsid");
     Path setpriv = program("setpriv");
     this.ownGroup = setsid != null;
@@ -196,7 +196,10 @@ final class ChildLauncher implements AutoCloseable {
       }
       Child child = new Child(process, door, TaskFrames.mostBytes(settings.maxMessageBytes()));
       child.over().thenRun(() -> Deletion.of(own));
-      child.attend(orders.obtain());
+      if (ordersFrame == null) {
+        ordersFrame = OrderFrames.frame(orders.get());
+      }
+      child.attend(ordersFrame);
       return child;
     } catch (IOException | RuntimeException e) {
       door.close();

@@ -7,21 +7,11 @@ import java.io.IOException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.SocketChannel;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.function.Consumer;
-import org.springframework.boot.SpringApplication;
-import org.springframework.boot.WebApplicationType;
-import org.springframework.boot.context.event.ApplicationStartedEvent;
-import org.springframework.context.ApplicationContext;
 
 /**
- * The main class of a child: the worker's own application, which only runs tasks, one after the
- * other. A child has no web server, creates beans only when a task needs them, and skips the
- * application's runners.
+ * The main class of a child, which runs tasks one after the other: a {@link SpringChild} or a
+ * {@link PlainChild}.
  *
  * <p>A child ends when its worker does.
  */
@@ -32,23 +22,6 @@ public final class ChildMain {
 
   /** The value of {@link #ROLE} in a child. */
   public static final String CHILD = "child";
-
-  private static final Map<String, String> OWN =
-      Map.of(
-          ROLE,
-          CHILD,
-          "spring.main.web-application-type",
-          "none",
-          "spring.main.lazy-initialization",
-          "true",
-          "spring.main.banner-mode",
-          "off",
-          "spring.main.log-startup-info",
-          "false",
-          "logging.file.name",
-          "", // the worker logs this output
-          "logging.file.path",
-          "");
 
   private ChildMain() {}
 
@@ -66,7 +39,11 @@ public final class ChildMain {
     ProcessOrders orders = line.orders();
     orders.setSystemProperties();
     try {
-      run(orders, application -> serve(line, application.getBean(ChildTasks.class)));
+      if (PlainChild.isOrdered(orders)) {
+        serve(line, PlainChild.tasks(orders));
+      } else {
+        SpringChild.run(orders, tasks -> serve(line, tasks));
+      }
     } catch (Throwable e) {
       line.refuse(cause(e));
       Runtime.getRuntime().halt(1);
@@ -76,6 +53,7 @@ public final class ChildMain {
   /** Runs tasks until the process ends. */
   private static void serve(ParentConnection line, ChildTasks tasks) {
     tasks.prepare();
+    System.clearProperty(ProcessOrders.STARTING);
     line.ready();
     tasks.run(line);
   }
@@ -90,38 +68,11 @@ public final class ChildMain {
     return Causes.innermost(thrown).toString();
   }
 
-  /**
-   * Starts the application up to the point before its runners. Work that the application does once
-   * at its start must not run in each child.
-   */
-  private static void run(ProcessOrders orders, Consumer<ApplicationContext> serve) {
-    List<Class<?>> sources = new ArrayList<>();
-    orders.sources().forEach(name -> sources.add(load(name)));
-    SpringApplication application = new SpringApplication(sources.toArray(Class<?>[]::new));
-    application.setWebApplicationType(WebApplicationType.NONE);
-    application.setDefaultProperties(new HashMap<>(orders.defaults()));
-    application.addListeners(
-        (ApplicationStartedEvent started) -> serve.accept(started.getApplicationContext()));
-    application.run(arguments(orders.properties()));
-  }
-
-  private static Class<?> load(String name) {
+  static Class<?> load(String name) {
     try {
       return Class.forName(name, false, Thread.currentThread().getContextClassLoader());
     } catch (ClassNotFoundException e) {
       throw new ConfigurationException(name + " is not on the class path of a child", e);
     }
-  }
-
-  /**
-   * The arguments of the application. A child's own settings replace those of its worker, because
-   * two values for one setting would become a list.
-   */
-  static String[] arguments(Map<String, String> properties) {
-    Map<String, String> all = new TreeMap<>(properties);
-    all.putAll(OWN);
-    return all.entrySet().stream()
-        .map(one -> "--" + one.getKey() + "=" + one.getValue().replace("${", "\\${"))
-        .toArray(String[]::new);
   }
 }

@@ -97,6 +97,11 @@ final class ChildPool implements AutoCloseable {
     return locked(failures::isReady);
   }
 
+  /** The number of starts that have failed since a child started last. */
+  int failedInARow() {
+    return locked(failures::inARow);
+  }
+
   /** The number of children that run a task or can take one. */
   int size() {
     return locked(all::size);

@@ -1,8 +1,10 @@
 package dev.warren.worker.process;
 
+import dev.warren.worker.WorkerProperties;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,6 +41,29 @@ public record ChildSettings(
   public ChildSettings {
     jvmArgs = List.copyOf(jvmArgs);
     environment = List.copyOf(environment);
+  }
+
+  /**
+   * Returns the settings for a worker's children.
+   *
+   * @param inherited the variables that a child inherits beside those that the properties name
+   */
+  public static ChildSettings of(
+      WorkerProperties worker, List<String> inherited, int maxMessageBytes) {
+    WorkerProperties.ChildProperties child = worker.child();
+    var maxMemory = child.maxMemory();
+    return new ChildSettings(
+        worker.concurrency(),
+        child.maxTasks(),
+        child.maxAge(),
+        maxMemory == null ? null : maxMemory.toBytes(),
+        child.startTimeout(),
+        child.silence(),
+        child.jvmArgs(),
+        Stream.concat(inherited.stream(), child.environment().stream()).toList(),
+        maxMessageBytes,
+        child.cache(),
+        child.exposeOutput());
   }
 
   /** Creates settings with which no caller gets the output of a child. */

@@ -8,9 +8,10 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.SecureDirectoryStream;
 import java.nio.file.attribute.BasicFileAttributeView;
+import java.util.Comparator;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.util.FileSystemUtils;
 
 /**
  * Deletes files and folders without following links, even if another process replaces a folder by a
@@ -29,7 +30,11 @@ final class Deletion {
       if (place instanceof SecureDirectoryStream<Path> secure) {
         delete(secure, absolute.getFileName());
       } else {
-        FileSystemUtils.deleteRecursively(absolute);
+        try (Stream<Path> all = Files.walk(absolute)) {
+          for (Path one : all.sorted(Comparator.reverseOrder()).toList()) {
+            Files.deleteIfExists(one);
+          }
+        }
       }
     } catch (NoSuchFileException e) {
       // already deleted

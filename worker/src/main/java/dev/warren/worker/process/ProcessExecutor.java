@@ -27,6 +27,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.ObjIntConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -57,6 +58,7 @@ public final class ProcessExecutor implements TaskExecutor {
   private final ChildLauncher launcher;
   private final ChildPool pool;
   private final Map<Thread, Run> runs = new ConcurrentHashMap<>(); // by the slot's thread
+  private volatile ObjIntConsumer<String> onFailedStart = (why, inARow) -> {};
 
   private record Run(Child child, ChildAttempt attempt) {
 
@@ -88,6 +90,11 @@ public final class ProcessExecutor implements TaskExecutor {
         () -> Threads.named("warren-child-archive").newThread(launcher::makeArchive).start(),
         ARCHIVE_AFTER.toMillis(),
         TimeUnit.MILLISECONDS);
+  }
+
+  /** Sets who hears that a task got no child: why, and how many starts have failed in a row. */
+  public void onFailedStart(ObjIntConsumer<String> listener) {
+    onFailedStart = listener;
   }
 
   @Override
@@ -160,6 +167,7 @@ public final class ProcessExecutor implements TaskExecutor {
     } catch (InterruptedException e) {
       return revoked.getAsBoolean() ? Outcome.revoked() : Outcome.abandoned();
     } catch (ChildStartException e) {
+      onFailedStart.accept(String.valueOf(e.getMessage()), pool.failedInARow());
       return Outcome.notStarted(e.getMessage());
     }
     try {

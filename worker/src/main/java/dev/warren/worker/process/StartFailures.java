@@ -62,6 +62,10 @@ final class StartFailures {
     return inARow < NOT_READY;
   }
 
+  int inARow() {
+    return inARow;
+  }
+
   /** The number of failed starts; {@link #reset} does not change it. */
   int total() {
     return total;

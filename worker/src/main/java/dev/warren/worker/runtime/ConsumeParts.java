@@ -9,6 +9,8 @@ import dev.warren.worker.consume.DeliveryRenewals;
 import dev.warren.worker.consume.WorkerQueues;
 import dev.warren.worker.settle.UnsettledDeliveries;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The parts that take messages from the broker and hold them.
@@ -23,6 +25,8 @@ record ConsumeParts(
     DeliveryRenewals renewals,
     DelayMover mover,
     Optional<CeleryDelays> celeryDelays) {
+
+  private static final Logger log = LoggerFactory.getLogger(ConsumeParts.class);
 
   static ConsumeParts assemble(WorkerContext context, SettlementParts settle, SlotParts slot) {
     Broker broker = context.broker();
@@ -43,7 +47,17 @@ record ConsumeParts(
         unsettled,
         new DeliveryRenewals(broker, properties.renewAfter()),
         mover,
-        Optional.ofNullable(properties.celery().delayedDelivery())
-            .map(type -> new CeleryDelays(broker, context.queueNames(), type)));
+        celeryDelays(context));
+  }
+
+  private static Optional<CeleryDelays> celeryDelays(WorkerContext context) {
+    String type = context.properties().celery().delayedDelivery();
+    if (type != null && context.broker().inProcess() != null) {
+      log.warn(
+          "warren.worker.celery.delayed-delivery has no effect, because no Celery client can reach a broker in this process; remove the setting, or use RabbitMQ");
+      return Optional.empty();
+    }
+    return Optional.ofNullable(type)
+        .map(queues -> new CeleryDelays(context.broker(), context.queueNames(), queues));
   }
 }

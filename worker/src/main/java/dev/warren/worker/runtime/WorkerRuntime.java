@@ -146,6 +146,15 @@ public final class WorkerRuntime {
    *     arguments
    */
   public void start() {
+    start(false);
+  }
+
+  /** As {@link #start()}, but the worker does not keep the JVM alive. */
+  public void startAsDaemon() {
+    start(true);
+  }
+
+  private void start(boolean isDaemon) {
     context.queueNames().forEach(broker::declare);
     settle.shared().inspect(context.queueNames());
     consume.celeryDelays().ifPresent(CeleryDelays::start);
@@ -157,7 +166,9 @@ public final class WorkerRuntime {
     }
     control.start();
     slot.threads().start();
-    new Thread(this::keepAlive, "warren-worker").start();
+    if (!isDaemon) {
+      new Thread(this::keepAlive, "warren-worker").start();
+    }
     upkeep.start();
     sweeper.start();
     consume.mover().start();
@@ -237,6 +248,20 @@ public final class WorkerRuntime {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
+  }
+
+  /**
+   * Interrupts the running tasks, which kills their children, and stops. Blocks until that is done.
+   */
+  public void stopNow() {
+    Threads.bounded("warren-cancel", STOP_TIMEOUT, consume.consumers()::stop);
+    slot.slots().requeueWaiting();
+    try {
+      slot.runner().interrupt(STOP_TIMEOUT);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    stop();
   }
 
   /** Stops gracefully. Blocks until that is done. */

@@ -15,6 +15,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 class PlainWorkerTest {
 
   public static class InChild {
+    InChild(int state) {}
+
     @Task(value = "child", isolation = Isolation.PROCESS)
     public void run() {}
   }
@@ -47,7 +49,7 @@ class PlainWorkerTest {
 
   static Stream<Arguments> refused() {
     return Stream.of(
-        Arguments.of(new InChild(), "task child needs a worker with Spring"),
+        Arguments.of(new InChild(1), "InChild, which needs a constructor without parameters"),
         Arguments.of(new Once(), "task once needs a worker with Spring"),
         Arguments.of(new Scheduled(), "task hourly needs a worker with Spring"),
         Arguments.of(new Overloaded(), "two tasks are named 'Overloads.send'"));

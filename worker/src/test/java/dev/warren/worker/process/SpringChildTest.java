@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-class ChildMainTest {
+class SpringChildTest {
 
   @Test
   void whatAChildNeedsGoesInPlaceOfWhatItsWorkerWasGiven() {
     String[] arguments =
-        ChildMain.arguments(
+        SpringChild.arguments(
             Map.of("spring.main.web-application-type", "servlet", "logging.file.name", "w.log"));
 
     assertThat(arguments)
@@ -20,7 +20,7 @@ class ChildMainTest {
 
   @Test
   void otherSettingsAreItsWorkersAsTheyAre() {
-    assertThat(ChildMain.arguments(Map.of("words.ignored", "${a}")))
+    assertThat(SpringChild.arguments(Map.of("words.ignored", "${a}")))
         .contains("--words.ignored=\\${a}");
   }
 }

@@ -1,0 +1,26 @@
+package dev.warren.process;
+
+import dev.warren.WarrenException;
+import org.jspecify.annotations.Nullable;
+
+/** The processes that belong to one pool. Thread-safe; only {@link #awaitGone} blocks. */
+public interface OwnProcesses {
+
+  /** The largest number of processes. */
+  int maximum();
+
+  /** Starts processes if there are too few for the tasks. Cheap; called for every task. */
+  void need(int tasks);
+
+  /** Why no process can be started, or null. */
+  @Nullable WarrenException broken();
+
+  /** Ends the processes, after the pool's last call has ended. */
+  void stop();
+
+  /** Kills all processes at once, even if they run tasks. */
+  void kill();
+
+  /** Waits until no process is left. Returns false if one is left after the timeout. */
+  boolean awaitGone(long nanos) throws InterruptedException;
+}

@@ -1,0 +1,201 @@
+package dev.warren.worker.process;
+
+import dev.warren.ContextCarrier;
+import dev.warren.PayloadCodec;
+import dev.warren.WarrenException.ConfigurationException;
+import dev.warren.process.JvmCommand;
+import dev.warren.process.ProcessOrders;
+import dev.warren.telemetry.WarrenTelemetry;
+import dev.warren.wire.WireFormat;
+import dev.warren.worker.CaptureLogs;
+import dev.warren.worker.CeleryProperties;
+import dev.warren.worker.PoolInitializer;
+import dev.warren.worker.TaskInterceptor;
+import dev.warren.worker.WorkerProperties;
+import dev.warren.worker.execute.BeanMethod;
+import dev.warren.worker.execute.Initializer;
+import dev.warren.worker.execute.PlainTasks;
+import dev.warren.worker.execute.TaskLogs;
+import dev.warren.worker.execute.TaskRegistry;
+import dev.warren.worker.execute.ThreadExecutor;
+import java.lang.management.ManagementFactory;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A child without Spring. Objects cannot travel to another JVM, so it creates its own from their
+ * classes, each with the constructor that has no parameters.
+ */
+public record PlainChild(
+    List<Class<?>> tasks,
+    List<Class<?>> carriers,
+    List<Class<?>> interceptors,
+    List<Class<?>> codecs) {
+
+  private static final String CARRIERS = "plain.carriers";
+  private static final String INTERCEPTORS = "plain.interceptors";
+  private static final String CODECS = "plain.codecs";
+  private static final String MAX_BYTES = "plain.max-message-bytes";
+  private static final String INITIALIZER = "plain.initializer";
+  private static final String INITIALIZER_ARGS = "plain.initializer-args";
+  private static final String LOGS = "plain.capture-logs";
+  private static final String STACK_AT = "plain.stack-at";
+  private static final String RESULTS = "plain.results";
+  private static final String EXCEPTION = "plain.exception.";
+
+  /** A variable or a system property, as name=value, that leads to the broker. */
+  private static final Pattern OF_THE_BROKER =
+      Pattern.compile("(?i)^spring[._]rabbitmq[._]|amqps?://");
+
+  /**
+   * @throws ConfigurationException if a child could not create one of these classes
+   */
+  public PlainChild {
+    for (Class<?> type :
+        Stream.of(tasks, carriers, interceptors, codecs).flatMap(List::stream).toList()) {
+      if (!canCreate(type)) {
+        throw new ConfigurationException(
+            "a child process creates its own %s, which needs a constructor without parameters; make it a top-level or static class with one, or run the tasks in threads"
+                .formatted(type.getName()),
+            null);
+      }
+    }
+  }
+
+  /** Whether a child can create an object of a class. */
+  public static boolean canCreate(Class<?> type) {
+    return !type.isHidden()
+        && !Modifier.isAbstract(type.getModifiers())
+        && Arrays.stream(type.getDeclaredConstructors())
+            .anyMatch(one -> one.getParameterCount() == 0);
+  }
+
+  /** This process's variables, without those of the broker and of the JVM. */
+  public static List<String> inheritedVariables() {
+    return System.getenv().entrySet().stream()
+        .filter(one -> !OF_THE_BROKER.matcher(one.getKey() + "=" + one.getValue()).find())
+        .map(Map.Entry::getKey)
+        .filter(name -> !JvmCommand.VARIABLES.contains(name))
+        .toList();
+  }
+
+  /** The system properties of this JVM's command line, without those of the broker. */
+  public static Map<String, String> inheritedProperties() {
+    Map<String, String> given = new HashMap<>();
+    for (String argument : ManagementFactory.getRuntimeMXBean().getInputArguments()) {
+      if (argument.startsWith("-D") && !OF_THE_BROKER.matcher(argument.substring(2)).find()) {
+        String[] pair = argument.substring(2).split("=", 2);
+        given.put(pair[0], pair.length == 2 ? pair[1] : "");
+      }
+    }
+    given.remove("java.io.tmpdir"); // a child has its own
+    return given;
+  }
+
+  /** Returns the orders for such a child. */
+  public ProcessOrders orders(
+      WorkerProperties worker, int maxMessageBytes, Map<String, String> systemProperties) {
+    Map<String, String> all = new HashMap<>();
+    all.put(CARRIERS, lines(carriers));
+    all.put(INTERCEPTORS, lines(interceptors));
+    all.put(CODECS, lines(codecs));
+    all.put(MAX_BYTES, String.valueOf(maxMessageBytes));
+    all.put(INITIALIZER, Objects.toString(worker.initializer(), ""));
+    all.put(INITIALIZER_ARGS, Objects.toString(worker.initializerArgs(), ""));
+    all.put(LOGS, worker.captureLogs().name());
+    all.put(STACK_AT, String.valueOf(worker.stackAt()));
+    all.put(RESULTS, worker.celery().results().name());
+    worker.celery().exceptions().forEach((java, python) -> all.put(EXCEPTION + java, python));
+    return new ProcessOrders(all, systemProperties, tasks.stream().map(Class::getName).toList());
+  }
+
+  private static String lines(List<Class<?>> classes) {
+    return classes.stream().map(Class::getName).collect(Collectors.joining("\n"));
+  }
+
+  // --- in the child ------------------------------------------------------------------------------
+
+  static boolean isOrdered(ProcessOrders orders) {
+    return orders.properties().containsKey(MAX_BYTES);
+  }
+
+  static ChildTasks tasks(ProcessOrders orders) {
+    WireFormat wire = new WireFormat(Integer.parseInt(text(orders, MAX_BYTES)));
+    create(orders, CODECS, PayloadCodec.class).forEach(wire.payloads()::add);
+    TaskRegistry registry =
+        new TaskRegistry(
+            wire, exceptions(orders), CeleryProperties.Results.valueOf(text(orders, RESULTS)));
+    List<Object> objects = orders.sources().stream().map(PlainChild::create).toList();
+    objects.stream()
+        .filter(object -> !PlainTasks.of(object.getClass()).isEmpty())
+        .forEach(object -> PlainTasks.register(object, registry));
+    registry.intercept(
+        create(orders, CARRIERS, ContextCarrier.class),
+        create(orders, INTERCEPTORS, TaskInterceptor.class));
+    String task = text(orders, INITIALIZER);
+    Initializer initializer =
+        new Initializer(
+            registry,
+            wire.mapper(),
+            () -> objects.forEach(PlainChild::initialize),
+            task.isEmpty() ? null : task,
+            text(orders, INITIALIZER_ARGS));
+    ScheduledExecutorService timer = ChildTasks.timer();
+    ThreadExecutor executor =
+        new ThreadExecutor(
+            registry,
+            timer,
+            TaskLogs.of(CaptureLogs.valueOf(text(orders, LOGS))),
+            Double.parseDouble(text(orders, STACK_AT)));
+    return new ChildTasks(wire, executor, initializer::run, timer, WarrenTelemetry.NONE);
+  }
+
+  private static String text(ProcessOrders orders, String name) {
+    return orders.properties().getOrDefault(name, "");
+  }
+
+  private static Map<String, String> exceptions(ProcessOrders orders) {
+    return orders.properties().entrySet().stream()
+        .filter(one -> one.getKey().startsWith(EXCEPTION))
+        .collect(
+            Collectors.toMap(
+                one -> one.getKey().substring(EXCEPTION.length()), Map.Entry::getValue));
+  }
+
+  private static void initialize(Object object) {
+    Set<String> done = new HashSet<>(); // a method that is overridden runs once
+    for (Method method : PlainTasks.methods(object.getClass()).toList()) {
+      if (method.isAnnotationPresent(PoolInitializer.class) && done.add(method.getName())) {
+        Initializer.call(method, () -> BeanMethod.of(object, method));
+      }
+    }
+  }
+
+  private static <T> List<T> create(ProcessOrders orders, String list, Class<T> type) {
+    return text(orders, list).lines().map(PlainChild::create).map(type::cast).toList();
+  }
+
+  private static Object create(String name) {
+    try {
+      Constructor<?> constructor = ChildMain.load(name).getDeclaredConstructor();
+      constructor.setAccessible(true);
+      return constructor.newInstance();
+    } catch (ReflectiveOperationException e) {
+      Throwable cause = e instanceof InvocationTargetException ? e.getCause() : e;
+      throw new ConfigurationException(name + " cannot be created: " + cause, cause);
+    }
+  }
+}
