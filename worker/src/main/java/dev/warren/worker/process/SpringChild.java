@@ -23,6 +23,8 @@ final class SpringChild {
           ChildMain.CHILD,
           "spring.main.web-application-type",
           "none",
+          "spring.main.sources",
+          "", // the orders name them, and none may be loaded twice
           "spring.main.lazy-initialization",
           "true",
           "spring.main.banner-mode",

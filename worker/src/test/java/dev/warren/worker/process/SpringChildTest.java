@@ -19,6 +19,12 @@ class SpringChildTest {
   }
 
   @Test
+  void sourcesThatASettingNamesAreNotLoadedASecondTime() {
+    assertThat(SpringChild.arguments(Map.of("spring.main.sources", "com.example.Tasks")))
+        .contains("--spring.main.sources=");
+  }
+
+  @Test
   void otherSettingsAreItsWorkersAsTheyAre() {
     assertThat(SpringChild.arguments(Map.of("words.ignored", "${a}")))
         .contains("--words.ignored=\\${a}");
