@@ -14,6 +14,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -45,7 +46,15 @@ public final class DoctorCommand extends ApiCommand {
             Diagnosis.ofNames(
                 api().get(WAITING).json().path("tasks"),
                 api().get("task-names").json().path("tasks")));
-    check(findings, () -> Diagnosis.ofBroker(api().get("overview").json().path("problems")));
+    check(
+        findings,
+        () -> {
+          JsonNode overview = api().get("overview").json();
+          return Stream.concat(
+                  Diagnosis.ofBroker(overview.path("problems")).stream(),
+                  Diagnosis.ofEmbedding(overview).stream())
+              .toList();
+        });
     String management = System.getenv(BrokerManagement.VARIABLE);
     if (management != null && !management.isBlank()) {
       check(findings, () -> Policies.of(BrokerManagement.queues(management, timeout)));

@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import tools.jackson.databind.JsonNode;
@@ -138,6 +139,17 @@ public final class Diagnosis {
                     one.path("detail").asString(),
                     "Let its pattern spare warren.*; rabbitmqctl list_policies names it"))
         .toList();
+  }
+
+  /** Says so if the overview is that of a producer without RabbitMQ. */
+  public static Optional<Finding> ofEmbedding(JsonNode overview) {
+    return overview.path("embedded").asBoolean(false)
+        ? Optional.of(
+            new Finding(
+                Level.OK,
+                "the broker is embedded in the producer; workers and clients in other processes need RabbitMQ",
+                ""))
+        : Optional.empty();
   }
 
   /** Checks that schedules fire. */

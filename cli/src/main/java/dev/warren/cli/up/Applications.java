@@ -1,6 +1,7 @@
 package dev.warren.cli.up;
 
 import dev.warren.cli.up.StackProcess.Launch;
+import java.io.File;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 /** The producer and the workers of a stack. */
 final class Applications {
 
+  private static final String PRODUCER_MAIN = "dev.warren.producer.ProducerApplication";
   private static final String REFUSAL = "Warren does not start: ";
   private static final String UNREACHABLE = "the broker cannot be reached";
 
@@ -36,6 +38,7 @@ final class Applications {
   private final Thread archiver = new Thread(this::archive, "archiver");
   private final Path run;
   private final int managementPort;
+  private final boolean isEmbedded;
   private volatile @Nullable String refusal;
   private volatile boolean isBrokerStarting = true;
 
@@ -46,7 +49,13 @@ final class Applications {
     this.log = log;
     this.run = checkout.emptyFolder("run");
     this.managementPort = options.managementPort == 0 ? ports.next() : options.managementPort;
-    environment.put("SPRING_RABBITMQ_ADDRESSES", broker.uri());
+    this.isEmbedded = broker.isEmbedded();
+    environment.remove("WARREN_EMBEDDED"); // each process would have a broker of its own
+    if (isEmbedded) {
+      environment.keySet().removeIf(name -> name.startsWith("SPRING_RABBITMQ_"));
+    } else {
+      environment.put("SPRING_RABBITMQ_ADDRESSES", broker.uri());
+    }
     environment.remove("WARREN_QUEUES_TASKS_MAXLENGTH"); // --max-length as-is goes before it
     if (options.maxLength != null) { // both sides declare the queue, so both need its settings
       environment.put("WARREN_QUEUES_TASKS_MAXLENGTH", String.valueOf(options.maxLength));
@@ -94,7 +103,7 @@ final class Applications {
 
   private void archive() {
     try {
-      for (ExtractedJar code : List.of(worker, producer)) {
+      for (ExtractedJar code : isEmbedded ? List.of(producer) : List.of(worker, producer)) {
         if (code.archiveClasses()) {
           log.say(
               "%s starts faster from now on: its classes are archived", code.jar().getFileName());
@@ -142,17 +151,33 @@ final class Applications {
   Service producer() throws IOException {
     ApplicationLog its = logOf("producer");
     List<String> arguments =
-        List.of(
-            "--server.port=" + options.httpPort,
-            "--management.server.port=" + managementPort,
-            "--warren.producer.data=" + checkout.file("producer"),
-            "--warren.producer.observe=tasks");
+        new ArrayList<>(
+            List.of(
+                "--server.port=" + options.httpPort,
+                "--management.server.port=" + managementPort,
+                "--warren.producer.data=" + checkout.file("producer"),
+                "--warren.producer.observe=tasks"));
+    if (isEmbedded) {
+      arguments.addAll(embeddedSettings());
+    }
     return new Service(
         "producer",
         () -> start("producer", producer, arguments, its),
         this::producerIsReady,
         "Accepted tasks are in its database. ",
         log);
+  }
+
+  private List<String> embeddedSettings() {
+    return List.of(
+        "--warren.embedded=true",
+        "--spring.main.sources=dev.warren.demo.AllDemoTasks",
+        // Tasks that compute would occupy the carriers of the requests' virtual threads.
+        "--spring.threads.virtual.enabled=false",
+        options.workers == 0
+            ? "--warren.worker.enabled=false"
+            : "--warren.worker.concurrency=" + options.embeddedSlots(),
+        "--warren.worker.unknown-task-ttl=0s"); // no other worker can come
   }
 
   Service worker(int number) throws IOException {
@@ -182,12 +207,12 @@ final class Applications {
     List<String> command = new ArrayList<>(List.of(Machine.java(), "-XX:+ExitOnOutOfMemoryError"));
     command.addAll(code.jvmOptions());
     command.addAll(options.jvmOptions());
+    // The producer's jar comes first, so that its archive of classes still fits.
     command.addAll(
-        List.of(
-            "-jar",
-            code.jar().toString(),
-            "--spring.main.banner-mode=off",
-            "--spring.output.ansi.enabled=never"));
+        isEmbedded
+            ? List.of("-cp", code.jar() + File.pathSeparator + worker.jar(), PRODUCER_MAIN)
+            : List.of("-jar", code.jar().toString()));
+    command.addAll(List.of("--spring.main.banner-mode=off", "--spring.output.ansi.enabled=never"));
     command.addAll(arguments);
     return StackProcess.start(
         name, new Launch(command, environment, false), line -> output(its, line));

@@ -13,7 +13,8 @@ import java.util.Optional;
 
 /**
  * Chooses the stack's broker: a private node of an installed {@code rabbitmq-server}, or else a
- * container. Without either, installs the distribution's package, as root on Debian or Ubuntu.
+ * container. Without either, installs the distribution's package, as root on Debian or Ubuntu. The
+ * last resort is the embedded broker.
  */
 final class Brokers {
 
@@ -30,32 +31,63 @@ final class Brokers {
   }
 
   /**
-   * Returns the broker to start.
+   * Returns the broker that the options ask for. Without any RabbitMQ, that is the embedded one.
+   *
+   * @throws CliException if this machine has no RabbitMQ, and the options or the data need one
+   */
+  StackBroker choose(UpOptions options) throws IOException, InterruptedException {
+    if (options.isEmbedded) {
+      log.say("the broker is embedded in the producer (--embedded)");
+      return new EmbeddedBroker();
+    }
+    if (options.broker != null) {
+      return GivenBroker.at(options.broker, log);
+    }
+    Optional<StackBroker> own = own(options.amqpPort);
+    if (own.isPresent()) {
+      return own.get();
+    }
+    String needsRabbit = options.optionOfRabbit();
+    if (needsRabbit != null) {
+      throw missing(needsRabbit + " needs one");
+    }
+    // Tasks may wait in that broker, and its clients expect it back.
+    if (!checkout.read(OwnBroker.PORT, "").isEmpty()) {
+      throw missing("an earlier run had one (--embedded runs without it)");
+    }
+    log.say("neither RabbitMQ nor Docker is here, so the broker is embedded in the producer");
+    return new EmbeddedBroker();
+  }
+
+  static CliException missing(String whyNeeded) {
+    return new CliException(
+        ExitCode.FAILED,
+        "no RabbitMQ here, but %s. %s".formatted(whyNeeded, EmbeddedBroker.howToGetRabbit()));
+  }
+
+  /**
+   * Returns the RabbitMQ to start; nothing if this machine has none and none can be installed.
    *
    * @param port the port it should use; 0 for that of the last run
-   * @throws CliException if this machine has none and none can be installed
    */
-  StackBroker own(int port) throws IOException, InterruptedException {
-    Optional<Path> server = PrivateNode.installed();
-    if (server.isEmpty() && ContainerBroker.isAvailable(log)) {
-      return new ContainerBroker(port, checkout, ports, log);
-    }
-    if (server.isEmpty()) {
-      if (!Machine.isDebian() || !Machine.isRoot()) {
-        throw new CliException(
-            ExitCode.FAILED,
-            "no broker here. %s. Or start Docker, or name a RabbitMQ that runs: --broker amqp://user:password@host:5672"
-                .formatted(Machine.howToInstall("RabbitMQ", "rabbitmq-server", "rabbitmq")));
+  Optional<StackBroker> own(int port) throws IOException, InterruptedException {
+    if (PrivateNode.installed().isEmpty()) {
+      if (ContainerBroker.isAvailable(log)) {
+        return Optional.of(new ContainerBroker(port, checkout, ports, log));
       }
-      Runnable end = log.phase(() -> "installing RabbitMQ");
-      try {
-        install();
-      } finally {
-        end.run();
+      if (Machine.isDebian() && Machine.isRoot()) {
+        Runnable end = log.phase(() -> "installing RabbitMQ");
+        try {
+          install();
+        } catch (CliException e) {
+          log.say("%s", String.valueOf(e.getMessage()));
+        } finally {
+          end.run();
+        }
       }
-      server = PrivateNode.installed();
     }
-    return new PrivateNode(server.orElseThrow(), port, checkout, ports, log);
+    return PrivateNode.installed()
+        .map(server -> new PrivateNode(server, port, checkout, ports, log));
   }
 
   /**

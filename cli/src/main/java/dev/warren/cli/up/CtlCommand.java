@@ -29,6 +29,11 @@ public final class CtlCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InterruptedException {
     Checkout checkout = Checkout.current();
+    if (checkout.read(StackBroker.URI_FILE, "").equals(EmbeddedBroker.URI)) {
+      throw new CliException(
+          ExitCode.FAILED,
+          "the last stack was embedded, so there is no RabbitMQ to control: start up with RabbitMQ");
+    }
     if (checkout.read(OwnBroker.PORT, "").isEmpty()) {
       throw new CliException(
           ExitCode.FAILED, Installation.command() + " up has started no broker yet");
@@ -38,6 +43,7 @@ public final class CtlCommand implements Callable<Integer> {
     int first = words.indexOf("ctl") + 1;
     return new Brokers(checkout, new Ports(), log)
         .own(0)
+        .orElseThrow(() -> Brokers.missing("ctl needs one"))
         .ctl(words.subList(first, words.size()))
         .start()
         .waitFor();

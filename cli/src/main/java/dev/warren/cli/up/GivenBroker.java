@@ -47,6 +47,10 @@ final class GivenBroker implements StackBroker {
    * virtual host is written as no path at all.
    */
   static String normalized(String given) {
+    if (given.equals(EmbeddedBroker.URI)) {
+      throw usage(
+          "that stack is embedded, and no other process can reach its broker: start it with RabbitMQ");
+    }
     String uri = given.contains("://") ? given : "amqp://" + given;
     if (!uri.matches("amqps?://.+")) {
       throw usage("--broker must be a URI such as amqp://user:password@host:5672/vhost");

@@ -72,10 +72,7 @@ final class Stack {
     checkout.requireUsableName();
     requireFreePort(options.httpPort, "--http-port");
     // Before the slow build, so that a missing broker is reported at once.
-    StackBroker chosen =
-        options.broker == null
-            ? new Brokers(checkout, ports, log).own(options.amqpPort)
-            : GivenBroker.at(options.broker, log);
+    StackBroker chosen = new Brokers(checkout, ports, log).choose(options);
     broker = chosen;
     new Build(checkout.code(), log).ifStale();
     Runnable end = log.phase(this::progress);
@@ -114,12 +111,12 @@ final class Stack {
       startAndAwait(service, BROKER_LIMIT);
     }
     started.brokerHasStarted();
-    checkout.write("broker.uri", chosen.uri());
+    checkout.write(StackBroker.URI_FILE, chosen.uri());
     describeQueue();
     if (options.workers == 0) {
       api.start(seconds());
     }
-    for (int i = 1; i <= options.workers; i++) {
+    for (int i = 1; i <= (chosen.isEmbedded() ? 0 : options.workers); i++) {
       Service worker = started.worker(i);
       workers.add(worker);
       worker.start(seconds());
@@ -219,8 +216,6 @@ final class Stack {
   }
 
   private void printNextSteps() {
-    Installation code = checkout.code();
-    Path worker = code.isCheckout() ? code.root().relativize(code.worker()) : code.worker();
     boolean hasChosenData = !System.getenv().getOrDefault(Installation.DATA, "").isBlank();
     boolean hasKeys =
         System.getenv().keySet().stream()
@@ -228,8 +223,8 @@ final class Stack {
     log.text(
         """
 
-        Warren is up: http://localhost:%1$d (after %9$s)
-        %10$s%3$s
+        Warren is up: http://localhost:%1$d (after %8$s)
+        %9$s%3$s
           %6$s task submit text.word_count 'the quick brown fox' --wait
           %6$s queue list
           curl %4$shttp://localhost:%1$d/api/v1/queues/tasks
@@ -237,9 +232,8 @@ final class Stack {
         Console:              http://localhost:%1$d/ui/
         All calls of the API: http://localhost:%1$d/docs
         Health and metrics:   http://127.0.0.1:%2$d/actuator
-        Logs:                 %8$s
-        Another worker:       SPRING_RABBITMQ_ADDRESSES=$(cat %7$s) java -jar %5$s
-        Clients connect with the URI in %7$s, which holds the password.
+        Logs:                 %7$s
+        %5$s
 
         Ctrl-C stops the stack. A process that is killed is started again, and no task is lost.
         """
@@ -248,15 +242,37 @@ final class Stack {
                 applications == null ? 0 : applications.managementPort(),
                 hasKeys ? "\n  export WARREN_TOKEN=wrn_…      # one of your API keys" : "",
                 hasKeys ? "-H \"Authorization: Bearer $WARREN_TOKEN\" " : "",
-                ShellWord.of(worker.toString()),
+                otherProcesses(),
                 Installation.command(),
-                ShellWord.of(checkout.shown("broker.uri")),
                 ShellWord.of(checkout.shown("log")),
                 StatusLine.since(began),
                 hasChosenData // another terminal finds the stack's address there
                     ? "\n  export %s=%s"
                         .formatted(Installation.DATA, ShellWord.of(checkout.file("").toString()))
                     : ""));
+  }
+
+  private boolean isEmbedded() {
+    return broker != null && broker.isEmbedded();
+  }
+
+  private String otherProcesses() {
+    if (isEmbedded()) {
+      return """
+
+          All runs in one JVM (slots for tasks: %d), which no other worker or client can join.
+          For those, start without --embedded, and with RabbitMQ.
+          %s"""
+          .formatted(options.embeddedSlots(), EmbeddedBroker.howToGetRabbit());
+    }
+    Installation code = checkout.code();
+    Path worker = code.isCheckout() ? code.root().relativize(code.worker()) : code.worker();
+    return """
+        Another worker:       SPRING_RABBITMQ_ADDRESSES=$(cat %1$s) java -jar %2$s
+
+        Clients connect with the URI in %1$s, which holds the password."""
+        .formatted(
+            ShellWord.of(checkout.shown(StackBroker.URI_FILE)), ShellWord.of(worker.toString()));
   }
 
   private void watch() throws InterruptedException {
@@ -278,7 +294,7 @@ final class Stack {
   private void stop() throws IOException {
     Thread.interrupted(); // the signal is handled
     if (!all().isEmpty()) {
-      log.say("stopping: workers, then producer, then broker");
+      log.say(isEmbedded() ? "stopping" : "stopping: workers, then producer, then broker");
     }
     if (applications != null) {
       applications.endArchiving();

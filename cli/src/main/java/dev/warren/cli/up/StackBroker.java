@@ -5,8 +5,11 @@ import dev.warren.cli.exit.ExitCode;
 import java.io.IOException;
 import java.util.List;
 
-/** The RabbitMQ that a stack uses: one that runs elsewhere, or one of the stack's own. */
+/** The broker of a stack: a RabbitMQ that runs elsewhere, one of its own, or none. */
 interface StackBroker {
+
+  /** The file among the data that tells clients the {@link #uri}. */
+  String URI_FILE = "broker.uri";
 
   /**
    * Prepares the broker's files. Returns the processes to start, in this order; none if it runs.
@@ -15,6 +18,11 @@ interface StackBroker {
 
   /** Returns the URI for clients on this machine, with account and password. */
   String uri();
+
+  /** Whether the producer's process holds the broker and the worker, too. */
+  default boolean isEmbedded() {
+    return false;
+  }
 
   /** Removes what only a running broker needs. */
   default void clean() throws IOException {}

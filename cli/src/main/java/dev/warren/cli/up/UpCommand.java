@@ -15,7 +15,8 @@ import picocli.CommandLine.Mixin;
     footer = {
       "",
       "Without --broker, the broker is a private node of an installed rabbitmq-server; else a container; else,",
-      "as root on Debian or Ubuntu, the package rabbitmq-server is installed.",
+      "as root on Debian or Ubuntu, the package rabbitmq-server is installed. Else the stack is --embedded,",
+      "and its one worker has the slots of all --workers.",
       "",
       "Data and logs are in WARREN_DATA_DIR. Default: .warren in a checkout, else ~/.local/share/warren.",
       "The producer keeps its tasks there, or in the database of SPRING_DATASOURCE_URL,",

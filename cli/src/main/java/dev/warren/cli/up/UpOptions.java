@@ -16,6 +16,7 @@ final class UpOptions {
   }
 
   private static final String AS_IS = "as-is";
+  private static final int MOST_SLOTS = 1000;
   private static final int LAST_PORT = 65_535;
 
   @Option(
@@ -75,6 +76,12 @@ final class UpOptions {
   @Nullable String broker;
 
   @Option(
+      names = "--embedded",
+      description =
+          "Run broker, producer and worker in one JVM, without RabbitMQ. No other process can join")
+  boolean isEmbedded;
+
+  @Option(
       names = "--jvm-options",
       paramLabel = "OPTIONS",
       defaultValue = "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms32m",
@@ -102,12 +109,16 @@ final class UpOptions {
   void check() {
     require("--workers", workers, 0, 1000);
     if (concurrency != null) {
-      require("--concurrency", concurrency, 1, 1000);
+      require("--concurrency", concurrency, 1, MOST_SLOTS);
     }
     require("--http-port", httpPort, 1, LAST_PORT);
     require("--management-port", managementPort, 0, LAST_PORT);
     require("--amqp-port", amqpPort, 0, LAST_PORT);
-    if (broker == null || broker.isBlank()) {
+    if (isEmbedded && optionOfRabbit() != null) {
+      throw usage(
+          optionOfRabbit() + " needs RabbitMQ, and --embedded has none: remove one of them");
+    }
+    if (!isEmbedded && (broker == null || broker.isBlank())) {
       broker = System.getenv("WARREN_BROKER");
     }
     broker = broker == null || broker.isBlank() ? null : broker.strip();
@@ -119,6 +130,23 @@ final class UpOptions {
         givenLength == null ? System.getenv("WARREN_QUEUES_TASKS_MAXLENGTH") : givenLength;
     maxLength = length == null || AS_IS.equals(length) ? null : number(length);
     defaultMaxLength = length == null ? 10_000 : null;
+  }
+
+  /** Returns a given option that only RabbitMQ can honour; null if there is none. */
+  @Nullable String optionOfRabbit() {
+    if (broker != null && !broker.isBlank()) {
+      return "--broker";
+    }
+    if (amqpPort != 0) {
+      return "--amqp-port";
+    }
+    return queueType == QueueType.QUORUM ? "--queue-type quorum" : null;
+  }
+
+  /** The slots of an embedded stack's one worker: as many as all workers would have. */
+  int embeddedSlots() {
+    int each = concurrency == null ? Runtime.getRuntime().availableProcessors() : concurrency;
+    return Math.min(workers * each, MOST_SLOTS);
   }
 
   /** The options of the applications' JVMs. */

@@ -48,6 +48,10 @@ public record BrokerUris(
 
   private static final Pattern HOST =
       Pattern.compile("[A-Za-z0-9_]([A-Za-z0-9_.-]*[A-Za-z0-9_.])?");
+
+  /** What {@code warren up --embedded} writes in place of an address begins with this. */
+  private static final String OF_AN_EMBEDDED_STACK = "warren-up-is-embedded";
+
   private static final int LARGEST_PORT = 65_535;
 
   /** One address. */
@@ -100,6 +104,11 @@ public record BrokerUris(
   }
 
   private static One one(String text, String where) {
+    require(
+        !text.startsWith(OF_AN_EMBEDDED_STACK),
+        where,
+        "is that of an embedded 'warren up', which no other process can reach: install RabbitMQ or"
+            + " start Docker, and start it without --embedded");
     Matcher parts = ADDRESS.matcher(text);
     require(
         !text.isEmpty() && parts.matches(),

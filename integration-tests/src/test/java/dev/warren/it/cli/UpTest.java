@@ -3,7 +3,6 @@ package dev.warren.it.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.contentOf;
 
-import dev.warren.it.kit.AppJar;
 import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.FreePort;
@@ -30,7 +29,7 @@ class UpTest {
   @Test
   void aStackSurvivesTheLossOfItsPartsStopsCompletelyAndStartsAgainElsewhere(@TempDir Path folder)
       throws IOException {
-    Path checkout = checkout(folder.resolve("a folder with späces"));
+    Path checkout = StackLauncher.checkout(folder.resolve("a folder with späces"));
     try (StackLauncher stack =
         StackLauncher.start(checkout, "--workers=1", "--http-port=" + port)) {
       stack.awaitLine("Warren is up");
@@ -75,7 +74,7 @@ class UpTest {
   @Tag(Ci.NIGHTLY)
   @Test
   void nothingOutlivesALauncherThatIsKilled(@TempDir Path folder) throws IOException {
-    Path checkout = checkout(folder);
+    Path checkout = StackLauncher.checkout(folder);
     try (StackLauncher stack =
         StackLauncher.start(checkout, "--workers=1", "--http-port=" + port)) {
       stack.awaitLine("Warren is up");
@@ -104,18 +103,6 @@ class UpTest {
               return answer.status() == 202 ? TaskApi.id(answer) : null;
             });
     return tasks.awaitDone(id, Deadline.HEALED).path("result").asInt();
-  }
-
-  /** A folder that looks like a checkout in which everything is built. */
-  private static Path checkout(Path folder) throws IOException {
-    for (AppJar jar : List.of(AppJar.PRODUCER, AppJar.WORKER)) {
-      Path link = folder.resolve(jar.path());
-      Files.createDirectories(link.getParent());
-      Files.createSymbolicLink(link, jar.file());
-    }
-    Files.createDirectories(folder.resolve(".warren"));
-    Files.createFile(folder.resolve(".warren/built"));
-    return folder;
   }
 
   private static List<ProcessHandle> processes(Path checkout) throws IOException {

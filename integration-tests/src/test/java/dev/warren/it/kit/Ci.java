@@ -12,6 +12,20 @@ public final class Ci {
    */
   public static final String MAIN_JOB = "main-job";
 
+  /**
+   * Needs no RabbitMQ, so the first pass runs it on the broker in the tests' JVM. {@code ./warren
+   * test} does the same on a machine without RabbitMQ.
+   */
+  public static final String IN_PROCESS = "in-process";
+
+  /**
+   * As {@link #IN_PROCESS}, and on RabbitMQ as well, so that the two brokers do not drift apart.
+   */
+  public static final String EACH_BROKER = "each-broker";
+
+  /** Marks a test of such a class that does need RabbitMQ, and stays on it. */
+  public static final String RABBITMQ = "rabbitmq";
+
   /** Runs in the second pass only. */
   public static final String SECOND_PASS = "second-pass";
 

@@ -1,5 +1,7 @@
 package dev.warren.it.kit;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,6 +15,18 @@ public final class StackLauncher implements AutoCloseable {
 
   private StackLauncher(LoggedProcess process) {
     this.process = process;
+  }
+
+  /** Makes a folder look like a checkout in which everything is built. */
+  public static Path checkout(Path folder) throws IOException {
+    for (AppJar jar : List.of(AppJar.PRODUCER, AppJar.WORKER)) {
+      Path link = folder.resolve(jar.path());
+      Files.createDirectories(link.getParent());
+      Files.createSymbolicLink(link, jar.file());
+    }
+    Files.createDirectories(folder.resolve(".warren"));
+    Files.createFile(folder.resolve(".warren/built"));
+    return folder;
   }
 
   /** Starts a stack and does not wait. */

@@ -43,6 +43,7 @@ final class Overview implements AutoCloseable {
   private final ScheduleStore schedules;
   private final WorkerDeclarations declarations;
   private final FlowReads flow;
+  private final boolean isEmbedded;
   private final ProblemWatch problems = new ProblemWatch();
   private final ScheduledExecutorService thread = Threads.scheduler("warren-overview");
   private final RefreshedValue<OverviewView> latest =
@@ -56,7 +57,9 @@ final class Overview implements AutoCloseable {
       TaskSeries series,
       ScheduleStore schedules,
       WorkerDeclarations declarations,
-      FlowReads flow) {
+      FlowReads flow,
+      boolean isEmbedded) {
+    this.isEmbedded = isEmbedded;
     this.flow = flow;
     this.situations = situations;
     this.producers = producers;
@@ -116,7 +119,7 @@ final class Overview implements AutoCloseable {
           new ProblemView(
               "key-stopped", "key", key.key(), detail, Objects.requireNonNull(key.stoppedAt())));
     }
-    return new OverviewView(tiles(situation, series.failures(hourAgo)), all);
+    return new OverviewView(tiles(situation, series.failures(hourAgo)), all, isEmbedded);
   }
 
   private static TilesView tiles(Situation is, long failed) {

@@ -47,7 +47,9 @@ class OverviewConfiguration {
       TaskSeries series,
       ScheduleStore schedules,
       WorkerDeclarations declarations,
-      FlowReads flow) {
-    return new Overview(situations, producers, series, schedules, declarations, flow);
+      FlowReads flow,
+      Broker broker) {
+    return new Overview(
+        situations, producers, series, schedules, declarations, flow, broker.inProcess() != null);
   }
 }

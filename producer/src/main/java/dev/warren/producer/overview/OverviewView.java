@@ -9,8 +9,9 @@ import org.jspecify.annotations.Nullable;
  * The state of all queues and workers.
  *
  * @param problems those that need an operator, the worst first
+ * @param embedded whether the broker is in this process, where no other worker or client reaches it
  */
-public record OverviewView(TilesView tiles, List<ProblemView> problems) {
+public record OverviewView(TilesView tiles, List<ProblemView> problems, boolean embedded) {
 
   /**
    * Numbers over all queues. Null while the broker or the database does not answer.
