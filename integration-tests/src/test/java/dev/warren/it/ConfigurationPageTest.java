@@ -39,6 +39,7 @@ import tools.jackson.databind.json.JsonMapper;
  * from it. {@code -Dwarren.test.write-docs=true} writes the page.
  */
 @Tag(Ci.MAIN_JOB)
+@Tag(Ci.IN_PROCESS)
 class ConfigurationPageTest {
 
   private static final Path PAGE = ProjectFiles.module("docs/reference/configuration.md");

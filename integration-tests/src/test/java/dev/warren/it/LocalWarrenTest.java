@@ -43,6 +43,7 @@ import org.springframework.core.env.MapPropertySource;
 
 /** Pools, workers and queues without RabbitMQ. */
 @Tag(Ci.MAIN_JOB)
+@Tag(Ci.IN_PROCESS)
 @ExtendWith(OutputCaptureExtension.class)
 class LocalWarrenTest {
 

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tasks one after the other, and side by side. */
 @Tag(Ci.MAIN_JOB)
+@Tag(Ci.IN_PROCESS)
 class ChainTest {
 
   private static final TaskRef<Integer> ADD = TaskRef.of(CanvasTasks.ADD, Integer.class);
@@ -127,6 +128,7 @@ class ChainTest {
   }
 
   @Test
+  @Tag(Ci.RABBITMQ)
   void aChainGoesOnWhenTheWorkerOfAStepIsKilled() throws Exception {
     String other = TestBroker.uniqueName("killed");
     try (WorkerProcess killed = workerOf(other).startReady()) {

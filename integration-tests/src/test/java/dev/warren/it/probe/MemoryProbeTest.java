@@ -6,6 +6,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 
 @Tag(Ci.MAIN_JOB)
+@Tag(Ci.IN_PROCESS)
 class MemoryProbeTest extends ProbeContract {
 
   @Override

@@ -17,6 +17,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** The OpenAPI document only grows. */
 @Tag(Ci.MAIN_JOB)
+@Tag(Ci.IN_PROCESS)
 class ReleasedRestApiTest {
 
   private static final String DOCUMENT = "openapi.json";

@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * controller), the answer is a problem document, on both ports.
  */
 @Tag(Ci.MAIN_JOB)
+@Tag(Ci.IN_PROCESS)
 class ProblemJsonTest {
 
   private static final String TASKS = "/api/v1/tasks";

@@ -53,6 +53,7 @@ import tools.jackson.databind.JsonNode;
 
 /** A task from Java is the same stored task as one over REST. */
 @Tag(Ci.MAIN_JOB)
+@Tag(Ci.EACH_BROKER)
 class StoredTasksTest {
 
   private static final TaskRef<StoredWork.Receipt> CONFIRM =
@@ -413,6 +414,7 @@ class StoredTasksTest {
   }
 
   @Test
+  @Tag(Ci.RABBITMQ)
   void aCeleryClientStoresTasksForWorkersOfBothKinds() {
     try (CeleryWorker python = CeleryWorker.startReady(uri, "python", "tasks", "one@stored", 1)) {
       String output =

@@ -62,6 +62,7 @@ import org.springframework.transaction.support.TransactionTemplate;
       "warren.context.locale=true",
       "warren.context.principal=true"
     })
+@Tag(Ci.IN_PROCESS)
 class WarrenTestTest {
 
   @TaskApi(queue = "books")
