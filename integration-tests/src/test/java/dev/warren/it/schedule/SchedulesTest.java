@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.warren.ProcessPoolSettings;
 import dev.warren.TaskRef;
 import dev.warren.Warren;
+import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.EmbeddedProducer;
 import dev.warren.it.kit.EmbeddedWorker;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import tools.jackson.core.type.TypeReference;
@@ -23,6 +25,7 @@ import tools.jackson.databind.JsonNode;
 
 /** Schedules in the code of a worker: the producer finds them, and the task knows its tick. */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
+@Tag(Ci.IN_PROCESS)
 class SchedulesTest {
 
   private static final String PATH = "/api/v1/schedules/";
