@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** An application whose broker is in its own process. */
 @Tag(Ci.MAIN_JOB)
+@Tag(Ci.IN_PROCESS)
 @Timeout(300)
 class OneProcessTest {
   private final String database = Instance.newH2();
