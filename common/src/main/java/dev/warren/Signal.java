@@ -1,6 +1,13 @@
 package dev.warren;
 
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.type.TypeFactory;
@@ -17,6 +24,15 @@ import tools.jackson.databind.type.TypeFactory;
  */
 @SuppressWarnings("UnusedTypeParameter") // ties the sender's value to the waiting task's
 public final class Signal<T> {
+  /** The name of the stored tasks that carry signals. */
+  public static final String TASK = "warren.signal";
+
+  /** Their queue, which exists only in the store. */
+  public static final String QUEUE = "warren.signals";
+
+  private static final TaskRef<TaskId<Object>> CARRIER =
+      TaskRef.of(TASK, new TypeReference<TaskId<Object>>() {});
+
   private final String name;
   private final JavaType type;
 
@@ -46,6 +62,63 @@ public final class Signal<T> {
   /** Returns the type that the value is read as. */
   public JavaType type() {
     return type;
+  }
+
+  /**
+   * Returns the call that gives this signal to a task. {@link StoredTasks#enqueue} takes it as any
+   * other call: it joins the caller's transaction, and may have an {@link TaskCall#idempotencyKey}
+   * or a countdown. Signals to one address keep their order.
+   *
+   * <p>The call's result is the id of the receiver. It fails if the receiver has finished, or does
+   * not exist within a minute.
+   */
+  public TaskCall<TaskId<Object>> to(TaskId<?> receiver, T value) {
+    return carrying(value, Map.of("to", receiver.toString()), null);
+  }
+
+  /** As above, to the task that holds a {@link TaskCall#unique(String) unique key}. */
+  public TaskCall<TaskId<Object>> to(TaskRef<?> task, String uniqueKey, T value) {
+    return carrying(value, Map.of("task", task.name(), "unique", uniqueKey), null);
+  }
+
+  /**
+   * As above, to the task that holds the unique key of a call. If none does, the call starts it.
+   *
+   * @throws IllegalArgumentException if the call has no unique key
+   */
+  public TaskCall<TaskId<Object>> toOrStart(TaskCall<?> receiver, T value) {
+    if (!(receiver.storedOptions().get("unique") instanceof Map<?, ?> unique
+        && unique.get("key") instanceof String key)) {
+      throw new IllegalArgumentException(
+          "the receiver of a signal is found by its key; give the call of %s one with unique(key)"
+              .formatted(receiver.task()));
+    }
+    return carrying(value, Map.of("task", receiver.task().name(), "unique", key), receiver);
+  }
+
+  private TaskCall<TaskId<Object>> carrying(
+      T value, Map<String, String> address, @Nullable TaskCall<?> start) {
+    Objects.requireNonNull(value, "a signal needs a value, such as true");
+    TaskCall<?> its =
+        TaskCall.of(TaskRef.of("value", Object.class).typed(), List.of(value)).onQueue(QUEUE);
+    Map<String, String> sorted = new TreeMap<>(address);
+    TaskCall<TaskId<Object>> call =
+        TaskCall.of(
+                CARRIER,
+                Stream.of(its, start)
+                    .filter(Objects::nonNull)
+                    .map(one -> new Workflows.Stage(List.of(one), false, false))
+                    .toList())
+            .onQueue(QUEUE)
+            .key(
+                UUID.nameUUIDFromBytes(sorted.toString().getBytes(StandardCharsets.UTF_8))
+                    .toString())
+            .inOrder()
+            .kwarg("name", name);
+    for (Map.Entry<String, String> part : sorted.entrySet()) {
+      call = call.kwarg(part.getKey(), part.getValue());
+    }
+    return call;
   }
 
   @Override

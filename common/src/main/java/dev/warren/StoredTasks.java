@@ -98,8 +98,8 @@ public interface StoredTasks {
 
   /**
    * Gives a signal to a durable task. Blocks until the engine has committed it, and is no part of
-   * the caller's transaction. The task's next wait for this signal takes it, also a wait that
-   * begins later. Each signal ends one wait.
+   * the caller's transaction; for that, enqueue {@link Signal#to}. The task's next wait for this
+   * signal takes it, also a wait that begins later. Each signal ends one wait.
    *
    * @param value not null, and at most 256 KiB as JSON
    * @throws WarrenException.NoSuchTaskException if no task has this id
@@ -109,6 +109,27 @@ public interface StoredTasks {
    */
   default <T> void signal(TaskId<?> id, Signal<T> signal, T value) {
     throw new UnsupportedOperationException(getClass().getName() + " sends no signals");
+  }
+
+  /**
+   * Lets a {@link TaskStatus#isHeld held} task go on behind its last recorded step.
+   *
+   * @return false if the task is not held
+   * @throws WarrenException.NoSuchTaskException if no task has this id
+   */
+  default boolean resume(TaskId<?> id) {
+    throw new UnsupportedOperationException(getClass().getName() + " holds no tasks");
+  }
+
+  /**
+   * Ends a {@link TaskStatus#isHeld held} task as failed, with its error.
+   *
+   * @param undo whether the calls of its {@code undoWith} run
+   * @return false if the task is not held
+   * @throws WarrenException.NoSuchTaskException if no task has this id
+   */
+  default boolean fail(TaskId<?> id, boolean undo) {
+    throw new UnsupportedOperationException(getClass().getName() + " holds no tasks");
   }
 
   /**

@@ -8,7 +8,8 @@ import tools.jackson.databind.type.TypeFactory;
 
 /**
  * The id of a stored task, with the type of its result. {@link #toString} gives its text for a
- * column or a URL, and {@link #of} reads that text. Immutable; ids with the same text are equal.
+ * column or a URL, and {@link #of} reads that text. As JSON it is that text. Immutable; ids with
+ * the same text are equal.
  *
  * @param <R> the result's type
  */
@@ -37,6 +38,11 @@ public final class TaskId<R> {
   /** Like {@link #of(String, TaskRef)}, for a result of plain maps, lists, texts and numbers. */
   public static TaskId<Object> of(String text) {
     return new TaskId<>(parse(text), TypeFactory.unknownType());
+  }
+
+  /** Like {@link #of(String, TaskRef)}, for a result of a type. */
+  public static TaskId<Object> of(String text, JavaType resultType) {
+    return new TaskId<>(parse(text), resultType);
   }
 
   static UUID parse(String text) {

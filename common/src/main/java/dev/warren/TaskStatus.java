@@ -49,6 +49,14 @@ public interface TaskStatus<R> {
   /** Returns the task's state. */
   State state();
 
+  /**
+   * Returns whether a durable task waits for a repair. It is SCHEDULED then, and has a {@link
+   * #failure}.
+   */
+  default boolean isHeld() {
+    return false;
+  }
+
   /** Returns how many attempts have begun. */
   int attempts();
 

@@ -163,6 +163,16 @@ public final class TransactionalTasks extends ForwardingTasks {
   }
 
   @Override
+  public boolean resume(TaskId<?> id) {
+    return super.resume(committed(id));
+  }
+
+  @Override
+  public boolean fail(TaskId<?> id, boolean undo) {
+    return super.fail(committed(id), undo);
+  }
+
+  @Override
   public StoredTasks atOnce() {
     return direct;
   }

@@ -1,6 +1,7 @@
 package dev.warren.wire;
 
 import dev.warren.PayloadCodec.Owner;
+import dev.warren.Signal;
 import dev.warren.WarrenException.EncodingException;
 import dev.warren.Workflows;
 import dev.warren.wire.codec.Envelope;
@@ -23,7 +24,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class ArrivalCipher {
   /** The tasks that an engine runs itself. It reads their arguments. */
-  private static final Set<String> PLANS = Set.of(Workflows.TASK, "warren.undo");
+  private static final Set<String> PLANS = Set.of(Workflows.TASK, Signal.TASK, "warren.undo");
 
   private final @Nullable Payloads key;
   private final Owner owner;

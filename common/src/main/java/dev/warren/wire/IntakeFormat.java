@@ -77,6 +77,20 @@ public final class IntakeFormat {
     SIGNAL,
     /** A {@code request} of a durable task's run. */
     STEP,
+    /** As STEP, for a task with {@code @Durable}. An engine that would not hold it refuses this. */
+    STRICT_STEP,
+    /**
+     * The unfinished tasks of {@code queues} behind a {@code cursor}, or a {@code request} that
+     * only reads steps.
+     */
+    REHEARSE,
+    /** Lets the held task {@code id} go on: whether it was {@code held}. */
+    RESUME,
+    /**
+     * Fails the held task {@code id}, with or without its {@code undo}: whether it was {@code
+     * held}.
+     */
+    FAIL,
     /** The tasks of {@code ids} whose blobs the store does not need: {@code unneeded}. */
     BLOBS
   }

@@ -1,6 +1,7 @@
 package dev.warren.wire;
 
 import dev.warren.wire.celery.CustomHeaders;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +32,17 @@ public record RetryBudget(int used, int most) {
         headers.get(HEADER),
         FORM,
         (used, most) -> new RetryBudget(Integer.parseInt(used), Integer.parseInt(most)));
+  }
+
+  /** Returns a task whose retries are all unused again. */
+  public static TaskMessage renewed(TaskMessage task) {
+    RetryBudget budget = of(task.headers());
+    if (budget == null) {
+      return task;
+    }
+    Map<String, @Nullable Object> headers = new LinkedHashMap<>(task.headers());
+    headers.put(HEADER, new RetryBudget(0, budget.most).text());
+    return task.withHeaders(headers);
   }
 
   /** Returns the value of the header. */

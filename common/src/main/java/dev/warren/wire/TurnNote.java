@@ -26,6 +26,9 @@ public record TurnNote(
       return null;
     }
     JsonNode note = JsonMapper.shared().readTree(json);
+    if (!note.has("demand") && !note.has("closes")) {
+      return null;
+    }
     return new TurnNote(
         note.path("demand").stringValue(null),
         note.path("closes").stringValue(null),

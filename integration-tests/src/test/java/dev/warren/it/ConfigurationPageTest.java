@@ -13,6 +13,7 @@ import dev.warren.jdbc.JdbcSettings;
 import dev.warren.producer.embed.EmbeddedConsoleSettings;
 import dev.warren.producer.security.SecuritySettings;
 import dev.warren.worker.WorkerProperties;
+import dev.warren.worker.autoconfigure.RehearsalProperties;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -86,7 +87,7 @@ class ConfigurationPageTest {
   /** The modules with settings, in the order of the page. */
   private enum Module {
     COMMON("Clients, workers and producers", "warren", QUEUES, WarrenSettings.class),
-    WORKER("Workers", "warren.worker", "", WorkerProperties.class),
+    WORKER("Workers", "warren.worker", "", WorkerProperties.class, RehearsalProperties.class),
     PRODUCER(
         "Producers",
         "warren.producer",
@@ -226,6 +227,7 @@ class ConfigurationPageTest {
       case "ZoneId" -> "time zone";
       case "Isolation" -> "`thread` or `process`";
       case "CeleryProperties$Results" -> "`json`, `typed` or `text`";
+      case "RehearsalProperties$Rehearse" -> "`off`, `before-start` or `only`";
       case "QueueType" -> "`classic` or `quorum`";
       case "ObserveProperties$Observe" -> "`off`, `workers` or `tasks`";
       default -> "text";

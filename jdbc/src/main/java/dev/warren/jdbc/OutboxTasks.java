@@ -148,6 +148,18 @@ final class OutboxTasks extends ForwardingTasks {
     super.signal(id, signal, value);
   }
 
+  @Override
+  public boolean resume(TaskId<?> id) {
+    outbox.deliver(committedRows(id));
+    return super.resume(id);
+  }
+
+  @Override
+  public boolean fail(TaskId<?> id, boolean undo) {
+    outbox.deliver(committedRows(id));
+    return super.fail(id, undo);
+  }
+
   private List<RowKey> committedRows(TaskId<?> id) {
     try {
       List<RowKey> rows = transaction.rows(id.uuid());

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.core.type.TypeReference;
 
 /**
- * The steps of a task with {@link Task#durable}; a part of {@link TaskContext}. In any other task,
- * these methods throw {@link IllegalStateException}.
+ * The steps of a task with {@link Durable} or {@link Task#durable}; a part of {@link TaskContext}.
+ * In any other task, these methods throw {@link IllegalStateException}.
  *
  * <p>The store records each step under its name. After a wait, a crash or a retry, the method is
  * called again, and recorded steps return their values without running. So code outside steps runs
@@ -24,8 +24,8 @@ import tools.jackson.core.type.TypeReference;
  * the run then neither succeeds nor begins another step.
  *
  * <p>A task has at most 10,000 steps, of 256 KiB each and 16 MiB in all. Beyond that, and for a
- * repeated name, these methods throw {@link DoNotRetry}. A recorded value that no longer fits its
- * class causes a {@link WarrenException.EncodingException}.
+ * repeated name, a task with {@link Durable} is held; in any other, these methods throw {@link
+ * DoNotRetry}. Each durable task is held if its code does not fit its recorded steps.
  */
 public interface Steps {
   /** The code of a step with a value. */
@@ -46,8 +46,8 @@ public interface Steps {
    * see {@link #idempotencyKey}. It may call {@link #undoWith}, but no other step.
    *
    * <p>If the code's exception leaves the task, a retry runs the step again. If the task catches it
-   * and goes on, later runs get an exception of the same class with the same message; or a {@link
-   * WarrenException.TaskFailedException}, if that class has no constructor for a message.
+   * and goes on, later runs get an exception of the same class, with the same message, causes and
+   * plain fields.
    */
   default <T extends @Nullable Object, E extends Exception> T step(
       String name, Class<T> type, StepBody<T, E> body) throws E {
@@ -63,6 +63,23 @@ public interface Steps {
   /** As above, without a value. */
   default <E extends Exception> void step(String name, StepAction<E> action) throws E {
     step(name, Object.class, nothing(action));
+  }
+
+  /** As {@link #step(String, Class, StepBody)}, with its own tries. */
+  default <T extends @Nullable Object, E extends Exception> T step(
+      String name, Retry retry, Class<T> type, StepBody<T, E> body) throws E {
+    throw notDurable();
+  }
+
+  /** As above, for a generic type. */
+  default <T extends @Nullable Object, E extends Exception> T step(
+      String name, Retry retry, TypeReference<T> type, StepBody<T, E> body) throws E {
+    throw notDurable();
+  }
+
+  /** As above, without a value. */
+  default <E extends Exception> void step(String name, Retry retry, StepAction<E> action) throws E {
+    step(name, retry, Object.class, nothing(action));
   }
 
   @SuppressWarnings("NullAway") // the value of such a step is null
@@ -82,6 +99,52 @@ public interface Steps {
     throw notDurable();
   }
 
+  /** As above, with its own tries. */
+  default <T extends @Nullable Object, E extends Exception> T stepOnce(
+      String name, Retry retry, Class<T> type, StepBody<T, E> body) throws E {
+    throw notDurable();
+  }
+
+  /** Returns the store's time when a run first got here. */
+  default Instant now(String name) {
+    throw notDurable();
+  }
+
+  /**
+   * Guards steps that a new version adds. Returns false for a task that had already passed this
+   * place without them, and the same in each run.
+   */
+  default boolean since(String change) {
+    throw notDurable();
+  }
+
+  /**
+   * Declares that a step had another name in an earlier version. Call it before the step. Both
+   * names may end with {@code *}, which stands for any rest.
+   */
+  default void renamed(String before, String now) {
+    throw notDurable();
+  }
+
+  /**
+   * Declares that an earlier version had a step that this one lacks. Call it where the step was, or
+   * earlier. The name may end with {@code *}. A dropped undo call still runs.
+   */
+  default void dropped(String name) {
+    throw notDurable();
+  }
+
+  /**
+   * Drops all steps, and lets this task go on as another call: under the same id, with the same
+   * options and untaken signals. Its handles wait on. Undo calls are dropped, and children that
+   * still run go on by themselves. Never returns; needs {@link Durable}.
+   *
+   * @param call has arguments of at most 256 KiB, and no options
+   */
+  default <R> R continueAs(TaskCall<R> call) {
+    throw notDurable();
+  }
+
   /**
    * A UUID for the step that runs on this thread, which is the same whenever this task runs that
    * step. Pass it to services that detect repeated requests.
@@ -95,6 +158,8 @@ public interface Steps {
   /**
    * Records a call that runs if this task fails for good or is cancelled. Such calls run one after
    * the other, the newest first, each as a stored task. One that fails does not stop the others.
+   * They begin when no child and no {@link #stepOnce} can still commit, and inside this task's
+   * ordered key.
    */
   default void undoWith(String name, TaskCall<?> call) {
     throw notDurable();
@@ -112,6 +177,7 @@ public interface Steps {
 
   /**
    * Waits for a signal, and takes it. Signals of one name are taken in the order of their arrival.
+   * One whose value does not fit is set aside, and the wait goes on.
    *
    * @return empty after the timeout. That is recorded, so a later signal is left for a later wait
    */
@@ -121,6 +187,14 @@ public interface Steps {
 
   /** As above, until the signal comes or the task is cancelled. */
   default <T> T awaitSignal(String name, Signal<T> signal) {
+    throw notDurable();
+  }
+
+  /**
+   * Waits for the first of several signals, children and a time-out. It takes at most one signal;
+   * the children go on.
+   */
+  default Race.Winner awaitFirst(String name, Race race) {
     throw notDurable();
   }
 
@@ -167,6 +241,7 @@ public interface Steps {
   }
 
   private static IllegalStateException notDurable() {
-    return new IllegalStateException("only a task with @Task(durable = true) has steps");
+    return new IllegalStateException(
+        "only a task with @Durable, or with @Task(durable = true), has steps");
   }
 }

@@ -125,6 +125,9 @@ public @interface Task {
    * Whether the method has {@link Steps}: it can then resume after a crash, sleep, and wait for
    * signals and for other tasks. A durable task must be a stored one, and its method must not be
    * {@code @Transactional}. Time limits apply to each run, and not to the waits between runs.
+   *
+   * <p>Prefer {@link Durable}: with this form alone, any exception fails the task for good and
+   * undoes it, once its retries are used.
    */
   boolean durable() default false;
 }

@@ -1,5 +1,6 @@
 package dev.warren.client.stored;
 
+import dev.warren.Signal;
 import dev.warren.TaskCall;
 import dev.warren.WarrenException.TaskRefusedException;
 import dev.warren.Workflows;
@@ -56,8 +57,9 @@ final class CallCheck {
       for (TaskCall<?> member : stage.calls()) {
         new CallCheck(id, member, now)
             .that(
-                !member.storedOptions().containsKey("unique")
-                    && !member.storedOptions().containsKey("debounce"),
+                call.task().name().equals(Signal.TASK)
+                    || (!member.storedOptions().containsKey("unique")
+                        && !member.storedOptions().containsKey("debounce")),
                 "call",
                 "belongs to one workflow, so it cannot be unique or debounced");
         require(id, member, now);

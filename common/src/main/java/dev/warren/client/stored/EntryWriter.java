@@ -1,5 +1,6 @@
 package dev.warren.client.stored;
 
+import dev.warren.Signal;
 import dev.warren.TaskCall;
 import dev.warren.Workflows;
 import dev.warren.client.submit.Messages;
@@ -15,6 +16,7 @@ import dev.warren.wire.TurnRule;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.codec.StyledValue;
 import dev.warren.wire.codec.StyledValue.Style;
+import dev.warren.wire.step.PlanFormat;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -83,7 +85,7 @@ public final class EntryWriter {
   }
 
   static List<Workflows.Stage> stages(TaskCall<?> call) {
-    return call.task().name().equals(Workflows.TASK)
+    return PlanFormat.is(call.task().name())
         ? call.args().stream()
             .filter(Workflows.Stage.class::isInstance)
             .map(Workflows.Stage.class::cast)
@@ -176,14 +178,16 @@ public final class EntryWriter {
     }
     TaskMessage plain =
         TaskMessage.of(id.toString(), call.task().name(), args(call), call.kwargs());
-    String byDefault = Objects.requireNonNullElse(call.queue(), defaultQueue);
+    boolean isSignal = call.task().name().equals(Signal.TASK);
+    String byDefault =
+        isSignal ? defaultQueue : Objects.requireNonNullElse(call.queue(), defaultQueue);
     List<Map<String, Object>> plan =
         stages(call).stream().map(stage -> stage(id, stage, byDefault, isCompared)).toList();
     // The engine reads a plan, so only the arguments of its calls are encoded.
     TaskMessage encoded =
         plan.isEmpty()
             ? CallEncoder.encode(isCompared ? sorted(plain) : plain, payloads, true)
-            : plain.calling(plain.task(), plan, Map.of());
+            : plain.calling(plain.task(), plan, isSignal ? call.kwargs() : Map.of());
     return Messages.timed(encoded, clock.counted(call)).withHeaders(headers);
   }
 

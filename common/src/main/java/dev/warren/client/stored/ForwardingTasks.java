@@ -46,6 +46,16 @@ public abstract class ForwardingTasks implements StoredTasks {
   }
 
   @Override
+  public boolean resume(TaskId<?> id) {
+    return others().resume(id);
+  }
+
+  @Override
+  public boolean fail(TaskId<?> id, boolean undo) {
+    return others().fail(id, undo);
+  }
+
+  @Override
   public StoredTasks atOnce() {
     return others().atOnce();
   }

@@ -12,6 +12,7 @@ import dev.warren.WarrenException.NoSuchTaskException;
 import dev.warren.WarrenException.OutcomeUnknownException;
 import dev.warren.WarrenException.TaskRefusedException;
 import dev.warren.client.submit.ClientContext;
+import dev.warren.client.submit.SendGuard;
 import dev.warren.wire.IntakeFormat.Operation;
 import dev.warren.wire.TaskIds;
 import dev.warren.wire.step.StepValues;
@@ -138,6 +139,7 @@ public final class RabbitStoredTasks implements StoredTasks, Intake, AutoCloseab
 
   @Override
   public boolean cancel(TaskId<?> id) {
+    SendGuard.announce("cancels a task");
     try {
       return ask(Operation.CANCEL, Map.of("id", id.toString())).path("unfinished").asBoolean(false);
     } catch (EngineUnavailableException e) {
@@ -149,6 +151,7 @@ public final class RabbitStoredTasks implements StoredTasks, Intake, AutoCloseab
 
   @Override
   public <R> TaskId<R> retry(TaskId<R> id) {
+    SendGuard.announce("retries a task");
     UUID next =
         TaskIds.at(System.currentTimeMillis(), 7); // a request that is sent twice adds one task
     try {
@@ -165,6 +168,7 @@ public final class RabbitStoredTasks implements StoredTasks, Intake, AutoCloseab
 
   @Override
   public <T> void signal(TaskId<?> id, Signal<T> signal, T value) {
+    SendGuard.announce("sends a signal");
     String json =
         new StepValues(warren.wire())
             .write("the value of signal '" + signal + "'", value, id.uuid());
@@ -178,6 +182,20 @@ public final class RabbitStoredTasks implements StoredTasks, Intake, AutoCloseab
           id.toString(),
           e);
     }
+  }
+
+  @Override
+  public boolean resume(TaskId<?> id) {
+    SendGuard.announce("resumes a task");
+    return ask(Operation.RESUME, Map.of("id", id.toString())).path("held").asBoolean(false);
+  }
+
+  @Override
+  public boolean fail(TaskId<?> id, boolean undo) {
+    SendGuard.announce("fails a task");
+    return ask(Operation.FAIL, Map.of("id", id.toString(), "undo", undo))
+        .path("held")
+        .asBoolean(false);
   }
 
   private JsonNode ask(Operation operation, Map<String, ?> members) {

@@ -48,6 +48,11 @@ public record ReportedStatus<R>(
   }
 
   @Override
+  public boolean isHeld() {
+    return json.path("held").asBoolean(false);
+  }
+
+  @Override
   public int attempts() {
     return json.path("attempts").asInt(0);
   }

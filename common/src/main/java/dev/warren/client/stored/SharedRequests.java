@@ -75,7 +75,9 @@ final class SharedRequests {
     long bytes = 0;
     for (int to = 1; to <= all.size(); to++) {
       bytes += all.get(to - 1).message.body().length;
-      if (to == all.size() || to - from == MOST || bytes >= MOST_BYTES) {
+      if (to == all.size()
+          || to - from == MOST
+          || bytes + all.get(to).message.body().length > MOST_BYTES) {
         publish(all.subList(from, to));
         from = to;
         bytes = 0;

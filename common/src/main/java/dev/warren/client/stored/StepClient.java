@@ -9,7 +9,9 @@ import dev.warren.wire.IntakeFormat.Operation;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.step.StepAnswer;
 import dev.warren.wire.step.StepRequest;
+import dev.warren.wire.step.Unfinished;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -26,8 +28,8 @@ import tools.jackson.databind.util.RawValue;
 
 /** Sends a worker's requests to an engine: those of claimed tasks, and about blobs. Thread-safe. */
 public final class StepClient implements AutoCloseable {
-  /** A worker's broker account may have these queues, and no client's may read them. */
-  private static final String ANSWERS = "warren.replies.steps.";
+
+  private static final String ANSWERS = StepAnswer.QUEUES;
 
   /** Outlasts the restart of an engine or of its database. */
   private static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -54,7 +56,7 @@ public final class StepClient implements AutoCloseable {
    *
    * @param intake that of the task's store; null for the one in this worker's settings
    */
-  public StepAnswer ask(@Nullable String intake, StepRequest request) {
+  public StepAnswer ask(@Nullable String intake, Operation operation, StepRequest request) {
     EngineLine its =
         intake == null
             ? line
@@ -68,8 +70,12 @@ public final class StepClient implements AutoCloseable {
     while (true) {
       try {
         return JsonMapper.shared()
-            .treeToValue(its.ask(Operation.STEP, members).join(), StepAnswer.class);
+            .treeToValue(its.ask(operation, members).join(), StepAnswer.class);
       } catch (CompletionException e) {
+        if (e.getCause() instanceof WarrenException.EncodingException tooLarge) {
+          return StepAnswer.of(
+              StepAnswer.Verdict.UNFIT, "a step cannot be sent: " + tooLarge.getMessage());
+        }
         if (end.hasPassed() || !pause(pauses.next())) {
           return silent(Objects.requireNonNullElse(e.getCause(), e));
         }
@@ -94,6 +100,30 @@ public final class StepClient implements AutoCloseable {
           .collect(Collectors.toSet());
     } catch (CompletionException e) {
       throw e.getCause() instanceof WarrenException known ? known : e;
+    }
+  }
+
+  /**
+   * Returns a page of the unfinished tasks of some queues. Asks until an engine answers, for about
+   * half a minute.
+   *
+   * @param cursor empty for the first page
+   * @throws WarrenException if none answers
+   */
+  public Unfinished unfinished(List<String> queues, String cursor) {
+    Deadline end = Deadline.in(Pace.of(PATIENCE));
+    Backoff pauses = new Backoff(FIRST_PAUSE, LONGEST_PAUSE);
+    while (true) {
+      try {
+        return JsonMapper.shared()
+            .treeToValue(
+                line.ask(Operation.REHEARSE, Map.of("queues", queues, "cursor", cursor)).join(),
+                Unfinished.class);
+      } catch (CompletionException e) {
+        if (end.hasPassed() || !pause(pauses.next())) {
+          throw e.getCause() instanceof WarrenException known ? known : e;
+        }
+      }
     }
   }
 

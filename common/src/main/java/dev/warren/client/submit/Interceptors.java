@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Interceptors {
 
+  private static final String SUBMITS = "submits a task";
+
   private final List<CallInterceptor> all = new CopyOnWriteArrayList<>();
 
   public void add(CallInterceptor interceptor) {
@@ -27,6 +29,7 @@ public final class Interceptors {
   /** Returns the call to send, with its follow-up intercepted too. */
   @SuppressWarnings("unchecked") // it calls the same task
   public <R> TaskCall<R> apply(TaskCall<R> given) {
+    SendGuard.announce(SUBMITS);
     if (all.isEmpty()) {
       return given;
     }
@@ -45,6 +48,7 @@ public final class Interceptors {
 
   @SuppressWarnings("unchecked") // the last step is the same task
   public <R> Chain<R> apply(Chain<R> given) {
+    SendGuard.announce(SUBMITS);
     if (all.isEmpty()) {
       return given;
     }
@@ -58,10 +62,12 @@ public final class Interceptors {
   }
 
   public <R> Group<R> apply(Group<R> given) {
+    SendGuard.announce(SUBMITS);
     return all.isEmpty() ? given : Group.of(given.calls().stream().map(this::apply).toList());
   }
 
   public <R> Chord<R> apply(Chord<R> given) {
+    SendGuard.announce(SUBMITS);
     return all.isEmpty()
         ? given
         : Chord.of(apply(given.group()), apply(given.callback())).waitAtMost(given.waitAtMost());
@@ -69,6 +75,7 @@ public final class Interceptors {
 
   /** Returns the headers for the items of a map. */
   public Map<String, @Nullable Object> headers(TaskRef<?> task) {
+    SendGuard.announce(SUBMITS);
     return all.isEmpty() ? Map.of() : Messages.headers(apply(task.with()));
   }
 }

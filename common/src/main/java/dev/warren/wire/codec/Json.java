@@ -83,6 +83,7 @@ public final class Json {
             .findAndAddModules()
             .addModules(modules)
             .addModule(new SecretModule())
+            .addModule(TaskIdJson.module())
             .addModule(new SimpleModule("warren-type-ids").setSerializerModifier(new TypeIds()))
             .addModule(
                 new SimpleModule("warren-styles")

@@ -1,5 +1,6 @@
 package dev.warren.wire.step;
 
+import dev.warren.Signal;
 import dev.warren.Workflows;
 import org.jspecify.annotations.Nullable;
 
@@ -23,10 +24,20 @@ public final class PlanFormat {
   /** The calls that undo a task. All of them run. */
   public static final String UNDO = "warren.undo";
 
+  /**
+   * A signal on its way. The call of its first stage has the value as its argument, and a second
+   * one starts the receiver if there is none. The keyword arguments are {@code name}, and {@code
+   * to} or {@code task} and {@code unique}.
+   */
+  public static final String SIGNAL = Signal.TASK;
+
+  /** A worker's task that waits until the transaction of a {@code stepOnce} has ended. */
+  public static final String FENCE = "warren.fence";
+
   private PlanFormat() {}
 
   /** Whether an engine runs the task of this name. */
   public static boolean is(@Nullable String task) {
-    return WORKFLOW.equals(task) || UNDO.equals(task);
+    return WORKFLOW.equals(task) || UNDO.equals(task) || SIGNAL.equals(task);
   }
 }

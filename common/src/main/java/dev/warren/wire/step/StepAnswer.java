@@ -10,14 +10,31 @@ import org.jspecify.annotations.Nullable;
  * @param grant for a claim that is granted
  * @param steps a page; or the step of a wait that was over at once
  * @param hasMore whether another page follows
- * @param detail the reason, for UNFIT and SILENT
+ * @param detail the reason, for UNFIT and SILENT; why a recorded undo call is wrong; or a slice
+ * @param loose those of a page's steps that a run need not ask for; null for none
  */
 public record StepAnswer(
     Verdict verdict,
     @Nullable Grant grant,
     List<StepRecord> steps,
     boolean hasMore,
-    @Nullable String detail) {
+    @Nullable String detail,
+    @Nullable List<String> loose) {
+
+  public StepAnswer(
+      Verdict verdict,
+      @Nullable Grant grant,
+      List<StepRecord> steps,
+      boolean hasMore,
+      @Nullable String detail) {
+    this(verdict, grant, steps, hasMore, detail, null);
+  }
+
+  /**
+   * How the queues for answers begin. A worker's broker account may have them, and no client's may
+   * read them.
+   */
+  public static final String QUEUES = "warren.replies.steps.";
 
   /** What the run does next. */
   public enum Verdict {
@@ -36,7 +53,7 @@ public record StepAnswer(
   /**
    * What a run begins with.
    *
-   * @param retries how often the task was retried
+   * @param retries how often the task was retried since its last new step
    * @param maxRetries how often its caller wants that
    * @param forgiven how many of the message's losses came before the last new step
    * @param scope stands for the task in what is derived from its id; null if the id itself does

@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A step of a durable task. Its times are by the store's clock, once it is stored.
@@ -15,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  * @param number its place among the task's steps, from 1; there may be gaps
  * @param value JSON text: the result. For an UNDO, and for a CHILD that is to start, the entry of
  *     the call. For a SIGNAL that still waits, the places of the secrets in its value, if it has
- *     any. Null for a sleep, a time-out, a failure, and other steps that have not ended
+ *     any. For a failure, a {@link FailedStep}. Null for a sleep, a time-out, and other steps that
+ *     have not ended. In an answer, empty if it needs {@link StepRequest.Verb#SLICE}
  * @param child the id of a CHILD's task
  * @param endedAt null while a wait lasts or a child runs
  */
@@ -33,6 +35,15 @@ public record StepRecord(
 
   /** The largest value of a step or a signal, and the largest call of a child. */
   public static final int MOST_BYTES = 256 * 1024;
+
+  /** The values of all steps of a task. */
+  public static final int MOST_BYTES_IN_ALL = 16 * 1024 * 1024;
+
+  /** The type of the error of a child whose result its parent has no room for. */
+  public static final String TOO_LARGE = "ResultsTooLarge";
+
+  /** The value of a child that has failed because its own code, or an operator, said so. */
+  public static final String FAILED_ON_PURPOSE = "{\"isFinal\":true}";
 
   private static final int LONGEST_NAME = 200;
 
@@ -54,12 +65,17 @@ public record StepRecord(
    * @throws IllegalArgumentException if it is none
    */
   public static String requireName(String what, String name) {
-    if (!Json.isName(name) || name.length() > LONGEST_NAME) {
+    if (!isName(name)) {
       throw new IllegalArgumentException(
           "the name of a %s has 1 to %d characters and at most 255 bytes, and no control character"
               .formatted(what, LONGEST_NAME));
     }
     return name;
+  }
+
+  /** Whether a step or a signal can have this name. */
+  public static boolean isName(String name) {
+    return Json.isName(name) && name.length() <= LONGEST_NAME;
   }
 
   /** Returns the id of the child that a task starts under a name. {@code parent} is its scope. */
@@ -77,14 +93,33 @@ public record StepRecord(
     return new StepRecord(name, number, kind, result, failure, child, startedAt, now);
   }
 
+  /** Returns this step with another value. */
+  public StepRecord with(@Nullable String other) {
+    return new StepRecord(name, number, kind, other, error, child, startedAt, endedAt);
+  }
+
   /** Returns the value of a signal for this wait, with marks around its secrets. */
   public String marked(String signal) {
-    return value == null
-        ? signal
-        : Json.forTrees()
-            .writeValueAsString(
-                SecretPlaces.mark(
-                    Json.forTrees().readTree(signal), Json.forTrees().readTree(value)));
+    return value == null ? signal : marked(signal, Json.forTrees().readTree(value));
+  }
+
+  private static String marked(String signal, JsonNode places) {
+    return Json.forTrees()
+        .writeValueAsString(SecretPlaces.mark(Json.forTrees().readTree(signal), places));
+  }
+
+  /** Returns the value of this race if a signal wins it. Its places are by the signals' names. */
+  public String wonBySignal(String signal, String its) {
+    JsonNode places = Json.forTrees().readTree(value == null ? "{}" : value).path(signal);
+    return "{\"signal\":%s,\"value\":%s}"
+        .formatted(
+            Json.forTrees().writeValueAsString(signal),
+            places.isMissingNode() ? its : marked(its, places));
+  }
+
+  /** Returns the value of a race that the child of this step wins. */
+  public String asWinner() {
+    return "{\"child\":%s}".formatted(Json.forTrees().writeValueAsString(name));
   }
 
   /** Returns whether a wait for a signal has ended without one. */

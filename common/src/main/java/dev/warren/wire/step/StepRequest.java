@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.Base64;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -13,8 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param run chosen at random by the run that claims
  * @param names for PAGE, the last name of the page before; for RECORD, the steps to remove first;
  *     for COMMIT, the step, or none if the run ends with the commit
- * @param steps for RECORD, the new steps; for SUSPEND, that of the sleep or of the wait for a
- *     signal
+ * @param steps for RECORD, the new steps; for a wait, its step, unless only children are awaited
+ * @param remarks of a RECORD or a wait; an engine that does not know them loses nothing
  */
 public record StepRequest(
     Verb verb,
@@ -23,9 +24,38 @@ public record StepRequest(
     @Nullable RunClaim claim,
     List<String> names,
     List<StepRecord> steps,
-    @Nullable Condition condition) {
+    @Nullable Condition condition,
+    @Nullable Remarks remarks) {
 
-  /** What is asked. */
+  public StepRequest(
+      Verb verb,
+      UUID task,
+      UUID run,
+      @Nullable RunClaim claim,
+      List<String> names,
+      List<StepRecord> steps,
+      @Nullable Condition condition) {
+    this(verb, task, run, claim, names, steps, condition, null);
+  }
+
+  /** Whether the task has a new step after this request. A failure and a repeated undo are none. */
+  public boolean advances() {
+    return steps.stream()
+        .anyMatch(
+            step ->
+                step.error() == null
+                    && !(step.kind() == StepRecord.Kind.UNDO && names.contains(step.name())));
+  }
+
+  /**
+   * What a run has noticed.
+   *
+   * @param loose steps that later runs need not ask for, or not in their order
+   * @param warnings for the task's page
+   */
+  public record Remarks(List<String> loose, List<String> warnings) {}
+
+  /** What is asked. An engine refuses a verb that it does not know, and the run asks again. */
   public enum Verb {
     /** Become the task's owner, and get the first page of its steps. */
     CLAIM,
@@ -36,7 +66,18 @@ public record StepRequest(
     /** Ask whether the run still counts, just before it commits. The worker sends it as a PAGE. */
     COMMIT,
     /** Give the task up until a condition holds. */
-    SUSPEND
+    SUSPEND,
+    /** As SUSPEND, until the first of several signals and children. */
+    RACE,
+    /**
+     * Set the signal aside that has ended a wait, and wait on. The name is the hash of the step's
+     * value.
+     */
+    DECLINE,
+    /** Get a part of a large value. The names are that of the step, and the offset. */
+    SLICE,
+    /** Drop all steps, and begin anew with the call that is the value of the request's step. */
+    CONTINUE
   }
 
   /**
@@ -46,6 +87,7 @@ public record StepRequest(
    * @param name the task's name in the message
    * @param life the {@link Life} in the message; null from a worker that knows no lives
    * @param attempt the attempt of a task without steps; null for a durable one, whose store counts
+   * @param code null for a task without steps, and from a worker of an earlier release
    */
   public record RunClaim(
       Ticket ticket,
@@ -54,7 +96,19 @@ public record StepRequest(
       String worker,
       Instant at,
       @Nullable Long life,
-      @Nullable Integer attempt) {
+      @Nullable Integer attempt,
+      @Nullable CodeVersion code) {
+    public RunClaim(
+        Ticket ticket,
+        int losses,
+        String name,
+        String worker,
+        Instant at,
+        @Nullable Long life,
+        @Nullable Integer attempt) {
+      this(ticket, losses, name, worker, at, life, attempt, null);
+    }
+
     /** The claim of a durable task, without a life. */
     public RunClaim(Ticket ticket, int losses, String name, String worker, Instant at) {
       this(ticket, losses, name, worker, at, null, null);
@@ -68,13 +122,29 @@ public record StepRequest(
    * @param until the end of the wait, or null
    * @param children the numbers of the steps of the awaited children, as {@link #text}; or null
    * @param needed how many of these children must have ended
+   * @param signals the JSON Schema of each awaited signal, by its name. With these and without
+   *     {@code signal}, the wait is a race
    */
   public record Condition(
       @Nullable Long millis,
       @Nullable Instant until,
       @Nullable String signal,
       @Nullable String children,
-      int needed) {
+      int needed,
+      @Nullable Map<String, String> signals) {
+    public Condition(
+        @Nullable Long millis,
+        @Nullable Instant until,
+        @Nullable String signal,
+        @Nullable String children,
+        int needed) {
+      this(millis, until, signal, children, needed, null);
+    }
+
+    public boolean racesSeveral() {
+      return signal == null && signals != null;
+    }
+
     public static Condition ofChildren(BitSet numbers, int needed) {
       return new Condition(null, null, null, text(numbers), needed);
     }

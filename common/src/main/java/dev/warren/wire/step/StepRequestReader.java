@@ -53,7 +53,29 @@ public final class StepRequestReader {
       case PAGE -> require(!request.names().isEmpty(), "the name at which the page begins");
       case RECORD, COMMIT -> {}
       case SUSPEND -> check(request.condition(), request.steps().size());
+      case RACE, DECLINE -> {
+        require(request.steps().size() == 1, "the step of the wait");
+        require(
+            request.verb() == StepRequest.Verb.RACE || request.names().size() == 1,
+            "the hash of the signal");
+        check(request.condition(), 1);
+      }
+      case SLICE ->
+          require(
+              request.names().size() == 2 && request.names().get(1).matches("[0-9]{1,9}"),
+              "a name and an offset");
+      case CONTINUE ->
+          require(
+              request.steps().size() == 1 && request.steps().get(0).value() != null,
+              "the call that follows");
     }
+    StepRequest.Remarks remarks = request.remarks();
+    require(
+        remarks == null
+            || (areThere(remarks.loose(), remarks.warnings())
+                && areThere(remarks.loose().toArray())
+                && areThere(remarks.warnings().toArray())),
+        "remarks that are lists of texts");
     return request;
   }
 
@@ -63,6 +85,13 @@ public final class StepRequestReader {
             && areThere(claim.ticket(), claim.name(), claim.worker(), claim.at())
             && claim.losses() >= 0,
         "a claim with a ticket, losses, a name, a worker and a time");
+    CodeVersion code = claim == null ? null : claim.code();
+    require(
+        code == null
+            || (code.build() != null
+                && Stream.of(code.build(), code.application(), code.version())
+                    .allMatch(text -> text == null || text.length() <= CodeVersion.LONGEST)),
+        "a build, an application and a version of at most 200 characters");
   }
 
   private static void check(@Nullable StepRecord step) {
@@ -90,7 +119,9 @@ public final class StepRequestReader {
       require(
           condition.needed() >= 0 && isNumbers(condition.children()),
           "the numbers of the awaited children");
-      return;
+      if (steps == 0) {
+        return;
+      }
     }
     require(steps > 0, "the step of the wait");
     Long millis = condition.millis();
@@ -101,6 +132,15 @@ public final class StepRequestReader {
         "a wait that ends within a thousand years");
     if (condition.signal() != null) {
       StepRecord.requireName("signal", condition.signal());
+    }
+    if (condition.signals() != null) {
+      condition
+          .signals()
+          .forEach(
+              (name, schema) -> {
+                StepRecord.requireName("signal", name);
+                require(schema != null && isJson(schema), "schemas that are JSON");
+              });
     }
   }
 

@@ -51,6 +51,16 @@ public record StepValues(WireFormat wire) {
     return new String(json, StandardCharsets.UTF_8);
   }
 
+  /** Whether this process has the codecs of a value, and they work now. */
+  public boolean canDecode(String json) {
+    try {
+      wire.payloads().decode(wire.mapper().readTree(json));
+      return true;
+    } catch (EncodingException e) {
+      return false;
+    }
+  }
+
   /**
    * Reads a value.
    *
@@ -67,7 +77,7 @@ public record StepValues(WireFormat wire) {
       return wire.mapper().treeToValue(value, type);
     } catch (RuntimeException e) { // the type's own code may throw anything
       throw new EncodingException(
-          "%s does not fit %s: %s. It stays recorded; let the class read it, and retry the task"
+          "%s does not fit %s: %s"
               .formatted(
                   what,
                   type.toCanonical(),

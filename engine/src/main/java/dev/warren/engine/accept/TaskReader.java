@@ -1,5 +1,6 @@
 package dev.warren.engine.accept;
 
+import dev.warren.Signal;
 import dev.warren.WarrenSettings;
 import dev.warren.engine.flow.FlowRules;
 import dev.warren.engine.flow.UniqueKeys;
@@ -218,7 +219,7 @@ public final class TaskReader {
     List<JsonNode> args = Objects.requireNonNullElse(call.args(), List.of());
     Map<String, JsonNode> kwargs = Objects.requireNonNullElse(call.kwargs(), Map.of());
     TurnRule rule = flows.declared(name);
-    String queue = queue(call.queue(), errors);
+    String queue = name.equals(Signal.TASK) ? Signal.QUEUE : queue(call.queue(), errors);
     TaskOptions options =
         call.options() == null ? TaskOptions.NONE : call.options().toOptions(asOf, errors);
     NewTask given = new NewTask(name, args, kwargs, queue, options);

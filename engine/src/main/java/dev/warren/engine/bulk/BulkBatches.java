@@ -7,6 +7,7 @@ import dev.warren.engine.bulk.BulkOperation.Progress;
 import dev.warren.engine.bulk.BulkOperation.State;
 import dev.warren.engine.db.Database;
 import dev.warren.engine.db.SqlValues;
+import dev.warren.engine.durable.Repairs;
 import dev.warren.engine.result.CancelStatements;
 import dev.warren.engine.result.Cancellations.Cancelled;
 import dev.warren.engine.retention.Retention;
@@ -45,6 +46,7 @@ final class BulkBatches {
   private static final String RETRIED = "retried";
   private static final String DUPLICATE = "duplicate";
   private static final String FINISHED = "finished";
+  private static final String NOT_HELD = "not-held";
   private static final String WITHOUT_ARGUMENTS = "arguments-removed";
 
   /** Else the same failure would run again, also if its retry has succeeded. */
@@ -56,9 +58,15 @@ final class BulkBatches {
   private final TaskInserts inserts;
   private final CancelStatements cancels;
   private final Retention retention;
+  private final Repairs repairs;
 
   BulkBatches(
-      Database database, TaskInserts inserts, CancelStatements cancels, Retention retention) {
+      Database database,
+      TaskInserts inserts,
+      CancelStatements cancels,
+      Retention retention,
+      Repairs repairs) {
+    this.repairs = repairs;
     this.database = database;
     this.walk = new TaskWalk(database, "task", TaskRows.BRIEF, Set.of(), TaskRows::task);
     this.reads = new TaskReads(database);
@@ -87,7 +95,8 @@ final class BulkBatches {
    * @param before only tasks behind this place
    */
   FoundTasks find(Action action, TaskFilter filter, Place before, int limit) {
-    String more = action == Action.RETRY ? NOT_RETRIED : "";
+    String more =
+        action == Action.RETRY ? NOT_RETRIED : action.isRepair() ? " and " + TaskRows.HELD : "";
     return walk.step(action.states(filter), filter, more, before, limit);
   }
 
@@ -106,6 +115,9 @@ final class BulkBatches {
           case CANCEL -> cancel(step.tasks(), now, revoke);
           case RETRY -> retry(step.tasks(), again);
           case DELETE -> delete(step.tasks());
+          case RESUME -> repaired(step.tasks(), repairs.resume(ids(step.tasks()), now));
+          case FAIL, ABANDON ->
+              repaired(step.tasks(), repairs.fail(ids(step.tasks()), action == Action.FAIL, now));
         };
     Place next = effect.last == null ? step.next() : Place.of(effect.last);
     Instant dueAt = now.plus(Duration.ofSeconds(step.tasks().size()).dividedBy(rate));
@@ -216,6 +228,13 @@ final class BulkBatches {
       }
     }
 
+    return effect;
+  }
+
+  private static Effect repaired(List<StoredTask> tasks, int changed) {
+    Effect effect = new Effect();
+    effect.done = changed;
+    tasks.stream().skip(changed).forEach(task -> effect.skip(NOT_HELD));
     return effect;
   }
 

@@ -33,12 +33,25 @@ public record BulkOperation(
     /** Submit the calls of finished tasks again, as new tasks. */
     RETRY,
     /** Delete finished tasks. */
-    DELETE;
+    DELETE,
+    /** Let held tasks go on. */
+    RESUME,
+    /** Fail held tasks, and undo them. */
+    FAIL,
+    /** Fail held tasks without their undo. */
+    ABANDON;
+
+    /** Whether it applies to held tasks only. */
+    public boolean isRepair() {
+      return this == RESUME || this == FAIL || this == ABANDON;
+    }
 
     /** The states of the tasks that match a filter and that the action applies to. */
     public Set<TaskState> states(TaskFilter filter) {
       Set<TaskState> states = filter.states();
-      states.removeIf(state -> state.isFinished() == (this == CANCEL));
+      states.removeIf(
+          state ->
+              isRepair() ? state != TaskState.SCHEDULED : state.isFinished() == (this == CANCEL));
       return states;
     }
   }

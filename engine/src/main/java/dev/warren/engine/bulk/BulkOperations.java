@@ -8,6 +8,7 @@ import dev.warren.engine.bulk.BulkOperation.Progress;
 import dev.warren.engine.bulk.BulkOperation.State;
 import dev.warren.engine.db.Database;
 import dev.warren.engine.db.SqlValues;
+import dev.warren.engine.durable.Repairs;
 import dev.warren.engine.result.CancelStatements;
 import dev.warren.engine.retention.Retention;
 import dev.warren.engine.search.FoundTasks;
@@ -55,9 +56,13 @@ public final class BulkOperations {
   private final BulkBatches batches;
 
   public BulkOperations(
-      Database database, TaskInserts inserts, CancelStatements cancels, Retention retention) {
+      Database database,
+      TaskInserts inserts,
+      CancelStatements cancels,
+      Retention retention,
+      Repairs repairs) {
     this.database = database;
-    this.batches = new BulkBatches(database, inserts, cancels, retention);
+    this.batches = new BulkBatches(database, inserts, cancels, retention, repairs);
   }
 
   /**

@@ -119,7 +119,8 @@ public final class TaskMessages {
     }
     if (claimsAll
         || options.flow().order() != Flow.Order.NONE
-        || !options.flow().limits().isEmpty()) {
+        || !options.flow().limits().isEmpty()
+        || task.steps().isStepless()) {
       more.put(Ticket.CLAIM, true);
     }
     if (!intake.equals(WarrenSettings.DEFAULT_INTAKE)) {

@@ -76,7 +76,8 @@ public final class DurableTasks {
     try {
       requests.stream()
           .flatMap(request -> request.steps().stream())
-          .filter(step -> step.kind() == StepRecord.Kind.CHILD)
+          .filter(
+              step -> step.kind() == StepRecord.Kind.CHILD || step.kind() == StepRecord.Kind.UNDO)
           .forEach(child -> calls.prepare(ExactJson.read(String.valueOf(child.value()))));
       return committed(
           store.write(
@@ -114,6 +115,11 @@ public final class DurableTasks {
             now,
             tables ->
                 new StepMachine(tables, calls, now).signal(store.own(task), key, name, value)));
+  }
+
+  /** Returns the task that has taken a unique key last. */
+  public Optional<UUID> holder(String task, String key) {
+    return store.holder(task, key);
   }
 
   /**

@@ -2,6 +2,7 @@ package dev.warren.engine.durable;
 
 import dev.warren.engine.task.Content;
 import dev.warren.engine.task.ExactJson;
+import dev.warren.engine.task.StepState;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskGroup;
 import dev.warren.engine.task.TaskState;
@@ -13,9 +14,11 @@ import dev.warren.wire.TaskStatus;
 import dev.warren.wire.step.PlanFormat;
 import dev.warren.wire.step.StepRecord;
 import dev.warren.wire.step.StepRecord.Kind;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -42,6 +45,12 @@ public final class PlanMachine {
 
   private static final int PARTS_AT_ONCE = 50;
   private static final int MOST_RESULTS = 16 * 1024 * 1024;
+
+  /** The receiver of a signal may still be in an outbox. */
+  private static final Duration RECEIVER_WITHIN = Duration.ofMinutes(1);
+
+  private static final Duration LOOK_FOR_RECEIVER = Duration.ofSeconds(1);
+  private static final String DELIVERED = "delivered";
 
   private final StepTables tables;
   private final StepMachine steps;
@@ -73,6 +82,9 @@ public final class PlanMachine {
     }
     try {
       Content plan = tables.content(id).orElseThrow();
+      if (task.task().equals(PlanFormat.SIGNAL)) {
+        return deliver(task, ExactJson.read(plan.args()), ExactJson.read(plan.kwargs()));
+      }
       List<Stage> stages = stages(ExactJson.read(plan.args()));
       JsonNode group = ExactJson.read(plan.kwargs()).path(GroupEnd.GROUP);
       return group.isMissingNode()
@@ -85,6 +97,45 @@ public final class PlanMachine {
           null,
           new TaskError(INVALID, String.valueOf(e.getMessage()), null));
     }
+  }
+
+  /** The step keeps a second call from delivering the signal to another holder of the key. */
+  private @Nullable TaskUpdate deliver(StoredTask task, JsonNode stages, JsonNode address) {
+    for (StepRecord delivered : tables.steps(task.id(), List.of(DELIVERED))) {
+      return end(task, TaskStatus.SUCCESS, delivered.value(), null);
+    }
+    JsonNode value = stages.at("/0/call/args/0");
+    String name = address.path("name").asString("");
+    String text = value.isMissingNode() ? "" : ExactJson.write(value);
+    StepMachine.requireSignal(name, text);
+    UUID receiver =
+        address.has("to")
+            ? tables.own(UUID.fromString(address.path("to").asString("")))
+            : steps.receiver(
+                address.path("task").asString(""),
+                address.path("unique").asString(""),
+                stages.path(1).get("call"),
+                StepRecord.childId(task.scope(), "receiver"));
+    StepMachine.Signalled outcome =
+        receiver == null
+            ? StepMachine.Signalled.NO_SUCH_TASK
+            : steps.signal(receiver, task.scope(), name, text);
+    Instant due = Objects.requireNonNullElse(task.options().eta(), task.submittedAt());
+    if (outcome == StepMachine.Signalled.NO_SUCH_TASK
+        && now.isBefore(Collections.max(List.of(due, task.submittedAt())).plus(RECEIVER_WITHIN))) {
+      tables.released(
+          StepMachine.waiting(
+              task, new StepState.Wait(DELIVERED, null, null, 0), now.plus(LOOK_FOR_RECEIVER)));
+      return null;
+    }
+    String refusal = StepMachine.refusal(outcome);
+    if (refusal != null) {
+      return end(
+          task, TaskStatus.FAILURE, null, new TaskError("SignalNotDelivered", refusal, null));
+    }
+    String result = "\"" + receiver + "\"";
+    tables.add(task.id(), new StepRecord(DELIVERED, 1, Kind.STEP, result, null, null, now, now));
+    return end(task, TaskStatus.SUCCESS, result, null);
   }
 
   /** Runs the stage for the way in which a group has ended. */
@@ -150,6 +201,9 @@ public final class PlanMachine {
     if (known.isEmpty() && !runsAll) {
       stages.forEach(stage -> check(task, stage));
     }
+    if (known.isEmpty() && runsAll && new UndoPlan(tables).awaitOthers(task, now)) {
+      return null;
+    }
     Supplier<String> before = input;
     TaskError failure = null;
     for (Stage stage : stages) {
@@ -173,6 +227,9 @@ public final class PlanMachine {
                   null));
         }
         steps.awaitChildren(task, open, open.cardinality(), deadline);
+        if (runsAll && stage.names.get(0).startsWith(PlanFormat.FENCE)) {
+          tables.needsRepair(task.id(), task.submittedAt().plus(UndoPlan.PATIENCE));
+        }
         return null;
       }
       if (failure == null) {
@@ -233,6 +290,11 @@ public final class PlanMachine {
   }
 
   private String result(StoredTask task, Stage stage) {
+    if (stage.isGroup && tables.bytes(task.id(), stage.names) > MOST_RESULTS) {
+      throw new IllegalArgumentException(
+          "the results of the group have more than %d bytes; keep the data elsewhere, and return its address"
+              .formatted(MOST_RESULTS));
+    }
     String values =
         tables.steps(task.id(), stage.names).stream()
             .sorted(Comparator.comparingInt(StepRecord::number))

@@ -1,5 +1,6 @@
 package dev.warren.engine.durable;
 
+import dev.warren.engine.task.DurableState;
 import dev.warren.engine.task.ExactJson;
 import dev.warren.engine.task.NewRow;
 import dev.warren.engine.task.StepState;
@@ -18,14 +19,13 @@ import dev.warren.wire.step.StepRequest;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.JsonNodeFactory;
 
 /**
  * What the end of a task means for its parent, its children and its retry. Runs in the transaction
@@ -37,11 +37,15 @@ import tools.jackson.databind.node.JsonNodeFactory;
  *   <li><b>I2</b> The parent keeps a child's result as a step, so the child may be pruned first.
  *   <li><b>I3</b> A durable task that ends without success cancels its children, and stores the
  *       task that undoes it.
+ *   <li><b>I4</b> That task waits until no descendant runs; the end of each one wakes it.
  * </ol>
  */
 public final class StepEnds {
   /** After every step of the task's own. */
   private static final int NUMBER_OF_UNDO = 1_000_000;
+
+  /** All steps of a task together have room for results of this size. */
+  private static final int ALWAYS_FITS = StepRecord.MOST_BYTES_IN_ALL / StepRecord.MOST;
 
   private final StepTables tables;
   private final Instant now;
@@ -53,8 +57,15 @@ public final class StepEnds {
 
   /** Whether {@link #changed} has anything to do for a task. */
   public static boolean concerns(StoredTask task) {
-    return !task.steps().equals(StepState.NONE)
-        && (task.state().isFinished() || (task.dueAt() != null && task.steps().isClaimed()));
+    return hasFailedToUndo(task)
+        || (!task.steps().equals(StepState.NONE)
+            && (task.state().isFinished()
+                || task.isHeld()
+                || (task.dueAt() != null && task.steps().isClaimed())));
+  }
+
+  private static boolean hasFailedToUndo(StoredTask task) {
+    return task.state() == TaskState.FAILED && task.task().equals(PlanFormat.UNDO);
   }
 
   /** Acts on tasks that this transaction has changed and written, each once. */
@@ -62,6 +73,9 @@ public final class StepEnds {
     Map<UUID, List<StoredTask>> byParent = new HashMap<>();
     for (StoredTask task : tasks) {
       ParentStep parent = task.steps().parent();
+      if (task.isHeld() || hasFailedToUndo(task)) {
+        tables.needsRepair(task.id(), now);
+      }
       if (!task.state().isFinished()) {
         tables.noted(task); // the dispatch of a retry
       } else if (parent != null) {
@@ -93,23 +107,34 @@ public final class StepEnds {
             : StepRequest.Condition.numbers(wait.children());
     // The parts of a group have no steps: the group has their results.
     int ended = (int) children.stream().filter(child -> child.part() != null).count();
+    StepRecord first = null;
+    long room = roomForResults(parent, children);
     for (StepRecord step : tables.steps(parent.id(), byStep.keySet())) {
       StoredTask child = Objects.requireNonNull(byStep.get(step.name()));
       if (step.endedAt() == null && child.id().equals(step.child())) {
-        boolean hasResult = child.state() == TaskState.SUCCEEDED;
-        TaskError error =
-            TaskStateMachine.brief(
-                Objects.requireNonNullElse(child.error(), TaskStateMachine.CANCELLED));
-        tables.end(
-            parent.id(),
-            step.ended(hasResult ? child.result() : null, hasResult ? null : error, now));
-        ended += awaited.get(step.number()) ? 1 : 0;
+        StepRecord over = ended(step, child, room);
+        room -= StepRecord.bytes(over.value());
+        tables.end(parent.id(), over);
+        if (awaited.get(step.number())) {
+          ended++;
+          first = first == null ? step : first;
+        }
       }
+    }
+    if (parent.state().isFinished()) {
+      afterItsEnd(parent, byStep.containsKey(PlanFormat.UNDO));
     }
     if (wait == null || ended == 0) {
       return;
     }
-    if (ended >= wait.open()) {
+    if (wait.step() != null) { // a race
+      if (first != null && StepMachine.isInTime(parent, now)) {
+        tables.end(
+            parent.id(),
+            new StepRecord(wait.step(), 0, Kind.SIGNAL, first.asWinner(), null, null, now, now));
+        tables.released(StepMachine.woken(parent, now));
+      }
+    } else if (ended >= wait.open()) {
       tables.released(StepMachine.woken(parent, now));
     } else {
       TaskBuilder draft = new TaskBuilder(parent);
@@ -123,6 +148,60 @@ public final class StepEnds {
     }
   }
 
+  /** A workflow reads only one stage at a time, and bounds that itself. */
+  private long roomForResults(StoredTask parent, List<StoredTask> children) {
+    return PlanFormat.is(parent.task())
+            || children.stream().allMatch(child -> StepRecord.bytes(child.result()) <= ALWAYS_FITS)
+        ? Long.MAX_VALUE
+        : StepRecord.MOST_BYTES_IN_ALL - tables.bytes(parent.id(), null);
+  }
+
+  private StepRecord ended(StepRecord step, StoredTask child, long room) {
+    if (child.state() != TaskState.SUCCEEDED) {
+      boolean isOnPurpose =
+          child.state() == TaskState.FAILED && child.steps().durable().holdsFailures();
+      return step.ended(
+          isOnPurpose ? StepRecord.FAILED_ON_PURPOSE : null,
+          TaskStateMachine.brief(
+              Objects.requireNonNullElse(child.error(), TaskStateMachine.CANCELLED)),
+          now);
+    }
+    return StepRecord.bytes(child.result()) <= Math.max(room, ALWAYS_FITS)
+        ? step.ended(child.result(), null, now)
+        : step.ended(
+            null,
+            new TaskError(
+                StepRecord.TOO_LARGE,
+                "the child has succeeded, but with its result the parent's steps have more than %d bytes; keep the data elsewhere, and return its address"
+                    .formatted(StepRecord.MOST_BYTES_IN_ALL),
+                null),
+            now);
+  }
+
+  /** A child of a finished task has ended. That may free its key, and let undo calls begin (I4). */
+  private void afterItsEnd(StoredTask task, boolean isUndone) {
+    if (isUndone) {
+      tables.review(task);
+    }
+    for (StoredTask above = task;
+        above != null && above.state().isFinished();
+        above = parentOf(above, tables)) {
+      for (StepTables.Held undo :
+          tables.lock(List.of(StepRecord.childId(above.scope(), PlanFormat.UNDO)))) {
+        if (UndoPlan.waitsForOthers(undo.task())) {
+          tables.released(StepMachine.woken(undo.task(), now));
+        }
+      }
+    }
+  }
+
+  static @Nullable StoredTask parentOf(StoredTask task, StepTables tables) {
+    ParentStep parent = task.steps().parent();
+    return parent == null
+        ? null
+        : tables.find(List.of(parent.task())).stream().findFirst().orElse(null);
+  }
+
   private void undo(StoredTask task) {
     List<StepRecord> outline = tables.outline(task.id());
     List<UUID> running =
@@ -134,19 +213,10 @@ public final class StepEnds {
     if (!running.isEmpty()) {
       tables.cancel(running, now);
     }
-    List<String> names =
-        outline.stream().filter(step -> step.kind() == Kind.UNDO).map(StepRecord::name).toList();
-    if (names.isEmpty()) {
+    ArrayNode plan = new UndoPlan(tables).stages(task, outline);
+    if (plan.isEmpty()) {
       return;
     }
-    ArrayNode plan = JsonNodeFactory.instance.arrayNode();
-    tables.steps(task.id(), names).stream()
-        .sorted(Comparator.comparingInt(StepRecord::number).reversed())
-        .forEach(
-            step ->
-                plan.addObject()
-                    .put("name", step.name())
-                    .set("call", ExactJson.read(String.valueOf(step.value()))));
     UUID id = StepRecord.childId(task.scope(), PlanFormat.UNDO);
     StoredTask undo =
         StoredTask.submitted(
@@ -156,7 +226,8 @@ public final class StepEnds {
             task.options().inherited(task.options().headers()),
             now,
             null);
-    tables.add(childOf(task.id(), PlanFormat.UNDO, NewRow.due(undo, ExactJson.write(plan), "{}")));
+    tables.add(
+        childOf(task.id(), PlanFormat.UNDO, NewRow.due(undo, ExactJson.write(plan), "{}"), false));
     tables.add(
         task.id(),
         new StepRecord(PlanFormat.UNDO, NUMBER_OF_UNDO, Kind.CHILD, null, null, id, now, null));
@@ -164,8 +235,19 @@ public final class StepEnds {
 
   /** Returns a new task as the child of another. */
   public static NewRow childOf(UUID parent, String step, NewRow row) {
+    return childOf(parent, step, row, false);
+  }
+
+  /** As above. With {@code claims}, the store hears of each run before it begins. */
+  static NewRow childOf(UUID parent, String step, NewRow row, boolean claims) {
     TaskBuilder draft = new TaskBuilder(row.task());
-    draft.steps = new StepState(null, Run.NONE, new ParentStep(parent, step), false);
+    draft.steps =
+        new StepState(
+            claims ? Integer.valueOf(0) : null,
+            Run.NONE,
+            new ParentStep(parent, step),
+            claims,
+            DurableState.NONE);
     return new NewRow(
         draft.done(), row.args(), row.kwargs(), row.publishAt(), row.accepted(), row.idempotency());
   }
@@ -183,11 +265,20 @@ public final class StepEnds {
                 content ->
                     content.asMeant(earlier.task()).equals(retry.content().asMeant(earlier.task())))
             .isPresent();
-    if (isSameCall
-        && earlier.state() != TaskState.SUCCEEDED
-        && outline.stream().noneMatch(step -> step.kind() == Kind.UNDO)) {
+    if (isSameCall && keepsSteps(earlier, outline)) {
       inherit(earlier, retry, outline, NUMBER_OF_UNDO);
     }
+  }
+
+  private static boolean keepsSteps(StoredTask earlier, List<StepRecord> outline) {
+    return earlier.state() != TaskState.SUCCEEDED
+        && (earlier.steps().durable().skipsUndo()
+            || outline.stream().noneMatch(step -> step.kind() == Kind.UNDO));
+  }
+
+  /** Returns the steps that a plain retry with the same arguments keeps. */
+  public static List<StepRecord> keptByARetry(StoredTask earlier, List<StepRecord> outline) {
+    return keepsSteps(earlier, outline) ? kept(outline, NUMBER_OF_UNDO) : List.of();
   }
 
   /**
@@ -197,27 +288,37 @@ public final class StepEnds {
    */
   public void inheritBefore(StoredTask earlier, NewRow retry, String from) {
     List<StepRecord> outline = tables.outline(earlier.id());
-    int first =
-        outline.stream()
-            .filter(step -> step.name().equals(from) || step.name().startsWith(from + "["))
-            .mapToInt(StepRecord::number)
-            .min()
-            .orElseThrow(
-                () -> new IllegalArgumentException("must be the name of one of the task's steps"));
-    inherit(earlier, retry, outline, first);
+    inherit(earlier, retry, outline, number(outline, from));
+  }
+
+  private static int number(List<StepRecord> outline, String from) {
+    return outline.stream()
+        .filter(step -> step.name().equals(from) || step.name().startsWith(from + "["))
+        .mapToInt(StepRecord::number)
+        .min()
+        .orElseThrow(
+            () -> new IllegalArgumentException("must be the name of one of the task's steps"));
+  }
+
+  private static List<StepRecord> kept(List<StepRecord> outline, int before) {
+    return outline.stream().filter(step -> step.number() < before && isKept(step)).toList();
+  }
+
+  private static boolean isKept(StepRecord step) {
+    return step.endedAt() != null
+        && step.kind() != Kind.ATTEMPT
+        && (step.kind() != Kind.CHILD || step.error() == null);
   }
 
   private void inherit(StoredTask earlier, NewRow retry, List<StepRecord> outline, int before) {
-    List<String> kept =
-        outline.stream()
-            .filter(
-                step ->
-                    step.number() < before && step.endedAt() != null && step.kind() != Kind.ATTEMPT)
-            .filter(step -> step.kind() != Kind.CHILD || step.error() == null)
-            .map(StepRecord::name)
-            .toList();
+    UUID id = retry.task().id();
+    List<String> kept = kept(outline, before).stream().map(StepRecord::name).toList();
+    tables.copySignals(earlier.id(), id);
     if (!kept.isEmpty()) {
-      tables.copy(earlier.id(), retry.task().id(), kept);
+      tables.copy(earlier.id(), id, kept);
+      // The retry fills the gap before it asks for the steps behind it.
+      tables.loosen(
+          id, outline.stream().dropWhile(StepEnds::isKept).map(StepRecord::name).toList());
       TaskBuilder draft = new TaskBuilder(retry.task());
       draft.steps = retry.task().steps().with(Run.NONE);
       tables.noted(draft.done());

@@ -2,6 +2,8 @@ package dev.warren.engine.durable;
 
 import dev.warren.engine.db.DatabaseTime;
 import dev.warren.engine.durable.StepTables.Held;
+import dev.warren.engine.durable.StepTables.Received;
+import dev.warren.engine.task.DurableState;
 import dev.warren.engine.task.ExactJson;
 import dev.warren.engine.task.Flow;
 import dev.warren.engine.task.NewRow;
@@ -14,6 +16,7 @@ import dev.warren.engine.task.TaskBuilder;
 import dev.warren.engine.task.TaskOptions;
 import dev.warren.engine.task.TaskState;
 import dev.warren.engine.task.TaskStateMachine;
+import dev.warren.schedule.Hash;
 import dev.warren.wire.IntakeFormat;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.TraceHeaders;
@@ -31,10 +34,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -59,6 +64,10 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class StepMachine {
   private static final long MOST_SIGNAL_BYTES = 16L * 1024 * 1024;
+  private static final int LARGEST_IN_AN_ANSWER = 128 * 1024;
+
+  /** In characters, each of which takes at most three bytes of an answer. */
+  private static final int SLICE = 128 * 1024;
 
   /** Applies the rules of all doors to the call of a child. */
   public interface CallRules {
@@ -134,12 +143,78 @@ public final class StepMachine {
     return switch (request.verb()) {
       case CLAIM -> claim(row, request.run(), Objects.requireNonNull(request.claim()));
       case PAGE, COMMIT -> {
-        StepTables.StepPage page = page(task, request.names().get(0));
-        yield new StepAnswer(verdict(row), null, page.steps(), page.hasMore(), null);
+        yield paged(task, verdict(row), null, page(task, request.names().get(0)));
       }
-      case RECORD -> record(row, request);
-      case SUSPEND -> row.isCancelled() ? StepAnswer.of(Verdict.CANCELLED) : suspend(task, request);
+      case SLICE -> slice(verdict(row), value(tables, task, request), request);
+      case RECORD -> record(remarked(task, request), row.isCancelled(), request);
+      case SUSPEND, RACE, DECLINE ->
+          row.isCancelled()
+              ? StepAnswer.of(Verdict.CANCELLED)
+              : suspend(remarked(task, request), request);
+      case CONTINUE ->
+          row.isCancelled() ? StepAnswer.of(Verdict.CANCELLED) : continueAs(task, request);
     };
+  }
+
+  static StepAnswer paged(
+      StoredTask task,
+      Verdict verdict,
+      StepAnswer.@Nullable Grant grant,
+      StepTables.StepPage page) {
+    return new StepAnswer(
+        verdict, grant, light(task, page.steps()), page.hasMore(), null, page.loose());
+  }
+
+  /** Leaves large values out, unless the worker is too old to ask for slices. */
+  private static List<StepRecord> light(StoredTask task, List<StepRecord> steps) {
+    return task.steps().durable().code() == null
+        ? steps
+        : steps.stream()
+            .map(
+                step ->
+                    StepRecord.bytes(step.value()) > LARGEST_IN_AN_ANSWER ? step.with("") : step)
+            .toList();
+  }
+
+  static String value(StepTables tables, StoredTask task, StepRequest slice) {
+    return tables.steps(task.id(), slice.names().subList(0, 1)).stream()
+        .map(step -> String.valueOf(step.value()))
+        .findFirst()
+        .orElse("");
+  }
+
+  static StepAnswer slice(Verdict verdict, String value, StepRequest request) {
+    int from = Math.min(value.length(), Integer.parseInt(request.names().get(1)));
+    int to = Math.min(value.length(), from + SLICE);
+    if (to < value.length() && Character.isLowSurrogate(value.charAt(to))) {
+      to--;
+    }
+    return new StepAnswer(verdict, null, List.of(), to < value.length(), value.substring(from, to));
+  }
+
+  private StoredTask remarked(StoredTask task, StepRequest request) {
+    StepRequest.Remarks remarks = request.remarks();
+    return remarks == null ? task : warned(task, remarks.warnings());
+  }
+
+  private StoredTask warned(StoredTask task, List<String> warnings) {
+    return noted(task, task.steps().with(task.steps().durable().warned(warnings)));
+  }
+
+  private StoredTask noted(StoredTask task, StepState steps) {
+    if (steps.equals(task.steps())) {
+      return task;
+    }
+    TaskBuilder draft = new TaskBuilder(task);
+    draft.steps = steps;
+    tables.noted(keep(draft.done()));
+    return draft.done();
+  }
+
+  private void loosen(StoredTask task, StepRequest request) {
+    if (request.remarks() != null) {
+      tables.loosen(task.id(), request.remarks().loose());
+    }
   }
 
   private static Verdict verdict(Held row) {
@@ -161,6 +236,13 @@ public final class StepMachine {
           "task %s is durable, and cannot replace another task; enqueue it instead"
               .formatted(claim.name()));
     }
+    DurableState durable = task.steps().durable();
+    if (claim.attempt() == null
+        && claim.code() == null
+        && (durable.holdsFailures() || durable.round() > 0)) {
+      return StepAnswer.of(
+          Verdict.SILENT, "only an upgraded worker can run this task"); // it would fail it
+    }
     StepAnswer refusal = unproven(task, claim);
     if (refusal != null) {
       return refusal;
@@ -180,16 +262,17 @@ public final class StepMachine {
       tables.claimed(keep(claimed(task, run, claim)));
     }
     StoredTask owned = Objects.requireNonNull(held.get(task.id())).task();
-    StepTables.StepPage page = page(task, "");
-    StepAnswer.Grant grant =
-        new StepAnswer.Grant(
-            owned.queue(),
-            owned.attempts(),
-            owned.retries(),
-            owned.options().maxRetries(),
-            owned.steps().run().forgiven(),
-            owned.scope().equals(owned.id()) ? null : owned.scope());
-    return new StepAnswer(verdict(row), grant, page.steps(), page.hasMore(), null);
+    return paged(owned, verdict(row), grant(owned), page(task, ""));
+  }
+
+  static StepAnswer.Grant grant(StoredTask task) {
+    return new StepAnswer.Grant(
+        task.queue(),
+        task.attempts(),
+        task.retries() - task.steps().durable().retriesBefore(),
+        task.options().maxRetries(),
+        task.steps().run().forgiven(),
+        task.scope().equals(task.id()) ? null : task.scope());
   }
 
   private StepTables.StepPage page(StoredTask task, String after) {
@@ -244,7 +327,8 @@ public final class StepMachine {
             task.steps().current(),
             new Run(claim.ticket().turn(), run, claim.losses(), before.forgiven(), null),
             task.steps().parent(),
-            claim.attempt() != null);
+            claim.attempt() != null,
+            task.steps().durable().runBy(claim.code()));
     return draft.done();
   }
 
@@ -254,22 +338,57 @@ public final class StepMachine {
 
   // --- steps -------------------------------------------------------------------------------------
 
-  private StepAnswer record(Held row, StepRequest request) {
-    StoredTask task = row.task();
+  private StepAnswer record(StoredTask task, boolean isCancelled, StepRequest request) {
     List<StepRecord> children =
         request.steps().stream().filter(step -> step.kind() == Kind.CHILD).toList();
-    if (row.isCancelled() && !children.isEmpty()) {
+    if (isCancelled && !children.isEmpty()) {
       return StepAnswer.of(Verdict.CANCELLED);
+    }
+    Verdict verdict = isCancelled ? Verdict.CANCELLED : Verdict.GO_ON;
+    String wrongUndo =
+        request.steps().stream()
+            .filter(step -> step.kind() == Kind.UNDO)
+            .map(step -> undoRefusal(task, step))
+            .filter(Objects::nonNull)
+            .findFirst()
+            .orElse(null);
+    if (wrongUndo != null && task.steps().durable().holdsFailures()) {
+      return StepAnswer.of(verdict, wrongUndo);
     }
     request.names().forEach(name -> tables.removeFailed(task.id(), name));
     request.steps().stream()
         .filter(step -> step.kind() != Kind.CHILD)
         .forEach(step -> tables.add(task.id(), stamped(step)));
-    if (request.steps().stream().anyMatch(step -> step.kind() != Kind.ATTEMPT)) {
-      forgive(task);
+    StoredTask warned = wrongUndo == null ? task : warned(task, List.of(wrongUndo));
+    if (request.advances()) {
+      advanced(warned);
     }
-    return new StepAnswer(
-        verdict(row), null, children.isEmpty() ? List.of() : start(task, children), false, null);
+    List<StepRecord> refused = children.isEmpty() ? List.of() : start(task, children);
+    loosen(task, request);
+    return new StepAnswer(verdict, null, refused, false, wrongUndo);
+  }
+
+  private @Nullable String undoRefusal(StoredTask task, StepRecord undo) {
+    try {
+      read(task, task.id(), String.valueOf(undo.value()));
+      return null;
+    } catch (IllegalArgumentException e) {
+      return "the call of undo '%s' is refused: %s".formatted(undo.name(), e.getMessage());
+    }
+  }
+
+  /** The task goes on under its id, with its options and its untaken signals. */
+  private StepAnswer continueAs(StoredTask task, StepRequest request) {
+    try {
+      tables.restart(
+          task.id(), read(task, task.id(), String.valueOf(request.steps().get(0).value())));
+    } catch (IllegalArgumentException e) {
+      return StepAnswer.of(Verdict.GO_ON, "the call of continueAs is refused: " + e.getMessage());
+    }
+    TaskBuilder draft = new TaskBuilder(task);
+    draft.steps = task.steps().next(null).with(task.steps().durable().continued(task.retries()));
+    tables.released(keep(woken(draft.done(), now)));
+    return StepAnswer.of(Verdict.RELEASED);
   }
 
   /** A worker's clock only tells how long a step took. */
@@ -287,14 +406,14 @@ public final class StepMachine {
         ended == null ? null : now);
   }
 
-  private void forgive(StoredTask task) {
+  /** Lost workers and retries count only since the last new step. */
+  private StoredTask advanced(StoredTask task) {
     Run run = task.steps().run();
-    if (run.forgiven() < run.losses()) {
-      TaskBuilder draft = new TaskBuilder(task);
-      draft.steps =
-          task.steps().with(new Run(run.turn(), run.owner(), run.losses(), run.losses(), null));
-      tables.noted(keep(draft.done()));
-    }
+    return noted(
+        task,
+        task.steps()
+            .with(new Run(run.turn(), run.owner(), run.losses(), run.losses(), null))
+            .with(task.steps().durable().advanced(task.retries())));
   }
 
   /** Starts the children that have no step yet, and returns the steps of those that are refused. */
@@ -318,7 +437,11 @@ public final class StepMachine {
     StepRecord step;
     try {
       NewRow row = read(parent, id, String.valueOf(call.value()));
-      tables.add(StepEnds.childOf(parent.id(), call.name(), row));
+      // An undo must know whether the child runs. A workflow by itself has no undo.
+      boolean claims =
+          !PlanFormat.is(row.task().task())
+              && (!PlanFormat.is(parent.task()) || parent.steps().parent() != null);
+      tables.add(StepEnds.childOf(parent.id(), call.name(), row, claims));
       step = new StepRecord(call.name(), call.number(), Kind.CHILD, null, null, id, now, null);
     } catch (IllegalArgumentException e) {
       TaskError why = new TaskError(IntakeFormat.REFUSED, String.valueOf(e.getMessage()), null);
@@ -358,19 +481,42 @@ public final class StepMachine {
     NewRow row = calls.read(id, entry, now);
     if (row.task().options().flow().mayBeDuplicate()) {
       throw new IllegalArgumentException(
-          "a child belongs to one parent, so it cannot be unique or debounced");
+          "the call belongs to one task, so it cannot be unique or debounced");
     }
-    Flow its = row.task().options().flow();
-    Flow own = parent.options().flow();
-    if (PlanFormat.is(parent.task())
-        && its.order() != Flow.Order.NONE
-        && own.order() != Flow.Order.NONE
-        && its.key().equals(own.key())
-        && row.task().queue().equals(parent.queue())) {
+    if (isInsideAnUndoOfItsKey(parent, row.task())) {
+      entry.withObjectProperty("options").remove("inOrder");
+      return calls.read(id, entry, now);
+    }
+    if (PlanFormat.is(parent.task()) && haveOneOrder(parent, row.task())) {
       throw new IllegalArgumentException(
           "a member would wait for ever for the ordered key of its workflow; give inOrder to only one of them");
     }
     return row;
+  }
+
+  private static boolean haveOneOrder(StoredTask one, StoredTask other) {
+    Flow first = one.options().flow();
+    Flow second = other.options().flow();
+    return first.order() != Flow.Order.NONE
+        && second.order() != Flow.Order.NONE
+        && first.key().equals(second.key())
+        && one.queue().equals(other.queue());
+  }
+
+  /**
+   * An undo runs while its task, or an ancestor, holds the key. So it must not wait for that key.
+   */
+  private boolean isInsideAnUndoOfItsKey(StoredTask parent, StoredTask child) {
+    boolean isUndo = false;
+    for (StoredTask above = child.options().flow().order() == Flow.Order.NONE ? null : parent;
+        above != null;
+        above = StepEnds.parentOf(above, tables)) {
+      if (isUndo && haveOneOrder(above, child)) {
+        return true;
+      }
+      isUndo |= above.task().equals(PlanFormat.UNDO);
+    }
+    return false;
   }
 
   /** A workflow has no attempts of its own, so these options are the defaults of its members. */
@@ -394,32 +540,123 @@ public final class StepMachine {
 
   private StepAnswer suspend(StoredTask task, StepRequest request) {
     Condition condition = Objects.requireNonNull(request.condition());
-    if (condition.children() != null) {
-      awaitChildren(task, Condition.numbers(condition.children()), condition.needed(), null);
+    BitSet children = Condition.numbers(Objects.requireNonNullElse(condition.children(), ""));
+    refuseChildrenOfItsKey(task, children);
+    if (request.steps().isEmpty()) {
+      awaitChildren(task, children, condition.needed(), null);
       return StepAnswer.of(Verdict.RELEASED);
     }
-    request.names().forEach(name -> tables.removeFailed(task.id(), name));
-    StepRecord step = stamped(request.steps().get(0));
-    List<StepRecord> before = tables.steps(task.id(), List.of(step.name()));
-    if (!before.isEmpty()) { // the answer was lost, or the message of the wait's deadline
-      endWait(task.id(), step.name(), null);
+    boolean declines = request.verb() == StepRequest.Verb.DECLINE;
+    if (!declines) {
+      request.names().forEach(name -> tables.removeFailed(task.id(), name));
+    }
+    StepRecord asked = request.steps().get(0);
+    StepRecord before =
+        tables.steps(task.id(), List.of(asked.name())).stream().findFirst().orElse(null);
+    Instant since = now;
+    if (before != null
+        && declines
+        && Hash.of(String.valueOf(before.value())).hex().equals(request.names().get(0))) {
+      setAside(task, before, condition, asked.error());
+      since = before.startedAt();
+    } else if (before != null) { // the answer was lost, or the message of the wait's deadline
+      endWait(
+          task.id(),
+          before.name(),
+          before.endedAt() == null && condition.racesSeveral()
+              ? arrived(task, before, condition, children)
+              : null);
       return new StepAnswer(
-          Verdict.GO_ON, null, tables.steps(task.id(), List.of(step.name())), false, null);
+          Verdict.GO_ON,
+          null,
+          light(task, tables.steps(task.id(), List.of(before.name()))),
+          false,
+          null);
     }
+    StepRecord step =
+        new StepRecord(
+            asked.name(), asked.number(), asked.kind(), asked.value(), null, null, since, null);
     Instant deadline =
-        condition.millis() == null ? condition.until() : now.plusMillis(condition.millis());
-    String value =
-        condition.signal() == null ? null : tables.takeSignal(task.id(), condition.signal());
-    if (value != null || (deadline != null && !deadline.isAfter(now))) {
-      StepRecord over = step.ended(value == null ? null : step.marked(value), null, now);
-      tables.add(task.id(), over);
-      forgive(task);
-      return new StepAnswer(Verdict.GO_ON, null, List.of(over), false, null);
+        condition.millis() == null ? condition.until() : since.plusMillis(condition.millis());
+    String value = arrived(task, step, condition, children);
+    boolean isOver = value != null || (deadline != null && !deadline.isAfter(now));
+    StepRecord kept = isOver ? step.ended(value, null, now) : step;
+    tables.add(task.id(), kept);
+    loosen(task, request);
+    StoredTask advanced = advanced(task);
+    if (isOver) {
+      return new StepAnswer(Verdict.GO_ON, null, light(task, List.of(kept)), false, null);
     }
-    tables.add(task.id(), step);
     tables.released(
-        keep(waiting(task, new Wait(step.name(), condition.signal(), null, 0), deadline)));
+        keep(
+            waiting(
+                advanced,
+                new Wait(
+                    step.name(),
+                    condition.signal(),
+                    condition.children(),
+                    condition.needed(),
+                    condition.signals()),
+                deadline)));
     return StepAnswer.of(Verdict.RELEASED);
+  }
+
+  /** The value of a wait whose signal or child is there already; else null. */
+  private @Nullable String arrived(
+      StoredTask task, StepRecord step, Condition condition, BitSet children) {
+    Set<String> names =
+        condition.signal() != null
+            ? Set.of(condition.signal())
+            : condition.signals() == null ? Set.of() : condition.signals().keySet();
+    Received signal = names.isEmpty() ? null : tables.takeSignal(task.id(), names);
+    if (signal != null) {
+      return condition.racesSeveral()
+          ? step.wonBySignal(signal.name(), signal.value())
+          : step.marked(signal.value());
+    }
+    return children.isEmpty()
+        ? null
+        : tables.outline(task.id()).stream()
+            .filter(child -> children.get(child.number()) && child.endedAt() != null)
+            .min(Comparator.comparing(child -> Objects.requireNonNull(child.endedAt())))
+            .map(StepRecord::asWinner)
+            .orElse(null);
+  }
+
+  private void setAside(
+      StoredTask task, StepRecord wait, Condition condition, @Nullable TaskError why) {
+    String value = String.valueOf(wait.value());
+    String reason = why == null ? "" : why.message();
+    JsonNode won = ExactJson.read(value);
+    tables.setAside(
+        task.id(),
+        condition.signal() != null
+            ? new Received(condition.signal(), value, reason)
+            : new Received(
+                won.path("signal").asString(""), ExactJson.write(won.path("value")), reason));
+    tables.remove(task.id(), wait.name());
+  }
+
+  /** A task keeps its ordered key while it waits, so a child with that key would never begin. */
+  private void refuseChildrenOfItsKey(StoredTask task, BitSet awaited) {
+    if (awaited.isEmpty() || task.options().flow().order() == Flow.Order.NONE) {
+      return;
+    }
+    Map<UUID, StepRecord> open = new HashMap<>();
+    tables.outline(task.id()).stream()
+        .filter(step -> awaited.get(step.number()) && step.endedAt() == null)
+        .forEach(step -> open.put(step.child(), step));
+    TaskError why =
+        new TaskError(
+            IntakeFormat.REFUSED,
+            "the child would wait for ever for the ordered key of its parent; give inOrder to only one of them",
+            null);
+    for (StoredTask child : tables.find(open.keySet())) {
+      if (haveOneOrder(task, child)) {
+        tables.end(task.id(), Objects.requireNonNull(open.get(child.id())).ended(null, why, now));
+        tables.cancel(List.of(child.id()), now);
+      }
+    }
   }
 
   /** Lets a task wait until so many of these children have ended, or until a deadline. */
@@ -463,14 +700,7 @@ public final class StepMachine {
    * @throws IllegalArgumentException if name or value cannot be a signal's
    */
   public Signalled signal(UUID id, UUID key, String name, String value) {
-    StepRecord.requireName("signal", name);
-    if (value.equals("null")
-        || value.isEmpty()
-        || StepRecord.bytes(value) > StepRecord.MOST_BYTES) {
-      throw new IllegalArgumentException(
-          "a signal needs a value of at most %d bytes that is not null, such as true"
-              .formatted(StepRecord.MOST_BYTES));
-    }
+    requireSignal(name, value);
     List<Held> found = tables.lock(List.of(id));
     if (found.isEmpty()) {
       return Signalled.NO_SUCH_TASK;
@@ -484,18 +714,59 @@ public final class StepMachine {
       return task.part() == null ? Signalled.FINISHED : Signalled.PART_OF_GROUP;
     }
     Wait wait = task.waitsFor();
-    boolean isInTime = task.dueAt() == null || task.dueAt().isAfter(now);
-    if (wait != null && name.equals(wait.signal()) && isInTime) {
-      tables.addSignal(id, key, inbox.signals(), name, null);
+    if (wait != null && wait.awaitedSignals().contains(name) && isInTime(task, now)) {
+      tables.addSignal(id, key, inbox.next(), name, null);
       StepRecord step = tables.steps(id, List.of(Objects.requireNonNull(wait.step()))).get(0);
-      endWait(id, step.name(), step.marked(value));
+      endWait(
+          id,
+          step.name(),
+          wait.signal() == null ? step.wonBySignal(name, value) : step.marked(value));
       tables.released(woken(task, now));
     } else if (inbox.signals() >= StepRecord.MOST || inbox.bytes() >= MOST_SIGNAL_BYTES) {
       return Signalled.TOO_MANY;
     } else {
-      tables.addSignal(id, key, inbox.signals(), name, value);
+      tables.addSignal(id, key, inbox.next(), name, value);
     }
     return Signalled.ACCEPTED;
+  }
+
+  static void requireSignal(String name, String value) {
+    StepRecord.requireName("signal", name);
+    if (value.equals("null")
+        || value.isEmpty()
+        || StepRecord.bytes(value) > StepRecord.MOST_BYTES) {
+      throw new IllegalArgumentException(
+          "a signal needs a value of at most %d bytes that is not null, such as true"
+              .formatted(StepRecord.MOST_BYTES));
+    }
+  }
+
+  /** Whether the deadline of a task's wait has not passed. */
+  static boolean isInTime(StoredTask task, Instant now) {
+    return task.dueAt() == null || task.dueAt().isAfter(now);
+  }
+
+  /**
+   * Returns the task that holds a unique key, or null.
+   *
+   * @param start the call that takes the key if it is free, or null
+   * @param id for the task of that call
+   * @throws IllegalArgumentException if the call is refused, or has another key
+   */
+  @Nullable UUID receiver(String task, String key, @Nullable JsonNode start, UUID id) {
+    if (start == null) {
+      return tables.holder(task, key).orElse(null);
+    }
+    if (!(start instanceof ObjectNode entry)) {
+      throw new IllegalArgumentException("a call must be a JSON object");
+    }
+    NewRow row = calls.read(id, entry, now);
+    Flow.Uniqueness unique = row.task().options().flow().unique();
+    if (unique == null || !key.equals(unique.key()) || !task.equals(row.task().task())) {
+      throw new IllegalArgumentException(
+          "the call that starts the receiver must have its name and its unique key");
+    }
+    return tables.find(List.of(id)).isEmpty() ? tables.addUnique(row) : id;
   }
 
   /** Says why a signal was not accepted; null if it was. */

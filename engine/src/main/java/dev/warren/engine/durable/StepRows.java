@@ -6,10 +6,13 @@ import dev.warren.engine.db.ParameterBinder;
 import dev.warren.engine.db.SqlValues;
 import dev.warren.engine.durable.StepTables.Held;
 import dev.warren.engine.flow.TurnRequests;
+import dev.warren.engine.flow.UniqueKeys;
 import dev.warren.engine.result.CancelStatements;
 import dev.warren.engine.task.AfterCommit;
 import dev.warren.engine.task.Content;
+import dev.warren.engine.task.DurableState;
 import dev.warren.engine.task.GroupRows;
+import dev.warren.engine.task.Identity;
 import dev.warren.engine.task.NewRow;
 import dev.warren.engine.task.Relatives;
 import dev.warren.engine.task.StoredTask;
@@ -25,10 +28,12 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -39,7 +44,16 @@ import org.jspecify.annotations.Nullable;
  */
 final class StepRows implements StepTables {
   private static final int PAGE = 2000;
-  private static final int PAGE_BYTES = 512 * 1024;
+
+  /**
+   * As a JSON string, a value may be twice as long. A page then still fits a message of 512 KiB.
+   */
+  private static final int PAGE_BYTES = 200 * 1024;
+
+  private static final int BYTES_AROUND_A_STEP = 150;
+
+  /** Of its earlier rounds, a task remembers so many signals, to detect their repetition. */
+  private static final int SIGNALS_KEPT = 100;
 
   private static final String WITHOUT_VALUE =
       "name, step_number, kind, bytes, error_type, error_message, child_id, started_at, ended_at";
@@ -59,10 +73,13 @@ final class StepRows implements StepTables {
       """
       update task set state = ?, attempts = ?, due_at = ?, publish_at = ?, heard_at = ?, worker = ?,
         started_at = ?, dispatch = ?, run_state = ?, stepless = ?, life = ?, expires = ?,
-        progress_current = null,
+        durable_state = ?, application = ?, app_version = ?, repair_since = null,
+        error_fingerprint = null, error_trace = null, progress_current = null,
         progress_total = null, error_type = null, error_message = null, accepted = true
       where id = ?
       """;
+
+  private record Size(String name, int bytes, boolean isLoose) {}
 
   private record OfTask(UUID task, StepRecord step) {}
 
@@ -76,6 +93,9 @@ final class StepRows implements StepTables {
   private final List<NewRow> newTasks = new ArrayList<>();
   private final Map<UUID, StoredTask> moved = new LinkedHashMap<>();
   private final Map<UUID, StoredTask> noted = new LinkedHashMap<>();
+
+  private final Map<UUID, Instant> repairs = new LinkedHashMap<>();
+  private final Map<UUID, Set<String>> loosened = new LinkedHashMap<>();
 
   StepRows(Database database, AfterCommit after, Relatives relatives, Instant now) {
     this.database = database;
@@ -98,17 +118,25 @@ final class StepRows implements StepTables {
     database.batchAtOnce(MOVE, tasks, this::bindMove);
     askForTurns(tasks);
     database.batch(
-        "update task set dispatch = ?, run_state = ? where id = ?",
+        "update task set dispatch = ?, run_state = ?, durable_state = ? where id = ?",
         List.copyOf(noted.values()),
         (to, task) ->
-            to.count(task.steps().dispatch()).text(task.steps().run().text()).id(task.id()));
+            to.count(task.steps().dispatch())
+                .text(task.steps().run().text())
+                .text(task.steps().durable().text())
+                .id(task.id()));
+    database.batch(
+        "update task set repair_since = ? where id = ?",
+        List.copyOf(repairs.entrySet()),
+        (to, one) -> to.timestamp(one.getValue()).id(one.getKey()));
+    repairs.clear();
     if (!newTasks.isEmpty()) {
       new TaskInserts(database, after, relatives).addMissing(newTasks);
     }
     if (!tasks.isEmpty()) {
       after.changed(tasks.stream().map(StepRows::shown).toList());
     }
-    if (tasks.stream().anyMatch(task -> task.state() == TaskState.QUEUED)) {
+    if (tasks.stream().anyMatch(task -> task.dueAt() != null && !task.dueAt().isAfter(now))) {
       after.wakeRelay();
     }
     moved.clear();
@@ -148,7 +176,9 @@ final class StepRows implements StepTables {
     to.text(task.worker()).timestamp(task.startedAt());
     to.count(task.steps().dispatch()).text(task.steps().run().text());
     to.flag(task.steps().isStepless()).number(task.life());
-    to.timestamp(task.steps().isStepless() ? task.options().expires() : null).id(task.id());
+    to.timestamp(task.steps().isStepless() ? task.options().expires() : null);
+    DurableState durable = task.steps().durable();
+    to.text(durable.text()).text(durable.application()).text(durable.version()).id(task.id());
   }
 
   private void flushSteps() {
@@ -171,8 +201,17 @@ final class StepRows implements StepTables {
           bindError(to.text(one.step.value()).count(bytes(one.step)), one.step.error());
           to.timestamp(one.step.endedAt()).id(one.task).text(one.step.name());
         });
+    loosened.forEach(
+        (task, names) ->
+            database
+                .sql(
+                    "update task_step set loose = true where task_id = :task and name = any(:names)")
+                .param("task", task)
+                .param("names", SqlValues.texts(names))
+                .update());
     added.clear();
     ended.clear();
+    loosened.clear();
   }
 
   private static void bindError(ParameterBinder to, @Nullable TaskError error) throws SQLException {
@@ -180,7 +219,8 @@ final class StepRows implements StepTables {
   }
 
   private static int bytes(StepRecord step) {
-    return StepRecord.bytes(step.error() == null ? step.value() : step.error().message());
+    return StepRecord.bytes(step.value())
+        + StepRecord.bytes(step.error() == null ? null : step.error().message());
   }
 
   // --- tasks -------------------------------------------------------------------------------------
@@ -224,6 +264,63 @@ final class StepRows implements StepTables {
   public void cancel(Collection<UUID> tasks, Instant time) {
     flush();
     new CancelStatements(database, after, relatives).cancelNow(List.copyOf(tasks), time);
+  }
+
+  @Override
+  public List<StoredTask> find(Collection<UUID> tasks) {
+    flush();
+    return tasks.isEmpty()
+        ? List.of()
+        : database
+            .sql("select " + TaskRows.BRIEF + " from task where id = any(:ids)", tasks)
+            .query(TaskRows::task)
+            .list();
+  }
+
+  @Override
+  public UUID own(UUID id) {
+    return new Identity(database).own(id);
+  }
+
+  @Override
+  public Optional<UUID> holder(String task, String key) {
+    return new UniqueKeys(database, reads).holder(task, key);
+  }
+
+  @Override
+  public UUID addUnique(NewRow task) {
+    UUID id = task.task().id();
+    return new TaskInserts(database, after, relatives).insert(List.of(task)).getOrDefault(id, id);
+  }
+
+  @Override
+  public void needsRepair(UUID task, Instant since) {
+    repairs.put(task, since);
+  }
+
+  @Override
+  public void review(StoredTask task) {
+    TurnRequests.add(database, after, TurnRequests.Kind.REVIEW, List.of(task));
+  }
+
+  @Override
+  public void restart(UUID task, NewRow call) {
+    flushSteps();
+    database.sql("delete from task_step where task_id = ?").param(task).update();
+    database
+        .sql(
+            "delete from task_signal where task_id = :task and signal_value is null and arrival < (select max(arrival) from task_signal where task_id = :task) - "
+                + SIGNALS_KEPT)
+        .param("task", task)
+        .update();
+    database
+        .sql("update task set task = ?, content_bytes = ? where id = ?")
+        .params(call.task().task(), TaskRows.bytes(call.args(), call.kwargs()), task)
+        .update();
+    database
+        .sql("update task_content set args = ?, kwargs = ? where task_id = ?")
+        .params(call.args(), call.kwargs(), task)
+        .update();
   }
 
   @Override
@@ -272,18 +369,26 @@ final class StepRows implements StepTables {
   @Override
   public StepPage page(UUID task, String after) {
     flushSteps();
-    List<Map.Entry<String, Integer>> sizes =
+    List<Size> sizes =
         database
             .sql(
-                "select name, bytes from task_step where task_id = :task and name > :after order by task_id, name limit :limit")
+                "select name, bytes, loose from task_step where task_id = :task and name > :after order by task_id, name limit :limit")
             .param("task", task)
             .param("after", after)
             .param("limit", PAGE)
-            .query((row, index) -> Map.entry(TaskRows.text(row, "name"), row.getInt("bytes")))
+            .query(
+                (row, index) ->
+                    new Size(
+                        TaskRows.text(row, "name"), row.getInt("bytes"), row.getBoolean("loose")))
             .list();
     int fitting = 0;
-    for (long bytes = 0; fitting < sizes.size() && bytes < PAGE_BYTES; fitting++) {
-      bytes += sizes.get(fitting).getValue();
+    long bytes = 0;
+    for (Size size : sizes) {
+      bytes += size.bytes + 2L * StepRecord.bytes(size.name) + BYTES_AROUND_A_STEP;
+      if (bytes > PAGE_BYTES && fitting > 0) {
+        break;
+      }
+      fitting++;
     }
     if (fitting == 0) {
       return new StepPage(List.of(), false);
@@ -293,10 +398,42 @@ final class StepRows implements StepTables {
             .sql(WHOLE + " and name > :after and name <= :last order by task_id, name")
             .param("task", task)
             .param("after", after)
-            .param("last", sizes.get(fitting - 1).getKey())
+            .param("last", sizes.get(fitting - 1).name)
             .query(StepRows::step)
             .list();
-    return new StepPage(steps, fitting < sizes.size() || fitting == PAGE);
+    return new StepPage(
+        steps,
+        fitting < sizes.size() || fitting == PAGE,
+        sizes.stream().limit(fitting).filter(Size::isLoose).map(Size::name).toList());
+  }
+
+  @Override
+  public long bytes(UUID task, @Nullable Collection<String> names) {
+    flushSteps();
+    return database
+        .sql(
+            "select coalesce(sum(bytes), 0) from task_step where task_id = :task"
+                + (names == null ? "" : " and name = any(:names)"))
+        .param("task", task)
+        .param("names", names == null ? null : SqlValues.texts(names))
+        .query((row, index) -> row.getLong(1))
+        .single();
+  }
+
+  @Override
+  public void loosen(UUID task, Collection<String> names) {
+    if (!names.isEmpty()) {
+      loosened.computeIfAbsent(task, first -> new HashSet<>()).addAll(names);
+    }
+  }
+
+  @Override
+  public void remove(UUID task, String name) {
+    flushSteps();
+    database
+        .sql("delete from task_step where task_id = ? and name = ?")
+        .params(task, name)
+        .update();
   }
 
   private static StepRecord step(ResultSet row, int index) throws SQLException {
@@ -322,7 +459,7 @@ final class StepRows implements StepTables {
     flushSteps();
     database
         .sql(
-            "delete from task_step where task_id = :task and name = :name and error_type is not null and kind in ('STEP', 'ATTEMPT')")
+            "delete from task_step where task_id = :task and name = :name and (kind = 'UNDO' or (error_type is not null and kind in ('STEP', 'ATTEMPT')))")
         .param("task", task)
         .param("name", name)
         .update();
@@ -334,9 +471,9 @@ final class StepRows implements StepTables {
         .sql(
             "insert into task_step (task_id, "
                 + WITHOUT_VALUE
-                + ", step_value) select cast(:to as uuid), "
+                + ", step_value, loose) select cast(:to as uuid), "
                 + WITHOUT_VALUE
-                + ", step_value from task_step where task_id = :from and name = any(:names)")
+                + ", step_value, loose from task_step where task_id = :from and name = any(:names)")
         .param("to", to)
         .param("from", from)
         .param("names", SqlValues.texts(names))
@@ -349,11 +486,13 @@ final class StepRows implements StepTables {
   public Inbox inbox(UUID task, UUID key) {
     return database
         .sql(
-            "select count(*), coalesce(sum(octet_length(signal_value)), 0), count(case when signal_key = :key then 1 end)"
+            "select count(*), coalesce(sum(octet_length(signal_value)), 0), count(case when signal_key = :key then 1 end), coalesce(max(arrival), -1) + 1"
                 + " from task_signal where task_id = :task")
         .param("task", task)
         .param("key", key)
-        .query((row, index) -> new Inbox(row.getInt(1), row.getLong(2), row.getInt(3) > 0))
+        .query(
+            (row, index) ->
+                new Inbox(row.getInt(1), row.getInt(4), row.getLong(2), row.getInt(3) > 0))
         .single();
   }
 
@@ -366,17 +505,20 @@ final class StepRows implements StepTables {
   }
 
   @Override
-  public @Nullable String takeSignal(UUID task, String name) {
-    Optional<Map.Entry<UUID, String>> oldest =
+  public @Nullable Received takeSignal(UUID task, Collection<String> names) {
+    Optional<Map.Entry<UUID, Received>> oldest =
         database
             .sql(
-                "select signal_key, signal_value from task_signal where task_id = :task and name = :name"
+                "select signal_key, name, signal_value from task_signal where task_id = :task and name = any(:names)"
                     + " and signal_value is not null order by arrival limit 1")
             .param("task", task)
-            .param("name", name)
+            .param("names", SqlValues.texts(names))
             .query(
                 (row, index) ->
-                    Map.entry(TaskRows.uuid(row, "signal_key"), TaskRows.text(row, "signal_value")))
+                    Map.entry(
+                        TaskRows.uuid(row, "signal_key"),
+                        new Received(
+                            TaskRows.text(row, "name"), TaskRows.text(row, "signal_value"), null)))
             .optional();
     oldest.ifPresent(
         signal ->
@@ -387,5 +529,46 @@ final class StepRows implements StepTables {
                 .param("key", signal.getKey())
                 .update());
     return oldest.map(Map.Entry::getValue).orElse(null);
+  }
+
+  @Override
+  public void setAside(UUID task, Received signal) {
+    UUID key = UUID.randomUUID();
+    int arrival = inbox(task, key).next();
+    database.batch(
+        "insert into task_signal (task_id, signal_key, arrival, name, declined_value, reason) values (?, ?, ?, ?, ?, ?)",
+        List.of(signal),
+        (to, one) ->
+            to.id(task)
+                .id(key)
+                .count(arrival)
+                .text(one.name())
+                .text(one.value())
+                .text(one.reason()));
+  }
+
+  @Override
+  public void copySignals(UUID from, UUID to) {
+    database
+        .sql(
+            "insert into task_signal (task_id, signal_key, arrival, name, signal_value) select cast(:to as uuid), signal_key, arrival, name, signal_value"
+                + " from task_signal where task_id = :from and signal_value is not null")
+        .param("to", to)
+        .param("from", from)
+        .update();
+  }
+
+  /** The oldest signals that no wait has taken. */
+  List<StepStore.Untaken> untaken(UUID task, int limit) {
+    return database
+        .sql(
+            "select name, reason from task_signal where task_id = :task"
+                + " and (signal_value is not null or reason is not null) order by arrival limit :limit")
+        .param("task", task)
+        .param("limit", limit)
+        .query(
+            (row, index) ->
+                new StepStore.Untaken(TaskRows.text(row, "name"), row.getString("reason")))
+        .list();
   }
 }

@@ -13,6 +13,7 @@ import dev.warren.engine.task.StepState;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskReads;
 import dev.warren.engine.task.TaskRows;
+import dev.warren.wire.step.PlanFormat;
 import dev.warren.wire.step.StepRecord;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -24,6 +25,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The transactions of durable tasks. Thread-safe. Each call is one transaction, and throws {@link
@@ -32,7 +34,10 @@ import java.util.function.Function;
 public final class StepStore implements Relatives {
   /** Steps count as a finished task's arguments, and are removed with them. */
   private static final String COUNT_BYTES =
-      "update task set content_bytes = content_bytes + (select coalesce(sum(bytes), 0) from task_step where task_id = task.id) where id = any(:ids)";
+      "update task set content_bytes = content_bytes + (select coalesce(sum(bytes), 0) from task_step where task_id = task.id),"
+          + " repair_since = case when task = '"
+          + PlanFormat.UNDO
+          + "' and state = 'FAILED' then repair_since end where id = any(:ids)";
 
   private final Database database;
   private final AfterCommit after;
@@ -41,15 +46,20 @@ public final class StepStore implements Relatives {
    * Steps with what their children are now.
    *
    * @param children by their ids, without results; a child that is pruned is missing
+   * @param undone the steps of the task that undoes this one, by their names
    */
-  public record Timeline(List<StepRecord> steps, Map<UUID, StoredTask> children, boolean hasMore) {}
+  public record Timeline(
+      List<StepRecord> steps,
+      Map<UUID, StoredTask> children,
+      Map<String, StepRecord> undone,
+      boolean hasMore) {}
 
   public StepStore(Database database, AfterCommit after) {
     this.database = database;
     this.after = after;
   }
 
-  private StepRows rows(Instant now) {
+  StepRows rows(Instant now) {
     return new StepRows(database, after, this, now);
   }
 
@@ -74,7 +84,7 @@ public final class StepStore implements Relatives {
   @Override
   public void added(List<NewRow> added) {
     database.batch(
-        "update task set dispatch = ?, run_state = ?, parent_id = ?, parent_step = ? where id = ?",
+        "update task set dispatch = ?, run_state = ?, parent_id = ?, parent_step = ?, stepless = ? where id = ?",
         added.stream()
             .map(NewRow::task)
             .filter(task -> !task.steps().equals(StepState.NONE))
@@ -84,6 +94,7 @@ public final class StepStore implements Relatives {
           to.count(task.steps().dispatch()).text(task.steps().run().text());
           to.id(parent == null ? null : parent.task())
               .text(parent == null ? null : parent.step())
+              .flag(task.steps().isStepless())
               .id(task.id());
         });
     Map<UUID, List<NewRow>> retries = new HashMap<>();
@@ -104,6 +115,10 @@ public final class StepStore implements Relatives {
         rows.flush();
       }
     }
+  }
+
+  Optional<UUID> holder(String task, String key) {
+    return database.read(() -> rows(Instant.EPOCH).holder(task, key));
   }
 
   /** As {@link Identity#own}. */
@@ -168,8 +183,32 @@ public final class StepStore implements Relatives {
               .query(TaskRows::task)
               .list()
               .forEach(child -> children.put(child.id(), child));
-          return new Timeline(steps, children, steps.size() < all.size());
+          Map<String, StepRecord> undone = new HashMap<>();
+          all.stream()
+              .filter(step -> step.name().equals(PlanFormat.UNDO))
+              .map(StepRecord::child)
+              .filter(Objects::nonNull)
+              .flatMap(undo -> rows.outline(undo).stream())
+              .forEach(step -> undone.put(step.name(), step));
+          return new Timeline(steps, children, undone, steps.size() < all.size());
         });
+  }
+
+  /** All steps of a task by their numbers, without values. */
+  public List<StepRecord> outline(UUID task) {
+    return database.read(() -> rows(Instant.EPOCH).outline(task));
+  }
+
+  /**
+   * A signal that no wait has taken. Its value is left out, because only a wait knows its secrets.
+   *
+   * @param reason why a wait has set it aside; null if it still waits
+   */
+  public record Untaken(String name, @Nullable String reason) {}
+
+  /** The oldest signals of a task that no wait has taken. */
+  public List<Untaken> untaken(UUID task, int limit) {
+    return database.read(() -> rows(Instant.EPOCH).untaken(task, limit));
   }
 
   private static List<StepRecord> valued(StepRows rows, UUID task, List<StepRecord> steps) {

@@ -25,15 +25,27 @@ public interface StepTables {
   record Held(StoredTask task, boolean isCancelled) {}
 
   /** Steps in the order of their names, and whether more follow. */
-  record StepPage(List<StepRecord> steps, boolean hasMore) {}
+  record StepPage(List<StepRecord> steps, boolean hasMore, List<String> loose) {
+    public StepPage(List<StepRecord> steps, boolean hasMore) {
+      this(steps, hasMore, List.of());
+    }
+  }
+
+  /**
+   * A signal that no wait has taken.
+   *
+   * @param reason why a wait has set it aside; null if it still waits
+   */
+  record Received(String name, String value, @Nullable String reason) {}
 
   /**
    * The signals that a task has got.
    *
+   * @param next the arrival of the next one
    * @param bytes of those that no wait has taken
    * @param hasKey whether one of them has the key that was asked for
    */
-  record Inbox(int signals, long bytes, boolean hasKey) {}
+  record Inbox(int signals, int next, long bytes, boolean hasKey) {}
 
   /** Locks the tasks that exist. */
   List<Held> lock(Collection<UUID> tasks);
@@ -79,7 +91,7 @@ public interface StepTables {
   /** Writes the end of a step that has none. */
   void end(UUID task, StepRecord step);
 
-  /** Removes a step if it is code that has failed. */
+  /** Removes a step if it is code that has failed, or an undo call. */
   void removeFailed(UUID task, String name);
 
   /** Gives a task these steps of another. */
@@ -90,6 +102,42 @@ public interface StepTables {
   /** Adds a signal; one without a value is taken already. */
   void addSignal(UUID task, UUID key, int arrival, String name, @Nullable String value);
 
-  /** Takes the oldest signal of a name, and returns its value; null if there is none. */
-  @Nullable String takeSignal(UUID task, String name);
+  /** Takes the oldest signal with one of the names; null if there is none. */
+  @Nullable Received takeSignal(UUID task, Collection<String> names);
+
+  /** Keeps a signal that does not fit its wait, for whoever looks. */
+  void setAside(UUID task, Received signal);
+
+  /** Gives a task the signals of another that no wait has taken. */
+  void copySignals(UUID from, UUID to);
+
+  /** The tasks that exist of these, without a lock and without their results. */
+  List<StoredTask> find(Collection<UUID> tasks);
+
+  /** The id of the task that an id leads to. */
+  UUID own(UUID id);
+
+  /** The task that has taken a unique key last. */
+  Optional<UUID> holder(String task, String key);
+
+  /** Adds a task, unless another one holds its unique key. Returns the id of the holder. */
+  UUID addUnique(NewRow task);
+
+  /** Notes from when on a task needs an operator. That ends when it is claimed or released. */
+  void needsRepair(UUID task, Instant since);
+
+  /** Lets the admission look at a task that has finished. */
+  void review(StoredTask task);
+
+  /** Removes all steps of a task, and gives it the name and the arguments of another call. */
+  void restart(UUID task, NewRow call);
+
+  /** The size of these steps of a task; of all for null. */
+  long bytes(UUID task, @Nullable Collection<String> names);
+
+  /** Notes that runs need not ask for these steps. */
+  void loosen(UUID task, Collection<String> names);
+
+  /** Removes a step of any kind. */
+  void remove(UUID task, String name);
 }

@@ -14,6 +14,7 @@ import dev.warren.engine.task.TaskState;
 import dev.warren.wire.IntakeFormat;
 import dev.warren.wire.Turn;
 import dev.warren.wire.TurnNote;
+import dev.warren.wire.step.PlanFormat;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -37,6 +38,7 @@ import java.util.stream.Stream;
  *   <li><b>I1</b> A permit is an admitted turn whose task is unfinished and not parked. Nothing
  *       counts permits, so none can leak or be freed twice, and none has a timer.
  *   <li><b>I2</b> An ordered lane has at most one turn that does not wait: its holder.
+ *   <li><b>I3</b> A task keeps its ordered key until its undo has ended.
  * </ol>
  */
 final class TurnChanges {
@@ -47,6 +49,11 @@ final class TurnChanges {
   private static final Duration CLOCKS_DIFFER = Duration.ofSeconds(1);
 
   private static final int RETURNING = -1;
+
+  /** The end of an undo asks for a review, unless an engine of an earlier release records it. */
+  private static final Duration LOOK_AT_UNDO = Duration.ofMinutes(1);
+
+  private static final Duration RETRY_AFTER_UNDO = Duration.ofSeconds(1);
 
   private final Database database;
   private final TurnRows rows;
@@ -133,7 +140,17 @@ final class TurnChanges {
   private void review(TurnOf turn, Whereabouts task) {
     boolean waits = turn.stage() == Stage.WAITING;
     if (task.state.isFinished()) {
-      if (!waits && task.state == TaskState.FAILED && turn.order() == Flow.Order.STRICT) {
+      if (turn.order() != Flow.Order.NONE
+          && task.state != TaskState.SUCCEEDED
+          && (!waits || turn.place().rank() == RETURNING)
+          && isBeingUndone(turn.task())) { // I3
+        if (waits) {
+          lanes.of(turn).waiting--;
+          lanes.of(turn).holder = turn.task();
+        }
+        turns.put(turn.task(), turn.at(Stage.HOLDING));
+        later.add(Request.of(turn.task(), Kind.REVIEW, now.plus(LOOK_AT_UNDO)));
+      } else if (!waits && task.state == TaskState.FAILED && turn.order() == Flow.Order.STRICT) {
         turns.put(turn.task(), turn.at(Stage.HOLDING));
       } else {
         remove(turn);
@@ -143,6 +160,21 @@ final class TurnChanges {
     } else if (!waits && task.isParked) {
       remove(turn);
     }
+  }
+
+  private boolean isBeingUndone(UUID task) {
+    return database
+        .sql("select 1 from task_step where task_id = ? and name = ? and ended_at is null")
+        .params(task, PlanFormat.UNDO)
+        .query(Integer.class)
+        .optional()
+        .isPresent();
+  }
+
+  /** A retry takes the place of its task, but not while that is undone. */
+  private boolean followsAnUndo(StoredTask task) {
+    UUID earlier = task.options().origin().retryOf();
+    return earlier != null && turns.containsKey(earlier) && isBeingUndone(earlier);
   }
 
   private void remove(TurnOf turn) {
@@ -227,6 +259,8 @@ final class TurnChanges {
       }
     } else if (task.dueAt() != null && task.dueAt().isAfter(now)) {
       later.add(Request.of(task.id(), Kind.TURN, task.dueAt()));
+    } else if (followsAnUndo(task)) {
+      later.add(Request.of(task.id(), Kind.TURN, now.plus(RETRY_AFTER_UNDO)));
     } else if (turn == null || !waits || !turn.turn().equals(task.options().flow().turn())) {
       enter(task, request.seq());
       if (end != null) {

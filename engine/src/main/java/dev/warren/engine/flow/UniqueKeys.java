@@ -20,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -155,6 +156,15 @@ public final class UniqueKeys {
       return hash("key", task, unique.key());
     }
     return unique.digest() != null ? unique.digest() : ofArguments(task, row.content());
+  }
+
+  /** Returns the task that has taken a unique key last, if the store still has it. */
+  public Optional<UUID> holder(String task, String key) {
+    return database
+        .sql("select task_id from task_key where hash = ?")
+        .param(hash("key", task, key))
+        .query(UUID.class)
+        .optional();
   }
 
   /** The same for two calls of a task with equal arguments. */

@@ -129,8 +129,11 @@ final class GroupFailures {
     if (worker != null) {
       workers.add(worker);
     }
-    OffsetDateTime finished = row.getObject("finished_at", OffsetDateTime.class);
-    if (finished != null && finished.isAfter(exampleAt)) {
+    // A held task has not finished: it fails now.
+    OffsetDateTime finished =
+        Objects.requireNonNullElse(
+            row.getObject("finished_at", OffsetDateTime.class), OffsetDateTime.MAX);
+    if (finished.isAfter(exampleAt)) {
       exampleAt = finished;
       example =
           new Example(

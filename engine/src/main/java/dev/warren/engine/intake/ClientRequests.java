@@ -6,7 +6,9 @@ import dev.warren.engine.db.DatabaseTime;
 import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.engine.dispatch.EngineLease;
 import dev.warren.engine.durable.DurableTasks;
+import dev.warren.engine.durable.Repairs;
 import dev.warren.engine.durable.StepMachine;
+import dev.warren.engine.durable.UnfinishedTasks;
 import dev.warren.engine.history.AuditWriter;
 import dev.warren.engine.result.Cancellations;
 import dev.warren.engine.result.TaskWatch;
@@ -28,6 +30,8 @@ import dev.warren.wire.TaskIds;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.codec.OneLine;
 import dev.warren.wire.codec.WireMessage;
+import dev.warren.wire.step.StepAnswer;
+import dev.warren.wire.step.StepRequestReader;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -45,14 +49,16 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.MissingNode;
+import tools.jackson.databind.util.RawValue;
 
 /**
  * Answers the requests of clients, see {@link IntakeFormat.Operation}. Blocks for the database.
  *
  * <p>One thread reads all requests, and answers those of runs. What would delay them goes on
- * elsewhere: a question about an unknown id, which first waits for the {@link IntakeBarrier}, and
- * one about blobs.
+ * elsewhere: a question about an unknown id, which first waits for the {@link IntakeBarrier}, one
+ * about blobs, and a rehearsal.
  */
 final class ClientRequests {
 
@@ -79,15 +85,20 @@ final class ClientRequests {
 
   private final Parts parts;
   private final DurableTasks durable;
+  private final Repairs repairs;
+  private final UnfinishedTasks unfinished;
   private final BlobOwners blobs;
   private final Answers answers;
   private final RequestAudit audit;
   private final WireFormat wire;
   private final Clock clock;
 
+  /** What the requests about durable tasks act on. */
+  record DurableParts(DurableTasks tasks, Repairs repairs, UnfinishedTasks unfinished) {}
+
   ClientRequests(
       Parts parts,
-      DurableTasks durable,
+      DurableParts durable,
       BlobOwners blobs,
       Answers answers,
       AuditWriter audit,
@@ -95,7 +106,9 @@ final class ClientRequests {
       Clock clock) {
     this.audit = new RequestAudit(audit, clock);
     this.parts = parts;
-    this.durable = durable;
+    this.durable = durable.tasks;
+    this.repairs = durable.repairs;
+    this.unfinished = durable.unfinished;
     this.blobs = blobs;
     this.answers = answers;
     this.wire = wire.ofAnySize();
@@ -123,7 +136,9 @@ final class ClientRequests {
     new StepRequests(durable, answers, parts.lease)
         .answer(requests.stream().filter(StepRequests::is).toList());
     for (Request request : requests) {
-      if (!StepRequests.is(request) && !guarded(request, wanted, false)) {
+      if (request.body.path("operation").asString("").equals(Operation.REHEARSE.name())) {
+        parts.blockingExecutor.execute(() -> guarded(request, wanted, false));
+      } else if (!StepRequests.is(request) && !guarded(request, wanted, false)) {
         var unused =
             parts
                 .barrier
@@ -181,7 +196,32 @@ final class ClientRequests {
     Optional<?> value =
         switch (operation) {
           case ROOM -> Optional.of(Map.of("room", parts.capacity.room()));
-          case STEP, WATCH -> throw new IllegalStateException(operation + " is answered elsewhere");
+          case REHEARSE -> Optional.of(rehearse(request));
+          case RESUME ->
+              parts
+                  .store
+                  .find(id(request.body.path("id")))
+                  .map(
+                      task ->
+                          repaired(
+                              "task.resume",
+                              task,
+                              repairs.resume(List.of(task.id()), clock.instant())));
+          case FAIL ->
+              parts
+                  .store
+                  .find(id(request.body.path("id")))
+                  .map(
+                      task ->
+                          repaired(
+                              "task.fail",
+                              task,
+                              repairs.fail(
+                                  List.of(task.id()),
+                                  request.body.path("undo").asBoolean(false),
+                                  clock.instant())));
+          case STEP, STRICT_STEP, WATCH ->
+              throw new IllegalStateException(operation + " is answered elsewhere");
           case SIGNAL -> signal(request.body);
           case BLOBS ->
               isBehindIntake
@@ -202,6 +242,31 @@ final class ClientRequests {
       answers.fail(to, IntakeFormat.NO_SUCH_TASK, "");
     }
     return value.isPresent();
+  }
+
+  /**
+   * The answers have the arguments and steps of all tasks, so they go only where no client reads.
+   */
+  private Object rehearse(Request request) {
+    if (!request.from.queue().startsWith(StepAnswer.QUEUES)) {
+      throw new IllegalArgumentException("only a worker can rehearse");
+    }
+    JsonNode body = request.body;
+    return new RawValue(
+        JsonMapper.shared()
+            .writeValueAsString(
+                body.has("request")
+                    ? unfinished.read(StepRequestReader.read(body.path("request")))
+                    : unfinished.page(
+                        body.path("queues").valueStream().map(queue -> queue.asString("")).toList(),
+                        body.path("cursor").asString(""))));
+  }
+
+  private Object repaired(String action, StoredTask task, int changed) {
+    if (changed > 0) {
+      audit.changed(action, task.id(), "");
+    }
+    return Map.of("held", changed > 0);
   }
 
   private Set<UUID> unneeded(JsonNode owners) {

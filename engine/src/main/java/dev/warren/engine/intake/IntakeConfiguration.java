@@ -20,6 +20,7 @@ import org.springframework.context.annotation.Import;
   Answers.class,
   ClientRequests.class,
   ClientRequests.Parts.class,
+  ClientRequests.DurableParts.class,
   IntakeBarrier.class
 })
 public class IntakeConfiguration {

@@ -7,6 +7,7 @@ import dev.warren.engine.db.SqlValues;
 import dev.warren.engine.result.ResultUpdates;
 import dev.warren.engine.retention.Retention;
 import dev.warren.engine.task.Content;
+import dev.warren.engine.task.DurableState;
 import dev.warren.engine.task.Flow;
 import dev.warren.engine.task.Identity;
 import dev.warren.engine.task.NewRow;
@@ -55,7 +56,8 @@ public final class IntakeRows {
 
   /**
    * A task whose id the store had before, with its arguments unless they are removed; or a call
-   * that leads to another task, because it is a duplicate.
+   * that leads to another task, because it is a duplicate. A task that has continued as another
+   * call has an empty name here.
    */
   public record Known(String task, @Nullable Content content, @Nullable UUID duplicateOf) {
 
@@ -139,13 +141,15 @@ public final class IntakeRows {
     List<UUID> refused = new ArrayList<>();
     database
         .sql(
-            "select id, task, error_type, worker, flow, args, kwargs from task left join task_content on task_id = id where id = any(:ids)",
+            "select id, task, error_type, worker, flow, durable_state, args, kwargs from task left join task_content on task_id = id where id = any(:ids)",
             arrivals.stream().map(Arrival::id).toList())
         .query(
             row -> {
               UUID id = TaskRows.uuid(row, "id");
+              boolean hasContinued = DurableState.read(row.getString("durable_state")).round() > 0;
               // Later calls of its series replace the arguments of a debounced task.
-              boolean mayDiffer = Flow.read(row.getString("flow")).debounce() != null;
+              boolean mayDiffer =
+                  hasContinued || Flow.read(row.getString("flow")).debounce() != null;
               String args = mayDiffer ? null : row.getString("args");
               if (IntakeFormat.REFUSED.equals(row.getString("error_type"))
                   && row.getString("worker") == null) {
@@ -154,7 +158,7 @@ public final class IntakeRows {
                 known.put(
                     id,
                     new Known(
-                        TaskRows.text(row, "task"),
+                        hasContinued ? "" : TaskRows.text(row, "task"),
                         args == null ? null : new Content(args, TaskRows.text(row, "kwargs"))));
               }
             });

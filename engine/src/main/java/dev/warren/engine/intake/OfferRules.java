@@ -2,6 +2,7 @@ package dev.warren.engine.intake;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.warren.Signal;
 import dev.warren.WarrenException;
 import dev.warren.engine.accept.NewTask;
 import dev.warren.engine.accept.Resubmission;
@@ -137,7 +138,10 @@ final class OfferRules implements StepMachine.CallRules {
   /** A worker may have declared a queue a moment ago, or send no events. */
   private void discover(String queue, Set<String> absent) {
     KnownQueues known = broker.knownQueues();
-    if (known.accepts(queue) || absent.contains(queue) || !KnownQueues.isLearnable(queue)) {
+    if (known.accepts(queue)
+        || queue.equals(Signal.QUEUE)
+        || absent.contains(queue)
+        || !KnownQueues.isLearnable(queue)) {
       return;
     }
     QueueState state = broker.queueState(queue);
@@ -213,7 +217,7 @@ final class OfferRules implements StepMachine.CallRules {
   /** Whether a call is the one that the store has under its id, as far as that can be told. */
   boolean isSame(NewRow row, IntakeRows.Known known) {
     Content content = known.content();
-    return known.task().equals(row.task().task())
+    return (known.task().isEmpty() || known.task().equals(row.task().task()))
         && (content == null
             || Envelope.mayBeEqual(
                 content.asMeant(known.task()), row.content().asMeant(known.task())));

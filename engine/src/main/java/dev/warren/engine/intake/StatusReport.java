@@ -19,6 +19,7 @@ public final class StatusReport {
     report.put("task", task.task());
     report.put("queue", task.queue());
     report.put("state", task.state().name());
+    report.put("held", task.isHeld() ? true : null);
     report.put("attempts", task.attempts());
     report.put("labels", task.options().labels());
     report.put("progress", task.progress());

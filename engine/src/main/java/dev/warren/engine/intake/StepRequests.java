@@ -17,7 +17,9 @@ import tools.jackson.databind.util.RawValue;
 /** Answers the requests of durable tasks' runs, many in one transaction. One thread; blocks. */
 record StepRequests(DurableTasks tasks, Answers answers, EngineLease lease) {
   static boolean is(Request request) {
-    return IntakeFormat.Operation.STEP.name().equals(request.body().path("operation").asString(""));
+    String operation = request.body().path("operation").asString("");
+    return IntakeFormat.Operation.STEP.name().equals(operation)
+        || IntakeFormat.Operation.STRICT_STEP.name().equals(operation);
   }
 
   void answer(List<Request> requests) {

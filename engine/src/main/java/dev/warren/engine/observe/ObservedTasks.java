@@ -41,7 +41,16 @@ public final class ObservedTasks implements OldRows {
 
   /** What events do not say about a task. */
   public static final Set<Field> UNKNOWN_FIELDS =
-      Set.of(Field.GROUP, Field.SCHEDULE, Field.LABEL, Field.TRACE, Field.ARGS, Field.KWARGS);
+      Set.of(
+          Field.GROUP,
+          Field.SCHEDULE,
+          Field.LABEL,
+          Field.TRACE,
+          Field.ARGS,
+          Field.KWARGS,
+          Field.HELD,
+          Field.APPLICATION,
+          Field.VERSION);
 
   /** How long a task is kept after its first event. */
   private static final Duration KEPT = Duration.ofDays(1);

@@ -58,8 +58,8 @@ public final class ResultUpdates {
   private static final String KEEP_ATTEMPT =
       """
       insert into task_attempt (task_id, generation, attempt, worker, started_at, ended_at,
-        error_type, error_message)
-      values (?, ?, ?, ?, ?, ?, ?, ?) on conflict do nothing
+        error_type, error_message, application, app_version)
+      values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?) on conflict do nothing
       """;
 
   /** The broker holds the task until {@code heard_at}, so it takes no place in its queue. */
@@ -184,12 +184,12 @@ public final class ResultUpdates {
     }
   }
 
-  /** The fingerprints of the tasks that have failed for good. */
+  /** The fingerprints of the tasks that have failed for good, or are held. */
   private static Map<UUID, ErrorFingerprint> failures(List<StoredTask> changed) {
     Map<UUID, ErrorFingerprint> failures = new HashMap<>();
     for (StoredTask task : changed) {
       TaskError error = task.error();
-      if (task.state() == TaskState.FAILED && error != null) {
+      if ((task.state() == TaskState.FAILED || task.isHeld()) && error != null) {
         failures.put(task.id(), ErrorFingerprint.of(error));
       }
     }
@@ -199,7 +199,7 @@ public final class ResultUpdates {
   private static void bind(
       ParameterBinder to, StoredTask task, Instant heardAt, @Nullable ErrorFingerprint failure)
       throws SQLException {
-    boolean isParked = task.takesTurns() && task.dueAt() != null;
+    boolean isParked = task.isHeld() || (task.takesTurns() && task.dueAt() != null);
     TaskRows.bindUpdate(
         to,
         shown(task),
@@ -223,6 +223,7 @@ public final class ResultUpdates {
     to.id(ended.task()).count(ended.generation()).count(attempt.number());
     to.text(attempt.worker()).timestamp(attempt.startedAt()).timestamp(attempt.endedAt());
     to.text(attempt.errorType()).text(attempt.errorMessage());
+    to.text(attempt.application()).text(attempt.version());
   }
 
   private record EndedAttempt(UUID task, int generation, Attempt attempt) {}
@@ -341,7 +342,9 @@ public final class ResultUpdates {
       }
       boolean reported =
           update.status() == TaskStatus.FAILURE || update.status() == TaskStatus.RETRY;
-      if (reported && after.state() == TaskState.RETRYING && after.attempts() > 0) {
+      if (reported
+          && (after.state() == TaskState.RETRYING || after.isHeld())
+          && after.attempts() > 0) {
         Instant doneAt = TaskStateMachine.timestamp(update.doneAt());
         keep(after, doneAt == null ? now : doneAt, after.error());
       }
@@ -358,7 +361,9 @@ public final class ResultUpdates {
                   task.startedAt(),
                   endedAt,
                   error == null ? null : error.type(),
-                  error == null ? null : error.message())));
+                  error == null ? null : error.message(),
+                  task.steps().durable().application(),
+                  task.steps().durable().version())));
     }
   }
 

@@ -10,7 +10,9 @@ import dev.warren.engine.db.DatabaseClock;
 import dev.warren.engine.db.H2Compaction;
 import dev.warren.engine.db.StoreHealth;
 import dev.warren.engine.dispatch.OutboxClaims;
+import dev.warren.engine.durable.Repairs;
 import dev.warren.engine.durable.StepStore;
+import dev.warren.engine.durable.UnfinishedTasks;
 import dev.warren.engine.flow.AdmissionRound;
 import dev.warren.engine.flow.FlowReads;
 import dev.warren.engine.flow.LimitRows;
@@ -75,6 +77,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
   QueueNames.class,
   Recipients.class,
   RelatedTasks.class,
+  Repairs.class,
   ResultUpdates.class,
   Retention.class,
   ScheduleStore.class,
@@ -82,7 +85,8 @@ import org.springframework.jdbc.core.JdbcTemplate;
   TaskInserts.class,
   TaskQueries.class,
   TaskReads.class,
-  TaskSeries.class
+  TaskSeries.class,
+  UnfinishedTasks.class
 })
 class StoreConfiguration {
 

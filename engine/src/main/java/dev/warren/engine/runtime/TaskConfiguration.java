@@ -25,6 +25,8 @@ import dev.warren.engine.dispatch.TaskPublisher;
 import dev.warren.engine.dispatch.TaskTerminator;
 import dev.warren.engine.durable.DurableTasks;
 import dev.warren.engine.durable.PlanSender;
+import dev.warren.engine.durable.RepairLoop;
+import dev.warren.engine.durable.Repairs;
 import dev.warren.engine.history.TaskCounts;
 import dev.warren.engine.result.ReplyRecorder;
 import dev.warren.engine.result.ResultConsumer;
@@ -40,6 +42,7 @@ import dev.warren.engine.search.QueryStore;
 import dev.warren.engine.task.AfterCommit;
 import dev.warren.engine.task.TaskCapacity;
 import dev.warren.engine.task.TaskReads;
+import dev.warren.engine.worker.WorkerRegistry;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.BrokerNode;
 import dev.warren.rabbit.KnownQueues;
@@ -65,6 +68,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.health.contributor.Health;
@@ -252,6 +256,20 @@ class TaskConfiguration {
             Threads.named("warren-blocking"));
     executor.allowCoreThreadTimeOut(true);
     return executor;
+  }
+
+  /** A read-only producer leaves held tasks to others. */
+  @Bean(destroyMethod = "close")
+  RepairLoop repairLoop(
+      Repairs repairs,
+      WorkerRegistry workers,
+      @Value("${warren.producer.read-only:false}") boolean isReadOnly,
+      Clock clock) {
+    RepairLoop loop = new RepairLoop(repairs, workers, clock);
+    if (!isReadOnly) {
+      loop.start();
+    }
+    return loop;
   }
 
   @Bean

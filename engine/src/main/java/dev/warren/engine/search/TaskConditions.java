@@ -4,6 +4,7 @@ import dev.warren.engine.db.SqlValues;
 import dev.warren.engine.search.TaskFilter.Condition;
 import dev.warren.engine.search.TaskFilter.Field;
 import dev.warren.engine.search.TaskFilter.Value;
+import dev.warren.engine.task.TaskRows;
 import dev.warren.engine.task.TaskState;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -124,6 +125,9 @@ public final class TaskConditions {
       case WAIT -> "extract(epoch from (started_at - coalesce(due_at, submitted_at)))";
       case ATTEMPTS -> "attempts";
       case RETRIES -> "retries";
+      case HELD -> "case when " + TaskRows.HELD + " then 'true' else 'false' end";
+      case APPLICATION -> "application";
+      case VERSION -> "app_version";
     };
   }
 

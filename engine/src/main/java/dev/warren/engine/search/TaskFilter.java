@@ -57,6 +57,9 @@ public record TaskFilter(List<Condition> conditions) {
     WAIT,
     ATTEMPTS,
     RETRIES,
+    HELD,
+    APPLICATION,
+    VERSION,
     LABEL,
     ARGS,
     KWARGS;

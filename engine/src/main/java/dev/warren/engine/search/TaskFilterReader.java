@@ -244,7 +244,8 @@ public final class TaskFilterReader {
         switch (field) {
           case SCHEDULE ->
               text.contains("*") ? new TaskFilter.Text(text) : new TaskFilter.Exact(text);
-          case TASK, QUEUE, WORKER, ERROR -> new TaskFilter.Text(text);
+          case TASK, QUEUE, WORKER, ERROR, APPLICATION, VERSION -> new TaskFilter.Text(text);
+          case HELD -> small.matches("true|false") ? new TaskFilter.Exact(small) : null;
           case FINGERPRINT ->
               FINGERPRINT.matcher(small).matches() ? new TaskFilter.Exact(small) : null;
           case TRACE -> TRACE.matcher(small).matches() ? TaskFilter.TextRange.ofTrace(small) : null;
@@ -275,6 +276,7 @@ public final class TaskFilterReader {
       case FINGERPRINT -> "use the 16 digits of an error";
       case TRACE -> "use the 32 digits of a trace";
       case ID, GROUP -> "use a UUID";
+      case HELD -> "use true or false";
       case LABEL -> "use label:name or label.name:value";
       case ARGS -> "use args.0:7 or args.0.name:value";
       case KWARGS -> "use kwargs.name:value";

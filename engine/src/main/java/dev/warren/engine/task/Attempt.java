@@ -12,6 +12,8 @@ import org.jspecify.annotations.Nullable;
  * @param endedAt when it ended; null if it is running or its end is unknown
  * @param errorType why it failed; null if it has not failed
  * @param errorMessage as errorType
+ * @param application the name of the application that ran a durable task; else null
+ * @param version as application
  */
 public record Attempt(
     int number,
@@ -19,4 +21,16 @@ public record Attempt(
     @Nullable Instant startedAt,
     @Nullable Instant endedAt,
     @Nullable String errorType,
-    @Nullable String errorMessage) {}
+    @Nullable String errorMessage,
+    @Nullable String application,
+    @Nullable String version) {
+  public Attempt(
+      int number,
+      @Nullable String worker,
+      @Nullable Instant startedAt,
+      @Nullable Instant endedAt,
+      @Nullable String errorType,
+      @Nullable String errorMessage) {
+    this(number, worker, startedAt, endedAt, errorType, errorMessage, null, null);
+  }
+}

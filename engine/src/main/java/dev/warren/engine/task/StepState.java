@@ -1,6 +1,8 @@
 package dev.warren.engine.task;
 
 import dev.warren.wire.step.Ticket;
+import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
@@ -13,8 +15,13 @@ import tools.jackson.databind.json.JsonMapper;
  * @param isStepless whether runs claim the task although it is not durable
  */
 public record StepState(
-    @Nullable Integer dispatch, Run run, @Nullable ParentStep parent, boolean isStepless) {
-  public static final StepState NONE = new StepState(null, Run.NONE, null, false);
+    @Nullable Integer dispatch,
+    Run run,
+    @Nullable ParentStep parent,
+    boolean isStepless,
+    DurableState durable) {
+  public static final StepState NONE =
+      new StepState(null, Run.NONE, null, false, DurableState.NONE);
 
   /** The step of a parent that a child belongs to. */
   public record ParentStep(UUID task, String step) {}
@@ -48,15 +55,41 @@ public record StepState(
   /**
    * What a task waits for. Its deadline is the task's {@link StoredTask#dueAt}.
    *
-   * @param step the step of a sleep or of a wait for a signal; null for children
+   * @param step the step of a sleep, of a wait for a signal or of a race; else null
    * @param children the numbers of the awaited steps, see {@link StepRequest.Condition}
    * @param open how many more of those children must end
+   * @param signals see {@link StepRequest.Condition}
    */
   public record Wait(
-      @Nullable String step, @Nullable String signal, @Nullable String children, int open) {
-    /** Returns {@code children}, {@code signal} or {@code sleep}. */
+      @Nullable String step,
+      @Nullable String signal,
+      @Nullable String children,
+      int open,
+      @Nullable Map<String, String> signals) {
+    /**
+     * The wait of a held task. To an engine that knows no repairs, it is one for children that
+     * never end.
+     */
+    public static final Wait REPAIR = new Wait(null, null, null, -1);
+
+    public Wait(
+        @Nullable String step, @Nullable String signal, @Nullable String children, int open) {
+      this(step, signal, children, open, null);
+    }
+
+    /** Returns {@code repair}, {@code children}, {@code signal} or {@code sleep}. */
     public String reason() {
-      return step == null ? "children" : signal == null ? "sleep" : "signal";
+      if (equals(REPAIR)) {
+        return "repair";
+      }
+      return !awaitedSignals().isEmpty()
+          ? "signal"
+          : step == null || children != null ? "children" : "sleep";
+    }
+
+    /** The names of the signals that end this wait. */
+    public Set<String> awaitedSignals() {
+      return signal != null ? Set.of(signal) : signals == null ? Set.of() : signals.keySet();
     }
   }
 
@@ -74,12 +107,17 @@ public record StepState(
   }
 
   public StepState with(Run other) {
-    return new StepState(current(), other, parent, isStepless);
+    return new StepState(current(), other, parent, isStepless, durable);
+  }
+
+  public StepState with(DurableState other) {
+    return new StepState(dispatch, run, parent, isStepless, other);
   }
 
   /** Returns the next dispatch, which has no owner. */
   public StepState next(@Nullable Wait waits) {
-    return new StepState(current() + 1, new Run(-1, null, 0, 0, waits), parent, isStepless);
+    return new StepState(
+        current() + 1, new Run(-1, null, 0, 0, waits), parent, isStepless, durable);
   }
 
   /**

@@ -1,6 +1,7 @@
 package dev.warren.engine.task;
 
 import dev.warren.Progress;
+import dev.warren.schedule.Hash;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.step.Life;
 import java.time.Duration;
@@ -69,11 +70,20 @@ public record StoredTask(
         && options.origin().scheduled() == null;
   }
 
-  /** Stands for this task in all that is derived from its id, so that it inherits nothing. */
+  /**
+   * Stands for this task in all that is derived from its id, so that it inherits nothing, also not
+   * from its earlier rounds.
+   */
   public UUID scope() {
-    return life != null && mayHaveForerunner()
-        ? UUID.fromString(Life.name(id.toString(), life))
-        : id;
+    UUID first =
+        life != null && mayHaveForerunner() ? UUID.fromString(Life.name(id.toString(), life)) : id;
+    int round = steps.durable().round();
+    return round == 0 ? first : Hash.uuid(first, "round\n" + round);
+  }
+
+  /** Whether it waits for a repair. */
+  public boolean isHeld() {
+    return StepState.Wait.REPAIR.equals(waitsFor());
   }
 
   /** Whether a message with a life, or a reply to it, is about this task. */

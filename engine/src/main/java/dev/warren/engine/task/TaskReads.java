@@ -78,7 +78,9 @@ public final class TaskReads {
               task.startedAt(),
               task.finishedAt(),
               error == null ? null : error.type(),
-              error == null ? null : error.message()));
+              error == null ? null : error.message(),
+              task.steps().durable().application(),
+              task.steps().durable().version()));
     }
     return attempts;
   }
@@ -90,7 +92,9 @@ public final class TaskReads {
         TaskRows.timestamp(row, "started_at"),
         TaskRows.timestamp(row, "ended_at"),
         row.getString("error_type"),
-        row.getString("error_message"));
+        row.getString("error_message"),
+        row.getString("application"),
+        row.getString("app_version"));
   }
 
   /** The parts from the one that has item {@code from} on. */

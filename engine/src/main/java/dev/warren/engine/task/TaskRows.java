@@ -6,6 +6,7 @@ import dev.warren.engine.db.ParameterBinder;
 import dev.warren.engine.db.SqlValues;
 import dev.warren.engine.flow.TurnRequests;
 import dev.warren.wire.TaskError;
+import dev.warren.wire.step.PlanFormat;
 import java.nio.charset.StandardCharsets;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -32,7 +33,7 @@ public final class TaskRows {
           + " labels, trace_parent, schedule_id, scheduled_for, retry_of, headers, on_failure, flow, more_options";
 
   private static final String OF_STEPS =
-      ", dispatch, run_state, parent_id, parent_step, stepless, life";
+      ", dispatch, run_state, parent_id, parent_step, stepless, life, durable_state";
 
   /** All columns of a task, which has its arguments in another table. */
   public static final String COLUMNS = WITHOUT_TEXTS + OF_STEPS + ", error_trace, result";
@@ -44,6 +45,10 @@ public final class TaskRows {
           + ", cast(null as varchar) as error_trace, cast(null as varchar) as result";
 
   public static final String UNFINISHED = "('SCHEDULED', 'QUEUED', 'STARTED', 'RETRYING')";
+
+  /** See {@link StoredTask#isHeld}. */
+  public static final String HELD =
+      "(repair_since is not null and state = 'SCHEDULED' and task <> '" + PlanFormat.UNDO + "')";
 
   /** See {@link TurnRequests}. */
   public static final String PARKED = "(publish_at is null and heard_at is null)";
@@ -319,7 +324,8 @@ public final class TaskRows {
             dispatch,
             StepState.Run.read(row.getString("run_state")),
             parent == null ? null : new StepState.ParentStep(parent, text(row, "parent_step")),
-            row.getBoolean("stepless"));
+            row.getBoolean("stepless"),
+            DurableState.read(row.getString("durable_state")));
   }
 
   /** Deletes the steps and signals of tasks. */

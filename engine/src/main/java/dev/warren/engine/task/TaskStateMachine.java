@@ -5,6 +5,8 @@ import dev.warren.engine.db.DatabaseTime;
 import dev.warren.engine.durable.StepMachine;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.TaskStatus;
+import dev.warren.wire.step.EndNote;
+import dev.warren.wire.step.PlanFormat;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
@@ -28,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  *   <li><b>I3</b> A failed task with retries left is due again at {@link StoredTask#dueAt}.
  *   <li><b>I4</b> Of a claimed task, only replies with the highest ticket count, and the engine's
  *       own. {@link StepMachine} takes it back from STARTED to SCHEDULED while it waits.
+ *   <li><b>I5</b> A failure that a durable task has not asked for holds it: it waits for a repair.
  * </ol>
  *
  * {@link PartStateMachine} has the rules for parts of groups.
@@ -148,11 +151,44 @@ public final class TaskStateMachine {
     if (part != null) {
       return PartStateMachine.failed(task, part, update, now, jitter, mayRunAgain);
     }
+    if (mayRunAgain && isHeld(task, update)) {
+      return held(task, update);
+    }
     if (!mayRunAgain || !isRetried(task, update, task.retries())) {
       return finished(task, update, TaskState.FAILED, now);
     }
     TaskBuilder draft = heard(task, update, attempt(task, update));
     retry(draft, update, task.retries(), now, jitter);
+    return draft.done();
+  }
+
+  private static boolean isHeld(StoredTask task, TaskUpdate update) {
+    if (!task.steps().isDurable() || PlanFormat.is(task.task())) {
+      return false;
+    }
+    EndNote note = EndNote.read(update.result());
+    if (note != null) {
+      return note == EndNote.HELD;
+    }
+    return has(update, TaskError.NOT_REGISTERED)
+        || (has(update, TaskError.NOT_DECODABLE) && task.steps().current() > 0)
+        || (task.steps().durable().holdsFailures() && !isRetried(task, update, task.retries()));
+  }
+
+  private static boolean has(TaskUpdate update, String error) {
+    return update.error() != null && update.error().type().equals(error);
+  }
+
+  /** The last run is not to blame if no worker knows the task's name. */
+  private static StoredTask held(StoredTask task, TaskUpdate update) {
+    DurableState durable = task.steps().durable();
+    TaskBuilder draft = heard(task, update, attempt(task, update));
+    draft.state = TaskState.SCHEDULED;
+    draft.error = whole(update.error());
+    draft.steps =
+        task.steps()
+            .next(StepState.Wait.REPAIR)
+            .with(has(update, TaskError.NOT_REGISTERED) ? durable : durable.held());
     return draft.done();
   }
 

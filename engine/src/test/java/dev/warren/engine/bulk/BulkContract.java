@@ -9,6 +9,7 @@ import dev.warren.engine.bulk.BulkOperation.Action;
 import dev.warren.engine.bulk.BulkOperation.Order;
 import dev.warren.engine.bulk.BulkOperation.Progress;
 import dev.warren.engine.bulk.BulkOperation.State;
+import dev.warren.engine.durable.Repairs;
 import dev.warren.engine.schema.StoreFixture;
 import dev.warren.engine.search.TaskFilter;
 import dev.warren.engine.search.TaskFilterReader;
@@ -61,7 +62,13 @@ public abstract class BulkContract {
     DataSource source = emptyDatabase();
     jdbc = new JdbcTemplate(source);
     tasks = StoreFixture.on(source);
-    operations = new BulkOperations(tasks.database, tasks.inserts, tasks.cancels, tasks.retention);
+    operations =
+        new BulkOperations(
+            tasks.database,
+            tasks.inserts,
+            tasks.cancels,
+            tasks.retention,
+            new Repairs(tasks.database, tasks.steps, tasks.results));
     loop = loop();
   }
 

@@ -98,7 +98,10 @@ public final class StoreFixture {
             new ClassPathResource("dev/warren/engine/migration/V28__flow_control.sql"),
             new ClassPathResource("dev/warren/engine/migration/V29__steps.sql"),
             new ClassPathResource("dev/warren/engine/migration/V30__task_secrets.sql"),
-            new ClassPathResource("dev/warren/engine/migration/V31__lives_and_claims.sql")),
+            new ClassPathResource("dev/warren/engine/migration/V31__lives_and_claims.sql"),
+            new ClassPathResource("dev/warren/engine/migration/V33__held_tasks.sql"),
+            new ClassPathResource(
+                "dev/warren/engine/migration-" + vendor(source) + "/V33_1__repair_index.sql")),
         source);
     return source;
   }

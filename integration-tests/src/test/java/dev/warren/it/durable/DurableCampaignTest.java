@@ -46,7 +46,7 @@ class DurableCampaignTest {
   private static final int AT_ONCE = WANTED > 0 ? 100 : 10;
 
   @AutoClose private final TestPostgres database = TestPostgres.own();
-  @AutoClose private final TestBroker broker = TestBroker.own();
+  @AutoClose private final TestBroker broker = TestBroker.own("max_message_size = 524288\n");
   private final String url = database.newDatabase();
   private final JdbcTemplate store =
       new JdbcTemplate(new DriverManagerDataSource(url, TestPostgres.USER, TestPostgres.PASSWORD));
@@ -85,6 +85,8 @@ class DurableCampaignTest {
         warren
             .stored()
             .enqueue(TaskRef.of(Saga.HALT, Integer.class).with(halts.toString()).onQueue(QUEUE));
+    TaskId<Integer> large =
+        warren.stored().enqueue(TaskRef.of(Saga.LARGE, Integer.class).with().onQueue(QUEUE));
     do {
       faults().forEach(this::underLoad);
     } while (ids.size() < WANTED);
@@ -98,6 +100,7 @@ class DurableCampaignTest {
                         "select id, task, state, run_state from task where finished_at is null"))
                 .isEmpty());
     assertThat(warren.stored().find(halting).orElseThrow().result()).isGreaterThan(3);
+    assertThat(warren.stored().find(large).orElseThrow().result()).isEqualTo(850_000);
     assertThat(Files.readAllLines(halts)).containsOnly("step-0", "step-1", "step-2");
     check();
   }

@@ -52,15 +52,15 @@ import tools.jackson.databind.JsonNode;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class DurableContract {
   static final Signal<String> GO = Signal.of("go", String.class);
-  private static final Duration DAY = Duration.ofDays(1);
-  private static final Duration MOMENT = Duration.ofMillis(30);
+  static final Duration DAY = Duration.ofDays(1);
+  static final Duration MOMENT = Duration.ofMillis(30);
 
   String uri;
   StoredTasks tasks;
-  private EmbeddedProducer producer;
+  EmbeddedProducer producer;
   private EmbeddedWorker worker;
-  private Warren warren;
-  private final List<String> journal = new CopyOnWriteArrayList<>();
+  Warren warren;
+  final List<String> journal = new CopyOnWriteArrayList<>();
 
   abstract ProducerProcess.Spec withDatabase(ProducerProcess.Spec spec);
 
@@ -74,13 +74,21 @@ abstract class DurableContract {
                     .set("warren.queues.idle.max-length", 100)
                     .set("warren.limits.one.concurrent", 1))
             .startEmbedded();
-    worker = worker();
+    worker = worker("1");
     warren = Warren.connect(uri);
     tasks = warren.stored();
   }
 
-  private EmbeddedWorker worker() {
+  /** Replaces the worker by one of another build. */
+  void deploy(String version) {
+    worker.close();
+    worker = worker(version);
+  }
+
+  private EmbeddedWorker worker(String version) {
     return WorkerProcess.on(uri)
+        .set("spring.application.name", "work")
+        .set("spring.application.version", version)
         .queue("tasks", 1000)
         .concurrency(1)
         .running(DurableWorker.class)
@@ -99,12 +107,12 @@ abstract class DurableContract {
     journal.clear();
   }
 
-  private String note(String line) {
+  String note(String line) {
     journal.add(line);
     return line;
   }
 
-  private <R> R result(TaskId<R> id) throws Exception {
+  <R> R result(TaskId<R> id) throws Exception {
     return tasks.result(id).get(Deadline.TASK);
   }
 
@@ -112,11 +120,11 @@ abstract class DurableContract {
     return result(tasks.enqueue(durable(code)));
   }
 
-  private JsonNode get(Object id, String path) {
+  JsonNode get(Object id, String path) {
     return producer.rest().get("/api/v1/tasks/" + id + path).json();
   }
 
-  private List<String> steps(Object id) {
+  List<String> steps(Object id) {
     return get(id, "/steps")
         .path("steps")
         .valueStream()
@@ -124,7 +132,7 @@ abstract class DurableContract {
         .toList();
   }
 
-  private <I extends TaskId<?>> I awaitWaiting(I id, String reason) {
+  <I extends TaskId<?>> I awaitWaiting(I id, String reason) {
     Deadline.await(
         "the task waits for " + reason,
         Deadline.TASK,
@@ -132,14 +140,14 @@ abstract class DurableContract {
     return id;
   }
 
-  private void awaitState(Object id, String state) {
+  void awaitState(Object id, String state) {
     Deadline.await(
         "the task is " + state,
         Deadline.TASK,
         () -> get(id, "").path("state").asString("").equals(state));
   }
 
-  private Rest.Answer post(Object id, String path, String json) {
+  Rest.Answer post(Object id, String path, String json) {
     return producer.rest().post("/api/v1/tasks/" + id + path, "application/json", json);
   }
 
@@ -365,10 +373,12 @@ abstract class DurableContract {
                 + c.step("a", String.class, () -> note("again"))
                 + c.awaitSignal("go", GO, DAY).orElseThrow());
     tasks.signal(id, GO, "!");
-    worker = worker();
+    worker = worker("1");
 
     assertThat(result(id)).isEqualTo("newa!");
     assertThat(journal).containsExactly("a", "new");
+    assertThat(get(id, "/steps").at("/warnings/0").asString())
+        .contains("step 'a' is no longer asked for");
   }
 
   @Test
@@ -412,18 +422,19 @@ abstract class DurableContract {
   }
 
   @Test
-  void aValueThatNoLongerFitsItsClassStaysForARetry() throws Exception {
+  void aValueThatNoLongerFitsItsClassHoldsItsTask() throws Exception {
     DurableWork.Code good =
         c -> c.step("a", String.class, () -> note("text")) + c.awaitSignal("go", GO);
     TaskCall<Object> call = durable(good);
     TaskId<Object> id = awaitWaiting(tasks.enqueue(call), "signal");
     DurableWork.deploy(call, c -> c.step("a", Integer.class, () -> 1));
     tasks.signal(id, GO, "!");
-    assertThatThrownBy(() -> result(id))
-        .hasMessageContaining("the value of step 'a' does not fit java.lang.Integer");
+    assertThat(get(awaitWaiting(id, "repair"), "").at("/error/message").asString())
+        .contains("the value of step 'a' does not fit java.lang.Integer");
 
     DurableWork.deploy(call, good);
-    assertThat(result(tasks.retry(id))).isEqualTo("text!");
+    assertThat(tasks.resume(id)).isTrue();
+    assertThat(result(id)).isEqualTo("text!");
     assertThat(journal).containsExactly("text");
   }
 
@@ -681,7 +692,7 @@ abstract class DurableContract {
   }
 
   @Test
-  void anUndoThatCouldNeverRunFailsItsTaskWhenItIsRecorded() {
+  void anUndoWithAUniqueKeyGetsAWarningAndRunsAllTheSame() {
     TaskCall<Object> undo = plain(c -> note("undone")).unique("refund");
 
     TaskId<Object> id =
@@ -689,10 +700,10 @@ abstract class DurableContract {
             durable(
                 c -> {
                   c.undoWith("refund", undo);
-                  return note("went on");
+                  throw new DoNotRetry("no");
                 }));
 
-    assertThatThrownBy(() -> result(id)).hasMessageContaining("cannot be unique");
-    assertThat(journal).isEmpty();
+    Deadline.await("the undo", Deadline.TASK, () -> journal.contains("undone"));
+    assertThat(get(id, "/steps").at("/warnings/0").asString()).contains("cannot be unique");
   }
 }

@@ -2,6 +2,7 @@ package dev.warren.it.durable;
 
 import dev.warren.TaskCall;
 import dev.warren.TaskRef;
+import dev.warren.worker.Durable;
 import dev.warren.worker.Task;
 import dev.warren.worker.TaskContext;
 import java.util.List;
@@ -15,9 +16,21 @@ import org.springframework.stereotype.Component;
 @Component
 class DurableWork {
   static final TaskRef<Object> RUN = TaskRef.of("d.run", Object.class);
+  static final TaskRef<Object> STRICT = TaskRef.of("d.strict", Object.class);
   static final TaskRef<Object> PLAIN = TaskRef.of("d.plain", Object.class);
   static final TaskRef<Integer> ADD = TaskRef.of("d.add", Integer.class);
   static final TaskRef<Integer> SUM = TaskRef.of("d.sum", Integer.class);
+
+  /** A "no" without a constructor for a message. */
+  static final class Declined extends Exception {
+    private static final long serialVersionUID = 1L;
+    final int code;
+
+    Declined(int code, Throwable cause) {
+      super("declined with " + code, cause);
+      this.code = code;
+    }
+  }
 
   /** The code of a task. */
   interface Code {
@@ -29,6 +42,11 @@ class DurableWork {
   /** Returns a call of a durable task with this code. */
   static TaskCall<Object> durable(Code code) {
     return RUN.with(keep(code));
+  }
+
+  /** Returns a call of a task with {@code @Durable} and this code. */
+  static TaskCall<Object> strict(Code code) {
+    return STRICT.with(keep(code));
   }
 
   /** Returns a call of an ordinary task with this code. */
@@ -49,6 +67,11 @@ class DurableWork {
 
   @Task(value = "d.run", durable = true, backoff = "10ms")
   public @Nullable Object run(String code, TaskContext context) throws Exception {
+    return CODE.get(code).run(context);
+  }
+
+  @Durable(value = "d.strict", backoff = "10ms", failOn = Declined.class)
+  public @Nullable Object holding(String code, TaskContext context) throws Exception {
     return CODE.get(code).run(context);
   }
 

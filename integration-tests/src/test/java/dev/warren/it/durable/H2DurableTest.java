@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Tag;
 
 /** Durable tasks with H2. */
 @Tag(Ci.NIGHTLY)
-class H2DurableTest extends DurableContract {
+class H2DurableTest extends LongTasksContract {
   @Override
   ProducerProcess.Spec withDatabase(ProducerProcess.Spec spec) {
     return spec;

@@ -14,7 +14,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Durable tasks with PostgreSQL, and with children that Celery runs. */
-class PostgresDurableTest extends DurableContract {
+class PostgresDurableTest extends LongTasksContract {
   @Override
   ProducerProcess.Spec withDatabase(ProducerProcess.Spec spec) {
     return spec.database(

@@ -4,6 +4,7 @@ import dev.warren.Group;
 import dev.warren.Signal;
 import dev.warren.TaskRef;
 import dev.warren.worker.DoNotRetry;
+import dev.warren.worker.Durable;
 import dev.warren.worker.Isolation;
 import dev.warren.worker.Task;
 import dev.warren.worker.TaskContext;
@@ -27,6 +28,7 @@ class Saga {
   static final Signal<Integer> GO = Signal.of("go", Integer.class);
   private static final TaskRef<String> NOTE = TaskRef.of("saga.note", String.class);
   static final String HALT = "saga.halt";
+  static final String LARGE = "saga.large";
 
   /** Every fifth task fails at its end. */
   static boolean fails(int number) {
@@ -97,6 +99,18 @@ class Saga {
       }
     }
     return c.attempt();
+  }
+
+  /** Resumes with steps that no one message of a small broker holds. */
+  @Durable(LARGE)
+  @Task(isolation = Isolation.PROCESS)
+  public int large(TaskContext c) {
+    int length = c.step("largest", String.class, () -> "x".repeat(250_000)).length();
+    for (int i = 0; i < 6; i++) {
+      length += c.step("page-" + i, String.class, () -> "\"".repeat(100_000)).length();
+    }
+    c.sleep("nap", Duration.ofMillis(10));
+    return length;
   }
 
   private static void write(String journal, String line) throws IOException {

@@ -99,7 +99,8 @@ public final class BulkController {
   /** Answers 200 to a dry run, and 202 if an operation begins. */
   @PostMapping(consumes = MediaType.APPLICATION_JSON_VALUE)
   @Audited("bulk.start")
-  @Operation(summary = "Cancel, retry or delete all tasks that match, after a dry run")
+  @Operation(
+      summary = "Cancel, retry, delete, resume or fail all tasks that match, after a dry run")
   @RequestBody(
       required = true,
       content =

@@ -35,9 +35,9 @@ record BulkRequest(Action action, String filter, int rate, @Nullable String toke
 
   record BulkBody(
       @NotNull
-          @Pattern(regexp = "cancel|retry|delete")
-          @ErrorDetail("must be one of cancel, retry, delete")
-          @Schema(allowableValues = {"cancel", "retry", "delete"})
+          @Pattern(regexp = "cancel|retry|delete|resume|fail|abandon")
+          @ErrorDetail("must be one of cancel, retry, delete, resume, fail, abandon")
+          @Schema(allowableValues = {"cancel", "retry", "delete", "resume", "fail", "abandon"})
           String action,
       @Schema(description = "a search for tasks, such as state:failed task:mail.*")
           @Nullable String filter,
@@ -85,7 +85,7 @@ record BulkRequest(Action action, String filter, int rate, @Nullable String toke
     boolean hasState =
         filter.conditions().stream()
             .anyMatch(condition -> condition.field() == Field.STATE && !condition.isNegated());
-    if (action != Action.CANCEL && !hasState) {
+    if (action != Action.CANCEL && !action.isRepair() && !hasState) {
       throw Parameters.invalid("filter", "must name a state, such as state:failed");
     }
     if (filter.conditions().isEmpty() && !isAll) {
@@ -95,7 +95,11 @@ record BulkRequest(Action action, String filter, int rate, @Nullable String toke
 
   /** The scope that the action needs besides {@code operate}. */
   Scope scope() {
-    return action == Action.RETRY ? Scope.SUBMIT : Scope.CANCEL;
+    return switch (action) {
+      case RETRY -> Scope.SUBMIT;
+      case RESUME -> Scope.OPERATE;
+      default -> Scope.CANCEL;
+    };
   }
 
   /** The action in requests and answers. */

@@ -2,6 +2,7 @@ package dev.warren.producer.overview;
 
 import dev.warren.QueueStatus;
 import dev.warren.engine.db.StoreUnavailableException;
+import dev.warren.engine.durable.Repairs;
 import dev.warren.engine.flow.FlowReads;
 import dev.warren.engine.history.TaskSeries;
 import dev.warren.engine.load.Backlog;
@@ -43,6 +44,7 @@ final class Overview implements AutoCloseable {
   private final ScheduleStore schedules;
   private final WorkerDeclarations declarations;
   private final FlowReads flow;
+  private final Repairs repairs;
   private final boolean isEmbedded;
   private final ProblemWatch problems = new ProblemWatch();
   private final ScheduledExecutorService thread = Threads.scheduler("warren-overview");
@@ -58,8 +60,10 @@ final class Overview implements AutoCloseable {
       ScheduleStore schedules,
       WorkerDeclarations declarations,
       FlowReads flow,
+      Repairs repairs,
       boolean isEmbedded) {
     this.isEmbedded = isEmbedded;
+    this.repairs = repairs;
     this.flow = flow;
     this.situations = situations;
     this.producers = producers;
@@ -119,7 +123,36 @@ final class Overview implements AutoCloseable {
           new ProblemView(
               "key-stopped", "key", key.key(), detail, Objects.requireNonNull(key.stoppedAt())));
     }
+    repairs.needed(situation.now()).stream()
+        .limit(MOST_KEYS)
+        .map(Overview::problem)
+        .forEach(all::add);
     return new OverviewView(tiles(situation, series.failures(hourAgo)), all, isEmbedded);
+  }
+
+  private static ProblemView problem(Repairs.Needed needed) {
+    if (!needed.isUndo()) {
+      return new ProblemView(
+          "tasks-held",
+          "held",
+          needed.task(),
+          "%d of its tasks wait for a repair".formatted(needed.count()),
+          needed.since());
+    }
+    return needed.hasFailed()
+        ? new ProblemView(
+            "undo-failed",
+            "undo",
+            null,
+            "%d undos have failed; run them again".formatted(needed.count()),
+            needed.since())
+        : new ProblemView(
+            "undo-late",
+            "undo",
+            null,
+            "%d undos wait for a child or a transaction that does not end"
+                .formatted(needed.count()),
+            needed.since());
   }
 
   private static TilesView tiles(Situation is, long failed) {

@@ -4,6 +4,7 @@ import dev.warren.engine.ObserveProperties;
 import dev.warren.engine.ObserveProperties.Observe;
 import dev.warren.engine.console.ProducerInstances;
 import dev.warren.engine.db.StoreHealth;
+import dev.warren.engine.durable.Repairs;
 import dev.warren.engine.flow.FlowReads;
 import dev.warren.engine.history.TaskSeries;
 import dev.warren.engine.load.QueueLoads;
@@ -48,8 +49,16 @@ class OverviewConfiguration {
       ScheduleStore schedules,
       WorkerDeclarations declarations,
       FlowReads flow,
+      Repairs repairs,
       Broker broker) {
     return new Overview(
-        situations, producers, series, schedules, declarations, flow, broker.inProcess() != null);
+        situations,
+        producers,
+        series,
+        schedules,
+        declarations,
+        flow,
+        repairs,
+        broker.inProcess() != null);
   }
 }

@@ -14,13 +14,17 @@ public record AttemptsView(List<AttemptView> attempts) {
    * One execution.
    *
    * @param error present if it has failed; has no trace
+   * @param application that has run a durable task, if it has a name
+   * @param version of that application
    */
   public record AttemptView(
       int number,
       @Nullable String worker,
       @Nullable Instant startedAt,
       @Nullable Instant endedAt,
-      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable ErrorView error) {}
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable ErrorView error,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String application,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String version) {}
 
   static AttemptsView of(List<Attempt> attempts) {
     return new AttemptsView(attempts.stream().map(AttemptsView::of).toList());
@@ -36,6 +40,8 @@ public record AttemptsView(List<AttemptView> attempts) {
         type == null
             ? null
             : new ErrorView(
-                type, attempt.errorMessage() == null ? "" : attempt.errorMessage(), null));
+                type, attempt.errorMessage() == null ? "" : attempt.errorMessage(), null),
+        attempt.application(),
+        attempt.version());
   }
 }

@@ -2,34 +2,70 @@ package dev.warren.producer.task;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonRawValue;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.warren.engine.durable.StepEnds;
 import dev.warren.engine.durable.StepStore;
+import dev.warren.engine.task.DurableState;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskState;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.codec.Secrets;
+import dev.warren.wire.step.PlanFormat;
 import dev.warren.wire.step.StepRecord;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The steps of a durable task, in the order in which it began them.
  *
  * @param next the cursor of the next page; left out on the last one
+ * @param signals the oldest 100 that no wait has taken, on the first page; left out if there are
+ *     none
+ * @param retryKeeps of a finished task, the steps of this page that a plain retry does not run
+ *     again
  */
 public record StepsView(
-    List<StepView> steps, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String next) {
+    List<StepView> steps,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String next,
+    @JsonUnwrapped CodeView code,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable List<UntakenView> signals,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<String> retryKeeps) {
+
+  /**
+   * The code that has run the task last; these are members of the answer.
+   *
+   * @param round how often the task has continued as another call
+   * @param warnings risks that its runs have noticed
+   */
+  @JsonInclude(JsonInclude.Include.NON_EMPTY)
+  public record CodeView(
+      @Nullable String application,
+      @Nullable String version,
+      @Nullable Integer round,
+      @Nullable List<String> warnings) {}
+
+  /**
+   * A signal that no wait has taken.
+   *
+   * @param setAside why it did not fit its wait; left out if it still waits
+   */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  public record UntakenView(String name, @Nullable String setAside) {}
 
   /**
    * One step.
    *
    * @param kind {@code step}, {@code sleep}, {@code signal}, {@code child} or {@code undo}
    * @param state {@code WAITING}, {@code SUCCEEDED}, {@code FAILED} or {@code TIMED_OUT}; {@code
-   *     ABANDONED} if the task has finished during the wait
+   *     ABANDONED} if the task has finished during the wait. An undo is {@code ARMED} until it
+   *     runs, and {@code UNUSED} if it never will
    * @param value present if the step has one, except for an undo and with {@code values=false}
    * @param child the task of a child; only its id once it is pruned
    */
@@ -57,19 +93,76 @@ public record StepsView(
       @Nullable TaskState state,
       boolean hasSteps) {}
 
-  static StepsView of(StoredTask task, StepStore.Timeline timeline) {
+  /** Takes the outline of a task that has finished, and an empty one of any other. */
+  static StepsView of(
+      StoredTask task,
+      StepStore.Timeline timeline,
+      List<StepRecord> outline,
+      List<StepStore.Untaken> signals) {
+    DurableState durable = task.steps().durable();
+    StepRecord undo =
+        outline.stream()
+            .filter(step -> step.name().equals(PlanFormat.UNDO))
+            .findFirst()
+            .orElse(null);
+    Set<String> kept =
+        StepEnds.keptByARetry(task, outline).stream()
+            .map(StepRecord::name)
+            .collect(Collectors.toSet());
     List<StepRecord> steps = timeline.steps();
     return new StepsView(
-        steps.stream().map(step -> of(task, step, timeline.children())).toList(),
+        steps.stream()
+            .map(
+                step ->
+                    step.kind() == StepRecord.Kind.UNDO
+                        ? undo(task, step, undo, timeline.undone().get(step.name()))
+                        : of(task, step, timeline.children()))
+            .toList(),
         timeline.hasMore() && !steps.isEmpty()
             ? String.valueOf(steps.get(steps.size() - 1).number())
-            : null);
+            : null,
+        new CodeView(
+            durable.application(),
+            durable.version(),
+            durable.round() == 0 ? null : durable.round(),
+            durable.warnings()),
+        signals.stream().map(signal -> new UntakenView(signal.name(), signal.reason())).toList(),
+        outline.isEmpty()
+            ? null
+            : steps.stream().map(StepRecord::name).filter(kept::contains).toList());
+  }
+
+  /**
+   * An undo call, with the state of its run.
+   *
+   * @param all the step of the task that runs all undo calls, if there is one
+   * @param run the step of that task for this call, if it has begun and is not pruned
+   */
+  private static StepView undo(
+      StoredTask task, StepRecord call, @Nullable StepRecord all, @Nullable StepRecord run) {
+    String state;
+    if (run != null) {
+      state = state(task, run);
+    } else if (task.state().isFinished() && (all == null || task.steps().durable().skipsUndo())) {
+      state = "UNUSED";
+    } else {
+      state = all == null || all.endedAt() == null ? "ARMED" : state(task, all);
+    }
+    TaskError error = run == null ? null : run.error();
+    return new StepView(
+        call.name(),
+        "undo",
+        state,
+        null,
+        error == null ? null : new TaskView.ErrorView(error.type(), error.message(), null),
+        null,
+        call.startedAt(),
+        call.endedAt());
   }
 
   private static StepView of(StoredTask task, StepRecord step, Map<UUID, StoredTask> children) {
     TaskError error = step.error();
-    String value =
-        step.kind() == StepRecord.Kind.UNDO || step.endedAt() == null ? null : step.value();
+    String value = error != null || step.endedAt() == null ? null : step.value();
     return new StepView(
         step.name(),
         step.kind() == StepRecord.Kind.ATTEMPT

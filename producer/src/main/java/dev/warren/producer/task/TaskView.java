@@ -20,9 +20,12 @@ import io.swagger.v3.oas.annotations.media.Schema;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * A task as callers see it.
@@ -84,17 +87,35 @@ public record TaskView(
   /**
    * What a durable task waits for.
    *
-   * @param reason {@code sleep}, {@code signal} or {@code children}
+   * @param reason {@code sleep}, {@code signal} or {@code children}; {@code repair} if it is held
    * @param children how many more must end
+   * @param signals the JSON Schema of each signal that ends the wait, by its name
    */
   @JsonInclude(Include.NON_NULL)
   public record WaitView(
-      String reason, @Nullable String step, @Nullable String signal, @Nullable Integer children) {
+      String reason,
+      @Nullable String step,
+      @Nullable String signal,
+      @Nullable Integer children,
+      @Schema(implementation = Object.class) @Nullable Map<String, JsonNode> signals) {
     static @Nullable WaitView of(StepState.@Nullable Wait wait) {
       return wait == null
           ? null
           : new WaitView(
-              wait.reason(), wait.step(), wait.signal(), wait.step() == null ? wait.open() : null);
+              wait.reason(),
+              wait.step(),
+              wait.signal(),
+              wait.reason().equals("children") ? wait.open() : null,
+              schemas(wait.signals()));
+    }
+
+    private static @Nullable Map<String, JsonNode> schemas(@Nullable Map<String, String> texts) {
+      if (texts == null || texts.isEmpty()) {
+        return null;
+      }
+      Map<String, JsonNode> schemas = new LinkedHashMap<>();
+      texts.forEach((name, text) -> schemas.put(name, JsonMapper.shared().readTree(text)));
+      return schemas;
     }
   }
 

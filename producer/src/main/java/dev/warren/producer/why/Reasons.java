@@ -92,17 +92,24 @@ final class Reasons {
   }
 
   private void waiting(StepState.Wait wait) {
-    if (wait.step() == null) {
+    if (task.isHeld()) {
+      add("held", "the task is held until another build is deployed, or an operator resumes it")
+          .with("error", error());
+    } else if (wait.reason().equals("children")) {
       add("awaits-children", "the task waits for %d more of its children".formatted(wait.open()))
           .with("children", wait.open());
-    } else if (wait.signal() == null) {
+    } else if (wait.awaitedSignals().isEmpty()) {
       add("sleeping", "the task sleeps in step '%s'".formatted(wait.step()))
           .with("step", wait.step())
           .with("dueAt", task.dueAt());
     } else {
-      add("awaits-signal", "the task waits for the signal '%s'".formatted(wait.signal()))
+      add(
+              "awaits-signal",
+              "the task waits for the signal '%s'"
+                  .formatted(String.join("' or '", wait.awaitedSignals())))
           .with("step", wait.step())
           .with("signal", wait.signal())
+          .with("signals", wait.awaitedSignals())
           .with("dueAt", task.dueAt());
     }
   }

@@ -18,6 +18,8 @@ class AccessRulesTest {
     "GET, /api/v1/tasks/1/arguments, read-args",
     "POST, /api/v1/tasks/1/retry, submit",
     "POST, /api/v1/tasks/1/signals/go, submit",
+    "POST, /api/v1/signals, submit",
+    "POST, /api/v1/tasks/1/resume, operate",
     "POST, /api/v1/tasks/1/cancel, cancel",
     "DELETE, /api/v1/tasks/1, cancel",
     "GET, /api/v1/tasks/1/stack, operate",

@@ -2,6 +2,7 @@ package dev.warren.worker.autoconfigure;
 
 import dev.warren.TaskApi;
 import dev.warren.rabbit.connection.OncePerMinute;
+import dev.warren.worker.Durable;
 import dev.warren.worker.PoolInitializer;
 import dev.warren.worker.Schedule;
 import dev.warren.worker.Task;
@@ -41,7 +42,9 @@ final class BeanClasses {
   private static final String REVEALED = BeanClasses.class.getName();
   private static final String SPRING = "org.springframework.";
   private static final List<String> ANNOTATIONS =
-      Stream.of(Task.class, Schedule.class, PoolInitializer.class).map(Class::getName).toList();
+      Stream.of(Task.class, Durable.class, Schedule.class, PoolInitializer.class)
+          .map(Class::getName)
+          .toList();
 
   private final ConfigurableListableBeanFactory beans;
 

@@ -1,5 +1,6 @@
 package dev.warren.worker.autoconfigure;
 
+import dev.warren.worker.Durable;
 import dev.warren.worker.Task;
 import dev.warren.worker.execute.DeclaredTask;
 import java.util.LinkedHashMap;
@@ -26,7 +27,12 @@ public final class ConfiguredBeans {
       AnnotatedMethods.forEachClass(
           context.getBeanFactory(),
           (name, type) ->
-              tasks.put(type, DeclaredTask.of(type, AnnotatedMethods.of(type, Task.class))));
+              tasks.put(
+                  type,
+                  DeclaredTask.of(
+                      type,
+                      AnnotatedMethods.of(type, Task.class),
+                      AnnotatedMethods.of(type, Durable.class))));
       return tasks;
     }
   }

@@ -3,6 +3,7 @@ package dev.warren.worker.autoconfigure;
 import dev.warren.ContextCarrier;
 import dev.warren.WarrenException.ConfigurationException;
 import dev.warren.wire.WireFormat;
+import dev.warren.worker.Durable;
 import dev.warren.worker.PoolInitializer;
 import dev.warren.worker.Task;
 import dev.warren.worker.TaskInterceptor;
@@ -90,7 +91,10 @@ final class TaskBeans {
     AnnotatedMethods.forEachClass(
         beans,
         (name, type) ->
-            DeclaredTask.of(type, AnnotatedMethods.of(type, Task.class))
+            DeclaredTask.of(
+                    type,
+                    AnnotatedMethods.of(type, Task.class),
+                    AnnotatedMethods.of(type, Durable.class))
                 .forEach(task -> found.accept(name, task)));
   }
 

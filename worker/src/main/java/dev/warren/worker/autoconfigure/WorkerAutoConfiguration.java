@@ -55,7 +55,7 @@ import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
  */
 @AutoConfiguration(after = WarrenAutoConfiguration.class, before = LifecycleAutoConfiguration.class)
 @ConditionalOnBooleanProperty(name = "warren.worker.enabled", matchIfMissing = true)
-@EnableConfigurationProperties(WorkerProperties.class)
+@EnableConfigurationProperties({WorkerProperties.class, RehearsalProperties.class})
 public class WorkerAutoConfiguration {
 
   @Bean
@@ -126,6 +126,7 @@ public class WorkerAutoConfiguration {
               spans.getIfAvailable(() -> WarrenTelemetry.NONE));
       Map<String, String> identity = identity(application);
       runtime.heartbeat().add("application", () -> identity);
+      registry.build().of(identity.get("name"), identity.get("version"));
       return runtime;
     }
 
@@ -244,7 +245,8 @@ public class WorkerAutoConfiguration {
         TaskRegistry registry,
         ScheduleBeans schedules,
         Initializer initializer,
-        WorkerProperties properties) {
+        WorkerProperties properties,
+        RehearsalProperties rehearsal) {
       return new WorkerLifecycle(
           runtime,
           tasks,
@@ -256,6 +258,7 @@ public class WorkerAutoConfiguration {
             }
           },
           initializer,
+          new StartRehearsal(runtime, rehearsal.rehearse()),
           properties.readyFile());
     }
 

@@ -16,6 +16,7 @@ final class WorkerLifecycle implements SmartLifecycle {
   private final TaskBeans tasks;
   private final Runnable schedules;
   private final Initializer initializer;
+  private final StartRehearsal rehearsal;
   private final @Nullable ReadyFile readyFile;
   private volatile boolean running;
 
@@ -27,7 +28,9 @@ final class WorkerLifecycle implements SmartLifecycle {
       TaskBeans tasks,
       Runnable schedules,
       Initializer initializer,
+      StartRehearsal rehearsal,
       @Nullable Path readyFile) {
+    this.rehearsal = rehearsal;
     this.runtime = runtime;
     this.tasks = tasks;
     this.schedules = schedules;
@@ -44,6 +47,7 @@ final class WorkerLifecycle implements SmartLifecycle {
     tasks.register();
     schedules.run();
     initializer.run();
+    rehearsal.run();
     runtime.start();
     if (readyFile != null) {
       readyFile.start();

@@ -8,6 +8,8 @@ import dev.warren.schedule.DurationText;
 import dev.warren.wire.Turn;
 import dev.warren.wire.TurnRule;
 import dev.warren.worker.DoNotRetry;
+import dev.warren.worker.Durable;
+import dev.warren.worker.Retry;
 import dev.warren.worker.Task;
 import dev.warren.worker.TaskContext;
 import java.lang.reflect.Method;
@@ -37,23 +39,47 @@ import tools.jackson.databind.type.TypeFactory;
  * @param names its name, and then its aliases
  * @param annotation its rules; null if it has none
  * @param api its method in an interface, or null
+ * @param durable null if it lacks that annotation
  */
 public record DeclaredTask(
-    Method method, List<String> names, @Nullable Task annotation, Calls.@Nullable Declared api) {
+    Method method,
+    List<String> names,
+    @Nullable Task annotation,
+    Calls.@Nullable Declared api,
+    @Nullable Durable durable) {
 
   private static final Logger log = LoggerFactory.getLogger(DeclaredTask.class);
+
+  public DeclaredTask(
+      Method method, List<String> names, @Nullable Task annotation, Calls.@Nullable Declared api) {
+    this(method, names, annotation, api, null);
+  }
 
   /**
    * Returns the tasks of a class.
    *
    * @param annotated its methods with {@link Task}
+   * @param durable its methods with {@link Durable}
    * @throws ConfigurationException if one of its interfaces is wrong
    */
-  public static List<DeclaredTask> of(Class<?> type, Map<Method, Task> annotated) {
+  public static List<DeclaredTask> of(
+      Class<?> type, Map<Method, Task> annotated, Map<Method, Durable> durable) {
     Map<Method, DeclaredTask> tasks = new LinkedHashMap<>();
     annotated.forEach(
         (method, task) ->
             tasks.put(method, new DeclaredTask(method, List.of(task.value()), task, null)));
+    durable.forEach(
+        (method, its) -> {
+          Task task = annotated.get(method);
+          String name = its.value().isEmpty() && task != null ? task.value() : its.value();
+          if (task != null && !task.value().isEmpty() && !task.value().equals(name)) {
+            throw new ConfigurationException(
+                "%s is named '%s' by @Task and '%s' by @Durable; remove one name"
+                    .formatted(method, task.value(), name),
+                null);
+          }
+          tasks.put(method, new DeclaredTask(method, List.of(name), task, null, its));
+        });
     for (Class<?> api : apis(type)) {
       for (Calls.Declared declared : Calls.of(api).declared()) {
         Method method = implementation(type, declared.method());
@@ -63,7 +89,9 @@ public record DeclaredTask(
         names.addAll(known == null ? List.of() : known.names);
         names.remove("");
         tasks.put(
-            method, new DeclaredTask(method, List.copyOf(names), annotated.get(method), declared));
+            method,
+            new DeclaredTask(
+                method, List.copyOf(names), annotated.get(method), declared, durable.get(method)));
       }
     }
     return List.copyOf(tasks.values());
@@ -169,12 +197,28 @@ public record DeclaredTask(
             "@Task(\"%s\") cannot have both durable and once; use stepOnce in it".formatted(name()),
             null);
       }
-      names.forEach(name -> registry.makeDurable(name, () -> required(once.get())));
+      names.forEach(
+          name ->
+              registry.makeDurable(
+                  name, durableRules(), callable.beanClass(), () -> required(once.get())));
     }
   }
 
   public boolean isDurable() {
-    return annotation != null && annotation.durable();
+    return durable != null || (annotation != null && annotation.durable());
+  }
+
+  private DurableRules durableRules() {
+    try {
+      return durable == null
+          ? DurableRules.LENIENT
+          : new DurableRules(
+              true,
+              Retry.times(durable.tries()).backoff(durable.backoff()),
+              List.of(durable.failOn()));
+    } catch (IllegalArgumentException e) {
+      throw new ConfigurationException("@Durable(\"%s\"): %s".formatted(name(), e.getMessage()), e);
+    }
   }
 
   private static OnceTransactions.OfTask required(OnceTransactions.@Nullable OfTask once) {

@@ -1,5 +1,6 @@
 package dev.warren.worker.execute;
 
+import dev.warren.client.submit.SendGuard;
 import dev.warren.worker.DoNotRetry;
 import dev.warren.worker.TaskContext;
 import java.util.List;
@@ -9,8 +10,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/** A task with {@code durable}: gives each of its runs the recorded steps. */
-record DurableMethod(TaskHandler method, Supplier<OnceTransactions.OfTask> once)
+/** A durable task: gives each of its runs the recorded steps. */
+record DurableMethod(TaskHandler method, DurableRules rules, Supplier<OnceTransactions.OfTask> once)
     implements TaskHandler {
   @Override
   public @Nullable Object call(
@@ -22,18 +23,24 @@ record DurableMethod(TaskHandler method, Supplier<OnceTransactions.OfTask> once)
           "task %s is durable, so it must be a stored task of its own: submit it with StoredTasks.enqueue or POST /api/v1/tasks, and not to a pool or as an item"
               .formatted(context.name()));
     }
-    UUID task = UUID.fromString(context.id());
-    StepJournal journal = new StepJournal(line, task);
-    journal.load();
-    running.hasSteps(new RunningSteps(running, journal, line.wire(), once));
-    Object value;
+    StepJournal journal = new StepJournal(line, UUID.fromString(context.id()), rules);
+    RunningSteps steps = new RunningSteps(running, journal, rules, line.wire(), once);
+    running.hasSteps(steps, journal);
+    Object value = null;
+    Throwable thrown = null;
+    SendGuard.set(steps::sends);
     try {
+      journal.load();
       value = method.call(args, kwargs, context);
-    } catch (Throwable thrown) {
-      journal.escaped(thrown);
+    } catch (Throwable e) {
+      thrown = e;
+    } finally {
+      SendGuard.set(null);
+    }
+    thrown = journal.end(thrown);
+    if (thrown != null) {
       throw thrown;
     }
-    journal.requireWhole();
     return value;
   }
 }

@@ -2,6 +2,7 @@ package dev.warren.worker.execute;
 
 import dev.warren.Progress;
 import dev.warren.wire.LogLine;
+import dev.warren.wire.RetryBudget;
 import dev.warren.wire.TaskMessage;
 import dev.warren.worker.Isolation;
 import java.time.Duration;
@@ -86,7 +87,12 @@ public final class IsolationRouter implements TaskExecutor {
     TaskExecutor executor = rules.isolation() == Isolation.PROCESS ? processExecutor() : threads;
     Outcome outcome = executor.run(rules.limiting(task), revoked, reports, stuck);
     return outcome.isTimeLimitExceeded()
-        ? outcome.retried(rules.retries(), new TimeoutException(), task)
+        ? outcome.retried(
+            rules.retries(),
+            new TimeoutException(),
+            StepLine.current() instanceof StepRun run && run.hasAdvanced()
+                ? RetryBudget.renewed(task)
+                : task)
         : outcome;
   }
 

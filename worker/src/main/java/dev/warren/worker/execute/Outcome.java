@@ -8,6 +8,7 @@ import dev.warren.wire.TaskMessage;
 import dev.warren.wire.Turn;
 import dev.warren.wire.TurnNote;
 import dev.warren.wire.celery.Signature;
+import dev.warren.wire.step.EndNote;
 import dev.warren.worker.RetryLater;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
@@ -75,7 +76,34 @@ public record Outcome(
             : new Outcome(kind, partial, error, null, log);
   }
 
-  private static @Nullable Object closing(Throwable thrown) {
+  /** This failure as one that holds its durable task. */
+  Outcome held() {
+    return new Outcome(Kind.RETRY, EndNote.HELD.beside(value), error, UNLESS_HELD, log);
+  }
+
+  /** This failure as one that a durable task has asked for. */
+  Outcome onPurpose() {
+    return new Outcome(Kind.FAILED, EndNote.FINAL.beside(null), error, null, log);
+  }
+
+  /** This failure as one after which a step backs off. */
+  Outcome after(Duration wait, @Nullable Throwable thrown) {
+    return new Outcome(Kind.RETRY, closing(thrown), error, wait, log);
+  }
+
+  /** The outcome for a task with {@code @Durable}, which fails only on purpose. */
+  public Outcome heldUnlessOnPurpose() {
+    return (kind == Kind.FAILED || kind == Kind.GAVE_UP) && EndNote.in(value) == null
+        ? held()
+        : this;
+  }
+
+  /** Whether the task waits for a repair. */
+  public boolean isHeld() {
+    return kind == Kind.RETRY && EndNote.in(value) == EndNote.HELD;
+  }
+
+  private static @Nullable Object closing(@Nullable Throwable thrown) {
     return thrown instanceof RetryLater later && later.closedLimit() != null
         ? new TurnNote(null, later.closedLimit(), later.closesKeyOnly(), later.after().toMillis())
             .json()
@@ -133,6 +161,9 @@ public record Outcome(
   private static final String TIME_LIMIT_EXCEEDED = "TimeLimitExceeded";
   private static final String SOFT_TIME_LIMIT_EXCEEDED = "SoftTimeLimitExceeded";
   private static final int LONGEST_MESSAGE = 4_000;
+
+  /** An engine that cannot hold a task tries it again after this time. */
+  private static final Duration UNLESS_HELD = Duration.ofMinutes(10);
 
   static Outcome succeeded(@Nullable Object value) {
     return new Outcome(Kind.SUCCEEDED, value, null);

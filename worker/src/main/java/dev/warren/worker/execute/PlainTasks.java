@@ -1,7 +1,9 @@
 package dev.warren.worker.execute;
 
 import dev.warren.WarrenException.ConfigurationException;
+import dev.warren.worker.Durable;
 import dev.warren.worker.Task;
+import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -37,7 +39,7 @@ public final class PlainTasks {
 
   /** Returns the tasks of a class. */
   public static List<DeclaredTask> of(Class<?> type) {
-    return DeclaredTask.of(type, annotated(type));
+    return DeclaredTask.of(type, annotated(type, Task.class), annotated(type, Durable.class));
   }
 
   /** Returns the methods of a class and of its superclasses. */
@@ -47,15 +49,16 @@ public final class PlainTasks {
   }
 
   /** A method that overrides a task is that task. */
-  private static Map<Method, Task> annotated(Class<?> type) {
-    Map<Method, Task> found = new LinkedHashMap<>();
+  private static <A extends Annotation> Map<Method, A> annotated(
+      Class<?> type, Class<A> annotation) {
+    Map<Method, A> found = new LinkedHashMap<>();
     Set<List<Object>> signatures = new HashSet<>();
     Stream.concat(methods(type), interfaceMethods(type))
-        .filter(method -> !method.isBridge() && method.isAnnotationPresent(Task.class))
+        .filter(method -> !method.isBridge() && method.isAnnotationPresent(annotation))
         .filter(
             method ->
                 signatures.add(List.of(method.getName(), List.of(method.getParameterTypes()))))
-        .forEach(method -> found.put(method, method.getAnnotation(Task.class)));
+        .forEach(method -> found.put(method, method.getAnnotation(annotation)));
     return found;
   }
 

@@ -4,20 +4,30 @@ import dev.warren.Group;
 import dev.warren.Signal;
 import dev.warren.TaskCall;
 import dev.warren.TaskId;
+import dev.warren.TaskStatus;
+import dev.warren.WarrenException;
 import dev.warren.WarrenException.EncodingException;
 import dev.warren.client.result.PendingResult;
 import dev.warren.client.stored.EntryWriter;
+import dev.warren.client.stored.ReportedStatus;
+import dev.warren.schedule.DurationText;
 import dev.warren.schedule.Hash;
 import dev.warren.wire.Payloads;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.WireFormat;
+import dev.warren.wire.step.FailedStep;
+import dev.warren.wire.step.PlanFormat;
 import dev.warren.wire.step.StepRecord;
 import dev.warren.wire.step.StepRecord.Kind;
 import dev.warren.wire.step.StepRequest.Condition;
 import dev.warren.wire.step.StepValues;
 import dev.warren.worker.DoNotRetry;
+import dev.warren.worker.Race;
+import dev.warren.worker.Retry;
+import dev.warren.worker.StepTimeoutException;
 import dev.warren.worker.Steps;
 import dev.warren.worker.Subtask;
+import dev.warren.worker.execute.StepJournal.Begun;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -26,11 +36,14 @@ import java.util.BitSet;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -39,17 +52,27 @@ import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.BooleanNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The steps of one run of a durable task. Thread-safe. */
 final class RunningSteps implements Steps {
   private static final Duration LONGEST_WAIT = Duration.ofDays(36_525);
 
+  /** A step backs off in its slot only for less than this. */
+  private static final Duration IN_THE_SLOT = Duration.ofMillis(500);
+
+  private static final int LONGEST_SCHEMA = 8 * 1024;
+
+  /** A step whose code runs, and the name from which its idempotency key follows. */
+  private record Inside(String name, String firstName, boolean isOnce) {}
+
   /** The step whose code runs on this thread. */
-  private static final ThreadLocal<@Nullable String> INSIDE = new ThreadLocal<>();
+  private static final ThreadLocal<@Nullable Inside> INSIDE = new ThreadLocal<>();
 
   private final RunningTask running;
   private final UUID task;
   private final StepJournal journal;
+  private final DurableRules rules;
   private final WireFormat wire;
   private final StepValues values;
   private final SecretTexts secrets = SecretTexts.ofThisThread(); // the task's thread creates this
@@ -58,27 +81,88 @@ final class RunningSteps implements Steps {
   RunningSteps(
       RunningTask running,
       StepJournal journal,
+      DurableRules rules,
       WireFormat wire,
       Supplier<OnceTransactions.OfTask> once) {
     this.running = running;
     this.task = UUID.fromString(running.id());
     this.journal = journal;
+    this.rules = rules;
     this.wire = wire;
     this.values = new StepValues(wire);
     this.once = once;
   }
 
-  private @Nullable StepRecord begin(String name, Kind kind) {
+  private Begun begin(String name, Kind kind) {
     requireOutside();
     return journal.begin(name, kind);
   }
 
-  private static void requireOutside() {
-    if (INSIDE.get() != null) {
-      throw new DoNotRetry(
+  private void requireOutside() {
+    Inside step = INSIDE.get();
+    if (step != null) {
+      throw journal.refusal(
           "the code of step '%s' cannot have steps or waits, because a later run skips it; move them out"
-              .formatted(INSIDE.get()));
+              .formatted(step.name));
     }
+    journal.swallowed();
+  }
+
+  /** The task's thread is about to send something. */
+  void sends(String what) {
+    if (INSIDE.get() == null) {
+      journal.sends(what);
+    }
+  }
+
+  // --- changes of the code -----------------------------------------------------------------------
+
+  @Override
+  public boolean since(String change) {
+    requireOutside();
+    return journal.since(change);
+  }
+
+  @Override
+  public void renamed(String before, String now) {
+    if (before.endsWith("*") != now.endsWith("*")) {
+      throw journal.refusal(
+          "renamed('%s', '%s') needs a star at the end of both names, or of neither"
+              .formatted(before, now));
+    }
+    journal.renamed(before, now);
+  }
+
+  @Override
+  public void dropped(String name) {
+    journal.dropped(name);
+  }
+
+  @Override
+  public <R> R continueAs(TaskCall<R> call) {
+    requireOutside();
+    if (!rules.isStrict()) {
+      throw journal.refusal("continueAs needs a task with @Durable");
+    }
+    boolean hasOptions =
+        !call.storedOptions().isEmpty()
+            || !call.headers().isEmpty()
+            || (call.queue() != null && !call.queue().equals(journal.queue()))
+            || Stream.of(
+                    call.id(),
+                    call.idempotencyKey(),
+                    call.eta(),
+                    call.expires(),
+                    call.priority(),
+                    call.softTimeLimit(),
+                    call.timeLimit(),
+                    call.followUp())
+                .anyMatch(Objects::nonNull);
+    if (hasOptions || PlanFormat.is(call.task().name())) {
+      throw journal.refusal(
+          "a task keeps its queue and its options, so continueAs takes the plain call of a method");
+    }
+    throw journal.continueAs(entry(task, "the call of continueAs", call));
   }
 
   // --- code --------------------------------------------------------------------------------------
@@ -86,42 +170,50 @@ final class RunningSteps implements Steps {
   @Override
   public <T extends @Nullable Object, E extends Exception> T step(
       String name, Class<T> type, StepBody<T, E> body) throws E {
-    return step(name, wire.mapper().constructType(type), () -> written(name, body.call()));
+    return step(name, rules.ofSteps(), type, body);
   }
 
   @Override
   public <T extends @Nullable Object, E extends Exception> T step(
       String name, TypeReference<T> type, StepBody<T, E> body) throws E {
-    return step(name, wire.mapper().constructType(type), () -> written(name, body.call()));
+    return step(name, rules.ofSteps(), type, body);
   }
 
   @Override
   public <T extends @Nullable Object, E extends Exception> T stepOnce(
       String name, Class<T> type, StepBody<T, E> body) throws E {
-    OnceTransactions.OfTask transactions = once.get();
-    return step(
-        name,
-        wire.mapper().constructType(type),
-        () ->
-            new String(
-                transactions.run(
-                    idempotencyKey(),
-                    0,
-                    () -> {
-                      String value = written(name, body.call());
-                      journal.requireOwned(name);
-                      running.requireCounting(false);
-                      return value.getBytes(StandardCharsets.UTF_8);
-                    },
-                    stored -> false),
-                StandardCharsets.UTF_8));
+    return stepOnce(name, rules.ofSteps(), type, body);
+  }
+
+  @Override
+  public <T extends @Nullable Object, E extends Exception> T step(
+      String name, Retry retry, Class<T> type, StepBody<T, E> body) throws E {
+    return step(name, retry, wire.mapper().constructType(type), false, body::call);
+  }
+
+  @Override
+  public <T extends @Nullable Object, E extends Exception> T step(
+      String name, Retry retry, TypeReference<T> type, StepBody<T, E> body) throws E {
+    return step(name, retry, wire.mapper().constructType(type), false, body::call);
+  }
+
+  @Override
+  public <T extends @Nullable Object, E extends Exception> T stepOnce(
+      String name, Retry retry, Class<T> type, StepBody<T, E> body) throws E {
+    try {
+      var unused = once.get();
+    } catch (DoNotRetry e) {
+      throw journal.refusal(String.valueOf(e.getMessage()));
+    }
+    return step(name, retry, wire.mapper().constructType(type), true, body::call);
   }
 
   private String written(String name, @Nullable Object value) {
     try {
-      return values.write(valueOf(name), value, task);
+      return values.write(
+          valueOf(name), value instanceof ReportedStatus<?> status ? status.json() : value, task);
     } catch (EncodingException e) {
-      throw Payloads.mayPass(e) ? e : new DoNotRetry(String.valueOf(e.getMessage()), e);
+      throw Payloads.mayPass(e) ? e : journal.refusal(String.valueOf(e.getMessage()));
     }
   }
 
@@ -130,30 +222,115 @@ final class RunningSteps implements Steps {
   }
 
   @SuppressWarnings("TypeParameterUnusedInFormals") // the public methods have it
-  private <T extends @Nullable Object> T step(String name, JavaType type, Callable<String> code) {
-    StepRecord step = begin(name, Kind.STEP);
+  private <T extends @Nullable Object> T step(
+      String name, Retry retry, JavaType type, boolean isOnce, Callable<@Nullable Object> code) {
+    Begun begun = begin(name, Kind.STEP);
+    StepRecord step = begun.recorded();
     if (step == null) {
-      journal.requireLive();
-      step = run(name, code);
-      journal.record(List.of(step));
+      List<String> names = journal.names(name);
+      journal.enter();
+      INSIDE.set(new Inside(begun.name(), names.get(names.size() - 1), isOnce));
+      try {
+        step = run(begun, retry, isOnce, code);
+        journal.record(List.of(step));
+      } finally {
+        INSIDE.remove();
+        journal.leave();
+      }
     } else if (step.error() != null) {
-      Exception again = RecordedFailure.of(task, step.error());
+      String thrown = FailedStep.of(step).thrown();
+      Exception again =
+          RecordedFailure.of(
+              task,
+              step.error(),
+              thrown == null
+                  ? null
+                  : read(step.with(thrown), wire.mapper().constructType(JsonNode.class)),
+              wire.mapper());
       journal.replayed(step, again);
       throw unchecked(again);
     }
     return read(step, type);
   }
 
-  private StepRecord run(String name, Callable<String> code) {
+  /**
+   * Tries the code until it returns. Throws the exception of its last try, or unwinds for a long
+   * back-off.
+   */
+  private StepRecord run(Begun step, Retry retry, boolean isOnce, Callable<@Nullable Object> code) {
+    String name = step.name();
     Instant startedAt = Instant.now();
-    INSIDE.set(name);
+    for (int tries = journal.tried(name).tries() + 1; ; tries++) {
+      Exception thrown;
+      StepTimer timer = new StepTimer(retry.timeLimit());
+      try {
+        Callable<String> value = () -> written(name, code.call());
+        return journal.next(
+            name, Kind.STEP, isOnce ? inTransaction(name, tries, value) : value.call(), startedAt);
+      } catch (Exception e) {
+        thrown =
+            timer.end(running) && !running.isAskedToEnd()
+                ? new StepTimeoutException(
+                    "step '%s' ran for longer than its time limit of %s"
+                        .formatted(
+                            name, DurationText.of(Objects.requireNonNull(retry.timeLimit()))),
+                    e)
+                : e;
+      } finally {
+        timer.end(running);
+      }
+      journal.requireOwned();
+      String marker = journal.tried(name).marker();
+      TaskError error =
+          new TaskError(
+              thrown.getClass().getName(), ThrownError.of(thrown, secrets).message(), null);
+      Duration wait = running.isAskedToEnd() ? null : rules.before(retry, thrown, tries);
+      if (wait != null && wait.compareTo(IN_THE_SLOT) >= 0) {
+        throw journal.backOff(name, new FailedStep(tries, marker, null), error, thrown, wait);
+      }
+      if (wait == null || !paused(wait)) {
+        journal.failed(
+            step, new FailedStep(tries, marker, described(name, thrown)), error, startedAt, thrown);
+        throw unchecked(thrown);
+      }
+    }
+  }
+
+  private String inTransaction(String name, int tries, Callable<String> code) throws Exception {
+    String marker = idempotencyKey();
+    Instant startedAt = Instant.now();
+    return new String(
+        once.get()
+            .run(
+                marker,
+                0,
+                () -> {
+                  String value = code.call();
+                  journal.committing(name, new FailedStep(tries - 1, marker, null), startedAt);
+                  running.requireCounting(false);
+                  return value.getBytes(StandardCharsets.UTF_8);
+                },
+                stored -> false),
+        StandardCharsets.UTF_8);
+  }
+
+  private static boolean paused(Duration time) {
     try {
-      return journal.next(name, Kind.STEP, code.call(), startedAt);
-    } catch (Exception e) {
-      journal.failed(name, startedAt, e);
-      throw unchecked(e);
-    } finally {
-      INSIDE.remove();
+      Thread.sleep(time.toMillis());
+      return true;
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return false;
+    }
+  }
+
+  /** An exception's own methods may throw. Later runs then get only its class and its message. */
+  private @Nullable String described(String name, Exception thrown) {
+    try {
+      return values.write(
+          valueOf(name), RecordedFailure.describe(thrown, wire.mapper(), secrets), task);
+    } catch (RuntimeException e) {
+      return null;
     }
   }
 
@@ -163,12 +340,32 @@ final class RunningSteps implements Steps {
     throw (E) thrown;
   }
 
+  /** A value that cannot be read holds the task. */
+  @SuppressWarnings("TypeParameterUnusedInFormals")
+  private <T extends @Nullable Object> T read(StepRecord step, JavaType type) {
+    try {
+      return readOrThrow(step, type);
+    } catch (EncodingException e) {
+      throw journal.unreadable(e);
+    }
+  }
+
   @SuppressWarnings({
     "NullAway",
     "TypeParameterUnusedInFormals",
     "unchecked"
   }) // null only if the code returned it
-  private <T extends @Nullable Object> T read(StepRecord step, JavaType type) {
+  private <T extends @Nullable Object> T readOrThrow(StepRecord step, JavaType type) {
+    if (type.hasRawClass(TaskStatus.class)) {
+      JsonNode status = readOrThrow(step, wire.mapper().constructType(JsonNode.class));
+      return status == null || status.isNull()
+          ? null
+          : (T)
+              new ReportedStatus<>(
+                  TaskId.of(status.path("id").asString(""), type.containedTypeOrUnknown(0)),
+                  status,
+                  wire);
+    }
     // A step's own value has its marks. A signal or a child's result may come from another
     // language.
     JsonNode places =
@@ -186,40 +383,46 @@ final class RunningSteps implements Steps {
 
   @Override
   public String idempotencyKey() {
-    String step = INSIDE.get();
+    Inside step = INSIDE.get();
     if (step == null) {
       throw new IllegalStateException(
           "only the code of a step has an idempotency key, on the step's thread");
     }
-    return Hash.uuid(journal.scope(), "step\n" + step).toString();
+    return Hash.uuid(journal.scope(), "step\n" + step.firstName).toString();
   }
 
   @Override
   public void undoWith(String name, TaskCall<?> call) {
-    if (journal.begin(name, Kind.UNDO) == null) {
-      if (call.storedOptions().containsKey("unique")
-          || call.storedOptions().containsKey("debounce")) {
-        throw new DoNotRetry(
-            "the undo '%s' belongs to one task, so it cannot be unique or debounced"
-                .formatted(name));
-      }
+    Inside step = INSIDE.get();
+    if (step == null
+        ? journal.begin(name, Kind.UNDO).recorded() == null
+        : journal.beginUndoInside(name, step.isOnce)) {
       journal.record(List.of(journal.next(name, Kind.UNDO, entry(name, call), Instant.now())));
     }
   }
 
   private String entry(String name, TaskCall<?> call) {
+    return entry(
+        StepRecord.childId(journal.scope(), name), "the call of step '" + name + "'", call);
+  }
+
+  private String entry(UUID id, String what, TaskCall<?> call) {
     try {
       return StepValues.small(
-          "the call of step '" + name + "'",
-          new EntryWriter(wire, journal.queue())
-              .writeChild(StepRecord.childId(journal.scope(), name), call)
-              .bytes());
+          what, new EntryWriter(wire, journal.queue()).writeChild(id, call).bytes());
     } catch (EncodingException e) {
-      throw Payloads.mayPass(e) ? e : new DoNotRetry(String.valueOf(e.getMessage()), e);
+      throw Payloads.mayPass(e) ? e : journal.refusal(String.valueOf(e.getMessage()));
     }
   }
 
   // --- time and signals --------------------------------------------------------------------------
+
+  /** A sleep that is over at once ends at the store's time. */
+  @Override
+  public Instant now(String name) {
+    return Objects.requireNonNull(
+        await(name, Kind.SLEEP, null, new Condition(0L, null, null, null, 0)).endedAt());
+  }
 
   @Override
   public void sleep(String name, Duration time) {
@@ -238,37 +441,142 @@ final class RunningSteps implements Steps {
 
   @Override
   public <T> Optional<T> awaitSignal(String name, Signal<T> signal, Duration timeout) {
-    StepRecord step = await(name, signal, millis(timeout));
-    return step.hasTimedOut() ? Optional.empty() : Optional.ofNullable(read(step, signal.type()));
+    return await(name, signal, millis(timeout));
   }
 
   @Override
   public <T> T awaitSignal(String name, Signal<T> signal) {
-    StepRecord step = await(name, signal, null);
-    if (step.hasTimedOut()) {
-      throw new DoNotRetry(
-          "step '%s' has timed out in an earlier version of this task; retry the task from that step"
-              .formatted(name));
-    }
-    return read(step, signal.type());
+    return await(name, signal, null)
+        .orElseThrow(
+            () ->
+                journal.hold(
+                    "step '%s' has timed out in an earlier version of this task, and has no time-out now; keep one"
+                        .formatted(name)));
   }
 
-  private StepRecord await(String name, Signal<?> signal, @Nullable Long millis) {
+  private <T> Optional<T> await(String name, Signal<T> signal, @Nullable Long millis) {
     JsonNode places = SecretParameters.placesIn(signal.type(), wire.mapper());
-    return await(
+    return awaitFitting(
         name,
-        Kind.SIGNAL,
         places.equals(BooleanNode.FALSE) ? null : places.toString(),
-        new Condition(millis, null, StepRecord.requireName("signal", signal.name()), null, 0));
+        () -> new Condition(millis, null, signal.name(), null, 0, schemas(List.of(signal))),
+        step ->
+            step.hasTimedOut()
+                ? Optional.empty()
+                : Optional.ofNullable(readOrThrow(step, signal.type())));
+  }
+
+  @Override
+  public Race.Winner awaitFirst(String name, Race race) {
+    ObjectNode places = wire.mapper().createObjectNode();
+    race.signals()
+        .forEach(
+            signal ->
+                places.set(signal.name(), SecretParameters.placesIn(signal.type(), wire.mapper())));
+    Duration timeout = race.timeout();
+    BitSet children = new BitSet();
+    records(race.children()).forEach(child -> children.set(child.number()));
+    return awaitFitting(
+        name,
+        places.toString(),
+        () ->
+            new Condition(
+                timeout == null ? null : millis(timeout),
+                null,
+                null,
+                children.isEmpty() ? null : Condition.text(children),
+                children.isEmpty() ? 0 : 1,
+                schemas(race.signals())),
+        step -> winner(step, race));
+  }
+
+  private First winner(StepRecord step, Race race) {
+    if (step.value() == null) {
+      return new First(null, null, null);
+    }
+    JsonNode won = wire.mapper().readTree(step.value());
+    for (Signal<?> signal : race.signals()) {
+      if (signal.name().equals(won.path("signal").stringValue(null))) {
+        return new First(
+            signal.name(),
+            readOrThrow(step.with(won.path("value").toString()), signal.type()),
+            null);
+      }
+    }
+    return race.children().stream()
+        .filter(child -> recordedAs(child).equals(won.path("child").stringValue(null)))
+        .findFirst()
+        .map(child -> new First(null, null, child.name()))
+        .orElseThrow(
+            () ->
+                journal.hold(
+                    "race '%s' has a winner that is no longer in it".formatted(step.name())));
+  }
+
+  /** The winner of a race: a signal with its value, a child, or neither. */
+  private record First(@Nullable String signal, @Nullable Object its, @Nullable String child)
+      implements Race.Winner {
+    @Override
+    @SuppressWarnings("unchecked") // read as this signal's type
+    public <T> Optional<T> value(Signal<T> asked) {
+      return asked.name().equals(signal) ? Optional.ofNullable((T) its) : Optional.empty();
+    }
+
+    @Override
+    public boolean is(Subtask<?> asked) {
+      return asked.name().equals(child);
+    }
+
+    @Override
+    public boolean hasTimedOut() {
+      return signal == null && child == null;
+    }
+  }
+
+  private Map<String, String> schemas(List<Signal<?>> signals) {
+    Map<String, String> schemas = new LinkedHashMap<>();
+    for (Signal<?> signal : signals) {
+      String schema = TypeSchema.of(signal.type(), wire.mapper()).toString();
+      schemas.put(
+          StepRecord.requireName("signal", signal.name()),
+          schema.length() > LONGEST_SCHEMA ? "{}" : schema);
+    }
+    return schemas;
+  }
+
+  /** Waits until a signal comes whose value can be read, or the wait ends otherwise. */
+  private <R> R awaitFitting(
+      String name,
+      @Nullable String places,
+      Supplier<Condition> condition,
+      Function<StepRecord, R> reader) {
+    StepRecord step = await(name, Kind.SIGNAL, places, condition);
+    while (true) {
+      try {
+        return reader.apply(step);
+      } catch (EncodingException e) {
+        if (!values.canDecode(String.valueOf(step.value()))) {
+          throw journal.unreadable(e);
+        } // the sender is not to blame
+        step = journal.decline(step, places, condition.get(), String.valueOf(e.getMessage()));
+      }
+    }
   }
 
   private StepRecord await(String name, Kind kind, @Nullable String places, Condition condition) {
-    StepRecord step = begin(name, kind);
+    return await(name, kind, places, () -> condition);
+  }
+
+  private StepRecord await(
+      String name, Kind kind, @Nullable String places, Supplier<Condition> condition) {
+    Begun begun = begin(name, kind);
+    StepRecord step = begun.recorded();
     if (step != null && step.endedAt() != null) {
       return step;
     }
     return journal.suspend(
-        step == null ? journal.next(name, kind, places, Instant.now()) : step, condition);
+        step == null ? journal.next(begun.name(), kind, places, Instant.now()) : step,
+        condition.get());
   }
 
   private static long millis(Duration time) {
@@ -297,13 +605,17 @@ final class RunningSteps implements Steps {
     List<Subtask<R>> children = new ArrayList<>();
     for (int i = 0; i < names.size(); i++) {
       String name = names.get(i);
-      StepRecord step = begin(name, Kind.CHILD);
+      Begun begun = begin(name, Kind.CHILD);
+      StepRecord step = begun.recorded();
       if (step == null) {
-        step = journal.next(name, Kind.CHILD, entry(name, calls.get(i)), Instant.now());
+        step =
+            journal.next(
+                begun.name(), Kind.CHILD, entry(begun.name(), calls.get(i)), Instant.now());
         fresh.add(step);
       }
       children.add(
-          new StartedChild<>(name, TaskId.of(String.valueOf(step.child()), calls.get(i).task())));
+          new StartedChild<>(
+              name, begun.name(), TaskId.of(String.valueOf(step.child()), calls.get(i).task())));
     }
     journal.record(fresh);
     return Collections.unmodifiableList(children);
@@ -328,7 +640,11 @@ final class RunningSteps implements Steps {
   }
 
   private Stream<StepRecord> records(Collection<? extends Subtask<?>> children) {
-    return children.stream().map(child -> journal.known(child.name()));
+    return children.stream().map(child -> journal.known(recordedAs(child)));
+  }
+
+  private static String recordedAs(Subtask<?> child) {
+    return child instanceof StartedChild<?> started ? started.recordedAs : child.name();
   }
 
   @Override
@@ -336,32 +652,35 @@ final class RunningSteps implements Steps {
     if (children.isEmpty()) {
       throw new IllegalArgumentException("step '%s' waits for one of no children".formatted(name));
     }
-    StepRecord choice = begin(name, Kind.STEP);
+    Begun begun = begin(name, Kind.STEP);
+    StepRecord choice = begun.recorded();
     if (choice == null) {
       StepRecord first =
           records(children)
               .filter(step -> step.endedAt() != null)
               .min(Comparator.comparing(step -> Objects.requireNonNull(step.endedAt())))
               .orElseGet(() -> journal.suspend(null, Condition.ofChildren(open(children), 1)));
-      choice = journal.next(name, Kind.STEP, written(name, first.name()), Instant.now());
+      choice = journal.next(begun.name(), Kind.STEP, written(name, first.name()), Instant.now());
       journal.record(List.of(choice));
     }
     String winner = read(choice, wire.mapper().constructType(String.class));
     return children.stream()
-        .filter(child -> child.name().equals(winner))
+        .filter(child -> StepHistory.isTryOf(winner, recordedAs(child)))
         .findFirst()
         .orElseThrow(
             () ->
-                new DoNotRetry(
+                journal.hold(
                     "step '%s' has chosen child '%s', which it no longer waits for"
                         .formatted(name, winner)));
   }
 
   private final class StartedChild<R> implements Subtask<R> {
     private final String name;
+    private final String recordedAs;
     private final TaskId<R> id;
 
-    StartedChild(String name, TaskId<R> id) {
+    StartedChild(String name, String recordedAs, TaskId<R> id) {
+      this.recordedAs = recordedAs;
       this.name = name;
       this.id = id;
     }
@@ -379,10 +698,13 @@ final class RunningSteps implements Steps {
     @Override
     public R get() {
       awaitAll(List.of(this));
-      StepRecord step = journal.known(name);
+      StepRecord step = journal.known(recordedAs);
       TaskError error = step.error();
       if (error != null) {
-        throw PendingResult.failure(id.toString(), error.type().equals("TaskRevokedError"), error);
+        WarrenException failure =
+            PendingResult.failure(id.toString(), error.type().equals("TaskRevokedError"), error);
+        journal.replayed(step, failure);
+        throw failure;
       }
       return read(step, id.resultType());
     }

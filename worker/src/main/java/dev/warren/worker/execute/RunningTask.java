@@ -10,7 +10,8 @@ import dev.warren.wire.CallClock;
 import dev.warren.wire.ChunkMessage;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.celery.Signature;
-import dev.warren.worker.DoNotRetry;
+import dev.warren.worker.Race;
+import dev.warren.worker.Retry;
 import dev.warren.worker.Steps;
 import dev.warren.worker.Subtask;
 import dev.warren.worker.TaskContext;
@@ -48,6 +49,7 @@ final class RunningTask implements TaskContext {
   private final BooleanSupplier askedToEnd;
   private final boolean isPart;
   private volatile Steps steps = NO_STEPS; // set before a durable method is called
+  private volatile @Nullable StepJournal journal; // as steps
   private volatile Predicate<Boolean> counts = isLast -> true; // set before the task is called
   private volatile int item; // written by the task's thread, before each item of a chunk
   private volatile @Nullable Thread thread = Thread.currentThread(); // null once the task has ended
@@ -268,7 +270,9 @@ final class RunningTask implements TaskContext {
       throw new IllegalStateException("only a running task can be replaced, and no item of a map");
     }
     if (this.steps != NO_STEPS) {
-      throw new DoNotRetry("a durable task cannot be replaced; return the result of apply instead");
+      throw Objects.requireNonNull(journal)
+          .refusal(
+              "a durable task cannot be replaced; return the result of apply or continueAs instead");
     }
     ReplacedException replacement = new ReplacedException(steps);
     if (HAS_TRANSACTIONS) {
@@ -292,8 +296,19 @@ final class RunningTask implements TaskContext {
 
   // --- the steps of a durable task ---------------------------------------------------------------
 
-  void hasSteps(Steps ofThisRun) {
+  void hasSteps(Steps ofThisRun, StepJournal its) {
     steps = ofThisRun;
+    journal = its;
+  }
+
+  /** Null unless a durable method was called. */
+  @Nullable StepJournal journal() {
+    return journal;
+  }
+
+  /** Whether the task was cancelled, has passed a time limit, or its worker stops. */
+  boolean isAskedToEnd() {
+    return askedToEnd.getAsBoolean();
   }
 
   @Override
@@ -312,6 +327,54 @@ final class RunningTask implements TaskContext {
   public <T extends @Nullable Object, E extends Exception> T stepOnce(
       String name, Class<T> type, StepBody<T, E> body) throws E {
     return steps.stepOnce(name, type, body);
+  }
+
+  @Override
+  public <T extends @Nullable Object, E extends Exception> T step(
+      String name, Retry retry, Class<T> type, StepBody<T, E> body) throws E {
+    return steps.step(name, retry, type, body);
+  }
+
+  @Override
+  public <T extends @Nullable Object, E extends Exception> T step(
+      String name, Retry retry, TypeReference<T> type, StepBody<T, E> body) throws E {
+    return steps.step(name, retry, type, body);
+  }
+
+  @Override
+  public <T extends @Nullable Object, E extends Exception> T stepOnce(
+      String name, Retry retry, Class<T> type, StepBody<T, E> body) throws E {
+    return steps.stepOnce(name, retry, type, body);
+  }
+
+  @Override
+  public Instant now(String name) {
+    return steps.now(name);
+  }
+
+  @Override
+  public boolean since(String change) {
+    return steps.since(change);
+  }
+
+  @Override
+  public void renamed(String before, String now) {
+    steps.renamed(before, now);
+  }
+
+  @Override
+  public void dropped(String name) {
+    steps.dropped(name);
+  }
+
+  @Override
+  public <R> R continueAs(TaskCall<R> call) {
+    return steps.continueAs(call);
+  }
+
+  @Override
+  public Race.Winner awaitFirst(String name, Race race) {
+    return steps.awaitFirst(name, race);
   }
 
   @Override

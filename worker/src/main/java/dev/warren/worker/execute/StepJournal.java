@@ -1,7 +1,13 @@
 package dev.warren.worker.execute;
 
+import dev.warren.WarrenException.EncodingException;
+import dev.warren.rabbit.connection.OncePerMinute;
+import dev.warren.schedule.Hash;
+import dev.warren.wire.Payloads;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.codec.Causes;
+import dev.warren.wire.step.EndNote;
+import dev.warren.wire.step.FailedStep;
 import dev.warren.wire.step.StepAnswer;
 import dev.warren.wire.step.StepAnswer.Verdict;
 import dev.warren.wire.step.StepRecord;
@@ -10,35 +16,49 @@ import dev.warren.wire.step.StepRequest;
 import dev.warren.wire.step.StepRequest.Condition;
 import dev.warren.wire.step.StepRequest.Verb;
 import dev.warren.worker.DoNotRetry;
+import dev.warren.worker.Rehearsal;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * The steps that a run knows, and their way to the store. Thread-safe; blocks for the store.
+ * The way of a run's steps to the store, and how the run ends. Thread-safe; blocks for the store.
  *
  * <ul>
  *   <li>J1: a step is known here only after the store has committed it.
- *   <li>J2: once a call has unwound the run, so does each later one.
- *   <li>J3: a failure that the task has caught is recorded before any later step begins.
+ *   <li>J2: once a call has unwound the run, no further step begins. Steps that run already are
+ *       still recorded, unless the store has released the run.
+ *   <li>J3: a failure that the code has gone on from is recorded before whatever follows it.
+ *   <li>J4: a wait, and the end of the run, come after the steps that run in other threads.
  * </ul>
  */
 final class StepJournal {
-  private static final long MOST_BYTES = 16L * 1024 * 1024;
-
   /** The calls that undo a task travel in one message. */
   private static final int MOST_UNDO_BYTES = 512 * 1024;
 
+  /** Earlier releases had no bound on the results of children. */
+  private static final long MOST_LOADED_BYTES = 4L * StepRecord.MOST_BYTES_IN_ALL;
+
   private static final int BYTES_AT_ONCE = 128 * 1024;
   private static final long BYTES_AROUND_A_STEP = 400;
+  private static final Duration WHILE_A_CODEC_IS_AWAY = Duration.ofSeconds(10);
+  private static final String SINCE = "since:";
+  private static final OncePerMinute WARNED = new OncePerMinute();
+  private static final Logger log = LoggerFactory.getLogger(StepJournal.class);
 
   /** Unwinds a run. It is an error, so that {@code catch (Exception e)} lets it pass. */
   static final class Unwinding extends Error {
@@ -53,27 +73,54 @@ final class StepJournal {
     }
   }
 
+  /**
+   * A step that the run has asked for.
+   *
+   * @param name under which it is recorded
+   * @param recorded null if it has to run
+   * @param site null if it is recorded
+   */
+  record Begun(String name, @Nullable StepRecord recorded, @Nullable CallSite site) {}
+
+  /**
+   * An exception of a step or a child that the code has got.
+   *
+   * @param place how many steps the run had asked for then
+   * @param site null if an earlier run has recorded it
+   */
+  private record Failure(StepRecord step, int place, @Nullable CallSite site) {}
+
   private final StepLine line;
   private final UUID task;
-  private final SecretTexts secrets = SecretTexts.ofThisThread(); // the task's thread creates this
+  private final DurableRules rules;
+  private final Thread own = Thread.currentThread(); // the task's thread creates this
 
   // all guarded by this
-  private final Map<String, StepRecord> known = new HashMap<>();
-  private final Set<String> used = new HashSet<>();
-  private final List<StepRecord> caught = new ArrayList<>();
-  private final IdentityHashMap<Throwable, StepRecord> failures = new IdentityHashMap<>();
+  private final StepHistory history = new StepHistory();
+  private final List<Failure> unrecorded = new ArrayList<>();
+  private final IdentityHashMap<Throwable, Failure> failures = new IdentityHashMap<>();
+  private final Set<String> loose = new HashSet<>(); // not yet sent, as is the next
+  private final Set<String> warnings = new LinkedHashSet<>();
   private String queue = "";
   private UUID scope;
-  private int lastNumber;
-  private long bytes;
-  private long undoBytes;
+  private int running;
+  private boolean hasHistory;
+  private boolean hasAdvanced;
   private boolean isCancelled;
   private boolean isUnwinding;
+  private boolean isReleased;
+  private @Nullable CallSite waitedAt;
 
-  StepJournal(StepLine line, UUID task) {
+  // How the run ends, if the task's own rules for retries do not say that.
+  private @Nullable Throwable cause;
+  private @Nullable EndNote note;
+  private @Nullable Duration backOff;
+
+  StepJournal(StepLine line, UUID task, DurableRules rules) {
     this.line = line;
     this.task = task;
     this.scope = task;
+    this.rules = rules;
   }
 
   /** Reads all recorded steps. */
@@ -82,12 +129,32 @@ final class StepJournal {
     StepAnswer.Grant grant = Objects.requireNonNull(page.grant());
     queue = grant.queue();
     scope = Objects.requireNonNullElse(grant.scope(), task);
-    page.steps().forEach(this::know);
-    while (page.hasMore()) {
-      String last = page.steps().get(page.steps().size() - 1).name();
-      page = ask(Verb.PAGE, List.of(last), List.of(), null);
-      page.steps().forEach(this::know);
+    hasHistory = !page.steps().isEmpty();
+    while (true) {
+      history.load(
+          page.steps().stream().map(this::whole).toList(),
+          Objects.requireNonNullElse(page.loose(), List.of()));
+      if (history.bytes() > MOST_LOADED_BYTES) {
+        throw hold(
+            "the steps of this task have more than %d bytes, and do not fit a worker"
+                .formatted(MOST_LOADED_BYTES));
+      }
+      if (!page.hasMore()) {
+        return;
+      }
+      page =
+          ask(
+              Verb.PAGE,
+              List.of(page.steps().get(page.steps().size() - 1).name()),
+              List.of(),
+              null);
     }
+  }
+
+  private StepRecord whole(StepRecord step) {
+    return "".equals(step.value())
+        ? step.with(StepLine.sliced(step.name(), names -> ask(Verb.SLICE, names, List.of(), null)))
+        : step;
   }
 
   synchronized String queue() {
@@ -99,24 +166,22 @@ final class StepJournal {
     return scope;
   }
 
-  /** Throws unless the store still wants this run. */
-  synchronized void requireOwned(String step) {
-    ask(Verb.COMMIT, List.of(step), List.of(), null);
-    requireLive();
-  }
-
-  private void know(StepRecord step) {
-    known.put(step.name(), step);
-    lastNumber = Math.max(lastNumber, step.number());
-    int size = step.kind() == Kind.CHILD ? 0 : StepRecord.bytes(step.value());
-    bytes += size;
-    undoBytes += step.kind() == Kind.UNDO ? size : 0;
-  }
-
   /** The latest that is known of a step. */
   synchronized StepRecord known(String name) {
-    return Objects.requireNonNull(known.get(name));
+    return Objects.requireNonNull(history.get(name));
   }
+
+  /** What is known of the failed tries of a step. */
+  synchronized FailedStep tried(String name) {
+    return FailedStep.of(history.get(name));
+  }
+
+  /** Whether this run has recorded a new step. */
+  synchronized boolean hasAdvanced() {
+    return hasAdvanced;
+  }
+
+  // --- ending the run ----------------------------------------------------------------------------
 
   /** Throws if the run must not go on. */
   synchronized void requireLive() {
@@ -125,9 +190,9 @@ final class StepJournal {
     }
   }
 
-  /** Throws if the run has been unwound, and the task has caught that. */
-  synchronized void requireWhole() {
-    if (isUnwinding) {
+  /** Throws if the run may record nothing more. */
+  synchronized void requireOwned() {
+    if (isReleased) {
       throw unwind();
     }
   }
@@ -137,56 +202,193 @@ final class StepJournal {
     return new Unwinding();
   }
 
-  /** Uses a name up for this run. */
-  synchronized void use(String name) {
-    if (!used.add(StepRecord.requireName("step", name))) {
-      throw new DoNotRetry(
-          "two steps are named '%s'; give each its own name, in a loop as \"%s-\" + i"
-              .formatted(name, name));
+  private Unwinding release() {
+    isReleased = true;
+    return unwind();
+  }
+
+  /** Ends the run, and holds the task. The code cannot catch that and take another way. */
+  synchronized Unwinding hold(String why) {
+    if (note == null) {
+      note = EndNote.HELD;
+      cause = new CodeDoesNotFit(why);
+    }
+    return unwind();
+  }
+
+  /**
+   * Ends a run that cannot read a recorded value. It is tried again if a codec's service is away.
+   */
+  synchronized Unwinding unreadable(EncodingException why) {
+    if (!Payloads.mayPass(why)) {
+      return hold(String.valueOf(why.getMessage()));
+    }
+    if (note == null && backOff == null) {
+      backOff = WHILE_A_CODEC_IS_AWAY;
+      cause = why;
+    }
+    return unwind();
+  }
+
+  /** For a mistake in the code: holds a task with {@code @Durable}, and fails any other. */
+  RuntimeException refusal(String why) {
+    if (rules.isStrict()) {
+      throw hold(why);
+    }
+    return new DoNotRetry(why);
+  }
+
+  /** For a risk in the code: holds a task with {@code @Durable}, and gives any other a warning. */
+  synchronized void object(String why) {
+    if (rules.isStrict()) {
+      throw hold(why);
+    }
+    if (line instanceof RehearsalLine rehearsal) {
+      rehearsal.found(Rehearsal.Effect.WARNED, why);
+      throw release();
+    }
+    warnings.add(why);
+    warn(why);
+  }
+
+  /** The code does something outside a step that each run would repeat. */
+  synchronized void sends(String what) {
+    String why =
+        "the task %s outside a step, so each of its runs would; put that into a step"
+            .formatted(what);
+    if (!rules.isStrict() && line instanceof RehearsalLine rehearsal) {
+      rehearsal.found(Rehearsal.Effect.UNKNOWN, why);
+      throw release();
+    }
+    object(why);
+  }
+
+  private void warn(String why) {
+    if (WARNED.tryAcquire(why)) {
+      log.warn("Durable task {}: {}", task, why);
     }
   }
 
-  /** Begins a step. Returns its record, or null if it has to run. */
-  synchronized @Nullable StepRecord begin(String name, Kind kind) {
-    if (kind == Kind.UNDO) { // what a cancelled run has just done must be undone, too
-      requireWhole();
+  // --- the order of steps ------------------------------------------------------------------------
+
+  synchronized void renamed(String before, String now) {
+    history.renamed(before, now);
+  }
+
+  synchronized void dropped(String name) {
+    history.dropped(name);
+  }
+
+  /** A name, and then those that the step had in earlier versions. */
+  synchronized List<String> names(String name) {
+    return history.names(name);
+  }
+
+  /** Only "true" is recorded: a task that is behind this place in one run is so in each. */
+  synchronized boolean since(String change) {
+    requireLive();
+    String name = StepRecord.requireName("change", SINCE + change);
+    if (history.get(name) == null) {
+      if (history.isBehind()) {
+        return false;
+      }
+      begin(name, Kind.STEP);
+      loose.add(name); // the guard may be removed, or the version rolled back
+      record(List.of(next(name, Kind.STEP, "true", Instant.now())));
+    }
+    history.ask(name);
+    return true;
+  }
+
+  /** Asks for a step. Throws unless the run may go on with it. */
+  synchronized Begun begin(String given, Kind kind) {
+    if (kind == Kind.UNDO
+        && !isUnwinding) { // what a cancelled run has just done must be undone, too
+      requireOwned();
     } else {
       requireLive();
     }
-    use(name);
-    StepRecord step = known.get(name);
+    String name = history.recordedAs(StepRecord.requireName("step", given), kind);
+    if (!history.ask(name)) {
+      throw refusal(
+          "two steps are named '%s'; give each its own name, in a loop as \"%s-\" + i"
+              .formatted(given, given));
+    }
+    StepRecord step = history.get(name);
     if (step != null && step.kind() != Kind.ATTEMPT) {
       if (step.kind() != kind) {
-        throw new DoNotRetry(
-            "step '%s' is recorded as a %s, and is a %s now; give the new one another name"
+        throw hold(
+            "step '%s' is recorded as a %s, and is a %s now; give the new one another name, and declare the old one as dropped"
                 .formatted(name, step.kind(), kind));
       }
-      return step;
+      return new Begun(name, step, null);
     }
-    if (used.size() > StepRecord.MOST || known.size() >= StepRecord.MOST) {
-      throw new DoNotRetry(
-          "a task has at most %d steps, and '%s' is one more; let children do parts of the work"
+    if (history.isFull()) {
+      throw refusal(
+          "a task has at most %d steps, and '%s' is one more; use continueAs, or let children do parts of the work"
               .formatted(StepRecord.MOST, name));
     }
-    if (!caught.isEmpty()) {
-      List<StepRecord> steps = List.copyOf(caught);
-      caught.clear();
-      record(steps);
+    CallSite site = CallSite.here(own);
+    StepRecord missed = step == null && !site.isLoose() ? history.missed() : null;
+    if (missed != null) {
+      object(
+          "step '%s' is no longer asked for, and '%s' would begin in its place; declare the change with renamed, dropped or since"
+              .formatted(missed.name(), name));
+      history.dropped("*"); // one warning is enough
     }
-    return null;
+    if (line instanceof RehearsalLine rehearsal) {
+      rehearsal.reachesItsEnd();
+      throw release();
+    }
+    if (site.isLoose()) {
+      loose.add(name);
+    }
+    goOn(site);
+    return new Begun(name, null, site);
   }
+
+  /**
+   * Asks for an undo in the code of a step. Later runs skip that code, and each try repeats it.
+   *
+   * @param replaces whether this try's call counts, because earlier tries were rolled back
+   * @return whether the call is to be recorded
+   */
+  synchronized boolean beginUndoInside(String name, boolean replaces) {
+    requireOwned();
+    StepRecord step = history.get(StepRecord.requireName("step", name));
+    if (step != null && step.kind() != Kind.UNDO) {
+      throw refusal("two steps are named '%s'; give each its own name".formatted(name));
+    }
+    history.ask(name);
+    loose.add(name);
+    return step == null || replaces;
+  }
+
+  /** J3. */
+  private void goOn(CallSite site) {
+    List<Failure> caught =
+        unrecorded.stream()
+            .filter(failure -> site.follows(Objects.requireNonNull(failure.site)))
+            .toList();
+    unrecorded.removeAll(caught);
+    record(caught.stream().map(Failure::step).toList());
+  }
+
+  // --- recording ---------------------------------------------------------------------------------
 
   /** Returns a new step with the next number. */
   synchronized StepRecord next(String name, Kind kind, @Nullable String value, Instant startedAt) {
     int size = kind == Kind.CHILD ? 0 : StepRecord.bytes(value);
-    if (bytes + size > MOST_BYTES || (kind == Kind.UNDO && undoBytes + size > MOST_UNDO_BYTES)) {
-      throw new DoNotRetry(
+    if (size > 0
+        && (history.bytes() + size > StepRecord.MOST_BYTES_IN_ALL
+            || (kind == Kind.UNDO && history.undoBytes() + size > MOST_UNDO_BYTES))) {
+      throw refusal(
           "with '%s', the steps of this task have more than %d bytes, or its undo calls more than %d; keep the data elsewhere, and pass its address"
-              .formatted(name, MOST_BYTES, MOST_UNDO_BYTES));
+              .formatted(name, StepRecord.MOST_BYTES_IN_ALL, MOST_UNDO_BYTES));
     }
     UUID child = kind == Kind.CHILD ? StepRecord.childId(scope, name) : null;
     Instant endedAt = kind == Kind.STEP || kind == Kind.UNDO ? Instant.now() : null;
-    return new StepRecord(name, ++lastNumber, kind, value, null, child, startedAt, endedAt);
+    return new StepRecord(name, history.nextNumber(), kind, value, null, child, startedAt, endedAt);
   }
 
   /** Stores steps. */
@@ -199,30 +401,18 @@ final class StepJournal {
         size += size(steps.get(to++));
       }
       List<StepRecord> some = steps.subList(from, to);
-      StepAnswer answer =
-          ask(
-              Verb.RECORD,
-              some.stream().map(StepRecord::name).filter(known::containsKey).toList(),
-              some,
-              null);
-      for (StepRecord step : some) {
-        know(step.kind() == Kind.CHILD ? withoutCall(step) : step);
+      StepAnswer answer = ask(Verb.RECORD, replaced(some), some, null);
+      if (answer.detail() != null) {
+        object(answer.detail());
       }
-      answer.steps().forEach(this::know); // children that were refused
+      some.forEach(step -> history.know(step.kind() == Kind.CHILD ? step.with(null) : step));
+      answer.steps().forEach(history::know); // children that were refused
       from = to;
     }
   }
 
-  private static StepRecord withoutCall(StepRecord child) {
-    return new StepRecord(
-        child.name(),
-        child.number(),
-        Kind.CHILD,
-        null,
-        null,
-        child.child(),
-        child.startedAt(),
-        null);
+  private List<String> replaced(List<StepRecord> steps) {
+    return steps.stream().map(StepRecord::name).filter(name -> history.get(name) != null).toList();
   }
 
   private static long size(StepRecord step) {
@@ -232,65 +422,327 @@ final class StepJournal {
         + StepRecord.bytes(error == null ? null : error.message());
   }
 
-  /** Returns the step of a wait that is over at once. Any other wait unwinds the run. */
+  /** The code of a step begins. Call {@link #leave} when it is recorded, or has thrown. */
+  synchronized void enter() {
+    requireLive();
+    running++;
+  }
+
+  synchronized void leave() {
+    running--;
+    notifyAll();
+  }
+
+  /** J4. An interrupt asks the task to end, so it ends this wait. */
+  private void awaitRunningSteps() {
+    try {
+      while (running > 0) {
+        wait();
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      isUnwinding = true;
+    }
+  }
+
+  /**
+   * Tells the store that the transaction of a step is about to commit, so that an undo waits for
+   * it. Throws unless the store still wants this run.
+   */
+  synchronized void committing(String name, FailedStep tried, Instant startedAt) {
+    record(
+        List.of(
+            failure(
+                name,
+                Kind.ATTEMPT,
+                tried,
+                new TaskError(FailedStep.COMMITTING, "its transaction was about to commit", null),
+                startedAt)));
+    if (isCancelled) {
+      throw unwind();
+    }
+  }
+
+  private StepRecord failure(
+      String name, Kind kind, FailedStep tried, TaskError error, Instant startedAt) {
+    return new StepRecord(
+        name, history.nextNumber(), kind, tried.text(), error, null, startedAt, Instant.now());
+  }
+
+  // --- waits -------------------------------------------------------------------------------------
+
+  /**
+   * Returns the step of a wait that is over at once. Any other wait unwinds the run.
+   *
+   * @param step null for a wait for children
+   */
   synchronized StepRecord suspend(@Nullable StepRecord step, Condition condition) {
-    requireLive();
     List<StepRecord> steps = step == null ? List.of() : List.of(step);
-    StepAnswer answer =
-        ask(
-            Verb.SUSPEND,
-            steps.stream().map(StepRecord::name).filter(known::containsKey).toList(),
-            steps,
-            condition);
+    return waited(
+        condition.racesSeveral() ? Verb.RACE : Verb.SUSPEND, replaced(steps), steps, condition);
+  }
+
+  /**
+   * Sets the signal aside that has ended a wait, and waits on as {@link #suspend}. If the task has
+   * gone on with that signal before, it is the code that has changed.
+   */
+  synchronized StepRecord decline(
+      StepRecord ended, @Nullable String places, Condition condition, String why) {
+    if (history.isBehind()) {
+      throw hold(why);
+    }
+    StepRecord again =
+        ended.ended(
+            places, new TaskError("SignalDoesNotFit", Outcome.bounded(why), null), Instant.now());
+    return waited(
+        Verb.DECLINE,
+        List.of(Hash.of(String.valueOf(ended.value())).hex()),
+        List.of(again),
+        condition);
+  }
+
+  private StepRecord waited(
+      Verb verb, List<String> names, List<StepRecord> steps, Condition condition) {
+    StepRecord over = whole(giveUp(verb, names, steps, condition).steps().get(0));
+    history.know(over);
+    return over;
+  }
+
+  /** Unwinds the run, or holds the task if the call is refused. */
+  synchronized Unwinding continueAs(String call) {
+    StepRecord entry =
+        new StepRecord(
+            "continueAs", history.nextNumber(), Kind.CHILD, call, null, null, Instant.now(), null);
+    return hold(String.valueOf(giveUp(Verb.CONTINUE, List.of(), List.of(entry), null).detail()));
+  }
+
+  private StepAnswer giveUp(
+      Verb verb, List<String> names, List<StepRecord> steps, @Nullable Condition condition) {
     requireLive();
-    know(answer.steps().get(0));
-    return answer.steps().get(0);
+    if (condition == null || !Long.valueOf(0).equals(condition.millis())) {
+      awaitRunningSteps();
+    }
+    requireLive();
+    CallSite site = CallSite.here(own);
+    goOn(site);
+    waitedAt = site;
+    StepAnswer answer = ask(verb, names, steps, condition);
+    waitedAt = null;
+    requireLive();
+    return answer;
   }
 
-  /** Notes that the code of a step has thrown. */
-  synchronized void failed(String name, Instant startedAt, Exception thrown) {
-    TaskError error =
-        new TaskError(thrown.getClass().getName(), ThrownError.of(thrown, secrets).message(), null);
-    StepRecord step = next(name, Kind.STEP, null, startedAt).ended(null, error, Instant.now());
-    caught.add(step);
-    failures.put(thrown, step);
+  // --- failures ----------------------------------------------------------------------------------
+
+  /** Notes that the last try of a step has thrown. */
+  synchronized void failed(
+      Begun step, FailedStep tried, TaskError error, Instant startedAt, Exception thrown) {
+    Failure failure =
+        new Failure(
+            failure(step.name, Kind.STEP, tried, error, startedAt), history.place(), step.site);
+    unrecorded.add(failure);
+    failures.put(thrown, failure);
   }
 
-  /** Notes that a recorded failure is thrown again. */
+  /** Notes that the recorded failure of a step or a child is thrown. */
   synchronized void replayed(StepRecord step, Exception thrown) {
-    failures.put(thrown, step);
+    failures.put(thrown, new Failure(step, history.place(), null));
   }
 
-  /** Records which step has ended the run with its exception, so that it runs again. */
-  synchronized void escaped(Throwable thrown) {
-    requireWhole();
-    for (Throwable cause : failures.isEmpty() ? List.<Throwable>of() : Causes.of(thrown)) {
-      StepRecord step = failures.get(cause);
-      if (step != null) {
-        record(
-            List.of(
+  /** Records the tries of a step, and unwinds the run until its next one is due. */
+  synchronized Unwinding backOff(
+      String name, FailedStep tried, TaskError error, Exception thrown, Duration wait) {
+    record(List.of(failure(name, Kind.ATTEMPT, tried, error, Instant.now())));
+    if (note == null && (backOff == null || wait.compareTo(backOff) > 0)) {
+      backOff = wait;
+      cause = thrown;
+    }
+    return unwind();
+  }
+
+  /**
+   * Ends the run. No step begins afterwards.
+   *
+   * @param thrown what the method has thrown; null if it has returned
+   * @return what the task throws; null if it returns
+   */
+  synchronized @Nullable Throwable end(@Nullable Throwable thrown) {
+    awaitRunningSteps();
+    boolean isUnwound = isUnwinding;
+    isUnwinding = true;
+    if (!isUnwound) {
+      if (thrown != null) {
+        escaped(thrown);
+      }
+      return thrown;
+    }
+    if (waitedAt != null
+        && (thrown == null || Causes.of(thrown).stream().noneMatch(Unwinding.class::isInstance))) {
+      swallowed();
+    }
+    if (backOff != null
+        && note == null
+        && !isReleased) { // else these steps would get their tries anew
+      record(
+          unrecorded.stream()
+              .map(failure -> attempt(failure.step, FailedStep.of(failure.step).tries()))
+              .toList());
+    }
+    return cause != null ? cause : thrown != null ? thrown : new Unwinding();
+  }
+
+  /** Warns if the code goes on although a wait has unwound its run. */
+  synchronized void swallowed() {
+    if (waitedAt != null && !waitedAt.isLoose() && !(line instanceof RehearsalLine)) {
+      warn(
+          "its code goes on although the wait at %s has ended the run. Unless that is a finally block, let catch (Throwable) and runCatching rethrow errors"
+              .formatted(waitedAt.line()));
+    }
+  }
+
+  /** Decides what an exception means, and records that the steps which have caused it run again. */
+  private void escaped(Throwable thrown) {
+    List<Throwable> causes = Causes.of(thrown);
+    List<Failure> out =
+        causes.stream()
+            .flatMap(one -> Stream.concat(Stream.of(one), Stream.of(one.getSuppressed())))
+            .map(failures::get)
+            .filter(Objects::nonNull)
+            .distinct()
+            .toList();
+    Failure direct = failures.get(DurableRules.unwrapped(thrown));
+    boolean isChanged = history.missed() != null;
+    if (causes.stream().anyMatch(LinkageError.class::isInstance)
+        || (thrown instanceof TaskArgumentException && hasHistory)) {
+      note = EndNote.HELD;
+    } else if (rules.isStrict()
+        && (rules.isFinal(thrown)
+            || (direct != null
+                && direct.step.kind() == Kind.CHILD
+                && rules.isFinal(direct.step)))) {
+      note = EndNote.FINAL;
+    } else if (rules.isStrict() && !out.isEmpty()) {
+      note = EndNote.HELD; // it has had its tries
+    }
+    if (line instanceof RehearsalLine rehearsal) {
+      if (!isChanged && (!out.isEmpty() || rules.isFinal(thrown))) {
+        rehearsal.reachesItsEnd();
+      } // any build would end so
+    } else if (!out.isEmpty()
+        && !(isChanged && out.stream().anyMatch(failure -> failure.site == null))) {
+      // Else earlier code has gone on from that failure, and the step must not run again.
+      runAgain(out);
+    }
+  }
+
+  private void runAgain(List<Failure> out) {
+    Map<String, StepRecord> again = new LinkedHashMap<>();
+    for (Failure failure : out) {
+      if (failure.step.kind() != Kind.CHILD) {
+        again.put(failure.step.name(), attempt(failure.step, 0));
+      } else if (rules.isStrict() && note == EndNote.HELD) {
+        failedBeside(failure.step).forEach(child -> again.put(child.name(), child));
+      }
+    }
+    unrecorded.stream()
+        .filter(failure -> Objects.requireNonNull(failure.site).isLoose())
+        .forEach(failure -> again.putIfAbsent(failure.step.name(), attempt(failure.step, 0)));
+    // What has handled the failure is not asked for once the step succeeds.
+    loose.addAll(history.askedSince(out.stream().mapToInt(Failure::place).min().orElseThrow()));
+    record(List.copyOf(again.values()));
+  }
+
+  private static StepRecord attempt(StepRecord failed, int tries) {
+    return new StepRecord(
+        failed.name(),
+        failed.number(),
+        Kind.ATTEMPT,
+        new FailedStep(tries, FailedStep.of(failed).marker(), null).text(),
+        failed.error(),
+        null,
+        failed.startedAt(),
+        failed.endedAt());
+  }
+
+  /** The places of the next tries of a failed child, and of those of its group. */
+  private List<StepRecord> failedBeside(StepRecord child) {
+    String group = child.name().replaceFirst("\\[[0-9]+]( \\(try [0-9]+\\))?$", "[");
+    return List.copyOf(history.all()).stream()
+        .filter(
+            step ->
+                step.kind() == Kind.CHILD
+                    && history.isAsked(step.name())
+                    && (step.name().equals(child.name())
+                        || (group.endsWith("[") && step.name().startsWith(group))))
+        .filter(
+            step ->
+                step.error() != null
+                    && !step.error().type().equals(StepRecord.TOO_LARGE)
+                    && !rules.isFinal(step))
+        .filter(step -> StepRecord.isName(StepHistory.nextTry(step.name())))
+        .map(
+            step ->
                 new StepRecord(
-                    step.name(),
-                    step.number(),
+                    StepHistory.nextTry(step.name()),
+                    history.nextNumber(),
                     Kind.ATTEMPT,
                     null,
                     step.error(),
                     null,
-                    step.startedAt(),
-                    step.endedAt())));
-      }
+                    Instant.now(),
+                    Instant.now()))
+        .toList();
+  }
+
+  /**
+   * Returns what becomes of a run that has failed; null if the task's own rules for retries say
+   * that.
+   */
+  synchronized @Nullable Outcome outcome(Outcome failed) {
+    if (note != null) {
+      return note == EndNote.HELD ? failed.held() : failed.onPurpose();
     }
+    return backOff == null ? null : failed.after(backOff, cause);
   }
 
   private StepAnswer ask(
       Verb verb, List<String> names, List<StepRecord> steps, @Nullable Condition condition) {
-    requireWhole();
-    StepAnswer answer = line.ask(new StepRequest(verb, task, task, null, names, steps, condition));
+    requireOwned();
+    // A name that is not recorded yet keeps its mark until it is.
+    Set<String> sent = steps.stream().map(StepRecord::name).collect(Collectors.toSet());
+    List<String> marked =
+        steps.isEmpty()
+            ? List.of()
+            : loose.stream()
+                .filter(name -> sent.contains(name) || history.get(name) != null)
+                .toList();
+    StepRequest request =
+        new StepRequest(
+            verb,
+            task,
+            task,
+            null,
+            names,
+            steps,
+            condition,
+            marked.isEmpty() && warnings.isEmpty()
+                ? null
+                : new StepRequest.Remarks(marked, List.copyOf(warnings)));
+    StepAnswer answer = line.ask(request);
     if (answer.verdict() == Verdict.CANCELLED) {
       isCancelled = true;
     } else if (answer.verdict() != Verdict.GO_ON) {
-      throw unwind();
+      throw release();
     }
+    hasAdvanced |= request.advances();
+    warnings.clear();
+    // A failed step is replaced by its next try, which needs the mark again.
+    Set<String> failed =
+        steps.stream()
+            .filter(step -> step.error() != null)
+            .map(StepRecord::name)
+            .collect(Collectors.toSet());
+    marked.stream().filter(name -> !failed.contains(name)).forEach(loose::remove);
     return answer;
   }
 }

@@ -4,7 +4,9 @@ import dev.warren.wire.WireFormat;
 import dev.warren.wire.step.StepAnswer;
 import dev.warren.wire.step.StepRequest;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +19,17 @@ public interface StepLine {
   default StepAnswer ask(StepRequest.Verb verb) {
     UUID any = new UUID(0, 0);
     return ask(new StepRequest(verb, any, any, null, List.of(), List.of(), null));
+  }
+
+  /** Reads a large value in its slices. */
+  static String sliced(String name, Function<List<String>, StepAnswer> slices) {
+    StringBuilder value = new StringBuilder();
+    StepAnswer slice;
+    do {
+      slice = slices.apply(List.of(name, String.valueOf(value.length())));
+      value.append(Objects.requireNonNullElse(slice.detail(), ""));
+    } while (slice.hasMore());
+    return value.toString();
   }
 
   /** The format of values and calls. */

@@ -37,6 +37,7 @@ public final class StepRun implements StepLine {
   private final AtomicReference<@Nullable StepAnswer> last = new AtomicReference<>(); // D2
   private volatile StepAnswer claimed = StepAnswer.of(Verdict.RELEASED);
   private volatile boolean isCancelled;
+  private volatile boolean hasAdvanced;
 
   /**
    * Creates a run that has not claimed.
@@ -91,8 +92,10 @@ public final class StepRun implements StepLine {
                 null,
                 request.names(),
                 request.steps(),
-                request.condition()));
-    if (answer.verdict() == Verdict.GO_ON && request.verb() != Verb.PAGE) {
+                request.condition(),
+                request.remarks()));
+    if (answer.verdict() == Verdict.GO_ON && request.advances()) {
+      hasAdvanced = true;
       progressed.run();
     }
     return answer;
@@ -107,6 +110,11 @@ public final class StepRun implements StepLine {
       last.compareAndSet(null, answer);
     }
     return answer;
+  }
+
+  /** Whether this run has recorded a new step. */
+  boolean hasAdvanced() {
+    return hasAdvanced;
   }
 
   @Override

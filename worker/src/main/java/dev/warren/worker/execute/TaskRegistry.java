@@ -9,6 +9,8 @@ import dev.warren.wire.SecretPlaces;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.TurnRule;
 import dev.warren.wire.WireFormat;
+import dev.warren.wire.step.CodeVersion;
+import dev.warren.wire.step.PlanFormat;
 import dev.warren.worker.CeleryProperties;
 import dev.warren.worker.TaskContext;
 import dev.warren.worker.TaskInterceptor;
@@ -16,12 +18,14 @@ import java.lang.reflect.Method;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
@@ -52,7 +56,10 @@ public final class TaskRegistry {
   private final Map<String, TaskMethod> methods = new LinkedHashMap<>();
   private final Map<String, TaskRules> rules = new ConcurrentHashMap<>();
   private final Map<String, TurnRule> turnRules = new ConcurrentHashMap<>();
-  private final Set<String> durable = new HashSet<>();
+  private final Map<String, DurableRules> durable = new TreeMap<>();
+  private final Map<String, Supplier<OnceTransactions.OfTask>> transactionsOfSteps =
+      new HashMap<>();
+  private final BuildId build = new BuildId();
   private final Set<String> onceNames = new HashSet<>();
   private final Set<String> typed = new HashSet<>();
   private volatile DeclaredSchedules schedules = DeclaredSchedules.NONE;
@@ -160,14 +167,38 @@ public final class TaskRegistry {
    *
    * @param once the transactions of its steps that take effect once; throws if there are none
    */
-  void makeDurable(String name, Supplier<OnceTransactions.OfTask> once) {
-    durable.add(name);
-    handlers.computeIfPresent(name, (task, method) -> new DurableMethod(method, once));
+  void makeDurable(
+      String name, DurableRules its, Class<?> owner, Supplier<OnceTransactions.OfTask> once) {
+    durable.put(name, its);
+    build.add(owner);
+    transactionsOfSteps.put(name, once);
+    handlers.put(PlanFormat.FENCE, new FenceTask(transactionsOfSteps, payloads));
+    handlers.computeIfPresent(name, (task, method) -> new DurableMethod(method, its, once));
   }
 
   /** Whether the task of this name has steps. */
   public boolean isDurable(String name) {
-    return durable.contains(name);
+    return durable.containsKey(name);
+  }
+
+  /** Whether the task of this name has {@code @Durable}. */
+  public boolean holdsFailures(String name) {
+    return durable.getOrDefault(name, DurableRules.LENIENT).isStrict();
+  }
+
+  /** The names of the tasks that have steps, sorted. */
+  public Set<String> durableNames() {
+    return Collections.unmodifiableSet(durable.keySet());
+  }
+
+  /** The build that has these tasks. */
+  public BuildId build() {
+    return build;
+  }
+
+  /** The code of a durable task; null for any other. */
+  public @Nullable CodeVersion codeOf(String name) {
+    return isDurable(name) ? build.code(holdsFailures(name)) : null;
   }
 
   /** As below, inside the context that carriers restore. */
@@ -255,6 +286,28 @@ public final class TaskRegistry {
       return null;
     } catch (TaskArgumentException e) {
       return e.getMessage();
+    }
+  }
+
+  /** As above, for a task from the wire, whose arguments may be encoded or secret. */
+  @Nullable String misfit(TaskMessage task) {
+    TaskMethod method = Objects.requireNonNull(methods.get(task.task()));
+    TaskHandler binding =
+        (args, kwargs, context) -> {
+          method.bind(args, kwargs);
+          return null;
+        };
+    try {
+      new EncodedTask(binding, method.secrets(), payloads, false)
+          .call(
+              ThreadExecutor.args(task),
+              ThreadExecutor.kwargs(task),
+              RunningTask.uncalled(task.task()));
+      return null;
+    } catch (Throwable e) { // a type's own code may throw anything
+      return ThrownError.of(e).message();
+    } finally {
+      SecretTexts.endRun();
     }
   }
 

@@ -2,6 +2,7 @@ package dev.warren.worker.execute;
 
 import dev.warren.Progress;
 import dev.warren.wire.LogLine;
+import dev.warren.wire.RetryBudget;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.celery.Signature;
@@ -133,7 +134,7 @@ public final class ThreadExecutor implements TaskExecutor {
       return ended(task, e.failure(), task.wantsPartial() ? e.values() : null, limits, revoked)
           .retried(registry.rules(task).retries(), e.failure(), task);
     } catch (Throwable thrown) {
-      return failed(task, thrown, limits, revoked);
+      return failed(context, thrown, limits, revoked);
     } finally {
       limits.end();
       context.end();
@@ -146,10 +147,21 @@ public final class ThreadExecutor implements TaskExecutor {
 
   /** Determines the outcome of an exception, whose own methods are task code and may throw, too. */
   private Outcome failed(
-      TaskMessage task, Throwable thrown, TimeLimits limits, BooleanSupplier revoked) {
+      RunningTask context, Throwable thrown, TimeLimits limits, BooleanSupplier revoked) {
+    TaskMessage task = context.message();
+    StepJournal steps = context.journal();
     try {
-      return ended(task, thrown, null, limits, revoked)
-          .retried(registry.rules(task).retries(), thrown, task);
+      Outcome ended = ended(task, thrown, null, limits, revoked);
+      Outcome decided =
+          steps == null || ended.kind() != Outcome.Kind.FAILED || ended.isTimeLimitExceeded()
+              ? null
+              : steps.outcome(ended);
+      return decided != null
+          ? decided
+          : ended.retried(
+              registry.rules(task).retries(),
+              thrown,
+              steps != null && steps.hasAdvanced() ? RetryBudget.renewed(task) : task);
     } catch (Throwable broken) {
       return Outcome.failed(thrown, null);
     }
@@ -223,13 +235,13 @@ public final class ThreadExecutor implements TaskExecutor {
     logs.close();
   }
 
-  private static List<JsonNode> args(TaskMessage task) {
+  static List<JsonNode> args(TaskMessage task) {
     List<JsonNode> args = new ArrayList<>(task.args().size());
     task.args().forEach(value -> args.add((JsonNode) value));
     return args;
   }
 
-  private static Map<String, JsonNode> kwargs(TaskMessage task) {
+  static Map<String, JsonNode> kwargs(TaskMessage task) {
     Map<String, JsonNode> kwargs = new LinkedHashMap<>();
     task.kwargs().forEach((name, value) -> kwargs.put(name, (JsonNode) value));
     return kwargs;

@@ -13,6 +13,7 @@ import dev.warren.rabbit.inprocess.InProcessBroker;
 import dev.warren.telemetry.WarrenTelemetry;
 import dev.warren.wire.WireFormat;
 import dev.warren.worker.Isolation;
+import dev.warren.worker.Rehearsal;
 import dev.warren.worker.Schedule;
 import dev.warren.worker.Task;
 import dev.warren.worker.TaskInterceptor;
@@ -127,6 +128,8 @@ public final class Worker implements AutoCloseable {
     private WarrenSettings settings = WarrenSettings.defaults();
     private WorkerProperties properties = WorkerProperties.defaults();
     private @Nullable RabbitWarren owner;
+    private @Nullable String application;
+    private @Nullable String version;
 
     private Builder(Function<WarrenSettings, Broker> connect) {
       this.connect = connect;
@@ -179,6 +182,25 @@ public final class Worker implements AutoCloseable {
       return this;
     }
 
+    /** Sets the name and the version that the attempts of durable tasks record. */
+    public Builder application(String name, String itsVersion) {
+      application = name;
+      version = itsVersion;
+      return this;
+    }
+
+    /**
+     * Tries these tasks against the unfinished stored ones of their queues, and starts no worker.
+     * Code of durable tasks outside steps does run. Blocks.
+     *
+     * @throws dev.warren.WarrenException if no engine answers; and as {@link #start}
+     */
+    public Rehearsal rehearse() {
+      try (Worker worker = assemble(false)) {
+        return worker.runtime.rehearse();
+      }
+    }
+
     /**
      * Starts the worker. If the broker is unavailable, the worker waits for it in the background.
      *
@@ -186,6 +208,10 @@ public final class Worker implements AutoCloseable {
      * @throws AccessRefusedException if the broker refuses the user
      */
     public Worker start() {
+      return assemble(true);
+    }
+
+    private Worker assemble(boolean starts) {
       WireFormat wire =
           owner != null && codecs.isEmpty()
               ? owner.wire()
@@ -199,6 +225,7 @@ public final class Worker implements AutoCloseable {
               .toList();
       requireNoSpring(tasks);
       PlainChild child = child();
+      registry.build().of(application, version);
       registry.intercept(carriers, interceptors);
       Broker broker = connect.apply(settings);
       WorkerRuntime runtime = null;
@@ -208,6 +235,9 @@ public final class Worker implements AutoCloseable {
         }
         runtime = runtime(broker, wire, registry, withQueues(tasks), child);
         Worker worker = new Worker(broker, runtime);
+        if (!starts) {
+          return worker;
+        }
         if (owner == null) {
           runtime.start();
         } else {

@@ -1,6 +1,7 @@
 package dev.warren.worker.runtime;
 
 import dev.warren.QueueSettings;
+import dev.warren.client.stored.StepClient;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.connection.Threads;
 import dev.warren.telemetry.WarrenTelemetry;
@@ -8,12 +9,15 @@ import dev.warren.wire.SecretCalls;
 import dev.warren.wire.SecretPlaces;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.WireFormat;
+import dev.warren.wire.step.CodeVersion;
+import dev.warren.worker.Rehearsal;
 import dev.warren.worker.WorkerProperties;
 import dev.warren.worker.consume.CeleryDelays;
 import dev.warren.worker.consume.SlotCount;
 import dev.warren.worker.event.Events;
 import dev.warren.worker.event.TaskEvents;
 import dev.warren.worker.execute.Outcome;
+import dev.warren.worker.execute.Rehearser;
 import dev.warren.worker.execute.TaskExecutor;
 import dev.warren.worker.execute.TaskRegistry;
 import dev.warren.worker.slot.TaskRunner;
@@ -164,6 +168,12 @@ public final class WorkerRuntime {
       secrets.byTask().forEach((task, its) -> places.put(task, its.json()));
       heartbeat.add(SecretPlaces.ANNOUNCED, () -> places);
     }
+    TaskRegistry tasks = slot.registry();
+    if (!tasks.durableNames().isEmpty()) {
+      Map<String, Object> durable =
+          Map.of("build", tasks.build().id(), "tasks", List.copyOf(tasks.durableNames()));
+      heartbeat.add(CodeVersion.ANNOUNCED, () -> durable);
+    }
     control.start();
     slot.threads().start();
     if (!isDaemon) {
@@ -184,6 +194,18 @@ public final class WorkerRuntime {
         context.properties().concurrency(),
         slot.registry().names());
     context.queueNames().forEach(this::logBound);
+  }
+
+  /**
+   * Tries this worker's tasks against the unfinished ones of its queues, before or after its start.
+   * Blocks.
+   *
+   * @throws dev.warren.WarrenException if no engine answers
+   */
+  public Rehearsal rehearse() {
+    try (StepClient engine = new StepClient(broker, context.wire(), timer)) {
+      return new Rehearser(slot.registry(), context.wire(), engine, timer).run(queueNames());
+    }
   }
 
   /** The number of slots, and how many of them take tasks. Thread-safe. */

@@ -9,6 +9,7 @@ import dev.warren.rabbit.consume.Acknowledgements;
 import dev.warren.rabbit.publish.Republishing;
 import dev.warren.wire.codec.WireMessage;
 import dev.warren.wire.step.Ticket;
+import dev.warren.worker.execute.Outcome;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -46,6 +47,7 @@ public final class Delivery implements Comparable<Delivery>, ReplySending.Holder
   private final CompletableFuture<Void> done = new CompletableFuture<>();
   private volatile boolean comesAgain;
   private volatile boolean hasClaimed;
+  private volatile boolean holdsFailures; // written by the slot, before the task runs
   private volatile int forgiven;
   private volatile @Nullable Instant begunAt;
   private volatile @Nullable Source source;
@@ -108,6 +110,16 @@ public final class Delivery implements Comparable<Delivery>, ReplySending.Holder
   public Ticket claims() {
     hasClaimed = true;
     return Ticket.of(message.headers(), countLost());
+  }
+
+  /** Notes that the task has {@code @Durable}, so that a failure holds it. */
+  public void holdsFailures() {
+    holdsFailures = true;
+  }
+
+  /** Returns what an outcome means for this delivery's task. */
+  Outcome meaning(Outcome outcome) {
+    return holdsFailures ? outcome.heldUnlessOnPurpose() : outcome;
   }
 
   /** Whether the task was claimed with this delivery. */

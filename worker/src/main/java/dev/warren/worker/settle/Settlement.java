@@ -80,7 +80,8 @@ public final class Settlement {
    * @param startedAt when the task began to run; null if it did not
    */
   public void settle(
-      Delivery delivery, TaskMessage task, Outcome outcome, @Nullable Instant startedAt) {
+      Delivery delivery, TaskMessage task, Outcome ofTheRun, @Nullable Instant startedAt) {
+    Outcome outcome = delivery.meaning(ofTheRun);
     switch (outcome.kind()) {
       case SUCCEEDED -> end(delivery, task, TaskStatus.SUCCESS, outcome, startedAt);
       case FAILED -> {
@@ -221,7 +222,9 @@ public final class Settlement {
 
   private void lostTooOften(Delivery delivery, TaskMessage task, Outcome outcome) {
     Outcome again = outcome.retriedByTheStore(task);
-    if (again == null) {
+    if (again == null && delivery.meaning(outcome).isHeld()) {
+      retries.schedule(delivery, task, delivery.meaning(outcome.withoutOutput()), null);
+    } else if (again == null) {
       deadLetters.lost(delivery, task, outcome);
     } else {
       retries.schedule(delivery, task, again, null);

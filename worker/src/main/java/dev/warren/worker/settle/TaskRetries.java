@@ -62,12 +62,16 @@ final class TaskRetries {
     Instant eta = clock.instant().plus(wait);
     String error = FailureLog.line(outcome.error());
     if (RetryBudget.of(task.headers()) != null) {
-      log.info(
-          "task {} {} failed, and the store sends it again at {}: {}",
-          task.task(),
-          task.id(),
-          eta,
-          error);
+      if (outcome.isHeld()) {
+        log.warn("task {} {} is held until it is repaired: {}", task.task(), task.id(), error);
+      } else {
+        log.info(
+            "task {} {} failed, and the store sends it again at {}: {}",
+            task.task(),
+            task.id(),
+            eta,
+            error);
+      }
       events.ended(delivery.queue(), task, outcome, startedAt);
       delivery.ackAfter(
           replies.end(

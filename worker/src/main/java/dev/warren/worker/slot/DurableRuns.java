@@ -2,6 +2,7 @@ package dev.warren.worker.slot;
 
 import dev.warren.WarrenSettings;
 import dev.warren.client.stored.StepClient;
+import dev.warren.wire.IntakeFormat.Operation;
 import dev.warren.wire.TaskIds;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.WireFormat;
@@ -71,7 +72,11 @@ public final class DurableRuns implements AutoCloseable {
 
   /** An engine of an earlier release cannot judge a part of a group. Another engine will. */
   private StepAnswer ask(@Nullable String intake, TaskMessage task, StepRequest request) {
-    StepAnswer answer = engine.ask(intake, request);
+    StepAnswer answer =
+        engine.ask(
+            intake,
+            registry.holdsFailures(task.task()) ? Operation.STRICT_STEP : Operation.STEP,
+            request);
     return answer.verdict() == Verdict.UNFIT && !registry.isDurable(task.task())
         ? StepAnswer.of(Verdict.SILENT, String.valueOf(answer.detail()))
         : answer;
@@ -103,12 +108,16 @@ public final class DurableRuns implements AutoCloseable {
                 properties.name(),
                 clock.instant(),
                 Objects.requireNonNullElse(Life.of(task.headers()), Life.NONE),
-                registry.isDurable(task.task()) ? null : task.attempt()));
+                registry.isDurable(task.task()) ? null : task.attempt(),
+                registry.codeOf(task.task())));
     if (refused != null) {
       settlement.settle(delivery, task, refused, null);
       return null;
     }
     delivery.forgive(run.grant().forgiven());
+    if (registry.holdsFailures(task.task())) {
+      delivery.holdsFailures();
+    }
     if (delivery.countCharged() >= properties.maxLostAttempts()) {
       settlement.workerLost(delivery, counted(task, run));
       return null;

@@ -168,7 +168,9 @@ class OpenApiTest {
               .isEqualTo("#/components/schemas/Problem");
         }
       }
-      boolean isOfOne = operation.path.contains("{") && !operation.method.equals("PUT");
+      boolean isOfOne =
+          (operation.path.contains("{") && !operation.method.equals("PUT"))
+              || operation.path.endsWith("/signals");
       assertThat(responses.has("404")).as("404 of %s", operation).isEqualTo(isOfOne);
     }
   }

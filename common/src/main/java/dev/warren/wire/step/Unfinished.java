@@ -1,0 +1,31 @@
+package dev.warren.wire.step;
+
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A page of the tasks that a rehearsal tries.
+ *
+ * @param next the cursor of the next page; null on the last one
+ */
+public record Unfinished(List<Call> tasks, @Nullable String next) {
+  /**
+   * One task.
+   *
+   * @param arguments a JSON array of its args and its kwargs; empty if they need {@link
+   *     StepRequest.Verb#SLICE}
+   * @param headers a JSON object, or null
+   * @param application that of its last run, or null
+   * @param isFailing whether it is held, or waits for a retry
+   * @param shape the same for tasks with similar steps; null if it has none
+   */
+  public record Call(
+      UUID id,
+      String task,
+      String arguments,
+      @Nullable String headers,
+      @Nullable String application,
+      boolean isFailing,
+      @Nullable String shape) {}
+}

@@ -1,0 +1,176 @@
+package dev.warren.engine.durable;
+
+import dev.warren.engine.db.Database;
+import dev.warren.engine.db.DatabaseTime;
+import dev.warren.engine.db.SqlValues;
+import dev.warren.engine.result.ResultUpdates;
+import dev.warren.engine.task.StepState;
+import dev.warren.engine.task.StoredTask;
+import dev.warren.engine.task.TaskBuilder;
+import dev.warren.engine.task.TaskRows;
+import dev.warren.engine.task.TaskState;
+import dev.warren.engine.task.TaskUpdate;
+import dev.warren.wire.TaskStatus;
+import dev.warren.wire.step.EndNote;
+import dev.warren.wire.step.PlanFormat;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.UUID;
+import java.util.function.Predicate;
+
+/**
+ * The ways out of a hold, beside a cancellation. Thread-safe. Each call is one transaction, or
+ * joins the caller's, and throws {@link dev.warren.engine.db.StoreUnavailableException} if that
+ * fails.
+ */
+public final class Repairs {
+  private static final String NEEDS_REPAIR =
+      " from task where repair_since > :before and repair_since <= :now and ";
+  private static final String OF_UNDO =
+      "task = '"
+          + PlanFormat.UNDO
+          + "' and (state = 'SCHEDULED' or (state = 'FAILED' and retried_as is null))";
+
+  private final Database database;
+  private final StepStore store;
+  private final ResultUpdates results;
+
+  /** A held task, and since when it is. */
+  record HeldTask(StoredTask task, Instant since) {}
+
+  /**
+   * Tasks of one name that need an operator.
+   *
+   * @param task {@link PlanFormat#UNDO} for an undo that has failed, or waits for too long
+   */
+  public record Needed(String task, boolean hasFailed, long count, Instant since) {
+    public boolean isUndo() {
+      return task.equals(PlanFormat.UNDO);
+    }
+  }
+
+  public Repairs(Database database, StepStore store, ResultUpdates results) {
+    this.database = database;
+    this.store = store;
+    this.results = results;
+  }
+
+  /** Lets those of the tasks go on that are held, and returns how many that are. */
+  public int resume(Collection<UUID> tasks, Instant time) {
+    return resume(tasks, task -> true, time);
+  }
+
+  int resume(Collection<UUID> tasks, Predicate<StoredTask> which, Instant time) {
+    Instant now = DatabaseTime.micros(time);
+    return store.write(
+        now,
+        tables -> {
+          List<StoredTask> held = held(tables, tasks).stream().filter(which).toList();
+          for (StoredTask task : held) {
+            TaskBuilder draft = new TaskBuilder(task);
+            draft.state = TaskState.RETRYING; // its next run is another attempt
+            draft.dueAt = now;
+            draft.error = null;
+            draft.steps =
+                task.steps()
+                    .with(StepState.Run.NONE)
+                    .with(task.steps().durable().resumed(task.retries()));
+            tables.released(draft.done());
+          }
+          return held.size();
+        });
+  }
+
+  /** Fails those of the tasks that are held, each with its error, and returns how many that are. */
+  public int fail(Collection<UUID> tasks, boolean undo, Instant time) {
+    Instant now = DatabaseTime.micros(time);
+    return database.write(
+        () -> {
+          List<TaskUpdate> ends =
+              store.write(
+                  now,
+                  tables -> {
+                    List<StoredTask> held = held(tables, tasks);
+                    for (StoredTask task : undo ? List.<StoredTask>of() : held) {
+                      TaskBuilder draft = new TaskBuilder(task);
+                      draft.steps = task.steps().with(task.steps().durable().withoutUndo());
+                      tables.noted(draft.done());
+                    }
+                    return held.stream()
+                        .map(
+                            task ->
+                                new TaskUpdate(
+                                    task.id(),
+                                    0,
+                                    TaskStatus.FAILURE,
+                                    EndNote.FINAL.beside(null).toString(),
+                                    task.error(),
+                                    null,
+                                    task.attempts(),
+                                    null,
+                                    null,
+                                    new TaskUpdate.Extras(null, null, true)))
+                        .toList();
+                  });
+          if (!ends.isEmpty()) {
+            results.applyNow(ends, now, false);
+          }
+          return ends.size();
+        });
+  }
+
+  private static List<StoredTask> held(StepTables tables, Collection<UUID> tasks) {
+    return tables.lock(tasks).stream()
+        .map(StepTables.Held::task)
+        .filter(StoredTask::isHeld)
+        .toList();
+  }
+
+  /** The next held tasks behind a place, in the order in which they were held. */
+  List<HeldTask> heldAfter(Instant since, UUID id, int limit) {
+    return database.read(
+        () ->
+            database
+                .sql(
+                    "select "
+                        + TaskRows.BRIEF
+                        + ", repair_since from task where repair_since >= :since and (repair_since > :since or id > :id) and "
+                        + TaskRows.HELD
+                        + " order by repair_since, id limit "
+                        + limit)
+                .param("since", SqlValues.time(since))
+                .param("id", id)
+                .query(
+                    (row, index) ->
+                        new HeldTask(
+                            TaskRows.task(row, index),
+                            TaskRows.present(TaskRows.timestamp(row, "repair_since"))))
+                .list());
+  }
+
+  /** All that needs an operator now, the oldest first. */
+  public List<Needed> needed(Instant now) {
+    return database.read(
+        () ->
+            database
+                .sql(
+                    "select task, state, count(*) as tasks, min(repair_since) as since"
+                        + NEEDS_REPAIR
+                        + "("
+                        + TaskRows.HELD
+                        + " or ("
+                        + OF_UNDO
+                        + ")) group by task, state order by since")
+                .param("before", SqlValues.time(Instant.EPOCH))
+                .param("now", SqlValues.time(now))
+                .query(
+                    (row, index) ->
+                        new Needed(
+                            TaskRows.text(row, "task"),
+                            TaskRows.text(row, "state").equals("FAILED"),
+                            row.getLong("tasks"),
+                            TaskRows.present(TaskRows.timestamp(row, "since"))))
+                .list());
+  }
+}

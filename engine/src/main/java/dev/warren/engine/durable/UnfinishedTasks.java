@@ -1,0 +1,201 @@
+package dev.warren.engine.durable;
+
+import dev.warren.engine.db.Database;
+import dev.warren.engine.search.FoundTasks;
+import dev.warren.engine.search.TaskFilter;
+import dev.warren.engine.search.TaskQuery.Place;
+import dev.warren.engine.search.TaskWalk;
+import dev.warren.engine.task.Content;
+import dev.warren.engine.task.DurableState;
+import dev.warren.engine.task.StoredTask;
+import dev.warren.engine.task.TaskRows;
+import dev.warren.engine.task.TaskState;
+import dev.warren.schedule.Hash;
+import dev.warren.wire.step.PlanFormat;
+import dev.warren.wire.step.StepAnswer;
+import dev.warren.wire.step.StepAnswer.Verdict;
+import dev.warren.wire.step.StepRequest;
+import dev.warren.wire.step.Unfinished;
+import java.time.Clock;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Shows the unfinished tasks and their steps to a rehearsal. It only reads. Thread-safe; blocks,
+ * and throws {@link dev.warren.engine.db.StoreUnavailableException}.
+ */
+public final class UnfinishedTasks {
+  private static final int PAGE = 500;
+  private static final int PAGE_CHARACTERS = 128 * 1024;
+  private static final int CHARACTERS_AROUND_A_TASK = 200;
+  private static final int LONGEST_ARGUMENTS = 8 * 1024;
+  private static final Pattern NUMBER = Pattern.compile("[0-9]+");
+  private static final Set<TaskState> STATES =
+      Stream.of(TaskState.values())
+          .filter(state -> !state.isFinished())
+          .collect(Collectors.toSet());
+
+  private final Database database;
+  private final StepStore store;
+  private final Clock clock;
+
+  public UnfinishedTasks(Database database, StepStore store, Clock clock) {
+    this.database = database;
+    this.store = store;
+    this.clock = clock;
+  }
+
+  /**
+   * Returns the next tasks of some queues that workers run, from new to old.
+   *
+   * @param cursor empty for the first page
+   * @throws IllegalArgumentException if it is no cursor, or there is no queue
+   */
+  public Unfinished page(List<String> queues, String cursor) {
+    if (queues.isEmpty()) {
+      throw new IllegalArgumentException("a rehearsal needs a queue");
+    }
+    TaskFilter filter =
+        new TaskFilter(
+            List.of(
+                new TaskFilter.Condition(
+                    TaskFilter.Field.QUEUE,
+                    false,
+                    queues.stream().<TaskFilter.Value>map(TaskFilter.Exact::new).toList())));
+    Place before = cursor.isEmpty() ? Place.upTo(clock.instant()) : place(cursor);
+    return database.read(
+        () ->
+            page(
+                new TaskWalk(database, "task", TaskRows.BRIEF, Set.of(), TaskRows::task)
+                    .step(STATES, filter, " and group_id is null", before, PAGE)));
+  }
+
+  private static Place place(String cursor) {
+    String[] parts = cursor.split(" ", -1);
+    try {
+      return new Place(Instant.parse(parts[0]), UUID.fromString(parts[parts.length - 1]));
+    } catch (DateTimeException e) {
+      throw new IllegalArgumentException("that is no cursor of a rehearsal", e);
+    }
+  }
+
+  private Unfinished page(FoundTasks found) {
+    List<StoredTask> tasks =
+        found.tasks().stream().filter(task -> !PlanFormat.is(task.task())).toList();
+    Map<UUID, String> arguments = arguments(tasks.stream().map(StoredTask::id).toList());
+    Map<UUID, Set<String>> steps =
+        steps(tasks.stream().filter(task -> task.steps().isDurable()).map(StoredTask::id).toList());
+    List<Unfinished.Call> calls = new ArrayList<>();
+    Place next = found.next();
+    int characters = 0;
+    for (StoredTask task : tasks) {
+      Set<String> its = steps.get(task.id());
+      DurableState durable = task.steps().durable();
+      Unfinished.Call call =
+          new Unfinished.Call(
+              task.id(),
+              task.task(),
+              arguments.getOrDefault(task.id(), ""),
+              task.options().headers(),
+              durable.application(),
+              task.isHeld() || task.state() == TaskState.RETRYING,
+              its == null ? null : Hash.of(task.task() + durable.code() + its).hex());
+      calls.add(call);
+      characters +=
+          CHARACTERS_AROUND_A_TASK
+              + call.arguments().length()
+              + String.valueOf(call.headers()).length();
+      if (characters > PAGE_CHARACTERS) {
+        next = Place.of(task);
+        break;
+      }
+    }
+    return new Unfinished(calls, next == null ? null : next.submittedAt() + " " + next.id());
+  }
+
+  private Map<UUID, String> arguments(List<UUID> ids) {
+    Map<UUID, String> arguments = new HashMap<>();
+    database
+        .sql(
+            "select task_id, args, kwargs from task_content where task_id = any(:ids) and octet_length(args) + octet_length(kwargs) <= "
+                + LONGEST_ARGUMENTS,
+            ids)
+        .query(
+            row -> {
+              arguments.put(
+                  TaskRows.uuid(row, "task_id"),
+                  both(new Content(TaskRows.text(row, "args"), TaskRows.text(row, "kwargs"))));
+            });
+    return arguments;
+  }
+
+  private static String both(Content content) {
+    return "[" + content.args() + "," + content.kwargs() + "]";
+  }
+
+  /** Loops of any length have one shape. */
+  private Map<UUID, Set<String>> steps(List<UUID> ids) {
+    Map<UUID, Set<String>> steps = new HashMap<>();
+    database
+        .sql(
+            "select task_id, name, kind, error_type, ended_at is null as is_open, bytes = 0 as is_empty from task_step where task_id = any(:ids)",
+            ids)
+        .query(
+            row -> {
+              steps
+                  .computeIfAbsent(TaskRows.uuid(row, "task_id"), first -> new TreeSet<>())
+                  .add(
+                      NUMBER.matcher(TaskRows.text(row, "name")).replaceAll("0")
+                          + row.getString("kind")
+                          + row.getString("error_type")
+                          + row.getBoolean("is_open")
+                          + row.getBoolean("is_empty"));
+            });
+    return steps;
+  }
+
+  /**
+   * Answers a request for a page or a slice. The slice of an empty name is one of the arguments.
+   *
+   * @throws IllegalArgumentException for any other verb
+   */
+  public StepAnswer read(StepRequest request) {
+    return database.read(
+        () -> {
+          StepTables tables = store.rows(Instant.EPOCH);
+          StoredTask task =
+              tables.find(List.of(request.task())).stream()
+                  .filter(one -> !one.state().isFinished())
+                  .findFirst()
+                  .orElse(null);
+          return task == null
+              ? StepAnswer.of(Verdict.RELEASED)
+              : switch (request.verb()) {
+                case PAGE ->
+                    StepMachine.paged(
+                        task,
+                        Verdict.GO_ON,
+                        StepMachine.grant(task),
+                        tables.page(task.id(), request.names().get(0)));
+                case SLICE ->
+                    StepMachine.slice(
+                        Verdict.GO_ON,
+                        request.names().get(0).isEmpty()
+                            ? tables.content(task.id()).map(UnfinishedTasks::both).orElse("")
+                            : StepMachine.value(tables, task, request),
+                        request);
+                default -> throw new IllegalArgumentException("a rehearsal only reads");
+              };
+        });
+  }
+}

@@ -1,0 +1,100 @@
+package dev.warren.engine.task;
+
+import dev.warren.wire.step.CodeVersion;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * What a durable task keeps from run to run. The store has this record as JSON, so its components
+ * are only ever added to.
+ *
+ * @param code of the last run; null if its worker did not say
+ * @param round how often the task has continued as another call
+ * @param retriesBefore how many of its retries came before the last new step
+ * @param heldBy the builds that have held it since then
+ * @param skipsUndo whether an operator has failed it without its undo
+ */
+public record DurableState(
+    @Nullable CodeVersion code,
+    int round,
+    int retriesBefore,
+    List<String> heldBy,
+    List<String> warnings,
+    boolean skipsUndo) {
+  public static final DurableState NONE = new DurableState(null, 0, 0, List.of(), List.of(), false);
+
+  private static final int MOST_BUILDS = 20;
+  private static final int MOST_WARNINGS = 5;
+
+  public static DurableState read(@Nullable String text) {
+    return text == null ? NONE : JsonMapper.shared().readValue(text, DurableState.class);
+  }
+
+  public @Nullable String text() {
+    return equals(NONE) ? null : JsonMapper.shared().writeValueAsString(this);
+  }
+
+  /** Whether only its code or an operator can make the task fail. */
+  public boolean holdsFailures() {
+    return code != null && code.isStrict();
+  }
+
+  public @Nullable String application() {
+    return code == null ? null : code.application();
+  }
+
+  public @Nullable String version() {
+    return code == null ? null : code.version();
+  }
+
+  public DurableState runBy(@Nullable CodeVersion other) {
+    return new DurableState(other, round, retriesBefore, heldBy, warnings, skipsUndo);
+  }
+
+  /** After a new step of a task that has had this many retries. */
+  public DurableState advanced(int retries) {
+    return new DurableState(code, round, retries, List.of(), warnings, skipsUndo);
+  }
+
+  /** The task gets its retries anew. */
+  public DurableState resumed(int retries) {
+    return new DurableState(code, round, retries, heldBy, warnings, skipsUndo);
+  }
+
+  /** The build of the last run has held the task. */
+  public DurableState held() {
+    return code == null
+        ? this
+        : new DurableState(
+            code,
+            round,
+            retriesBefore,
+            latest(heldBy, List.of(code.build()), MOST_BUILDS),
+            warnings,
+            skipsUndo);
+  }
+
+  public DurableState warned(List<String> more) {
+    List<String> brief =
+        more.stream()
+            .map(text -> TaskStateMachine.shortened(text, TaskStateMachine.LONGEST_NOTE))
+            .toList();
+    return new DurableState(
+        code, round, retriesBefore, heldBy, latest(warnings, brief, MOST_WARNINGS), skipsUndo);
+  }
+
+  public DurableState continued(int retries) {
+    return new DurableState(code, round + 1, retries, List.of(), warnings, skipsUndo);
+  }
+
+  public DurableState withoutUndo() {
+    return new DurableState(code, round, retriesBefore, heldBy, warnings, true);
+  }
+
+  private static List<String> latest(List<String> known, List<String> more, int most) {
+    List<String> all = Stream.concat(known.stream(), more.stream()).distinct().toList();
+    return all.subList(Math.max(0, all.size() - most), all.size());
+  }
+}

@@ -1,0 +1,47 @@
+package dev.warren.worker;
+
+import java.lang.annotation.Documented;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/**
+ * Marks a public method as a durable task: it has {@link Steps}, and ends only when its code or an
+ * operator says so.
+ *
+ * <pre>{@code
+ * @Durable("order.fulfil")
+ * public Receipt fulfil(long order, TaskContext c) { ... }
+ * }</pre>
+ *
+ * <p>The task fails, and is undone, by {@link DoNotRetry}, by an exception of {@link #failOn}, or
+ * by a child that has failed so. After any other exception it is <em>held</em>, once the retries
+ * are used. A held task keeps all that it has, and goes on when another build is deployed or an
+ * operator resumes it.
+ *
+ * <p>Add {@link Task} for further rules, such as isolation or a time limit. Its retries are those
+ * of exceptions outside steps. A durable task must be a stored one, and its method must not be
+ * {@code @Transactional}.
+ */
+@Documented
+@Target(ElementType.METHOD)
+@Retention(RetentionPolicy.RUNTIME)
+public @interface Durable {
+  /**
+   * The task's name, unless {@link Task} or an interface with {@link dev.warren.TaskApi} gives it.
+   */
+  String value() default "";
+
+  /** How often a step without its own {@link Retry} is tried in all. At least 1. */
+  int tries() default 3;
+
+  /** The wait before the second try of such a step. Each further wait is twice as long. */
+  String backoff() default "1s";
+
+  /**
+   * Exceptions that mean "no": a step that throws one is not tried again, and the task fails if one
+   * leaves it. A child's exception counts by its simple name.
+   */
+  Class<? extends Throwable>[] failOn() default {};
+}

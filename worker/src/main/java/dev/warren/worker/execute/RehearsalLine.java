@@ -1,0 +1,78 @@
+package dev.warren.worker.execute;
+
+import dev.warren.wire.WireFormat;
+import dev.warren.wire.step.StepAnswer;
+import dev.warren.wire.step.StepRequest;
+import dev.warren.wire.step.StepRequest.Verb;
+import dev.warren.worker.Rehearsal;
+import java.util.List;
+import java.util.UUID;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The line of a run that only replays: it reads steps, and ends the run at anything else.
+ * Thread-safe.
+ */
+final class RehearsalLine implements StepLine {
+  private final UUID task;
+  private final WireFormat wire;
+  private final Function<StepRequest, StepAnswer> store;
+  private volatile boolean hasReachedItsEnd;
+  private volatile Rehearser.@Nullable Verdict verdict;
+
+  RehearsalLine(UUID task, WireFormat wire, Function<StepRequest, StepAnswer> store) {
+    this.task = task;
+    this.wire = wire;
+    this.store = store;
+  }
+
+  @Override
+  public StepAnswer ask(StepRequest request) {
+    if (request.verb() != Verb.PAGE && request.verb() != Verb.SLICE) {
+      reachesItsEnd();
+      return StepAnswer.of(StepAnswer.Verdict.RELEASED);
+    }
+    StepAnswer answer =
+        store.apply(
+            new StepRequest(
+                request.verb(),
+                task,
+                task,
+                null,
+                request.names().isEmpty() ? List.of("") : request.names(),
+                List.of(),
+                null));
+    if (answer.verdict() == StepAnswer.Verdict.RELEASED) {
+      reachesItsEnd(); // it has finished meanwhile
+    } else if (answer.verdict() != StepAnswer.Verdict.GO_ON) {
+      found(null, String.valueOf(answer.detail()));
+    }
+    return answer;
+  }
+
+  @Override
+  public WireFormat wire() {
+    return wire;
+  }
+
+  /** The run has come as far as the task is, and all was well. */
+  void reachesItsEnd() {
+    hasReachedItsEnd = true;
+  }
+
+  boolean hasReachedItsEnd() {
+    return hasReachedItsEnd;
+  }
+
+  /**
+   * @param effect null if the store has not answered
+   */
+  void found(Rehearsal.@Nullable Effect effect, String cause) {
+    verdict = new Rehearser.Verdict(effect, cause);
+  }
+
+  Rehearser.@Nullable Verdict verdict() {
+    return verdict;
+  }
+}

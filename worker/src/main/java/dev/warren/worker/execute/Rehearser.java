@@ -1,0 +1,236 @@
+package dev.warren.worker.execute;
+
+import dev.warren.WarrenException;
+import dev.warren.client.stored.StepClient;
+import dev.warren.wire.IntakeFormat.Operation;
+import dev.warren.wire.TaskError;
+import dev.warren.wire.TaskMessage;
+import dev.warren.wire.WireFormat;
+import dev.warren.wire.celery.CustomHeaders;
+import dev.warren.wire.codec.OneLine;
+import dev.warren.wire.step.EndNote;
+import dev.warren.wire.step.PlanFormat;
+import dev.warren.wire.step.StepRequest;
+import dev.warren.wire.step.Unfinished;
+import dev.warren.worker.Rehearsal;
+import dev.warren.worker.Rehearsal.Effect;
+import dev.warren.worker.Rehearsal.Finding;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ScheduledExecutorService;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Tries a registry's tasks against the unfinished ones of a store. It begins no step and writes
+ * nothing. Its memory is bounded, however many tasks there are. For one rehearsal; not thread-safe.
+ */
+public final class Rehearser {
+  /** After so many replays, only a few tasks of each shape are replayed. */
+  private static final int ALL_UNTIL = 1000;
+
+  private static final int OF_A_SHAPE = 3;
+  private static final int MOST_SHAPES = 10_000;
+  private static final int MOST_FINDINGS = 1000;
+
+  /** Code outside steps takes no time to speak of. */
+  private static final Duration LONGEST_REPLAY = Duration.ofSeconds(30);
+
+  /**
+   * What would become of a task.
+   *
+   * @param effect null if the store has not answered
+   */
+  record Verdict(@Nullable Effect effect, String cause) {}
+
+  /** The replays of one shape. If they differ, each task of it is replayed. */
+  private record Shape(int replays, @Nullable Verdict verdict, boolean isMixed) {}
+
+  private final TaskRegistry registry;
+  private final WireFormat wire;
+  private final StepClient engine;
+  private final ThreadExecutor executor;
+  private final Map<String, Shape> shapes = new HashMap<>();
+  private final Map<String, Finding> findings = new HashMap<>();
+  private long tasks;
+  private long replayed;
+  private long alike;
+
+  /**
+   * @param timer ends a replay that takes too long
+   */
+  public Rehearser(
+      TaskRegistry registry, WireFormat wire, StepClient engine, ScheduledExecutorService timer) {
+    this.registry = registry;
+    this.wire = wire;
+    this.engine = engine;
+    this.executor = new ThreadExecutor(registry, timer);
+  }
+
+  /**
+   * Blocks until all tasks of these queues are tried.
+   *
+   * @throws WarrenException if no engine answers
+   */
+  public Rehearsal run(List<String> queues) {
+    for (String cursor = ""; cursor != null; ) {
+      Unfinished page = engine.unfinished(queues, cursor);
+      page.tasks().forEach(this::rehearse);
+      cursor = page.next();
+    }
+    return new Rehearsal(
+        tasks,
+        replayed,
+        alike,
+        findings.values().stream()
+            .sorted(
+                Comparator.comparingLong(Finding::count)
+                    .reversed()
+                    .thenComparing(Finding::task)
+                    .thenComparing(Finding::cause))
+            .toList());
+  }
+
+  private void rehearse(Unfinished.Call call) {
+    boolean isKnown = registry.rulesOf(call.task()) != null;
+    if (!isKnown
+        && (call.task().startsWith("celery.")
+            || call.task().equals(PlanFormat.FENCE)
+            || (call.application() != null
+                && !call.application().equals(registry.build().application())))) {
+      return; // Warren's own, or that of another application on this queue
+    }
+    tasks++;
+    Verdict verdict =
+        isKnown
+            ? tried(call)
+            : new Verdict(
+                call.shape() == null ? Effect.FAILED : Effect.HELD,
+                "this build has no task of that name");
+    if (verdict == null) {
+      return;
+    }
+    if (verdict.effect == null) {
+      throw new WarrenException.EngineUnavailableException(
+          "the rehearsal is incomplete: " + verdict.cause);
+    }
+    Effect effect =
+        call.isFailing() && verdict.effect.isHarm() && verdict.effect != Effect.WARNED
+            ? Effect.UNREPAIRED
+            : verdict.effect;
+    String kind = call.task() + effect;
+    String key = kind + verdict.cause.replaceAll("\\p{XDigit}*\\d[\\p{XDigit}-]*|\"[^\"]*\"", "");
+    boolean hasRoom = findings.size() < MOST_FINDINGS || findings.containsKey(key);
+    findings.merge(
+        hasRoom ? key : kind,
+        new Finding(call.task(), effect, hasRoom ? verdict.cause : "further causes", 1, call.id()),
+        (first, next) ->
+            new Finding(first.task(), effect, first.cause(), first.count() + 1, first.example()));
+  }
+
+  private @Nullable Verdict tried(Unfinished.Call call) {
+    RehearsalLine line =
+        new RehearsalLine(
+            call.id(), wire, request -> engine.ask(null, Operation.REHEARSE, request));
+    String text =
+        !call.arguments().isEmpty()
+            ? call.arguments()
+            : StepLine.sliced(
+                "",
+                names ->
+                    line.ask(
+                        new StepRequest(
+                            StepRequest.Verb.SLICE,
+                            call.id(),
+                            call.id(),
+                            null,
+                            names,
+                            List.of(),
+                            null)));
+    if (line.verdict() != null || line.hasReachedItsEnd()) {
+      return line.verdict();
+    }
+    String shape = call.shape();
+    TaskMessage task = message(call, text);
+    String misfit = task == null ? "its arguments cannot be read" : registry.misfit(task);
+    if (task == null || misfit != null) {
+      return new Verdict(
+          shape != null || registry.holdsFailures(call.task()) ? Effect.HELD : Effect.FAILED,
+          String.valueOf(misfit));
+    }
+    if (shape == null) {
+      return null;
+    }
+    if (!registry.isDurable(call.task())) {
+      return new Verdict(Effect.WARNED, "it is no longer durable, so all its code would run again");
+    }
+    Shape known = shapes.get(shape);
+    if (known != null && !known.isMixed && known.replays >= OF_A_SHAPE && replayed >= ALL_UNTIL) {
+      alike++;
+      return known.verdict;
+    }
+    replayed++;
+    Verdict verdict = replay(task, line);
+    if (known != null || shapes.size() < MOST_SHAPES) {
+      shapes.put(
+          shape,
+          known == null
+              ? new Shape(1, verdict, false)
+              : new Shape(
+                  known.replays + 1,
+                  verdict,
+                  known.isMixed || effect(known.verdict) != effect(verdict)));
+    }
+    return verdict;
+  }
+
+  private static @Nullable Effect effect(@Nullable Verdict verdict) {
+    return verdict == null ? null : verdict.effect;
+  }
+
+  /** The task as it would come from the broker. */
+  private @Nullable TaskMessage message(Unfinished.Call call, String arguments) {
+    JsonNode both = wire.mapper().readTree(arguments);
+    Map<String, JsonNode> kwargs = new LinkedHashMap<>();
+    both.path(1).forEachEntry(kwargs::put);
+    Map<String, @Nullable Object> headers = new LinkedHashMap<>();
+    wire.mapper()
+        .readTree(Objects.requireNonNullElse(call.headers(), "{}"))
+        .forEachEntry((name, value) -> headers.put(name, CustomHeaders.plain(value)));
+    WireFormat any = wire.ofAnySize();
+    return any.readTask(
+            any.writeTask(
+                TaskMessage.of(
+                        call.id().toString(),
+                        call.task(),
+                        List.copyOf(both.path(0).values()),
+                        kwargs)
+                    .withHeaders(headers)
+                    .replyingTo(WireFormat.STORE_REPLIES)
+                    .limitedTo(LONGEST_REPLAY)))
+        .value();
+  }
+
+  private @Nullable Verdict replay(TaskMessage task, RehearsalLine line) {
+    Outcome outcome = StepLine.during(line, () -> executor.run(task, () -> false, progress -> {}));
+    TaskError error = outcome.error();
+    if (line.verdict() != null || error == null || line.hasReachedItsEnd()) {
+      return line.verdict();
+    }
+    String cause =
+        error.type().equals(CodeDoesNotFit.class.getSimpleName())
+            ? error.message()
+            : error.type() + ": " + error.message();
+    boolean isHeld =
+        outcome.isHeld()
+            || (registry.holdsFailures(task.task()) && EndNote.in(outcome.value()) == null);
+    return new Verdict(
+        outcome.isTimeLimitExceeded() ? Effect.UNKNOWN : isHeld ? Effect.HELD : Effect.FAILED,
+        OneLine.of(cause));
+  }
+}

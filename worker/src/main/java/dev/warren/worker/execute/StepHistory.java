@@ -1,0 +1,193 @@
+package dev.warren.worker.execute;
+
+import dev.warren.wire.step.FailedStep;
+import dev.warren.wire.step.StepRecord;
+import dev.warren.wire.step.StepRecord.Kind;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** The recorded steps of a task, and which of them this run has asked for. Not thread-safe. */
+final class StepHistory {
+  /** The name of a child that is started again, because its failure has held the task. */
+  private static final Pattern LATER_TRY = Pattern.compile("(?s)(.*) \\(try ([0-9]{1,9})\\)");
+
+  private final Map<String, StepRecord> known = new HashMap<>();
+  private final Set<String> loose = new HashSet<>();
+  private final Set<String> asked = new LinkedHashSet<>();
+
+  /** Recorded by earlier runs, and neither asked for nor dropped. */
+  private final Map<String, StepRecord> unasked = new HashMap<>();
+
+  private final Map<String, Integer> childTries = new HashMap<>();
+  private final Map<String, String> formerNames = new LinkedHashMap<>();
+  private int lastNumber;
+  private int reached;
+  private long bytes;
+  private long undoBytes;
+
+  /** Adds a page of what earlier runs have recorded. */
+  void load(List<StepRecord> steps, Collection<String> areLoose) {
+    loose.addAll(areLoose);
+    for (StepRecord step : steps) {
+      know(step);
+      unasked.put(step.name(), step);
+      Matcher later = LATER_TRY.matcher(step.name());
+      if (later.matches()) {
+        childTries.merge(later.group(1), Integer.parseInt(later.group(2)), Math::max);
+      }
+    }
+  }
+
+  void know(StepRecord step) {
+    StepRecord before = known.put(step.name(), step);
+    lastNumber = Math.max(lastNumber, step.number());
+    int more =
+        StepRecord.bytes(step.value()) - (before == null ? 0 : StepRecord.bytes(before.value()));
+    bytes += more;
+    undoBytes += step.kind() == Kind.UNDO ? more : 0;
+  }
+
+  @Nullable StepRecord get(String name) {
+    return known.get(name);
+  }
+
+  Collection<StepRecord> all() {
+    return known.values();
+  }
+
+  long bytes() {
+    return bytes;
+  }
+
+  long undoBytes() {
+    return undoBytes;
+  }
+
+  boolean isFull() {
+    return asked.size() > StepRecord.MOST || known.size() >= StepRecord.MOST;
+  }
+
+  int nextNumber() {
+    return ++lastNumber;
+  }
+
+  void renamed(String before, String now) {
+    formerNames.put(now, before);
+  }
+
+  void dropped(String pattern) {
+    unasked.keySet().removeIf(name -> rest(pattern, name) != null);
+  }
+
+  /** What a name has behind a pattern: an index of a group, or whatever a star stands for. */
+  private static @Nullable String rest(String pattern, String name) {
+    String start = pattern.endsWith("*") ? pattern.substring(0, pattern.length() - 1) : pattern;
+    if (!name.startsWith(start)) {
+      return null;
+    }
+    String rest = name.substring(start.length());
+    return pattern.endsWith("*") || rest.matches("(\\[[0-9]+])?( \\(try [0-9]+\\))?") ? rest : null;
+  }
+
+  /** A name, and then those that the step had in earlier versions. */
+  List<String> names(String name) {
+    List<String> names = new ArrayList<>(List.of(name));
+    for (int i = 0; i < names.size() && i < formerNames.size(); i++) {
+      String later = names.get(i);
+      formerNames.forEach(
+          (now, before) -> {
+            String rest = rest(now, later);
+            if (rest != null) {
+              names.add(before.replaceFirst("\\*$", "") + rest);
+            }
+          });
+    }
+    return names;
+  }
+
+  /** The name under which a step is recorded, or will be. */
+  String recordedAs(String name, Kind kind) {
+    String its =
+        names(name).stream()
+            .filter(one -> known.containsKey(one) || childTries.containsKey(one))
+            .findFirst()
+            .orElse(name);
+    int tries = kind == Kind.CHILD ? childTries.getOrDefault(its, 1) : 1;
+    for (int i = 1; i < tries; i++) {
+      unasked.remove(ofTry(its, i));
+    }
+    return ofTry(its, tries);
+  }
+
+  private static String ofTry(String name, int number) {
+    return number == 1 ? name : name + " (try " + number + ")";
+  }
+
+  /** The name under which a failed child is started again. */
+  static String nextTry(String recorded) {
+    Matcher later = LATER_TRY.matcher(recorded);
+    return later.matches()
+        ? ofTry(later.group(1), Integer.parseInt(later.group(2)) + 1)
+        : ofTry(recorded, 2);
+  }
+
+  /** Whether two recorded names are those of one child. */
+  static boolean isTryOf(String one, String other) {
+    return LATER_TRY
+        .matcher(one)
+        .replaceFirst("$1")
+        .equals(LATER_TRY.matcher(other).replaceFirst("$1"));
+  }
+
+  /** Notes that the run asks for a step. Returns false if it has done so before. */
+  boolean ask(String name) {
+    StepRecord step = unasked.remove(name);
+    if (step != null && !loose.contains(name)) {
+      reached = Math.max(reached, step.number());
+    }
+    return asked.add(name);
+  }
+
+  boolean isAsked(String name) {
+    return asked.contains(name);
+  }
+
+  /** How many steps the run has asked for. */
+  int place() {
+    return asked.size();
+  }
+
+  List<String> askedSince(int place) {
+    return asked.stream().skip(place).toList();
+  }
+
+  /** The first step that the run must still ask for; null if there is none. */
+  @Nullable StepRecord missed() {
+    return unasked.values().stream()
+        .filter(this::isBinding)
+        .min(Comparator.comparingInt(StepRecord::number))
+        .orElse(null);
+  }
+
+  /** A step that has only failed has had no effect that the task relies on. */
+  private boolean isBinding(StepRecord step) {
+    return !loose.contains(step.name())
+        && (step.kind() != Kind.ATTEMPT || FailedStep.of(step).marker() != null);
+  }
+
+  /** Whether an earlier run has come further than this one is now. */
+  boolean isBehind() {
+    return unasked.values().stream().anyMatch(step -> isBinding(step) || step.number() > reached);
+  }
+}
