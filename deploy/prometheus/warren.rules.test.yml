@@ -223,3 +223,29 @@ tests:
               summary: "Keys that have stopped at a failed task: 2"
               action: ./warren limit keys --stopped, and retry or skip each failed task
       - { eval_time: 16m, alertname: WarrenKeyStopped, exp_alerts: [] }
+
+  - name: tasks are held and an undo fails, until both are repaired
+    interval: 1m
+    input_series:
+      - series: warren_tasks_held{instance="a", task="order"}
+        values: 3x12 stale
+      - series: warren_undo_stuck{instance="a"}
+        values: 0x2 1x10 0x5
+    alert_rule_test:
+      - { eval_time: 2m, alertname: WarrenTasksHeld, exp_alerts: [] }
+      - eval_time: 10m
+        alertname: WarrenTasksHeld
+        exp_alerts:
+          - exp_labels: { severity: warning, task: order }
+            exp_annotations:
+              summary: "Tasks order that wait for a repair: 3"
+              action: "./warren task list --search held:true, and deploy a fix or resume them"
+      - eval_time: 10m
+        alertname: WarrenUndoStuck
+        exp_alerts:
+          - exp_labels: { severity: critical }
+            exp_annotations:
+              summary: "Undos that have failed, or wait for too long: 1"
+              action: ./warren task list --task warren.undo --state failed,scheduled, and retry each failed one
+      - { eval_time: 16m, alertname: WarrenTasksHeld, exp_alerts: [] }
+      - { eval_time: 16m, alertname: WarrenUndoStuck, exp_alerts: [] }

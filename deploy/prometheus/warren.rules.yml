@@ -91,6 +91,22 @@ groups:
           summary: "Keys that have stopped at a failed task: {{ $value }}"
           action: ./warren limit keys --stopped, and retry or skip each failed task
 
+      - alert: WarrenTasksHeld
+        expr: max by (task) (warren_tasks_held) > 0
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "Tasks {{ $labels.task }} that wait for a repair: {{ $value }}"
+          action: "./warren task list --search held:true, and deploy a fix or resume them"
+
+      - alert: WarrenUndoStuck
+        expr: max(warren_undo_stuck) > 0
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: "Undos that have failed, or wait for too long: {{ $value }}"
+          action: ./warren task list --task warren.undo --state failed,scheduled, and retry each failed one
+
       - alert: WarrenScheduleMissed
         # A restarted producer begins its counter with the ticks that were missed before.
         expr: |

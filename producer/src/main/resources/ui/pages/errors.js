@@ -63,7 +63,7 @@ export function view(page, { errors }) {
       html`<a href=${href(one)} aria-current=${status === one ? "true" : nothing}>${label}</a>`)}</nav>
     <section class="card wraps">${errors.length
       ? table(columns(page), errors, page)
-      : empty(`No ${TABS[status] ?? "such"} errors`, "Tasks that fail for good appear here, equal failures as one error.")}</section>
+      : empty(`No ${TABS[status] ?? "such"} errors`, "Tasks that fail for good or are held appear here, equal failures as one error.")}</section>
     <p class="muted">Each row shows the latest of its failures. These are errors of stored tasks;
       <a href="#/tasks?state=FAILED">failed tasks</a> also lists direct ones, if the producer observes them.</p>`;
 }

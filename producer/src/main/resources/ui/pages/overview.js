@@ -2,7 +2,7 @@
 import { html, nothing } from "../lib/lit-html.js";
 import { get, optional } from "../api.js";
 import { directFailures, failuresCard } from "../parts/failures.js";
-import { card, chip, count, empty, named, number, short, tile, time } from "../parts/format.js";
+import { card, chip, count, empty, named, number, short, tile, time, quoted } from "../parts/format.js";
 import { ranges, series, seriesCard, timesCard } from "../parts/series.js";
 import { tally } from "../parts/summary.js";
 
@@ -23,7 +23,9 @@ const PLACES = { queue: ["Queue", "queues"], worker: ["Worker", "workers"], sche
 
 function problem({ kind, name, detail, since }) {
   const [label, page] = PLACES[kind] ?? [];
-  const place = name ? html`${label} <a href=${kind === "key" ? "#/limits" : `#/${page}/${encodeURIComponent(name)}`}>${name}</a>: ` : nothing;
+  const search = { held: `held:true task:${quoted(name ?? "")}`, undo: "task:warren.undo state:failed,scheduled" }[kind];
+  const place = search ? html`<a href=${`#/tasks?q=${encodeURIComponent(search)}`}>${name ?? "Undo"}</a>: `
+    : name ? html`${label} <a href=${kind === "key" ? "#/limits" : `#/${page}/${encodeURIComponent(name)}`}>${name}</a>: ` : nothing;
   return html`<li class="notice"><span>${place}${detail}.</span> <span class="since">${time(since)}</span></li>`;
 }
 

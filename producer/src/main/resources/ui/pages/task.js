@@ -5,13 +5,13 @@ import { attemptsCard } from "../parts/attempts.js";
 import { showCode } from "../parts/copy.js";
 import { ask, attempt } from "../parts/dialogs.js";
 import { counted, tasksOf } from "../parts/failures.js";
-import { caller, FINAL, card, chip, code, count, duration, exactTime, facts, json, named, number, time } from "../parts/format.js";
+import { caller, FINAL, card, code, count, duration, exactTime, facts, json, named, number, time } from "../parts/format.js";
 import { logs, watchLog } from "../parts/log.js";
 import { byName, describe, signature } from "../parts/parameters.js";
 import { stackTrace } from "../parts/stack-trace.js";
-import { childrenCard, sendSignal, stepsCard } from "../parts/steps.js";
+import { childrenCard, repairButtons, sendSignal, stepNotices, stepsCard, willRepeat, willUndo } from "../parts/steps.js";
 import { table } from "../parts/table.js";
-import { columns, labels, progressOf, ranFor } from "../parts/task-columns.js";
+import { columns, labels, progressOf, ranFor, stateOf } from "../parts/task-columns.js";
 import { TURN_REASONS, retry, skip, turnFacts } from "../parts/turns.js";
 
 export const title = (page) => `Task ${page.path[1]}`;
@@ -58,7 +58,7 @@ export async function load(page) {
   const [all, why, errors, related, stopped, steps] = await Promise.all([
     isOwn ? optional(get(["tasks", id, "attempts"])) : null,
     isFinal ? null : optional(get(["tasks", id, "why"])),
-    isOwn && task.state === "FAILED" ? optional(get("errors", { of: id })) : null,
+    isOwn && (task.state === "FAILED" || task.waitingFor?.reason === "repair") ? optional(get("errors", { of: id })) : null,
     optional(get(["tasks", id, "related"])),
     task.state === "FAILED" && task.options?.inOrder === "strict" ? optional(get("keys", { stopped: true })) : null,
     isOwn && !task.group ? optional(get(["tasks", id, "steps"])) : null,
@@ -71,7 +71,7 @@ async function runAgain(page, task) {
   const hasArguments = task.args !== undefined && task.args !== null;
   const next = await ask({
     title: "Run this task again?",
-    text: hasArguments ? "Change its arguments if they were wrong." : "It becomes a new task with the same arguments.",
+    text: `${hasArguments ? "Change its arguments if they were wrong." : "It becomes a new task with the same arguments."} ${willRepeat(page.data.steps)}`.trim(),
     confirm: "Run again",
     fields: hasArguments
       ? [
@@ -91,7 +91,7 @@ async function runAgain(page, task) {
 const cancel = (page, task) =>
   ask({
     title: "Cancel this task?",
-    text: task.state === "STARTED" ? "It runs. Its worker is asked to interrupt it." : "It will not begin.",
+    text: `${task.state === "STARTED" ? "It runs. Its worker is asked to interrupt it." : task.waitingFor ? "It will not go on." : "It will not begin."} ${willUndo(page.data.steps)}`.trim(),
     confirm: "Cancel the task",
     danger: true,
     action: () => post(["tasks", task.id, "cancel"]),
@@ -113,7 +113,8 @@ const REASONS = {
   running: (one) => `It runs on ${one.worker ?? "a worker"}${one.runningFor ? `, for ${duration(one.runningFor)}` : ""}.`,
   scheduled: (one) => html`It is scheduled: due ${time(one.dueAt)}.`,
   sleeping: (one) => html`It sleeps in step ${one.step}, and wakes ${time(one.dueAt)}.`,
-  "awaits-signal": (one) => html`It waits for the signal <code>${one.signal}</code>${one.dueAt ? html`, and gives up ${time(one.dueAt)}` : nothing}.`,
+  "awaits-signal": (one) => html`It waits for the signal <code>${one.signals?.join(" or ") ?? one.signal}</code>${one.dueAt ? html`, and gives up ${time(one.dueAt)}` : nothing}.`,
+  held: () => "It is held, and keeps all its steps. It goes on when another build is deployed, or when you resume it.",
   "awaits-children": (one) => `It waits for ${number(one.children)} more of its children.`,
   "retry-wait": (one) => html`It waits for its next attempt, ${time(one.dueAt)}.`,
   paused: (one) => `Its queue is paused${one.by ? ` by ${caller(one.by)}` : ""}${one.reason ? `: ${one.reason}` : ""}.`,
@@ -189,17 +190,19 @@ export function view(page, { task, attempts, why, same, related, stops, steps })
   return html`
     <div class="head">
       <div><p class="crumb"><a href="#/tasks">Tasks</a>${task.task ? html` / ${named("names", task.task)}` : nothing}</p><h1>${task.task || "unknown"}</h1></div>
-      ${chip(task.state)}
+      ${stateOf(task)}
       <div class="actions">
         ${isObserved || task.group || !task.args ? nothing : html`<button @click=${() => showCode(task, page.isSignedIn())}>Copy as code</button>`}
         ${task.state === "STARTED" && !isObserved && page.may("operate") ? html`<button @click=${() => showStack(page, task)}>Show stack</button>` : nothing}
         ${!isFinal && steps?.steps.length && page.may("submit") ? html`<button @click=${() => sendSignal(page, task)}>Send a signal</button>` : nothing}
         ${isFinal || !page.may("cancel") ? nothing : html`<button aria-keyshortcuts="c" @click=${() => cancel(page, task)}>Cancel</button>`}
+        ${repairButtons(page, task, steps)}
         ${stops && page.may("operate") ? html`<button @click=${async () => (await skip(task.id, stops.key)) && page.refresh()}>Skip</button>` : nothing}
         ${isFinal && !task.group && !isObserved && page.may("submit") ? html`<button class="primary" aria-keyshortcuts="r" @click=${() => runAgain(page, task)}>Run again</button>` : nothing}
       </div>
     </div>
     ${stops ? html`<div class="notice"><span class="anywhere">It has stopped key <a href="#/limits">${stops.key}</a>, with ${count(stops.waiting, "waiting task")}. Run it again, or skip it.</span></div>` : nothing}
+    ${steps ? stepNotices(steps) : nothing}
     ${task.error ? failure(task, same) : nothing}
     ${progress ? html`<div>${progressOf(progress)}</div>` : nothing}
     ${why?.state === task.state ? reasons(why) : nothing}
@@ -219,6 +222,8 @@ export function view(page, { task, attempts, why, same, related, stops, steps })
         ["Finished", task.finishedAt ? time(task.finishedAt) : null],
         ["Ran for", task.startedAt ? ranFor(task) : null],
         ["Worker", named("workers", task.worker)],
+        ["Application", [steps?.application, steps?.version].filter(Boolean).join(" ") || null],
+        ["Continued", steps?.round ? count(steps.round, "time") : null],
         ["Trace", task.traceId ? trace(page, task.traceId) : null],
         ["Labels", task.options?.labels ? labels(task.options.labels) : null],
         ...turnFacts(task.options ?? {}),

@@ -22,6 +22,7 @@ const EXAMPLES = {
   "submitted:<2h": "within the last 2 hours; also started, finished, due",
   "finished:2026-01-31": "on that day, in the time zone that the console shows",
   "run:>30s": "run time; also wait, and ranges such as 1s..5s",
+  "held:true": "also application, version",
   "attempts:>1": "also retries",
   "state:unfinished": "also group, trace, fingerprint",
 };

@@ -21,7 +21,7 @@ export function attemptsCard(task, attempts) {
     number: { label: "No.", kind: "number fit", cell: (one) => one.number },
     state: { label: "Outcome", kind: "fit", cell: (one) => chip(state(one)) },
     worker: { label: "Worker", kind: "name", cell: (one) =>
-      html`${named("workers", one.worker)}${one.error ? html`<span class="sub">${one.error.type}: ${one.error.message}</span>` : nothing}` },
+      html`${named("workers", one.worker)}${one.version ? html` <span class="muted">${one.version}</span>` : nothing}${one.error ? html`<span class="sub">${one.error.type}: ${one.error.message}</span>` : nothing}` },
     bar: { label: html`<span>submitted</span> <span>+ ${duration(length)}</span>`, kind: "axis", cell: bar },
     took: { label: "Took", kind: "number fit", cell: (one) => duration(between(one.startedAt, end(one))) },
     began: { label: "Began", kind: "fit muted", cell: (one) => one.startedAt && exactTime(one.startedAt) },

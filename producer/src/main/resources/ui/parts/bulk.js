@@ -8,6 +8,9 @@ const ACTIONS = {
   cancel: { label: "Cancel all", verb: "Cancel", after: "", text: "Tasks that run are interrupted. The others do not begin.", scopes: ["operate", "cancel"], danger: true },
   retry: { label: "Run all again", verb: "Run", after: " again", text: "Each one becomes a new task with the same arguments. The old ones stay. Tasks that have already run again are left out.", scopes: ["operate", "submit"] },
   delete: { label: "Delete all", verb: "Delete", after: "", text: "Their arguments, results and errors are lost for good.", scopes: ["operate", "cancel"], danger: true },
+  resume: { label: "Resume all", verb: "Resume", after: "", text: "Each held task goes on behind its last recorded step.", scopes: ["operate"], isRepair: true },
+  fail: { label: "Fail all", verb: "Fail", after: "", text: "Each held task fails, and its undo calls run.", scopes: ["operate", "cancel"], danger: true, isRepair: true },
+  abandon: { label: "Fail all without undo", verb: "Fail", after: " without undo", text: "Each held task fails, and no undo call runs.", scopes: ["operate", "cancel"], danger: true, isRepair: true },
 };
 const UNFINISHED = ["SCHEDULED", "QUEUED", "STARTED", "RETRYING"];
 
@@ -51,8 +54,9 @@ export function buttons(page) {
   const { query } = page;
   const state = query.get("state");
   const hasState = state || /(^|\s)state:/i.test(query.get("q") ?? "");
+  const isOfHeld = /(^|\s)held:true/i.test(query.get("q") ?? "");
   const fitting = Object.keys(ACTIONS).filter((action) =>
-    page.may(...ACTIONS[action].scopes) && (action === "cancel" ? !state || UNFINISHED.includes(state) : hasState && !UNFINISHED.includes(state)));
+    page.may(...ACTIONS[action].scopes) && (ACTIONS[action].isRepair ? isOfHeld : action === "cancel" ? !state || UNFINISHED.includes(state) : hasState && !UNFINISHED.includes(state)));
   return search(query) && fitting.length
     ? html`<span class="muted">All that match:</span> ${fitting.map((action) =>
         html`<button @click=${() => start(action, search(query))}>${ACTIONS[action].label}</button>`)}`

@@ -11,10 +11,10 @@ const LATEST_DIRECT = 100;
 const SHOWN = 4;
 
 /**
- * The failed tasks of an error.
+ * The failed and the held tasks of an error.
  * @param {{fingerprint: string}} error
  */
-export const tasksOf = (error) => `#/tasks?state=FAILED&q=fingerprint:${error.fingerprint}`;
+export const tasksOf = (error) => `#/tasks?q=fingerprint:${error.fingerprint}`;
 
 /** @param {{count: number}} error */
 export const counted = (error) => `${number(error.count)}${error.count === MOST_COUNTED ? "+" : ""}`;

@@ -66,7 +66,7 @@ const EXAMPLES = { string: "", integer: 0, number: 0, boolean: false, object: {}
  * @param {Schema} schema
  * @returns {unknown} a value of its shape
  */
-function example({ type = "", items, properties, enum: values }) {
+export function example({ type = "", items, properties, enum: values }) {
   if (items) return [example(items)];
   if (properties) return Object.fromEntries(Object.entries(properties).map(([name, one]) => [name, example(one)]));
   return values?.[0] ?? EXAMPLES[type] ?? null;

@@ -1,25 +1,28 @@
 // The steps of a durable task as a time line, and its children as a graph.
 import { html, nothing, svg } from "../lib/lit-html.js";
 import { post } from "../api.js";
-import { ask } from "./dialogs.js";
-import { between, brief, card, chip, duration, exactTime, FINAL, tone, word } from "./format.js";
+import { ask, attempt } from "./dialogs.js";
+import { between, brief, card, chip, duration, exactTime, FINAL, json, tone, word } from "./format.js";
+import { example } from "./parameters.js";
 import { table } from "./table.js";
 
 /**
  * @typedef {{id: string, task?: string, state?: string, hasSteps: boolean}} Child
  * @typedef {{name: string, kind: string, state: string, value?: unknown, error?: {type: string, message: string},
  *   child?: Child, startedAt: string, endedAt?: string}} Step
- * @typedef {{id: string, task: string, state: string, finishedAt?: string, waitingFor?: {signal?: string}}} Task
+ * @typedef {{id: string, task: string, state: string, finishedAt?: string, waitingFor?: {reason: string, signals?: Record<string, object>, signal?: string}}} Task
+ * @typedef {{steps: Step[], next?: string, warnings?: string[], signals?: {name: string, setAside?: string}[], retryKeeps?: string[]}} Steps
  * @typedef {{may: (scope: string) => boolean, refresh: () => void}} Page
  */
 
 const THINNEST = 1; // per cent
 const MOST_ROWS = 200;
+const MOST_NAMES = 8;
 const MOST_NODES = 12; // of a column
 const NODE = { width: 170, height: 38, right: 46, below: 10 };
 
 /** @type {Record<string, string>} */
-const LOOKS = { WAITING: "SCHEDULED", TIMED_OUT: "EXPIRED", ABANDONED: "REVOKED" };
+const LOOKS = { WAITING: "SCHEDULED", TIMED_OUT: "EXPIRED", ABANDONED: "REVOKED", ARMED: "QUEUED", UNUSED: "REVOKED" };
 
 /** @param {Step} step */
 const look = (step) => step.child?.state ?? LOOKS[step.state] ?? step.state;
@@ -28,20 +31,75 @@ const look = (step) => step.child?.state ?? LOOKS[step.state] ?? step.state;
  * @param {Page} page
  * @param {Task} task
  */
-export const sendSignal = (page, task) =>
-  ask({
+export function sendSignal(page, task) {
+  const [awaited, schema] = Object.entries(task.waitingFor?.signals ?? {})[0] ?? [task.waitingFor?.signal ?? "", {}];
+  const sample = json(example(schema) ?? true);
+  return ask({
     title: "Send a signal?",
     text: "The task's next wait for this signal takes it.",
     confirm: "Send the signal",
     fields: [
-      { name: "name", label: "Name", value: task.waitingFor?.signal ?? "" },
-      { name: "value", label: "Value (JSON)", value: "true", rows: 3 },
+      { name: "name", label: "Name", value: awaited },
+      { name: "value", label: "Value (JSON)", value: sample, rows: Math.min(12, sample.split("\n").length + 2) },
     ],
     action: ({ name, value }) => {
       if (!name) throw new Error("A signal needs a name.");
-      return post(["tasks", task.id, "signals", name], value);
+      return post("signals", value, { parameters: { to: task.id, name } });
     },
   }).then((done) => done && page.refresh());
+}
+
+/** @param {string[]} names */
+const listed = (names) => (names.length > MOST_NAMES ? `${names.slice(0, MOST_NAMES).join(", ")} and ${names.length - MOST_NAMES} more` : names.join(", "));
+
+/**
+ * What the end of a task will undo, as a sentence; empty if nothing.
+ * @param {Steps | null} answer
+ */
+export function willUndo(answer) {
+  const armed = (answer?.steps ?? []).filter((step) => step.state === "ARMED").map((step) => step.name).reverse();
+  return armed.length ? `These undo calls will run: ${listed(armed)}.` : "";
+}
+
+/**
+ * What a plain retry keeps and repeats, as a sentence; empty for a task without steps.
+ * @param {Steps | null} answer
+ */
+export function willRepeat(answer) {
+  const kept = answer?.retryKeeps;
+  if (!kept) return "";
+  const again = answer.steps.filter((step) => ["step", "child"].includes(step.kind) && step.name !== "warren.undo" && !kept.includes(step.name));
+  return `With the same arguments it keeps ${listed(kept) || "no step"}, and repeats ${listed(again.map((step) => step.name)) || "none"}.`;
+}
+
+/**
+ * The buttons of a held task.
+ * @param {Page} page
+ * @param {Task} task
+ * @param {Steps | null} answer
+ */
+export function repairButtons(page, task, answer) {
+  if (task.waitingFor?.reason !== "repair" || !page.may("operate")) return nothing;
+  const undone = willUndo(answer);
+  const resume = () => attempt("It goes on", () => post(["tasks", task.id, "resume"])).then(page.refresh);
+  const fail = (/** @type {boolean} */ undo) => ask({
+    title: "Fail this task?",
+    text: undo && undone ? undone : "Its steps stay as they are: no undo call runs.",
+    confirm: "Fail the task",
+    danger: true,
+    action: () => post(["tasks", task.id, "fail"], undefined, { parameters: { undo } }),
+  }).then((done) => done && page.refresh());
+  return html`${page.may("cancel") ? html`<button @click=${() => fail(true)}>Fail</button>
+    ${undone ? html`<button @click=${() => fail(false)}>Fail without undo</button>` : nothing}` : nothing}
+    <button class="primary" @click=${resume}>Resume</button>`;
+}
+
+/** @param {Steps} answer */
+export const stepNotices = ({ warnings = [], signals = [] }) => [
+  ...warnings.map((warning) => `Warning: ${warning}`),
+  ...signals.filter((one) => one.setAside).slice(-MOST_NAMES).map((one) => `Signal ${one.name} is set aside: ${one.setAside}`),
+  ...(signals.some((one) => !one.setAside) ? [`No wait has taken these signals: ${listed(signals.filter((one) => !one.setAside).map((one) => one.name))}.`] : []),
+].map((text) => html`<div class="notice"><span class="anywhere">${text}</span></div>`);
 
 /**
  * @param {Task} task

@@ -1,6 +1,9 @@
 // What a list can show of a task, and the user's choice of it.
 import { html, nothing } from "../lib/lit-html.js";
-import { between, chip, duration, named, number, quoted, time } from "./format.js";
+import { between, chip, duration, named, number, quoted, time, tone } from "./format.js";
+
+/** A held task is scheduled, but needs somebody. */
+export const stateOf = (task) => (task.waitingFor?.reason === "repair" ? html`<span class="chip ${tone("FAILED")}">held</span>` : chip(task.state));
 
 /** Each label leads to the tasks that have it, too. */
 export const labels = (all = {}) => Object.entries(all).map(([name, value]) =>
@@ -19,7 +22,7 @@ const name = ({ id, task, state, source, error, progress }) => html`<a href=${`#
   ${error ? html`<span class="sub">${error.type}: ${error.message.slice(0, 200)}</span>` : nothing}`;
 
 const ALWAYS = {
-  state: { label: "State", kind: "fit", cell: (task) => chip(task.state) },
+  state: { label: "State", kind: "fit", cell: (task) => stateOf(task) },
   task: { label: "Task", kind: "name", cell: name },
 };
 const OPTIONAL = {

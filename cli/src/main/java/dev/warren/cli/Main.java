@@ -21,6 +21,7 @@ import dev.warren.cli.up.CtlCommand;
 import dev.warren.cli.up.KeyCommand;
 import dev.warren.cli.up.PrepareBrokerCommand;
 import dev.warren.cli.up.ProducerCommand;
+import dev.warren.cli.up.RehearseCommand;
 import dev.warren.cli.up.UpCommand;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -63,6 +64,7 @@ public final class Main {
   static {
     COMMANDS.put("up", UpCommand.class);
     COMMANDS.put("producer", ProducerCommand.class);
+    COMMANDS.put("rehearse", RehearseCommand.class);
     COMMANDS.put("task", TaskCommands.class);
     COMMANDS.put("group", GroupCommands.class);
     COMMANDS.put("bulk", BulkCommands.class);

@@ -27,6 +27,9 @@ import tools.jackson.databind.JsonNode;
       BulkCommands.Cancel.class,
       BulkCommands.Retry.class,
       BulkCommands.Delete.class,
+      BulkCommands.Resume.class,
+      BulkCommands.Fail.class,
+      BulkCommands.Abandon.class,
       BulkCommands.ListOperations.class,
       BulkCommands.Get.class,
       BulkCommands.Wait.class,
@@ -116,6 +119,15 @@ public final class BulkCommands {
 
   @Command(name = "delete", description = "Deletes the finished tasks that match.")
   static final class Delete extends Start {}
+
+  @Command(name = "resume", description = "Lets the held tasks that match go on.")
+  static final class Resume extends Start {}
+
+  @Command(name = "fail", description = "Fails the held tasks that match, and undoes them.")
+  static final class Fail extends Start {}
+
+  @Command(name = "abandon", description = "Fails the held tasks that match, without their undo.")
+  static final class Abandon extends Start {}
 
   @Command(name = "list", description = "Lists operations, newest first.")
   static final class ListOperations extends ApiCommand {

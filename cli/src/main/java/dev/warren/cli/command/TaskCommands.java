@@ -35,6 +35,8 @@ import tools.jackson.databind.node.JsonNodeFactory;
       TaskCommands.SendSignal.class,
       TaskCommands.Cancel.class,
       TaskCommands.Retry.class,
+      TaskCommands.Resume.class,
+      TaskCommands.Fail.class,
       TaskCommands.Skip.class
     })
 public final class TaskCommands {
@@ -178,9 +180,11 @@ public final class TaskCommands {
       String path = "tasks/" + Api.encoded(id) + "/steps";
       Answer first = api().get(path);
       List<JsonNode> steps = new ArrayList<>(first.json().path("steps").values());
+      List<JsonNode> kept = new ArrayList<>(first.json().path("retryKeeps").values());
       for (JsonNode page = first.json(); page.has("next"); ) {
         page = api().get(path + "?cursor=" + Api.encoded(page.path("next").asString(""))).json();
         steps.addAll(page.path("steps").values());
+        kept.addAll(page.path("retryKeeps").values());
       }
       output()
           .list(
@@ -188,6 +192,19 @@ public final class TaskCommands {
               first.json().has("next") ? null : first.text(),
               Column.of("name", "kind", "state", "startedAt", "endedAt", "value"),
               "name");
+      first.json().path("warnings").forEach(warning -> note("warning: " + warning.asString("")));
+      for (JsonNode signal : first.json().path("signals")) {
+        note(
+            "signal %s %s"
+                .formatted(
+                    signal.path("name").asString(""),
+                    signal.has("setAside")
+                        ? "is set aside: " + signal.path("setAside").asString("")
+                        : "is not taken yet"));
+      }
+      if (first.json().has("retryKeeps")) {
+        note("a retry keeps these steps, and repeats all others: " + kept);
+      }
       return ExitCode.DONE;
     }
   }
@@ -207,10 +224,23 @@ public final class TaskCommands {
         description = "Its value. Default: true")
     private String value = "true";
 
+    @Option(
+        names = "--key-of",
+        paramLabel = "TASK",
+        description = "ID is the unique key of a task with this name")
+    private @Nullable String holderOf;
+
     @Override
     public Integer call() {
       String path =
-          "tasks/" + Api.encoded(id) + "/signals/" + Api.encoded(name).replace("+", "%20");
+          name.matches("\\w[\\w.-]*") // earlier producers know only this route
+              ? "tasks/" + Api.encoded(id) + "/signals/" + name
+              : "signals?to=" + Api.encoded(id) + "&name=" + Api.encoded(name);
+      if (holderOf != null) {
+        path =
+            "signals?task=%s&unique=%s&name=%s"
+                .formatted(Api.encoded(holderOf), Api.encoded(id), Api.encoded(name));
+      }
       write(api().submit(path, Body.json(value), Duration.ZERO), "id");
       return ExitCode.DONE;
     }
@@ -241,6 +271,29 @@ public final class TaskCommands {
       String body =
           from == null ? "" : JsonNodeFactory.instance.objectNode().put("from", from).toString();
       return ids.each(this, task -> api().submit(task + "/retry", Body.json(body), Duration.ZERO));
+    }
+  }
+
+  @Command(name = "resume", description = "Lets held tasks go on behind their last steps.")
+  static final class Resume extends ApiCommand {
+    @Mixin private GivenIds ids;
+
+    @Override
+    public Integer call() {
+      return ids.each(this, task -> api().send("POST", task + "/resume"));
+    }
+  }
+
+  @Command(name = "fail", description = "Ends held tasks as failed, and undoes them.")
+  static final class Fail extends ApiCommand {
+    @Mixin private GivenIds ids;
+
+    @Option(names = "--no-undo", description = "Leave their undo calls out")
+    private boolean skipsUndo;
+
+    @Override
+    public Integer call() {
+      return ids.each(this, task -> api().send("POST", task + "/fail?undo=" + !skipsUndo));
     }
   }
 

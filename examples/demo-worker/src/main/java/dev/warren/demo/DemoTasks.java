@@ -1,6 +1,8 @@
 package dev.warren.demo;
 
 import dev.warren.Signal;
+import dev.warren.TaskRef;
+import dev.warren.worker.Durable;
 import dev.warren.worker.Task;
 import dev.warren.worker.TaskContext;
 import java.time.Duration;
@@ -70,12 +72,31 @@ final class DemoTasks {
    * @param subject what is to be approved, for those who look at the task; may be left out
    * @return the signal's value
    */
-  @Task(value = "demo.approval", durable = true)
+  @Durable("demo.approval")
   public Object approval(Optional<Object> subject, TaskContext context) {
     context.step("request", String.class, () -> noted("Asked for an approval"));
     Object answer = context.awaitSignal("approval", Signal.of("approval", Object.class));
     context.step("record", String.class, () -> noted("Recorded the answer"));
     return answer;
+  }
+
+  /**
+   * {@code demo.order}: a durable task with an undo. A {@code DEMO_DAYS} that is no number holds
+   * it.
+   */
+  @Durable("demo.order")
+  public String order(TaskContext context) {
+    context.step("charge", String.class, () -> noted("Charged"));
+    context.undoWith("refund", TaskRef.of("demo.refund", String.class).with());
+    int days = Integer.parseInt(System.getenv().getOrDefault("DEMO_DAYS", "3"));
+    context.awaitSignal("packed", Signal.of("packed", Boolean.class), Duration.ofDays(days));
+    return context.step("ship", String.class, () -> noted("Shipped"));
+  }
+
+  /** {@code demo.refund}: the undo of {@code demo.order}. */
+  @Task("demo.refund")
+  public String refund() {
+    return noted("Refunded");
   }
 
   private static String noted(String text) {

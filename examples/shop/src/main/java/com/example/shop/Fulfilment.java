@@ -3,6 +3,7 @@ package com.example.shop;
 import dev.warren.Signal;
 import dev.warren.TaskRef;
 import dev.warren.worker.DoNotRetry;
+import dev.warren.worker.Durable;
 import dev.warren.worker.Task;
 import dev.warren.worker.TaskContext;
 import jakarta.persistence.EntityManager;
@@ -24,7 +25,7 @@ class Fulfilment {
     this.database = database;
   }
 
-  @Task(value = "shop.fulfil", durable = true, maxRetries = 5)
+  @Durable("shop.fulfil")
   public String fulfil(long purchase, TaskContext c) {
     c.undoWith("release", RELEASE.with(purchase));
     c.stepOnce("reserve", String.class, () -> mark(purchase, "reserved"));

@@ -117,6 +117,28 @@ class ApiCommandsTest {
   }
 
   @Test
+  void aSignalWithAnyNameGoesToAKeyAndOnlyAHeldTaskIsResumedOrFailed() {
+    String id =
+        run("task", "submit", "demo.approval", "--unique", "a/1").json().path("id").asString();
+
+    assertThat(run("task", "signal", "--key-of", "demo.approval", "a/1", "first/of; 2").exitCode())
+        .isZero();
+    assertThat(run("task", "signal", id, "second/of; 2").exitCode()).isZero();
+
+    assertThat(run("task", "steps", id).err())
+        .contains("signal first/of; 2 is not taken yet", "second/of; 2");
+    assertThat(run("task", "resume", id).err()).contains("waits for no repair");
+    assertThat(run("task", "fail", "--no-undo", id).exitCode()).isEqualTo(5);
+    assertThat(
+            run("bulk", "abandon", "--search", "id:" + id, "--dry-run")
+                .json()
+                .at("/matches/value")
+                .asInt())
+        .isZero();
+    assertThat(run("task", "cancel", id).exitCode()).isZero();
+  }
+
+  @Test
   void aDurableTaskIsSignalledListedAndRetriedFromAStep() {
     String id = run("task", "submit", "demo.approval").json().path("id").asString();
 

@@ -126,6 +126,20 @@ class ConsoleTest extends ConsolePages {
   }
 
   @Test
+  void aHeldTaskOffersItsRepairs() {
+    browser.open("tasks/" + post("tasks", Map.of("task", "demo.approval", "args", List.of(1, 2))));
+    browser.awaitText("It is held");
+    browser.photograph("held");
+    browser.click("Resume");
+    browser.awaitText("It goes on");
+    browser.awaitText("It is held");
+
+    browser.click("Fail");
+    browser.awaitText("no undo call runs");
+    browser.press(org.openqa.selenium.Keys.ESCAPE);
+  }
+
+  @Test
   void theChildrenOfAWorkflowAreAGraph() {
     Map<String, Object> call = Map.of("task", "demo.sleep", "args", List.of(0));
     List<Object> stages = List.of(Map.of("calls", List.of(call, call)), Map.of("call", call));
