@@ -1,11 +1,14 @@
 package dev.warren.benchmark;
 
+import dev.warren.StoredTasks;
+import dev.warren.Warren;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -15,10 +18,13 @@ import java.util.stream.Stream;
  * JVM, and starts each workflow there without a queue.
  *
  * <p>Arguments beside those of {@link Benchmark}: {@code callers} (32), {@code sleepers} (100000),
- * and {@code parts}: some of {@code rate,backlog,latency,resume,sleepers}.
+ * and {@code parts}: some of {@code rate,backlog,latency,resume,sleepers}. The parts {@code
+ * rehearse} and {@code continue} have no peer, and run by themselves; {@code continues} is the
+ * number of rounds (10000).
  */
 final class DurableBenchmark {
   private static final int BACKLOG = 4000;
+  private static final String HEAP = "64m";
 
   private final Arguments arguments;
   private final Path folder;
@@ -32,6 +38,11 @@ final class DurableBenchmark {
   void run() throws Exception {
     System.out.println("Logs: " + folder);
     int callers = arguments.number("callers", 32);
+    List<String> parts = arguments.list("parts", "rate,backlog,latency,resume,sleepers");
+    if (List.of("rehearse", "continue").containsAll(parts)) {
+      alone(parts, callers);
+      return;
+    }
 
     try (StoredStack stack = new StoredStack(arguments, folder, "durable");
         RemoteClient peer = RemoteClient.peer(arguments, folder, DurableLoad.DBOS_SIDE)) {
@@ -47,7 +58,7 @@ final class DurableBenchmark {
       for (SideRounds side : sides.get()) {
         side.warmUp(callers, Duration.ofSeconds(arguments.number("warm-up", 30)));
       }
-      for (String part : arguments.list("parts", "rate,backlog,latency,resume,sleepers")) {
+      for (String part : parts) {
         switch (part) {
           case "rate" -> measure("three steps, " + callers + " callers", sides.get(), callers);
           case DurableLoad.BACKLOG ->
@@ -73,6 +84,49 @@ final class DurableBenchmark {
       }
     }
     report.write(arguments);
+  }
+
+  private void alone(List<String> parts, int slots) throws Exception {
+    try (StoredStack stack = new StoredStack(arguments, folder, "long")) {
+      stack.addEngine(Map.of());
+      stack.addWorker(slots);
+      if (parts.contains("continue")) {
+        continues();
+      }
+      if (parts.contains("rehearse")) {
+        rehearse(stack);
+        stack
+            .addClient(DurableLoad.WARREN)
+            .round(DurableLoad.SLEEP, arguments.number("sleepers", 100_000), Duration.ZERO);
+        rehearse(stack);
+      }
+    }
+  }
+
+  /** The heap is the same with any number of tasks. */
+  private static void rehearse(StoredStack stack) throws Exception {
+    long began = System.nanoTime();
+    String result = stack.rehearse(HEAP);
+    System.out.printf(
+        "%.1f s with the start of its JVM, in a heap of %s: %s%n",
+        (System.nanoTime() - began) / 1e9, HEAP, result);
+  }
+
+  private void continues() throws Exception {
+    int tenth = Math.max(1, arguments.number("continues", 10_000) / 10);
+    try (Warren warren = StoredStack.connect(arguments, "long")) {
+      StoredTasks tasks = warren.stored();
+      long[] marks =
+          tasks
+              .result(tasks.enqueue(NothingWorker.LOOP.with(0, 10 * tenth, new long[11])))
+              .get(Duration.ofHours(1));
+      System.out.printf(
+          "Milliseconds for a round of a task that continues %,d times, by tenths:", 10 * tenth);
+      for (int i = 1; i < Objects.requireNonNull(marks).length; i++) {
+        System.out.printf(" %.1f", (marks[i] - marks[i - 1]) / 1e6 / tenth);
+      }
+      System.out.println();
+    }
   }
 
   /** The sleepers are in one of two stores, so that the two can take turns. */

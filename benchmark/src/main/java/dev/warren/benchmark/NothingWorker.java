@@ -2,6 +2,7 @@ package dev.warren.benchmark;
 
 import dev.warren.Signal;
 import dev.warren.TaskRef;
+import dev.warren.worker.Durable;
 import dev.warren.worker.Task;
 import dev.warren.worker.TaskContext;
 import java.time.Duration;
@@ -28,6 +29,7 @@ public class NothingWorker {
   static final TaskRef<Long> NOW = TaskRef.of("bench.now", Long.class);
   static final TaskRef<Integer> THREE_STEPS = TaskRef.of("bench.three_steps", Integer.class);
   static final TaskRef<Integer> AWAIT = TaskRef.of("bench.await", Integer.class);
+  static final TaskRef<long[]> LOOP = TaskRef.of("bench.loop", long[].class);
   static final Signal<Integer> GO = Signal.of("go", Integer.class);
 
   /** Returns what it is given. */
@@ -83,5 +85,18 @@ public class NothingWorker {
       c.step("step-" + i, Integer.class, () -> steps);
     }
     return c.awaitSignal("go", GO, Duration.ofDays(30)).orElse(0);
+  }
+
+  /**
+   * Takes a step and continues, so many times. Returns when each tenth of its rounds has begun, and
+   * its end.
+   */
+  @Durable("bench.loop")
+  public long[] loop(int round, int rounds, long[] marks, TaskContext c) {
+    long now = c.step("now", Long.class, NothingWorker::nanosSince1970);
+    if (round % (rounds / 10) == 0) {
+      marks[round / (rounds / 10)] = now;
+    }
+    return round == rounds ? marks : c.continueAs(LOOP.with(round + 1, rounds, marks));
   }
 }

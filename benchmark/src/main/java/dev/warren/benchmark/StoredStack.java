@@ -3,12 +3,14 @@ package dev.warren.benchmark;
 import dev.warren.Warren;
 import dev.warren.WarrenSettings;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -78,12 +80,35 @@ final class StoredStack implements AutoCloseable {
 
   /** Starts a {@link NothingWorker}. */
   Server addWorker(int slots) throws IOException {
+    worker =
+        Server.start(log("worker"), build.benchmark(NothingWorker.ROLE), workerSettings(slots));
+    return worker;
+  }
+
+  /**
+   * Runs a {@link NothingWorker} that only rehearses, with a heap of this size. Returns its report.
+   */
+  String rehearse(String heap) throws IOException, InterruptedException {
+    Map<String, String> settings = workerSettings(1);
+    settings.put("warren.worker.rehearse", "only");
+    List<String> program = new ArrayList<>(List.of("-Xmx" + heap, "-XX:+ExitOnOutOfMemoryError"));
+    program.addAll(build.benchmark(NothingWorker.ROLE));
+    try (Server rehearsal = Server.start(log("rehearsal"), program, settings)) {
+      rehearsal.process().onExit().orTimeout(30, TimeUnit.MINUTES).join();
+    }
+    return Files.readAllLines(log("rehearsal")).stream()
+        .filter(line -> line.startsWith("[rehearsal] Safe"))
+        .findFirst()
+        .orElseThrow(
+            () -> new IllegalStateException("the rehearsal has failed; see " + log("rehearsal")));
+  }
+
+  private Map<String, String> workerSettings(int slots) {
     Map<String, String> settings = new HashMap<>(settings(arguments, name));
     settings.put("spring.main.web-application-type", "none");
     settings.putAll(Workers.telemetry(Workers.Kind.THREAD));
     settings.put("warren.worker.concurrency", String.valueOf(slots));
-    worker = Server.start(log("worker"), build.benchmark(NothingWorker.ROLE), settings);
-    return worker;
+    return settings;
   }
 
   /** Starts a {@link LoadClient}, after the engines. */

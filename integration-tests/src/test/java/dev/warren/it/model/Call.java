@@ -37,6 +37,7 @@ final class Call {
 
   boolean isCancelled;
   boolean isSignalled;
+  boolean isFailedByHand;
 
   Call(String program, Line line, @Nullable Call retryOf) {
     this.program = program;

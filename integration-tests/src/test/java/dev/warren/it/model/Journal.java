@@ -5,6 +5,7 @@ import dev.warren.worker.TaskContext;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -43,6 +44,8 @@ final class Journal {
   private final Map<Integer, Line> calls = new ConcurrentHashMap<>();
   private final Map<Integer, CompletableFuture<Boolean>> releases = new ConcurrentHashMap<>();
 
+  private final Set<Integer> mended = ConcurrentHashMap.newKeySet();
+
   static long tick() {
     return TICKS.incrementAndGet();
   }
@@ -55,6 +58,11 @@ final class Journal {
   /** Lets the runs of all calls so far end. */
   void release() {
     releases.values().forEach(release -> release.complete(true));
+  }
+
+  boolean meetsItsBug(int number) {
+    return Objects.requireNonNull(calls.get(number)).options().contains(Option.BUG)
+        && mended.add(number);
   }
 
   long run(int number, TaskContext context, LongConsumer effect) {

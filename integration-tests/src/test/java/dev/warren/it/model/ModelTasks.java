@@ -51,6 +51,9 @@ public class ModelTasks {
   public long durable(String program, int number, Object payload, TaskContext context) {
     Long run = context.step("run", Long.class, () -> plain(program, number, payload, context));
     context.awaitSignal("wait", GO);
+    if (journal(program).meetsItsBug(number)) {
+      throw new NoSuchMethodError("a bug");
+    }
     return context.apply("child", ECHO.with(run));
   }
 

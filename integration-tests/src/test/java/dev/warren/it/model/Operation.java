@@ -8,6 +8,7 @@ import dev.warren.it.model.Program.Kind;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Supplier;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -110,6 +111,21 @@ enum Operation {
     }
   },
 
+  RESUME {
+    @Override
+    void perform(Trial trial, Call call, Door door) throws InterruptedException {
+      repair(trial, call, door, "/resume", () -> trial.site.tasks.resume(call.id()));
+    }
+  },
+
+  FAIL {
+    @Override
+    void perform(Trial trial, Call call, Door door) throws InterruptedException {
+      call.isFailedByHand = true;
+      repair(trial, call, door, "/fail", () -> trial.site.tasks.fail(call.id(), true));
+    }
+  },
+
   RETRY {
     @Override
     void perform(Trial trial, Call call, Door door) throws InterruptedException {
@@ -173,4 +189,20 @@ enum Operation {
   private static final Duration MOMENT = Duration.ofMillis(1_500);
 
   abstract void perform(Trial trial, Call call, Door door) throws InterruptedException;
+
+  private static void repair(
+      Trial trial, Call call, Door door, String route, Supplier<Boolean> inJava)
+      throws InterruptedException {
+    if (call.line.kind() == Kind.DURABLE && call.has(Option.BUG)) {
+      trial.sync();
+      trial.release();
+      Trial.poll(MOMENT, () -> Trial.isHeld(trial.get(call.path())));
+    }
+    try {
+      trial.patiently(
+          () -> door == Door.REST ? trial.post(call.path() + route, Map.of()) : inJava.get());
+    } catch (TaskRefusedException notHeld) {
+      // If it is held, the end of the program resumes it.
+    }
+  }
 }

@@ -43,6 +43,8 @@ final class Rules {
           case "EXPIRED" -> life.retryOf() == null && life.newest().has(Option.EXPIRY);
           case "FAILED" ->
               life.has(Option.TIME_LIMIT)
+                  || (life.has(Option.BUG)
+                      && life.calls().stream().anyMatch(call -> call.isFailedByHand))
                   || (life.newest().has(Option.FLAKY)
                       && (!life.has(Option.RETRIES) || life.isCancelled()));
           default -> false;

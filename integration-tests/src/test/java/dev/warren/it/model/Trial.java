@@ -280,9 +280,12 @@ final class Trial {
     return true;
   }
 
-  /** Also lets a key go on that this call's failure has stopped. */
+  /** Also resumes a held task, and lets a key go on that this call's failure has stopped. */
   private boolean hasEnded(Call call) {
     JsonNode view = get(call.path());
+    if (isHeld(view)) {
+      site.rest.post(call.path() + "/resume", Map.of());
+    }
     if (view.path("state").asString().equals("FAILED")) {
       call.touch();
       site.rest.post(Site.TASKS + "/" + id(view) + "/skip", Map.of());
@@ -336,6 +339,10 @@ final class Trial {
 
   static TaskId<Long> id(JsonNode view) {
     return TaskId.of(view.path("id").asString(), ModelTasks.ECHO);
+  }
+
+  static boolean isHeld(JsonNode view) {
+    return view.at("/waitingFor/reason").asString("").equals("repair");
   }
 
   static boolean isFinished(JsonNode view) {
