@@ -11,6 +11,7 @@ import dev.warren.WarrenException.ConfigurationException;
 import dev.warren.WarrenSettings;
 import dev.warren.test.rig.Rig;
 import dev.warren.wire.WireFormat;
+import dev.warren.worker.Rehearsal;
 import dev.warren.worker.TaskInterceptor;
 import dev.warren.worker.execute.DeclaredTask;
 import dev.warren.worker.execute.PlainTasks;
@@ -218,6 +219,25 @@ public final class WarrenProbe implements AutoCloseable {
   /** Returns the attempts of a stored task, the oldest first. Not in the mode BROKER. */
   public List<AttemptStatus> attempts(TaskId<?> id) {
     return lookUps().attempts(id);
+  }
+
+  /**
+   * Says what a build would do to the unfinished stored tasks, as {@code warren rehearse} does. Not
+   * in the mode BROKER.
+   *
+   * @param build objects with all tasks of the new build; none for those of this probe
+   */
+  public Rehearsal rehearse(Object... build) {
+    return lookUps().rig().rehearse(List.of(build));
+  }
+
+  /**
+   * Lets all held tasks go on, as the deployment of another build does, and runs all that is due
+   * then. Not in the mode BROKER.
+   */
+  public WarrenProbe resumeHeld() {
+    lookUps().search("held:true").forEach(warren.stored()::resume);
+    return drain();
   }
 
   private LookUps lookUps() {

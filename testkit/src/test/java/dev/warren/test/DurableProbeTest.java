@@ -92,6 +92,26 @@ class DurableProbeTest {
     assertThat(keys).hasSize(1);
   }
 
+  static final class WithAParameter {
+    @Task(value = "fulfil", durable = true)
+    public String fulfil(int order) {
+      return "done";
+    }
+  }
+
+  @Test
+  void aRehearsalFindsArgumentsThatNoLongerBindAndNamesThatAreGone() {
+    tasks.enqueue(FULFIL.with());
+    tasks.enqueue(NOTE.with("later").countdown(Duration.ofDays(1)));
+    probe.drain();
+
+    assertThat(probe.rehearse().findings()).isEmpty();
+    assertThat(probe.rehearse(new WithAParameter()).toString())
+        .contains(
+            "1 fulfil would be held", "1 note would fail: this build has no task of that name");
+    assertThat(effects).containsExactly("charge");
+  }
+
   @Test
   void aStoredChainRunsInMemory() {
     TaskId<String> id = tasks.enqueue(Chain.of(NOTE.with("a")).then(NOTE.with()));

@@ -6,6 +6,7 @@ import dev.warren.engine.db.SqlValues;
 import dev.warren.engine.dispatch.OutboxRelay;
 import dev.warren.engine.dispatch.PublishedMarker;
 import dev.warren.engine.dispatch.TaskPublisher;
+import dev.warren.engine.durable.RepairLoop;
 import dev.warren.engine.flow.Admission;
 import dev.warren.engine.flow.Limits;
 import dev.warren.engine.intake.ReplyForwarder;
@@ -107,6 +108,7 @@ public final class SteppedEngine implements AutoCloseable {
     bean(WorkerDeclarations.class).close();
     bean(QueueDiscovery.class).close();
     bean(Housekeeping.class).close();
+    bean(RepairLoop.class).close();
   }
 
   /** One of the engine's services. Thread-safe. */

@@ -86,6 +86,24 @@ class PurchasesTest {
   }
 
   @Test
+  void aDeliveryThatMeetsABugIsHeldAndShippedAfterTheFix(WarrenProbe warren) {
+    long purchase = delivered();
+    warren.drain();
+    database.execute(
+        "alter table purchase add constraint typo check (status <> 'shipped' or id <> %d)"
+            .formatted(purchase));
+
+    deliveries.pay(purchase, new Fulfilment.Payment("card-7"));
+    warren.advance(Duration.ofDays(7));
+    assertThat(warren.tasks("held:true")).hasSize(1);
+    assertThat(status(purchase)).isEqualTo("reserved");
+
+    database.execute("alter table purchase drop constraint typo");
+    warren.resumeHeld();
+    assertThat(status(purchase)).isEqualTo("shipped");
+  }
+
+  @Test
   void aPurchaseThatIsNotPaidInThreeDaysIsReleased(WarrenProbe warren) {
     long purchase = delivered();
 

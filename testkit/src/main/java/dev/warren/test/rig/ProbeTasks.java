@@ -131,4 +131,18 @@ final class ProbeTasks extends ForwardingTasks implements Intake {
     super.signal(id, signal, value);
     rig.submitted();
   }
+
+  @Override
+  public boolean resume(TaskId<?> id) {
+    boolean wasHeld = super.resume(id);
+    rig.submitted();
+    return wasHeld;
+  }
+
+  @Override
+  public boolean fail(TaskId<?> id, boolean undo) {
+    boolean wasHeld = super.fail(id, undo);
+    rig.submitted();
+    return wasHeld;
+  }
 }

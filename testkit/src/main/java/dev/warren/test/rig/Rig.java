@@ -17,6 +17,8 @@ import dev.warren.rabbit.inprocess.InProcessBroker.QueueView;
 import dev.warren.rabbit.publish.DelayLevels;
 import dev.warren.telemetry.WarrenTelemetry;
 import dev.warren.wire.WireFormat;
+import dev.warren.worker.Rehearsal;
+import dev.warren.worker.execute.PlainTasks;
 import dev.warren.worker.execute.TaskRegistry;
 import dev.warren.worker.runtime.WorkerRuntime;
 import java.time.Clock;
@@ -186,6 +188,20 @@ public final class Rig implements AutoCloseable {
   public <S, T extends @Nullable Object> T ask(Class<S> service, Function<S, T> question) {
     drain.settle();
     return apart(() -> question.apply(site.engine.bean(service)));
+  }
+
+  /**
+   * Tries the tasks of these objects, or else the worker's own, against the unfinished stored ones.
+   */
+  public Rehearsal rehearse(List<Object> build) {
+    WorkerRuntime runtime = worker;
+    if (runtime == null) {
+      throw new IllegalStateException("a rehearsal needs a worker; this application has none");
+    }
+    TaskRegistry tasks = build.isEmpty() ? runtime.registry() : new TaskRegistry(client.wire());
+    build.forEach(object -> PlainTasks.register(object, tasks));
+    drain.settle();
+    return apart(() -> runtime.rehearse(tasks));
   }
 
   // --- time --------------------------------------------------------------------------------------

@@ -259,7 +259,7 @@ final class RunningSteps implements Steps {
    */
   private StepRecord run(Begun step, Retry retry, boolean isOnce, Callable<@Nullable Object> code) {
     String name = step.name();
-    Instant startedAt = Instant.now();
+    Instant startedAt = wire.clock().now();
     for (int tries = journal.tried(name).tries() + 1; ; tries++) {
       Exception thrown;
       StepTimer timer = new StepTimer(retry.timeLimit());
@@ -298,7 +298,7 @@ final class RunningSteps implements Steps {
 
   private String inTransaction(String name, int tries, Callable<String> code) throws Exception {
     String marker = idempotencyKey();
-    Instant startedAt = Instant.now();
+    Instant startedAt = wire.clock().now();
     return new String(
         once.get()
             .run(
@@ -397,7 +397,7 @@ final class RunningSteps implements Steps {
     if (step == null
         ? journal.begin(name, Kind.UNDO).recorded() == null
         : journal.beginUndoInside(name, step.isOnce)) {
-      journal.record(List.of(journal.next(name, Kind.UNDO, entry(name, call), Instant.now())));
+      journal.record(List.of(journal.next(name, Kind.UNDO, entry(name, call), wire.clock().now())));
     }
   }
 
@@ -431,7 +431,7 @@ final class RunningSteps implements Steps {
 
   @Override
   public void sleepUntil(String name, Instant timestamp) {
-    Instant latest = Instant.now().plus(LONGEST_WAIT);
+    Instant latest = wire.clock().now().plus(LONGEST_WAIT);
     await(
         name,
         Kind.SLEEP,
@@ -575,7 +575,7 @@ final class RunningSteps implements Steps {
       return step;
     }
     return journal.suspend(
-        step == null ? journal.next(begun.name(), kind, places, Instant.now()) : step,
+        step == null ? journal.next(begun.name(), kind, places, wire.clock().now()) : step,
         condition.get());
   }
 
@@ -610,7 +610,7 @@ final class RunningSteps implements Steps {
       if (step == null) {
         step =
             journal.next(
-                begun.name(), Kind.CHILD, entry(begun.name(), calls.get(i)), Instant.now());
+                begun.name(), Kind.CHILD, entry(begun.name(), calls.get(i)), wire.clock().now());
         fresh.add(step);
       }
       children.add(
@@ -660,7 +660,8 @@ final class RunningSteps implements Steps {
               .filter(step -> step.endedAt() != null)
               .min(Comparator.comparing(step -> Objects.requireNonNull(step.endedAt())))
               .orElseGet(() -> journal.suspend(null, Condition.ofChildren(open(children), 1)));
-      choice = journal.next(begun.name(), Kind.STEP, written(name, first.name()), Instant.now());
+      choice =
+          journal.next(begun.name(), Kind.STEP, written(name, first.name()), wire.clock().now());
       journal.record(List.of(choice));
     }
     String winner = read(choice, wire.mapper().constructType(String.class));

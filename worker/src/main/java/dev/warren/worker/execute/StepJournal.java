@@ -294,7 +294,7 @@ final class StepJournal {
       }
       begin(name, Kind.STEP);
       loose.add(name); // the guard may be removed, or the version rolled back
-      record(List.of(next(name, Kind.STEP, "true", Instant.now())));
+      record(List.of(next(name, Kind.STEP, "true", line.wire().clock().now())));
     }
     history.ask(name);
     return true;
@@ -387,7 +387,7 @@ final class StepJournal {
               .formatted(name, StepRecord.MOST_BYTES_IN_ALL, MOST_UNDO_BYTES));
     }
     UUID child = kind == Kind.CHILD ? StepRecord.childId(scope, name) : null;
-    Instant endedAt = kind == Kind.STEP || kind == Kind.UNDO ? Instant.now() : null;
+    Instant endedAt = kind == Kind.STEP || kind == Kind.UNDO ? line.wire().clock().now() : null;
     return new StepRecord(name, history.nextNumber(), kind, value, null, child, startedAt, endedAt);
   }
 
@@ -466,7 +466,14 @@ final class StepJournal {
   private StepRecord failure(
       String name, Kind kind, FailedStep tried, TaskError error, Instant startedAt) {
     return new StepRecord(
-        name, history.nextNumber(), kind, tried.text(), error, null, startedAt, Instant.now());
+        name,
+        history.nextNumber(),
+        kind,
+        tried.text(),
+        error,
+        null,
+        startedAt,
+        line.wire().clock().now());
   }
 
   // --- waits -------------------------------------------------------------------------------------
@@ -493,7 +500,9 @@ final class StepJournal {
     }
     StepRecord again =
         ended.ended(
-            places, new TaskError("SignalDoesNotFit", Outcome.bounded(why), null), Instant.now());
+            places,
+            new TaskError("SignalDoesNotFit", Outcome.bounded(why), null),
+            line.wire().clock().now());
     return waited(
         Verb.DECLINE,
         List.of(Hash.of(String.valueOf(ended.value())).hex()),
@@ -512,7 +521,14 @@ final class StepJournal {
   synchronized Unwinding continueAs(String call) {
     StepRecord entry =
         new StepRecord(
-            "continueAs", history.nextNumber(), Kind.CHILD, call, null, null, Instant.now(), null);
+            "continueAs",
+            history.nextNumber(),
+            Kind.CHILD,
+            call,
+            null,
+            null,
+            line.wire().clock().now(),
+            null);
     return hold(String.valueOf(giveUp(Verb.CONTINUE, List.of(), List.of(entry), null).detail()));
   }
 
@@ -552,7 +568,7 @@ final class StepJournal {
   /** Records the tries of a step, and unwinds the run until its next one is due. */
   synchronized Unwinding backOff(
       String name, FailedStep tried, TaskError error, Exception thrown, Duration wait) {
-    record(List.of(failure(name, Kind.ATTEMPT, tried, error, Instant.now())));
+    record(List.of(failure(name, Kind.ATTEMPT, tried, error, line.wire().clock().now())));
     if (note == null && (backOff == null || wait.compareTo(backOff) > 0)) {
       backOff = wait;
       cause = thrown;
@@ -689,8 +705,8 @@ final class StepJournal {
                     null,
                     step.error(),
                     null,
-                    Instant.now(),
-                    Instant.now()))
+                    line.wire().clock().now(),
+                    line.wire().clock().now()))
         .toList();
   }
 

@@ -203,8 +203,13 @@ public final class WorkerRuntime {
    * @throws dev.warren.WarrenException if no engine answers
    */
   public Rehearsal rehearse() {
+    return rehearse(slot.registry());
+  }
+
+  /** As above, for the tasks of another build. */
+  public Rehearsal rehearse(TaskRegistry build) {
     try (StepClient engine = new StepClient(broker, context.wire(), timer)) {
-      return new Rehearser(slot.registry(), context.wire(), engine, timer).run(queueNames());
+      return new Rehearser(build, context.wire(), engine, timer).run(queueNames());
     }
   }
 
