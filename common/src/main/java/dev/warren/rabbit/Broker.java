@@ -8,6 +8,7 @@ import dev.warren.QueueType;
 import dev.warren.WarrenException;
 import dev.warren.WarrenException.AccessRefusedException;
 import dev.warren.WarrenException.BrokerUnavailableException;
+import dev.warren.WarrenException.EngineUnavailableException;
 import dev.warren.WarrenSettings;
 import dev.warren.rabbit.connection.BrokerLink;
 import dev.warren.rabbit.connection.ConnectionProperties;
@@ -70,6 +71,7 @@ public final class Broker implements AutoCloseable {
   private final AtomicInteger commands = new AtomicInteger();
   private final @Nullable InProcessBroker inProcess;
   private volatile Runnable engineNeeded = () -> {}; // set once
+  private volatile boolean isEngineGone;
 
   /**
    * Prepares both connections; {@link #start} opens them.
@@ -154,9 +156,32 @@ public final class Broker implements AutoCloseable {
     engineNeeded = start;
   }
 
-  /** Call it before a message to an engine, on the caller's thread. */
+  /**
+   * Notes whether this process's engine has stopped. Only a broker in this process then has no
+   * other one.
+   */
+  public void engineHasStopped(boolean hasStopped) {
+    isEngineGone = hasStopped && inProcess != null;
+  }
+
+  /**
+   * Call it before a message to an engine, on the caller's thread.
+   *
+   * @throws EngineUnavailableException if none can come any more
+   */
   public void needsEngine() {
+    if (isEngineGone) {
+      throw new EngineUnavailableException(
+          "the engine has stopped with its application, and nothing was done; a transaction can still enqueue for the next start");
+    }
     engineNeeded.run();
+  }
+
+  /** Says why a reply queue does not exist yet. */
+  public String whyUndeclared(String replyQueue) {
+    return state() == State.DOWN
+        ? publishing().unreachable()
+        : "the broker has not yet declared reply queue '" + replyQueue + "'";
   }
 
   /** Whether a test gives the tasks to the worker, one at a time. No message is lost then. */

@@ -22,6 +22,7 @@ import dev.warren.it.kit.ShortLivedJvm;
 import dev.warren.worker.Isolation;
 import dev.warren.worker.PoolInitializer;
 import dev.warren.worker.Task;
+import dev.warren.worker.WorkerProperties;
 import dev.warren.worker.plain.Worker;
 import dev.warren.worker.pool.PoolWorker;
 import java.io.IOException;
@@ -175,6 +176,21 @@ class LocalWarrenTest {
         .isInstanceOf(PoolBrokenException.class);
     pool.close();
     assertThat(pool.join(Deadline.TASK)).isTrue();
+  }
+
+  @Test
+  void aTaskFailsIfNoChildStartsAndItsWorkerStaysReady() throws Exception {
+    WorkerProperties properties =
+        WorkerProperties.defaults()
+            .withChild(
+                WorkerProperties.ChildProperties.defaults()
+                    .withJvmArgs(List.of("-XX:NoSuchOption=1")));
+    Worker worker = Worker.builder(warren).register(new Tasks()).properties(properties).start();
+
+    assertThatThrownBy(() -> warren.pool().applyAsync(APART).get(Deadline.TASK))
+        .hasMessageContaining("ChildDoesNotStart")
+        .hasMessageContaining("NoSuchOption");
+    assertThat(worker.isReady()).isTrue();
   }
 
   @Test

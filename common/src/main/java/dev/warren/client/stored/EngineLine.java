@@ -224,7 +224,7 @@ final class EngineLine implements ReplyListener.Handler, SharedRequests.Line, Au
         if (!replies().isDeclared(String.valueOf(message.replyTo()))) {
           return CompletableFuture.failedFuture(
               new BrokerUnavailableException(
-                  "the broker has not yet declared reply queue '" + message.replyTo() + "'", null));
+                  broker.whyUndeclared(String.valueOf(message.replyTo())), null));
         }
         return isPersistent ? sender.send(queue, message) : sender.sendTransient(queue, message);
       }

@@ -68,8 +68,7 @@ final class Submission extends RetryingPublish {
     return replyTo == null || warren.isReplyQueueDeclared(replyTo)
         ? sender.send(queue, message)
         : CompletableFuture.failedFuture(
-            new BrokerUnavailableException(
-                "the broker has not yet declared reply queue '" + replyTo + "'", null));
+            new BrokerUnavailableException(warren.broker().whyUndeclared(replyTo), null));
   }
 
   @Override

@@ -3,6 +3,7 @@ package dev.warren.engine.dispatch;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.warren.engine.db.Database;
 import dev.warren.rabbit.connection.HostName;
+import dev.warren.wire.codec.ShortText;
 import java.time.Duration;
 import java.util.UUID;
 import java.util.function.Function;
@@ -56,7 +57,17 @@ final class LeaseRow {
   /** Takes or extends the lease, unless another holder has it. Returns whether this one has it. */
   boolean hold() {
     return database.read(
-            () -> database.sql(hold).param("me", me).param("host", HostName.get()).update())
+            () ->
+                database
+                    .sql(hold)
+                    .param("me", me)
+                    .param(
+                        "host",
+                        ShortText.of(HostName.get(), 200)
+                            + " (pid "
+                            + ProcessHandle.current().pid()
+                            + ")")
+                    .update())
         > 0;
   }
 

@@ -12,6 +12,8 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.context.ApplicationContext;
@@ -27,6 +29,8 @@ import org.springframework.validation.beanvalidation.LocalValidatorFactoryBean;
 public final class EmbeddedEngine implements SmartLifecycle, EarlyEngine {
   /** The phase in which the engine starts and stops. */
   public static final int PHASE = -1000;
+
+  private static final Logger log = LoggerFactory.getLogger(EmbeddedEngine.class);
 
   private record Running(OwnDatabase database, GenericApplicationContext context) {}
 
@@ -56,6 +60,12 @@ public final class EmbeddedEngine implements SmartLifecycle, EarlyEngine {
       context.registerBean("validator", LocalValidatorFactoryBean.class, PrivateContext::validator);
       context.refresh();
       running = new Running(database, context);
+      Broker broker = context.getBean(Broker.class);
+      broker.engineHasStopped(false);
+      if (broker.inProcess() != null && database.pool().getJdbcUrl().startsWith("jdbc:h2:mem:")) {
+        log.warn(
+            "Stored tasks end with this process, because the database is in memory. To keep them, set spring.datasource.url to a file of H2 or to PostgreSQL");
+      }
     } catch (RuntimeException | Error e) {
       database.close();
       throw e;
@@ -100,6 +110,7 @@ public final class EmbeddedEngine implements SmartLifecycle, EarlyEngine {
     Running was = running;
     running = null;
     if (was != null) {
+      was.context().getBean(Broker.class).engineHasStopped(true);
       was.context().close();
       was.database().close();
     }

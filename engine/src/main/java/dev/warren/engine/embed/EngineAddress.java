@@ -58,7 +58,8 @@ final class EngineAddress {
   private static HikariDataSource addressOf(@Nullable DataSource source) {
     if (source == null) {
       throw new ConfigurationException(
-          "the engine needs a database, and the application has no primary data source; " + SET_URL,
+          "the engine needs a database, and the application has no primary data source; add spring-boot-starter-jdbc with H2 or PostgreSQL, or "
+              + SET_URL,
           null);
     }
     try {

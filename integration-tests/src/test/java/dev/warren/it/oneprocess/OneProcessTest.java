@@ -9,12 +9,18 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.warren.StoredTasks;
 import dev.warren.TaskId;
+import dev.warren.TaskRef;
+import dev.warren.TaskStatus;
 import dev.warren.Warren;
 import dev.warren.WarrenException.EngineUnavailableException;
+import dev.warren.engine.embed.EmbeddedEngine;
 import dev.warren.it.kit.Ci;
+import dev.warren.it.kit.Deadline;
 import dev.warren.rabbit.inprocess.InProcessBroker;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -97,6 +103,37 @@ class OneProcessTest {
       for (TaskId<Integer> id : ids) {
         assertThat(one.result(id)).isEqualTo(text.length());
       }
+    }
+  }
+
+  @Test
+  void aTaskThatTheWorkerDoesNotKnowNeverCountsAsBegunAndFailsInTime() {
+    try (Instance one =
+        new Instance(database).set("warren.worker.unknown-task-ttl", "3s").start()) {
+      TaskId<Object> id = one.tasks().enqueue(TaskRef.of("typo", Object.class).with());
+      Set<TaskStatus.State> seen = new HashSet<>();
+
+      Deadline.await(
+          "it fails",
+          Deadline.TASK,
+          () -> {
+            seen.add(one.status(id).state());
+            return seen.contains(TaskStatus.State.FAILED);
+          });
+
+      assertThat(seen).doesNotContain(TaskStatus.State.STARTED);
+      assertThat(one.status(id).failure()).hasMessageContaining("NotRegistered");
+    }
+  }
+
+  @Test
+  void afterTheEngineHasStoppedEnqueueSaysThatNothingWasDone() {
+    try (Instance one = new Instance(database).start()) {
+      one.beans.getBean(EmbeddedEngine.class).stop();
+
+      assertThatThrownBy(() -> one.tasks().enqueue(PLAIN.with("late")))
+          .isInstanceOf(EngineUnavailableException.class)
+          .hasMessageContaining("nothing was done");
     }
   }
 }

@@ -17,7 +17,7 @@ public class MissingMvcAutoConfiguration {
   MissingMvcAutoConfiguration() {
     throw new ConfigurationException(
         "the console needs Spring MVC: add spring-boot-starter-webmvc, or set"
-            + " warren.console.enabled=false and use a separate producer for the console",
+            + " warren.console.enabled=false",
         null);
   }
 }

@@ -199,7 +199,8 @@ public class WorkerAutoConfiguration {
           () ->
               broker.isStepped()
                   ? threads
-                  : processes(broker.settings(), wire, registry, properties, origin, tasks));
+                  : processes(broker.settings(), wire, registry, properties, origin, tasks)
+                      .alone(broker.inProcess() != null));
     }
 
     private static ProcessExecutor processes(

@@ -333,10 +333,11 @@ public final class Worker implements AutoCloseable {
                       registry, timer, TaskLogs.of(own.captureLogs()), own.stackAt()),
                   () ->
                       new ProcessExecutor(
-                          registry,
-                          wire,
-                          ChildSettings.of(own, PlainChild.inheritedVariables(), maxBytes),
-                          () -> child.orders(own, maxBytes, PlainChild.inheritedProperties()))),
+                              registry,
+                              wire,
+                              ChildSettings.of(own, PlainChild.inheritedVariables(), maxBytes),
+                              () -> child.orders(own, maxBytes, PlainChild.inheritedProperties()))
+                          .alone(broker.inProcess() != null)),
           WorkerTelemetry.NONE,
           WarrenTelemetry.NONE);
     }

@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
@@ -44,6 +45,7 @@ import org.slf4j.LoggerFactory;
 public final class ProcessExecutor implements TaskExecutor {
 
   private static final Logger log = LoggerFactory.getLogger(ProcessExecutor.class);
+  private static final int MOST_FAILED_STARTS = 3;
   private static final Duration REAP = Duration.ofSeconds(5);
   private static final Duration COMMIT_POLL = Duration.ofMillis(10);
 
@@ -59,6 +61,7 @@ public final class ProcessExecutor implements TaskExecutor {
   private final ChildPool pool;
   private final Map<Thread, Run> runs = new ConcurrentHashMap<>(); // by the slot's thread
   private volatile ObjIntConsumer<String> onFailedStart = (why, inARow) -> {};
+  private volatile boolean isAlone;
 
   private record Run(Child child, ChildAttempt attempt) {
 
@@ -97,6 +100,15 @@ public final class ProcessExecutor implements TaskExecutor {
     onFailedStart = listener;
   }
 
+  /**
+   * Sets whether no other worker can take a task. While children do not start, their tasks then
+   * fail, and the worker stays ready for all others.
+   */
+  public ProcessExecutor alone(boolean noOtherWorker) {
+    isAlone = noOtherWorker;
+    return this;
+  }
+
   @Override
   public boolean knows(TaskMessage task) {
     return registry.knows(task);
@@ -109,7 +121,7 @@ public final class ProcessExecutor implements TaskExecutor {
 
   @Override
   public boolean isReady() {
-    return pool.isReady();
+    return isAlone || pool.isReady();
   }
 
   @Override
@@ -168,7 +180,17 @@ public final class ProcessExecutor implements TaskExecutor {
       return revoked.getAsBoolean() ? Outcome.revoked() : Outcome.abandoned();
     } catch (ChildStartException e) {
       onFailedStart.accept(String.valueOf(e.getMessage()), pool.failedInARow());
-      return Outcome.notStarted(e.getMessage());
+      return isAlone && pool.failedInARow() >= MOST_FAILED_STARTS
+          ? new Outcome(
+              Outcome.Kind.FAILED,
+              null,
+              new TaskError(
+                  "ChildDoesNotStart",
+                  "mend the start of child processes, or run the task in a thread: "
+                      + Objects.requireNonNull(Outcome.notStarted(e.getMessage()).error())
+                          .message(),
+                  null))
+          : Outcome.notStarted(e.getMessage());
     }
     try {
       return run(child, task, run, revoked, reports);

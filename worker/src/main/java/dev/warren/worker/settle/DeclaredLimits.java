@@ -154,7 +154,9 @@ public final class DeclaredLimits {
                         delivery,
                         task,
                         needed,
-                        "no engine has ever consumed '%s'; start one".formatted(intake));
+                        broker.inProcess() != null
+                            ? "this process has no engine; use warren-spring-boot-starter, or remove the limits"
+                            : "no engine has ever consumed '%s'; start one".formatted(intake));
                   } else {
                     republisher.requeueLater(delivery);
                   }

@@ -166,7 +166,8 @@ public final class TaskRunner {
 
   private void begin(Delivery delivery, TaskMessage task) {
     TaskLogContext.put(task, delivery.queue());
-    if (!durable.mustClaim(delivery, task)) {
+    // A claim would tell the store that a task runs which this worker only puts off.
+    if (!durable.mustClaim(delivery, task) || !executor.knows(task)) {
       begin(delivery, task, null);
       return;
     }
