@@ -68,8 +68,7 @@ class ChangingCodeTest {
     static Program of(long seed) {
       SplittableRandom random = new SplittableRandom(seed);
       List<Kind> lines =
-          new ArrayList<>(
-              Stream.generate(() -> one(random, Kind.values())).limit(5).toList());
+          new ArrayList<>(Stream.generate(() -> one(random, Kind.values())).limit(5).toList());
       int place = random.nextInt(lines.size());
       Change change = one(random, Change.values());
       if (change == Change.RETYPE || lines.get(place) == Kind.WAIT) {
