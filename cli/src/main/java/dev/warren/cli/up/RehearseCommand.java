@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -147,6 +148,8 @@ public final class RehearseCommand implements Callable<Integer> {
     }
     command.add("--warren.worker.rehearse=only");
     ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
+    // The running release may have the application's ports.
+    builder.environment().putAll(Map.of("SERVER_PORT", "0", "MANAGEMENT_SERVER_PORT", "0"));
     String uri = broker != null ? broker : System.getenv("WARREN_BROKER");
     if (uri != null && !uri.isBlank()) { // not as a word of the command, which other users can read
       builder.environment().put("SPRING_RABBITMQ_ADDRESSES", GivenBroker.normalized(uri.strip()));

@@ -2,6 +2,9 @@ package dev.warren.wire.codec;
 
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.core.JsonParser;
@@ -13,14 +16,28 @@ import tools.jackson.databind.deser.DeserializationProblemHandler;
  * Logs once that a class has no place for a field. The value is still read, because senders and
  * receivers are deployed one after the other. Thread-safe.
  */
-final class DroppedFields extends DeserializationProblemHandler {
+public final class DroppedFields extends DeserializationProblemHandler {
 
   private static final Logger log = LoggerFactory.getLogger(DroppedFields.class);
 
   /** A sender chooses the names, so their number needs a bound. */
   private static final int MOST = 1000;
 
+  private static final ThreadLocal<@Nullable Consumer<String>> LISTENER = new ThreadLocal<>();
+
   private final Set<String> logged = ConcurrentHashMap.newKeySet();
+
+  DroppedFields() {}
+
+  /** Runs work, and tells a listener of each field that this thread drops meanwhile. */
+  public static <T> T during(Consumer<String> listener, Supplier<T> work) {
+    LISTENER.set(listener);
+    try {
+      return work.get();
+    } finally {
+      LISTENER.remove();
+    }
+  }
 
   @Override
   public boolean handleUnknownProperty(
@@ -32,10 +49,16 @@ final class DroppedFields extends DeserializationProblemHandler {
     String type =
         (beanOrClass instanceof Class<?> given ? given : beanOrClass.getClass()).getName();
     String field = OneLine.of(name);
-    // Warren's own messages may come from a newer release.
-    if (!type.startsWith("dev.warren.wire.step.")
-        && logged.size() < MOST
-        && logged.add(type + " " + field)) {
+    if (type.startsWith("dev.warren.wire.step.")) {
+      return false; // Warren's own messages may come from a newer release
+    }
+    Consumer<String> listener = LISTENER.get();
+    if (listener != null) {
+      listener.accept(
+          "%s has no field '%s', so its value would be dropped; use @JsonAlias or @JsonIgnoreProperties"
+              .formatted(type, field));
+    }
+    if (logged.size() < MOST && logged.add(type + " " + field)) {
       log.warn(
           "{} has no field '{}', so its value is dropped. If the field was renamed, give it"
               + " @JsonAlias; if it is obsolete, name it in @JsonIgnoreProperties. This is logged once",

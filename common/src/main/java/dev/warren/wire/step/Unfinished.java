@@ -19,6 +19,7 @@ public record Unfinished(List<Call> tasks, @Nullable String next) {
    * @param application that of its last run, or null
    * @param isFailing whether it is held, or waits for a retry
    * @param shape the same for tasks with similar steps; null if it has none
+   * @param signals the names of those that it waits for
    */
   public record Call(
       UUID id,
@@ -27,5 +28,6 @@ public record Unfinished(List<Call> tasks, @Nullable String next) {
       @Nullable String headers,
       @Nullable String application,
       boolean isFailing,
-      @Nullable String shape) {}
+      @Nullable String shape,
+      List<String> signals) {}
 }

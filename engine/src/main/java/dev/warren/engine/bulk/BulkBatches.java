@@ -46,6 +46,7 @@ final class BulkBatches {
   private static final String RETRIED = "retried";
   private static final String DUPLICATE = "duplicate";
   private static final String FINISHED = "finished";
+  private static final String NOT_UNDONE = "not-undone";
   private static final String NOT_HELD = "not-held";
   private static final String WITHOUT_ARGUMENTS = "arguments-removed";
 
@@ -205,6 +206,10 @@ final class BulkBatches {
       }
       if (!own.contains(task.id())) {
         effect.skip(RETRIED);
+        continue;
+      }
+      if (repairs.openUndo(task) != null) {
+        effect.skip(NOT_UNDONE);
         continue;
       }
       Optional<Content> content = reads.content(task.id());

@@ -50,6 +50,10 @@ public final class PlanMachine {
   private static final Duration RECEIVER_WITHIN = Duration.ofMinutes(1);
 
   private static final Duration LOOK_FOR_RECEIVER = Duration.ofSeconds(1);
+
+  /** From this name follows the id of a receiver that a signal starts. */
+  static final String RECEIVER = "receiver";
+
   private static final String DELIVERED = "delivered";
 
   private final StepTables tables;
@@ -115,11 +119,11 @@ public final class PlanMachine {
                 address.path("task").asString(""),
                 address.path("unique").asString(""),
                 stages.path(1).get("call"),
-                StepRecord.childId(task.scope(), "receiver"));
+                StepRecord.childId(task.scope(), RECEIVER));
     StepMachine.Signalled outcome =
         receiver == null
             ? StepMachine.Signalled.NO_SUCH_TASK
-            : steps.signal(receiver, task.scope(), name, text);
+            : steps.signal(receiver, task.id(), name, text);
     Instant due = Objects.requireNonNullElse(task.options().eta(), task.submittedAt());
     if (outcome == StepMachine.Signalled.NO_SUCH_TASK
         && now.isBefore(Collections.max(List.of(due, task.submittedAt())).plus(RECEIVER_WITHIN))) {

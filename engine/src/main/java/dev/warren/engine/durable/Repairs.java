@@ -13,11 +13,13 @@ import dev.warren.engine.task.TaskUpdate;
 import dev.warren.wire.TaskStatus;
 import dev.warren.wire.step.EndNote;
 import dev.warren.wire.step.PlanFormat;
+import dev.warren.wire.step.StepRecord;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The ways out of a hold, beside a cancellation. Thread-safe. Each call is one transaction, or
@@ -35,6 +37,8 @@ public final class Repairs {
   private final Database database;
   private final StepStore store;
   private final ResultUpdates results;
+
+  private record Undo(String state, @Nullable UUID retriedAs) {}
 
   /** A held task, and since when it is. */
   record HeldTask(StoredTask task, Instant since) {}
@@ -125,6 +129,41 @@ public final class Repairs {
         .map(StepTables.Held::task)
         .filter(StoredTask::isHeld)
         .toList();
+  }
+
+  /**
+   * Says why a finished task with {@code @Durable} must not simply run again: its undo is not done,
+   * so its effects would double. Null if it may.
+   */
+  public @Nullable String openUndo(StoredTask task) {
+    if (!task.steps().durable().holdsFailures() || task.steps().durable().skipsUndo()) {
+      return null;
+    }
+    return database.read(
+        () -> {
+          for (UUID next = StepRecord.childId(task.scope(), PlanFormat.UNDO); next != null; ) {
+            Undo undo =
+                database
+                    .sql("select state, retried_as from task where id = ?")
+                    .param(next)
+                    .query(
+                        (row, index) ->
+                            new Undo(
+                                TaskRows.text(row, "state"),
+                                row.getObject("retried_as", UUID.class)))
+                    .optional()
+                    .orElse(null);
+            if (undo == null || undo.state.equals("SUCCEEDED")) {
+              return null;
+            }
+            if (undo.retriedAs == null) {
+              return "its undo, task %s, is %s, so a retry would repeat what is not undone; let that task succeed first, or retry from a step"
+                  .formatted(next, undo.state);
+            }
+            next = undo.retriedAs;
+          }
+          return null;
+        });
   }
 
   /** The next held tasks behind a place, in the order in which they were held. */

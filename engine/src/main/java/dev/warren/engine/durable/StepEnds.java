@@ -1,5 +1,7 @@
 package dev.warren.engine.durable;
 
+import dev.warren.engine.accept.Resubmission;
+import dev.warren.engine.task.Content;
 import dev.warren.engine.task.DurableState;
 import dev.warren.engine.task.ExactJson;
 import dev.warren.engine.task.NewRow;
@@ -92,6 +94,36 @@ public final class StepEnds {
           && task.state().isFinished()
           && task.state() != TaskState.SUCCEEDED) {
         undo(task);
+      } else if (task.steps().isDurable()
+          && task.state() == TaskState.SUCCEEDED
+          && task.options().flow().unique() != null) {
+        passOn(task);
+      }
+    }
+  }
+
+  /**
+   * Sends the signals again that a receiver has left, if they start a receiver where there is none.
+   * One that has started this receiver would start the next in vain.
+   */
+  private void passOn(StoredTask receiver) {
+    for (UUID key : tables.untakenKeys(receiver.id())) {
+      for (StoredTask carrier : tables.find(List.of(key))) {
+        Content call = tables.content(key).orElse(null);
+        if (call != null
+            && carrier.task().equals(PlanFormat.SIGNAL)
+            && ExactJson.read(call.args()).size() > 1
+            && !receiver.id().equals(StepRecord.childId(carrier.scope(), PlanMachine.RECEIVER))) {
+          StoredTask again =
+              StoredTask.submitted(
+                  StepRecord.childId(carrier.scope(), "again"),
+                  PlanFormat.SIGNAL,
+                  carrier.queue(),
+                  Resubmission.untimed(carrier.options(), carrier.options().origin()),
+                  now,
+                  null);
+          tables.add(NewRow.due(again, call.args(), call.kwargs()));
+        }
       }
     }
   }

@@ -532,6 +532,16 @@ final class StepRows implements StepTables {
   }
 
   @Override
+  public List<UUID> untakenKeys(UUID task) {
+    return database
+        .sql(
+            "select signal_key from task_signal where task_id = ? and signal_value is not null order by arrival")
+        .param(task)
+        .query((row, index) -> TaskRows.uuid(row, "signal_key"))
+        .list();
+  }
+
+  @Override
   public void setAside(UUID task, Received signal) {
     UUID key = UUID.randomUUID();
     int arrival = inbox(task, key).next();

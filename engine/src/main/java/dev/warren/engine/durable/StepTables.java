@@ -105,6 +105,9 @@ public interface StepTables {
   /** Takes the oldest signal with one of the names; null if there is none. */
   @Nullable Received takeSignal(UUID task, Collection<String> names);
 
+  /** The keys of the signals that no wait has taken, the oldest first. */
+  List<UUID> untakenKeys(UUID task);
+
   /** Keeps a signal that does not fit its wait, for whoever looks. */
   void setAside(UUID task, Received signal);
 

@@ -7,6 +7,7 @@ import dev.warren.engine.search.TaskQuery.Place;
 import dev.warren.engine.search.TaskWalk;
 import dev.warren.engine.task.Content;
 import dev.warren.engine.task.DurableState;
+import dev.warren.engine.task.StepState;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskRows;
 import dev.warren.engine.task.TaskState;
@@ -101,6 +102,9 @@ public final class UnfinishedTasks {
     for (StoredTask task : tasks) {
       Set<String> its = steps.get(task.id());
       DurableState durable = task.steps().durable();
+      StepState.Wait wait = task.waitsFor();
+      List<String> signals =
+          wait == null ? List.of() : wait.awaitedSignals().stream().sorted().toList();
       Unfinished.Call call =
           new Unfinished.Call(
               task.id(),
@@ -109,11 +113,13 @@ public final class UnfinishedTasks {
               task.options().headers(),
               durable.application(),
               task.isHeld() || task.state() == TaskState.RETRYING,
-              its == null ? null : Hash.of(task.task() + durable.code() + its).hex());
+              its == null ? null : Hash.of(task.task() + durable.code() + its + signals).hex(),
+              signals);
       calls.add(call);
       characters +=
           CHARACTERS_AROUND_A_TASK
               + call.arguments().length()
+              + signals.toString().length()
               + String.valueOf(call.headers()).length();
       if (characters > PAGE_CHARACTERS) {
         next = Place.of(task);

@@ -320,6 +320,10 @@ final class ClientRequests {
       throw new IllegalArgumentException(
           "only a task that has finished can be run again; it is " + task.state());
     }
+    String openUndo = repairs.openUndo(task);
+    if (openUndo != null) {
+      throw new IllegalArgumentException(openUndo);
+    }
     Content content =
         parts
             .store

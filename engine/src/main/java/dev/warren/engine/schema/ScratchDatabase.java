@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Supplier;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.util.function.SingletonSupplier;
 
 /** Stores in memory, for tests. A JVM migrates one, and copies it for each user. Thread-safe. */
@@ -37,7 +38,11 @@ public final class ScratchDatabase {
   }
 
   private static List<String> migrated() {
-    try (OwnDatabase database = OwnDatabase.open(pool(), "")) {
+    HikariDataSource pool = pool();
+    // On a busy machine, H2 needs longer to load than a pool waits. The migration would then go on
+    // in the background.
+    new JdbcTemplate(new DriverManagerDataSource(pool.getJdbcUrl())).execute("select 1");
+    try (OwnDatabase database = OwnDatabase.open(pool, "")) {
       JdbcTemplate jdbc = new JdbcTemplate(database.pool());
       List<String> script =
           jdbc.query("script nopasswords nosettings", (row, index) -> row.getString(1));

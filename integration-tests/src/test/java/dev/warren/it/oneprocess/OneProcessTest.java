@@ -136,4 +136,21 @@ class OneProcessTest {
           .hasMessageContaining("nothing was done");
     }
   }
+
+  @Test
+  void aSignalAsACallCommitsAndRollsBackWithItsTransaction() throws Exception {
+    try (Instance one = new Instance(database).start()) {
+      TaskId<String> id = one.tasks().enqueue(Chores.APPROVAL.with("a"));
+
+      one.transaction.executeWithoutResult(
+          open -> {
+            one.tasks().enqueue(Chores.APPROVED.to(id, "rolled back"));
+            open.setRollbackOnly();
+          });
+      one.transaction.executeWithoutResult(
+          open -> one.tasks().enqueue(Chores.APPROVED.to(id, "committed")));
+
+      assertThat(one.result(id)).isEqualTo("committed");
+    }
+  }
 }

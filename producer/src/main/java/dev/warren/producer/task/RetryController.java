@@ -3,6 +3,7 @@ package dev.warren.producer.task;
 import dev.warren.engine.accept.NewTask;
 import dev.warren.engine.accept.Submissions;
 import dev.warren.engine.accept.Submitted;
+import dev.warren.engine.durable.Repairs;
 import dev.warren.engine.request.StrictJson;
 import dev.warren.engine.task.Idempotency;
 import dev.warren.engine.task.StoredTask;
@@ -39,12 +40,14 @@ final class RetryController {
   private final InflightBytes inflight;
   private final RequestBody body;
   private final TaskLookup tasks;
+  private final Repairs repairs;
   private final ObservedLookup observed;
   private final RetryBodyReader reader;
   private final Submissions submissions;
   private final SubmitAnswers answers;
 
   RetryController(
+      Repairs repairs,
       InflightBytes inflight,
       RequestBody body,
       TaskLookup tasks,
@@ -52,6 +55,7 @@ final class RetryController {
       RetryBodyReader reader,
       Submissions submissions,
       SubmitAnswers answers) {
+    this.repairs = repairs;
     this.inflight = inflight;
     this.body = body;
     this.tasks = tasks;
@@ -80,6 +84,10 @@ final class RetryController {
       Idempotency idempotency = IdempotencyKey.of(request, change.isNull() ? new byte[0] : bytes);
       StoredTask earlier = finished(task);
       boolean isFromStep = change.has("from");
+      String openUndo = isFromStep ? null : repairs.openUndo(earlier);
+      if (openUndo != null) {
+        throw new ProblemException(Problem.NOT_TERMINAL, openUndo).with("state", earlier.state());
+      }
       NewTask changed = change.isNull() || isFromStep ? null : reader.read(earlier, change);
       CompletableFuture<Submitted> submitted =
           isFromStep

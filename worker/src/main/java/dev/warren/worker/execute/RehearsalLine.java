@@ -2,11 +2,13 @@ package dev.warren.worker.execute;
 
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.step.StepAnswer;
+import dev.warren.wire.step.StepRecord;
 import dev.warren.wire.step.StepRequest;
 import dev.warren.wire.step.StepRequest.Verb;
 import dev.warren.worker.Rehearsal;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +20,8 @@ final class RehearsalLine implements StepLine {
   private final UUID task;
   private final WireFormat wire;
   private final Function<StepRequest, StepAnswer> store;
+  private final List<StepRecord> undos = new CopyOnWriteArrayList<>();
+  private volatile StepRequest.@Nullable Condition lastWait;
   private volatile boolean hasReachedItsEnd;
   private volatile Rehearser.@Nullable Verdict verdict;
 
@@ -30,6 +34,7 @@ final class RehearsalLine implements StepLine {
   @Override
   public StepAnswer ask(StepRequest request) {
     if (request.verb() != Verb.PAGE && request.verb() != Verb.SLICE) {
+      lastWait = request.condition();
       reachesItsEnd();
       return StepAnswer.of(StepAnswer.Verdict.RELEASED);
     }
@@ -48,7 +53,21 @@ final class RehearsalLine implements StepLine {
     } else if (answer.verdict() != StepAnswer.Verdict.GO_ON) {
       found(null, String.valueOf(answer.detail()));
     }
+    answer.steps().stream().filter(step -> step.kind() == StepRecord.Kind.UNDO).forEach(undos::add);
     return answer;
+  }
+
+  /** The undo calls that the task has recorded. A large one has an empty value. */
+  List<StepRecord> undos() {
+    return undos;
+  }
+
+  /** The signals of the wait at which the run has ended, sorted; empty if there are none. */
+  List<String> awaited() {
+    StepRequest.Condition wait = lastWait;
+    return wait == null || wait.signals() == null
+        ? List.of()
+        : wait.signals().keySet().stream().sorted().toList();
   }
 
   @Override

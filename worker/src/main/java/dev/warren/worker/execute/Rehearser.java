@@ -7,21 +7,25 @@ import dev.warren.wire.TaskError;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.celery.CustomHeaders;
+import dev.warren.wire.codec.DroppedFields;
 import dev.warren.wire.codec.OneLine;
 import dev.warren.wire.step.EndNote;
 import dev.warren.wire.step.PlanFormat;
+import dev.warren.wire.step.StepRecord;
 import dev.warren.wire.step.StepRequest;
 import dev.warren.wire.step.Unfinished;
 import dev.warren.worker.Rehearsal;
 import dev.warren.worker.Rehearsal.Effect;
 import dev.warren.worker.Rehearsal.Finding;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -57,6 +61,7 @@ public final class Rehearser {
   private final ThreadExecutor executor;
   private final Map<String, Shape> shapes = new HashMap<>();
   private final Map<String, Finding> findings = new HashMap<>();
+  private List<String> ownQueues = List.of();
   private long tasks;
   private long replayed;
   private long alike;
@@ -78,6 +83,7 @@ public final class Rehearser {
    * @throws WarrenException if no engine answers
    */
   public Rehearsal run(List<String> queues) {
+    ownQueues = queues;
     for (String cursor = ""; cursor != null; ) {
       Unfinished page = engine.unfinished(queues, cursor);
       page.tasks().forEach(this::rehearse);
@@ -175,7 +181,7 @@ public final class Rehearser {
       return known.verdict;
     }
     replayed++;
-    Verdict verdict = replay(task, line);
+    Verdict verdict = replayAndCheck(call, task, line);
     if (known != null || shapes.size() < MOST_SHAPES) {
       shapes.put(
           shape,
@@ -214,6 +220,55 @@ public final class Rehearser {
                     .replyingTo(WireFormat.STORE_REPLIES)
                     .limitedTo(LONGEST_REPLAY)))
         .value();
+  }
+
+  /** A task that replays well may still have lost a field, its signal or its undo. */
+  private @Nullable Verdict replayAndCheck(
+      Unfinished.Call call, TaskMessage task, RehearsalLine line) {
+    List<String> risks = new ArrayList<>();
+    Verdict verdict =
+        DroppedFields.during(risks::add, () -> Optional.ofNullable(replay(task, line)))
+            .orElse(null);
+    if (verdict != null) {
+      return verdict;
+    }
+    if (!call.signals().isEmpty()
+        && !line.awaited().isEmpty()
+        && !call.signals().equals(line.awaited())) {
+      risks.add(
+          "it goes on waiting for the signals %s, and this build asks for %s; keep them for this step"
+              .formatted(call.signals(), line.awaited()));
+    }
+    line.undos().stream()
+        .map(undo -> misfit(call, undo))
+        .filter(Objects::nonNull)
+        .forEach(risks::add);
+    return risks.isEmpty() ? null : new Verdict(Effect.WARNED, risks.get(0));
+  }
+
+  /** Why this build could not run an undo call; null if it could, or if others run it. */
+  private @Nullable String misfit(Unfinished.Call of, StepRecord undo) {
+    JsonNode entry = wire.mapper().readTree(Objects.requireNonNullElse(undo.value(), ""));
+    String name = entry.path("task").asString("");
+    if (!ownQueues.contains(entry.path("queue").asString("")) || PlanFormat.is(name)) {
+      return null;
+    }
+    String arguments =
+        "[%s,%s]"
+            .formatted(
+                entry.has("args") ? entry.get("args") : "[]",
+                entry.has("kwargs") ? entry.get("kwargs") : "{}");
+    TaskMessage call =
+        message(
+            new Unfinished.Call(of.id(), name, arguments, null, null, false, null, List.of()),
+            arguments);
+    String why =
+        registry.rulesOf(name) == null
+            ? "this build has no such task"
+            : call == null ? "its arguments cannot be read" : registry.misfit(call);
+    return why == null
+        ? null
+        : "its undo '%s' could not call %s: %s".formatted(undo.name(), name, why);
   }
 
   private @Nullable Verdict replay(TaskMessage task, RehearsalLine line) {

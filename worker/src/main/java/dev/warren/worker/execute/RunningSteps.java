@@ -95,6 +95,11 @@ final class RunningSteps implements Steps {
 
   private Begun begin(String name, Kind kind) {
     requireOutside();
+    if (OpenTransaction.exists()) {
+      journal.object(
+          "step '%s' is inside a transaction, which could roll back after the step is recorded; open transactions inside steps, or use stepOnce alone"
+              .formatted(name));
+    }
     return journal.begin(name, kind);
   }
 

@@ -584,6 +584,16 @@ final class StepJournal {
    */
   synchronized @Nullable Throwable end(@Nullable Throwable thrown) {
     awaitRunningSteps();
+    StepRecord missed = thrown == null && !isUnwinding ? history.missed() : null;
+    if (missed != null) {
+      try {
+        object(
+            "step '%s' is no longer asked for, and the task would return without it; declare the change with dropped"
+                .formatted(missed.name()));
+      } catch (Unwinding held) {
+        thrown = held;
+      }
+    }
     boolean isUnwound = isUnwinding;
     isUnwinding = true;
     if (!isUnwound) {

@@ -1,0 +1,176 @@
+package dev.warren.test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.warren.Signal;
+import dev.warren.StoredTasks;
+import dev.warren.TaskId;
+import dev.warren.TaskRef;
+import dev.warren.TaskStatus;
+import dev.warren.worker.DoNotRetry;
+import dev.warren.worker.Durable;
+import dev.warren.worker.Task;
+import dev.warren.worker.TaskContext;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+/** Ways in which a durable task could lose or double money in silence. */
+class MoneyTest {
+  private static final Signal<String> ITEM = Signal.of("item", String.class);
+  private static final TaskRef<Object> RUN = TaskRef.of("run", Object.class);
+  private static final TaskRef<Object> REFUND = TaskRef.of("refund", Object.class);
+
+  record Before(int cents) {}
+
+  record After(Integer amount) {}
+
+  private final List<String> ledger = new CopyOnWriteArrayList<>();
+  private volatile Consumer<TaskContext> code = c -> {};
+  private volatile boolean refundsFail;
+  @AutoClose private final WarrenProbe probe = WarrenProbe.of(new Orders(), new Refunds());
+  private final StoredTasks tasks = probe.warren().stored();
+
+  final class Orders {
+    @Durable("run")
+    public void run(TaskContext c) {
+      code.accept(c);
+    }
+  }
+
+  final class Refunds {
+    @Task("refund")
+    public void refund() {
+      if (refundsFail) {
+        throw new IllegalStateException("the bank is closed");
+      }
+      ledger.add("refund");
+    }
+  }
+
+  static final class RefundsWithAParameter {
+    @Task("refund")
+    public void refund(int cents) {}
+  }
+
+  private TaskId<Object> start(Consumer<TaskContext> first) {
+    code = first;
+    TaskId<Object> id = tasks.enqueue(RUN.with());
+    probe.drain();
+    return id;
+  }
+
+  private void order(TaskContext c, Class<?> charge, Signal<String> awaited) {
+    c.step("charge", cast(charge), () -> new Before(200));
+    c.undoWith("refund", REFUND.with());
+    c.awaitSignal("wait", awaited);
+  }
+
+  @SuppressWarnings("unchecked")
+  private static Class<Object> cast(Class<?> type) {
+    return (Class<Object>) type;
+  }
+
+  private void assertHeld(TaskId<Object> id, String why) {
+    TaskStatus<Object> status = tasks.find(id).orElseThrow();
+    assertThat(status.isHeld()).isTrue();
+    assertThat(status.failure()).hasMessageContaining(why);
+  }
+
+  @Test
+  void aStepInsideATransactionHoldsItsTaskBeforeItRuns() {
+    TaskId<Object> id =
+        start(
+            c -> {
+              TransactionSynchronizationManager.setActualTransactionActive(true);
+              try {
+                c.step("charge", () -> ledger.add("charge"));
+              } finally {
+                TransactionSynchronizationManager.clear();
+              }
+            });
+
+    assertHeld(id, "step 'charge' is inside a transaction");
+    assertThat(ledger).isEmpty();
+  }
+
+  @Test
+  void aTaskRunsAgainOnlyAfterItsUndoHasSucceeded() {
+    refundsFail = true;
+    TaskId<Object> id =
+        start(
+            c -> {
+              c.step("charge", () -> ledger.add("charge"));
+              c.undoWith("refund", REFUND.with());
+              throw new DoNotRetry("no");
+            });
+
+    assertThatThrownBy(() -> tasks.retry(id)).hasMessageContaining("is FAILED");
+    refundsFail = false;
+    tasks.retry(probe.tasks("task:warren.undo").get(0).id());
+    probe.drain();
+    tasks.retry(id);
+    probe.drain();
+
+    assertThat(ledger).containsExactly("charge", "refund", "charge", "refund");
+  }
+
+  @Test
+  void signalsThatAReceiverHasLeftStartTheNextOne() {
+    code =
+        c -> {
+          for (int i = 0; i < 2; i++) {
+            String item = c.awaitSignal("item-" + i, ITEM);
+            c.step("add-" + i, () -> ledger.add(item));
+          }
+          c.sleep("pack", Duration.ofMinutes(1));
+        };
+    List.of("a", "b", "c", "d", "e")
+        .forEach(item -> tasks.enqueue(ITEM.toOrStart(RUN.with().unique("cart"), item)));
+
+    probe.advance(Duration.ofHours(1));
+
+    assertThat(ledger).containsExactly("a", "b", "c", "d", "e");
+  }
+
+  @Test
+  void aReceiverThatNeverTakesItsSignalIsStartedOnce() {
+    code = c -> c.step("run", () -> ledger.add("run"));
+    tasks.enqueue(ITEM.toOrStart(RUN.with().unique("cart"), "a"));
+
+    probe.advance(Duration.ofHours(1));
+
+    assertThat(ledger).containsExactly("run");
+  }
+
+  @Test
+  void aRehearsalFindsABrokenUndoADroppedFieldAndAnotherSignal() {
+    start(c -> order(c, Before.class, ITEM));
+    assertThat(probe.rehearse().findings()).isEmpty();
+
+    assertThat(probe.rehearse(new Orders()).toString())
+        .contains("its undo 'refund'", "no such task", "Not safe");
+    assertThat(probe.rehearse(new Orders(), new RefundsWithAParameter()).toString())
+        .contains("its undo 'refund'", "cents");
+    code = c -> order(c, After.class, ITEM);
+    assertThat(probe.rehearse().toString()).contains("has no field 'cents'");
+    code = c -> order(c, Before.class, Signal.of("other", String.class));
+    assertThat(probe.rehearse().toString()).contains("goes on waiting for the signals [item]");
+  }
+
+  @Test
+  void aReleaseThatReturnsBeforeTheRecordedStepsHoldsItsTask() {
+    TaskId<Object> id = start(c -> order(c, Before.class, ITEM));
+    code = c -> {};
+
+    assertThat(probe.rehearse().toString()).contains("1 run would be held");
+    probe.signal(id, ITEM, "a");
+
+    assertHeld(id, "step 'charge' is no longer asked for");
+  }
+}
