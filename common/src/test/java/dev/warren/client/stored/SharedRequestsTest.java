@@ -106,7 +106,7 @@ class SharedRequestsTest implements SharedRequests.Line {
   void messagesStaySmall() {
     CompletableFuture<String> first = ask("a", 1);
     for (String id : List.of("b", "c", "d")) {
-      var unused = ask(id, 200_000);
+      var unused = ask(id, 100_000);
     }
     var unused = ask("huge", 2_000_000);
 
