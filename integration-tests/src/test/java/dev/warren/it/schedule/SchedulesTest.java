@@ -64,6 +64,7 @@ class SchedulesTest {
   }
 
   @Test
+  @Tag(Ci.RABBITMQ)
   void onlyAWorkerDeclaresSchedulesAndNoProcessOfAPool() throws InterruptedException {
     try (Warren warren = Warren.connect(broker)) {
       assertThat(warren.pool("tasks").apply(DECLARED)).contains("every-second", "nightly");
