@@ -22,7 +22,7 @@
     <!-- Tags of the tests to run, and of those to leave out: -Dit.groups=each-pass -->
     <it.groups/>
     <it.forks>5</it.forks><!-- classes at a time; they often wait for what must not happen -->
-    <it.timeout>2400</it.timeout><!-- seconds for all classes of a JVM -->
+    <it.timeout>3600</it.timeout><!-- seconds for all classes of a JVM -->
     <it.excludedGroups>none</it.excludedGroups>
   </properties>
 

@@ -111,7 +111,7 @@ final class AmqpSession implements AutoCloseable {
       case 16 -> reader.cancel();
       case 17 -> reader.reopen();
       case 18 -> answers.add("purged " + observer.queuePurge(reader.queue).getMessageCount());
-      default -> provoke(reader.queue);
+      default -> provoke(reader);
     }
   }
 
@@ -134,16 +134,22 @@ final class AmqpSession implements AutoCloseable {
     Deadline.await("a confirm", PATIENCE, unconfirmed::isEmpty);
   }
 
+  /** Changes one argument only. Of several, RabbitMQ names any one. */
+  private static void redeclare(Channel channel, Reader reader, String argument, Object value)
+      throws IOException {
+    Map<String, Object> changed = new HashMap<>(reader.arguments);
+    changed.put(argument, value);
+    channel.queueDeclare(reader.queue, true, false, false, changed);
+  }
+
   /** An operation for which the broker closes the channel. */
-  private void provoke(String queue) throws IOException {
+  private void provoke(Reader reader) throws IOException {
     Channel channel = connection.createChannel();
     try {
       switch (random.nextInt(5)) {
         case 0 -> channel.queueDeclarePassive(prefix + ".missing");
-        case 1 -> channel.queueDeclare(queue, true, false, false, Map.of("x-expires", 5));
-        case 2 ->
-            channel.queueDeclare(
-                queue, true, false, false, Map.of("x-dead-letter-exchange", "other"));
+        case 1 -> redeclare(channel, reader, "x-expires", 5);
+        case 2 -> redeclare(channel, reader, "x-dead-letter-exchange", "other");
         case 3 -> channel.exchangeDeclare(prefix, "fanout", false, false, Map.of());
         default -> channel.basicConsume(prefix + ".missing", false, new DefaultConsumer(channel));
       }

@@ -3,6 +3,7 @@ package dev.warren.it.rest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.it.kit.AppJar;
+import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.EmbeddedProducer;
 import dev.warren.it.kit.ProducerProcess;
 import dev.warren.it.kit.TestBroker;
@@ -39,7 +40,7 @@ class SecurityTest {
   void aKeyInPlaceOfItsHashStopsTheStartAndIsNotShown() {
     try (ProducerProcess producer =
         Keys.open(uri).set("warren.producer.api-keys.all.hash", Keys.ALL).queue(queue).start()) {
-      assertThat(producer.awaitExit()).isNotZero();
+      assertThat(producer.awaitExit(Deadline.APP_START)).isNotZero();
       assertThat(refusal(producer)).contains("warren.producer.api-keys.all.hash", "SHA-256");
       assertThat(producer.log()).doesNotContain(Keys.ALL).doesNotContain("\tat ");
     }
