@@ -135,7 +135,7 @@ class ChainTest {
       AsyncResult<Integer> chain =
           warren
               .pool(other)
-              .applyAsync(Chain.of(ADD.with(1, 2)).then(step("killed", 12_000)).then(ADD.with(10)));
+              .applyAsync(Chain.of(ADD.with(1, 2)).then(step("killed", 30_000)).then(ADD.with(10)));
       Deadline.await("it runs", Deadline.TASK, () -> journal.begun().contains("killed"));
       Deadline.await(
           "the first step is acknowledged",
