@@ -1,5 +1,6 @@
 package dev.warren.it.monitor;
 
+import dev.warren.worker.Durable;
 import dev.warren.worker.Task;
 import dev.warren.worker.TaskContext;
 import java.io.IOException;
@@ -18,6 +19,11 @@ public class MeteredWorker {
   }
 
   /** Returns its argument. */
+  @Durable("metered.bug")
+  public void bug() {
+    throw new IllegalStateException("this holds the task");
+  }
+
   @Task("metered.echo")
   public String echo(String text) {
     return text;

@@ -85,6 +85,9 @@ class MetricsTest {
                 List.of(
                     "127.0.0.1:" + port + "/metrics",
                     producer.management().base().replace("http://", "") + "/actuator/prometheus"));
+    String held = tasks.accepted("metered.bug");
+    Deadline.await(
+        "a task is held", Deadline.TASK, () -> tasks.get(held).body().contains("repair"));
     tasks.run("metered.echo", "hello");
     tasks.run("metered.fail");
     producer
