@@ -2,6 +2,98 @@ rule_files: [warren.rules.yml]
 evaluation_interval: 1m
 
 tests:
+  - name: each problem of the list has one alert, until it is gone
+    interval: 1m
+    input_series:
+      - series: warren_problems{code="limit-paused",level="fail",name="crm",instance="a"}
+        values: 25x9 stale
+      - series: warren_problems{code="limit-paused",level="fail",name="crm",instance="b"}
+        values: 25x9 stale
+      - series: warren_problems{code="task-unknown",level="fail",name="order.legacy",instance="a"}
+        values: 3x9 stale
+      - series: warren_problems{code="intake-unread",level="fail",instance="a"}
+        values: 0x12
+      - series: warren_problems{code="tasks-failing",level="fail",name="mail",instance="a"}
+        values: 300x9 stale
+      - series: warren_problems{code="long-turn",level="warn",name="tasks",instance="a"}
+        values: 54x9 stale
+      - series: warren_problems{code="queue-paused",level="warn",name="tasks",instance="a"}
+        values: 1x12
+    alert_rule_test:
+      - { eval_time: 1m, alertname: WarrenStuck, exp_alerts: [] }
+      - eval_time: 6m
+        alertname: WarrenStuck
+        exp_alerts:
+          - exp_labels: { severity: critical, code: limit-paused, name: crm }
+            exp_annotations:
+              summary: "Tasks are stuck: limit-paused crm"
+              action: ./warren doctor names the cause and the remedy
+          - exp_labels: { severity: critical, code: task-unknown, name: order.legacy }
+            exp_annotations:
+              summary: "Tasks are stuck: task-unknown order.legacy"
+              action: ./warren doctor names the cause and the remedy
+      - eval_time: 6m
+        alertname: WarrenProblem
+        exp_alerts:
+          - exp_labels: { severity: warning, code: long-turn, name: tasks }
+            exp_annotations:
+              summary: "Warren needs a look: long-turn tasks"
+              action: ./warren doctor names the cause and the remedy
+      - eval_time: 6m
+        alertname: WarrenHighFailRate
+        exp_alerts:
+          - exp_labels: { severity: warning, task: mail }
+            exp_annotations:
+              summary: More than 5 % of the tasks mail fail
+              action: "Read the stack trace in a worker's log, or: ./warren task list --state failed --task mail"
+      - { eval_time: 11m, alertname: WarrenStuck, exp_alerts: [] }
+      - { eval_time: 11m, alertname: WarrenProblem, exp_alerts: [] }
+
+  - name: an application has no engine that Prometheus has ever seen
+    interval: 1m
+    input_series:
+      - series: warren_intake_unanswered{job="shop",instance="a"}
+        values: 0 0 4 9 12 15 0
+      - series: warren_jdbc_outbox_oldest_seconds{job="shop",instance="a"}
+        values: 0 0 50 110 170 230 0
+    alert_rule_test:
+      - { eval_time: 3m, alertname: WarrenOutboxStuck, exp_alerts: [] }
+      - eval_time: 5m
+        alertname: WarrenOutboxStuck
+        exp_alerts:
+          - exp_labels: { severity: critical, job: shop }
+            exp_annotations:
+              summary: Committed tasks do not leave the outbox of shop
+              action: Read the application's health indicator warrenOutbox, which has the rows and their last error.
+      - eval_time: 5m
+        alertname: WarrenNoEngine
+        exp_alerts:
+          - exp_labels: { severity: critical }
+            exp_annotations:
+              summary: No engine reports or answers, so no stored task begins and no schedule fires
+              action: Start a producer, or the application that has the engine.
+      - { eval_time: 6m, alertname: WarrenOutboxStuck, exp_alerts: [] }
+      - { eval_time: 6m, alertname: WarrenNoEngine, exp_alerts: [] }
+
+  - name: one engine ends, then the last one, and then one starts
+    interval: 1m
+    input_series:
+      - series: warren_tasks_unfinished{instance="a"}
+        values: _x5 0x2 stale
+      - series: warren_tasks_unfinished{instance="b"}
+        values: _x5 0x9 stale _x4 0x2
+    alert_rule_test:
+      - { eval_time: 4m, alertname: WarrenNoEngine, exp_alerts: [] }
+      - { eval_time: 14m, alertname: WarrenNoEngine, exp_alerts: [] }
+      - eval_time: 18m
+        alertname: WarrenNoEngine
+        exp_alerts:
+          - exp_labels: { severity: critical }
+            exp_annotations:
+              summary: No engine reports or answers, so no stored task begins and no schedule fires
+              action: Start a producer, or the application that has the engine.
+      - { eval_time: 21m, alertname: WarrenNoEngine, exp_alerts: [] }
+
   - name: the last worker of a queue is killed while tasks wait
     interval: 1m
     input_series:
@@ -123,8 +215,8 @@ tests:
   - name: no task begins, and the oldest one waits
     interval: 1m
     input_series:
-      - series: warren_queue_oldest_seconds{queue="tasks",instance="a"}
-        values: 0+60x20
+      - series: warren_problems{code="long-wait",level="warn",name="tasks",instance="a"}
+        values: _x11 1x9
     alert_rule_test:
       - { eval_time: 10m, alertname: WarrenQueueOld, exp_alerts: [] }
       - eval_time: 12m
@@ -158,8 +250,8 @@ tests:
   - name: due tasks stay in the database
     interval: 1m
     input_series:
-      - series: warren_outbox_lag_seconds{instance="a"}
-        values: 0 30 60 120 180
+      - series: warren_problems{code="outbox-lag",level="warn",instance="a"}
+        values: 0 0 7 9 12
     alert_rule_test:
       - { eval_time: 2m, alertname: WarrenOutboxLag, exp_alerts: [] }
       - eval_time: 3m

@@ -3,6 +3,43 @@
 groups:
   - name: warren
     rules:
+      # The engine's list of problems, which the console and ./warren doctor show, too.
+      # The codes that these two leave out have an alert of their own below, or may be wanted.
+      - alert: WarrenStuck
+        expr: max by (code, name) (warren_problems{level="fail", code!~"no-worker|workers-absent|tasks-failing|key-stopped|tasks-held|undo-.*"}) > 0
+        for: 2m
+        labels: { severity: critical }
+        annotations:
+          summary: "Tasks are stuck: {{ $labels.code }} {{ $labels.name }}"
+          action: ./warren doctor names the cause and the remedy
+
+      - alert: WarrenProblem
+        expr: max by (code, name) (warren_problems{level="warn", code!~"queue-.*|long-wait|outbox-lag|dead-letters|schedule-.*|.*-versions"}) > 0
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "Warren needs a look: {{ $labels.code }} {{ $labels.name }}"
+          action: ./warren doctor names the cause and the remedy
+
+      - alert: WarrenNoEngine
+        # An engine's gauges end with it. An installation that has only direct tasks never had them.
+        expr: |
+          (count(warren_tasks_unfinished) or vector(0)) == 0 and count(last_over_time(warren_tasks_unfinished[1d])) > 0
+            or sum(warren_intake_unanswered) > 0
+        for: 2m
+        labels: { severity: critical }
+        annotations:
+          summary: No engine reports or answers, so no stored task begins and no schedule fires
+          action: Start a producer, or the application that has the engine.
+
+      - alert: WarrenOutboxStuck
+        expr: max by (job) (warren_jdbc_outbox_oldest_seconds) > 60
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: "Committed tasks do not leave the outbox of {{ $labels.job }}"
+          action: Read the application's health indicator warrenOutbox, which has the rows and their last error.
+
       - alert: WarrenNoConsumers
         expr: |
           max by (queue) (warren_queue_messages{state="ready"}) > 0
@@ -24,9 +61,9 @@ groups:
           action: Start more workers, or raise the queue's max-length.
 
       - alert: WarrenQueueOld
-        # The first term knows REST tasks that wait; the second one knows all tasks, once they have begun.
+        # The first term knows stored tasks that wait; the second one knows all tasks, once they have begun.
         expr: |
-          max by (queue) (warren_queue_oldest_seconds) > 600
+          max by (queue) (label_replace(warren_problems{code="long-wait"}, "queue", "$1", "name", "(.*)")) > 0
             or histogram_quantile(0.9, sum by (queue, le) (rate(warren_task_wait_seconds_bucket[5m]))) > 600
         for: 1m
         labels: { severity: warning }
@@ -39,6 +76,7 @@ groups:
           sum by (task) (increase(warren_tasks_finished_total{outcome=~"failed|timed-out|lost"}[10m]))
             / sum by (task) (increase(warren_tasks_finished_total[10m])) > 0.05
           and sum by (task) (increase(warren_tasks_finished_total[10m])) >= 20
+          or max by (task) (label_replace(warren_problems{code="tasks-failing"}, "task", "$1", "name", "(.*)")) > 0
         labels: { severity: warning }
         annotations:
           summary: "More than 5 % of the tasks {{ $labels.task }} fail"
@@ -76,7 +114,7 @@ groups:
           action: "./warren queue resume {{ $labels.queue }}, unless the pause is still wanted"
 
       - alert: WarrenOutboxLag
-        expr: max(warren_outbox_lag_seconds) > 30
+        expr: max(warren_problems{code="outbox-lag"}) > 0
         for: 1m
         labels: { severity: warning }
         annotations:

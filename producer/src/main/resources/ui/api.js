@@ -21,7 +21,8 @@ export const parse = (text) =>
 function figures(value) {
   if (JSON.isRawJSON?.(value)) return Number(value.rawJSON);
   if (value && typeof value === "object") {
-    for (const name of Object.keys(value)) if (!TASK_DATA.has(name)) value[name] = figures(value[name]);
+    const isStep = "kind" in value && "startedAt" in value;
+    for (const name of Object.keys(value)) if (!TASK_DATA.has(name) && !(isStep && name === "value")) value[name] = figures(value[name]);
   }
   return value;
 }

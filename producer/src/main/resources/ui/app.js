@@ -24,18 +24,10 @@ const ROUTES = {
   settings: ["settings"],
 };
 const NAVIGATION = {
-  "": "Overview",
-  tasks: "Tasks",
-  names: "Task names",
-  errors: "Errors",
-  groups: "Groups",
-  queues: "Queues",
-  limits: "Limits and keys",
-  workers: "Workers",
-  schedules: "Schedules",
-  "dead-letters": "Dead letters",
-  bulk: "Bulk operations",
-  try: "Run a task",
+  "": { "": "Overview" },
+  Work: { tasks: "Tasks", names: "Task names", groups: "Groups", schedules: "Schedules", try: "Run a task" },
+  Failures: { errors: "Errors", "dead-letters": "Dead letters", bulk: "Bulk operations" },
+  Capacity: { queues: "Queues", limits: "Limits and keys", workers: "Workers" },
 };
 const REFUSALS = { 403: "Your key does not permit this page", 404: "Not found" };
 const LONGEST_PAUSE = 30_000;
@@ -91,7 +83,7 @@ async function open() {
     return draw();
   }
   page.module = module;
-  document.title = `${module.title(page)} – Warren`;
+  entitle();
   await load(mine);
   if (!isSame) document.querySelector("main")?.focus({ preventScroll: true });
 }
@@ -194,18 +186,21 @@ function pulse() {
   return html`<button class="pulse ${tone}" title=${isPaused ? "Continue the refresh" : "Pause the refresh"} @click=${togglePause}>${text}</button>`;
 }
 
+const entitle = () => page.module && (document.title = `${page.module.title(page)} – Warren`);
+
 function draw() {
   const here = page.path[0] ?? "";
+  entitle();
   render(
     html`<div class="shell">
       <div class="side ${isMenuOpen ? "open" : ""}">
         <div class="top"><a class="brand" href="#/"><img src="icon.svg" alt="" />Warren</a>${pulse()}</div>
         <button class="toggle" aria-expanded=${isMenuOpen} @click=${() => ((isMenuOpen = !isMenuOpen), draw())}>Menu</button>
         <nav aria-label="Pages">
-          ${Object.entries(NAVIGATION).filter(([route]) => route !== "try" || page.may("submit")).map(
-            ([route, label]) =>
-              html`<a href=${`#/${route}`} aria-current=${here === route ? "page" : nothing}>${label}${beside(route)}</a>`,
-          )}
+          ${Object.entries(NAVIGATION).map(([group, pages]) => html`<div role="group" aria-label=${group || nothing}>
+            ${group ? html`<p aria-hidden="true">${group}</p>` : nothing}
+            ${Object.entries(pages).filter(([route]) => route !== "try" || page.may("submit")).map(([route, label]) =>
+              html`<a href=${`#/${route}`} aria-current=${here === route ? "page" : nothing}>${label}${beside(route)}</a>`)}</div>`)}
         </nav>
         <div class="foot">
           ${!page.me || page.me.scopes.includes("admin") ? html`<a href="#/audit">Audit</a>` : nothing}

@@ -19,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JavaType;
@@ -102,6 +103,23 @@ public final class Calls<T> {
         addParameters(method);
       }
     }
+  }
+
+  private Calls(Class<T> owner, Declared only) {
+    this.api = owner;
+    addParameters(only.method);
+  }
+
+  /**
+   * Returns what turns the arguments of a method into a call of its task, as for a method of an
+   * interface. Warren uses this for the methods of beans that have {@code @Stored}.
+   *
+   * @throws ConfigurationException if a {@link TaskKey} is wrong
+   */
+  public static Function<@Nullable Object[], TaskCall<?>> ofMethod(Declared declared) {
+    Calls<?> calls = new Calls<>(declared.method.getDeclaringClass(), declared);
+    TaskRef<?> task = declared.task.typed();
+    return given -> calls.call(task, declared, arguments(declared.method, given), 0);
   }
 
   private void addParameters(Method method) {

@@ -1,8 +1,19 @@
 package dev.warren;
 
 import java.sql.Connection;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.Iterator;
 import java.util.List;
+import java.util.NoSuchElementException;
 import java.util.Optional;
+import java.util.Spliterator;
+import java.util.Spliterators;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Flow;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 
 /**
  * Tasks that an engine keeps in its database, as it keeps those of the REST API. They outlive this
@@ -18,7 +29,8 @@ import java.util.Optional;
  * application's database, so that the task runs only if the transaction commits. Without an outbox,
  * and in a read-only transaction, it throws {@link IllegalStateException}.
  *
- * <p>All calls reach the engine through the broker. Those that need its answer throw {@link
+ * <p>Calls reach the engine through the broker. An engine in the same application answers all but
+ * {@code enqueue} without it. Those that need its answer throw {@link
  * WarrenException.EngineUnavailableException} if there is none within 5 s.
  */
 public interface StoredTasks {
@@ -80,6 +92,106 @@ public interface StoredTasks {
   <R> AsyncResult<R> result(TaskId<R> id);
 
   /**
+   * Passes a task's status to a listener: the present one, and then each change until the task has
+   * finished. Never blocks. The listener gets one call at a time, on a thread of Warren, and may
+   * block. It skips the changes that are outdated by then, but never the last.
+   *
+   * @return completes with the last status, after the listener has had it. It fails as a handle of
+   *     {@link #result} does if the task is unknown or no engine answers, and with what the
+   *     listener throws. Cancel it to stop watching; the task goes on
+   */
+  default <R> CompletableFuture<TaskStatus<R>> watch(
+      TaskId<R> id, Consumer<? super TaskStatus<R>> listener) {
+    throw unsupported("watch");
+  }
+
+  /** As {@link #watch}, for each subscriber. One without demand gets the newest status later. */
+  default <R> Flow.Publisher<TaskStatus<R>> changes(TaskId<R> id) {
+    return new StatusPublisher<>(listener -> watch(id, listener));
+  }
+
+  /**
+   * Returns a page of tasks, the newest first. A task that is still in an outbox is not among them.
+   *
+   * <p>An engine in the same application always allows this and the following calls. Any other
+   * needs a permission in its {@code warren.producer.allow-clients}; this one needs {@code search}.
+   *
+   * @throws WarrenException.RequestRefusedException if the query is wrong, or is not allowed
+   * @throws WarrenException.EngineUnavailableException if no engine answers within 5 s
+   */
+  default Page<TaskStatus<?>> search(TaskQuery query) {
+    throw unsupported("search");
+  }
+
+  /** Counts the tasks of a query, whatever its page is. Needs the permission {@code search}. */
+  default TaskCount count(TaskQuery query) {
+    throw unsupported("count");
+  }
+
+  /**
+   * Returns the steps of a durable task or a workflow, in the order of their beginning. Other tasks
+   * have none. Needs the permission {@code search}.
+   *
+   * @throws WarrenException.NoSuchTaskException if no task has this id
+   */
+  default List<TaskStep> steps(TaskId<?> id) {
+    throw unsupported("steps");
+  }
+
+  /**
+   * Cancels all unfinished tasks of a query that exist now. Blocks while the engine works on them,
+   * up to 1,000 a second. Needs the permission {@code bulk}.
+   *
+   * @throws IllegalArgumentException if the query names a page, which would not bound it
+   * @throws WarrenException.OutcomeUnknownException if the engine falls silent, or makes no
+   *     progress for 30 s. The operation goes on, and the console shows it
+   */
+  default BulkResult cancelAll(TaskQuery query) {
+    throw unsupported("cancelAll");
+  }
+
+  /**
+   * As {@link #cancelAll}: retries the finished tasks of a query that names their state, each once.
+   */
+  default BulkResult retryAll(TaskQuery query) {
+    throw unsupported("retryAll");
+  }
+
+  /** As {@link #cancelAll}: deletes the finished tasks of a query that names their state. */
+  default BulkResult deleteAll(TaskQuery query) {
+    throw unsupported("deleteAll");
+  }
+
+  /** As {@link #cancelAll}: lets the held tasks of a query go on. */
+  default BulkResult resumeAll(TaskQuery query) {
+    throw unsupported("resumeAll");
+  }
+
+  /** Lets no more tasks of a queue begin, on any worker. Needs the permission "queues". */
+  default void pauseQueue(String queue, String reason) {
+    throw unsupported("pauseQueue");
+  }
+
+  /** Ends the pause of a queue, if it has one. Needs the permission "queues". */
+  default void resumeQueue(String queue) {
+    throw unsupported("resumeQueue");
+  }
+
+  /** Returns the schedules. Their changes go the way of this object's {@code enqueue}. */
+  default Schedules schedules() {
+    throw unsupported("schedules");
+  }
+
+  /** Returns the limits. */
+  default Limits limits() {
+    throw unsupported("limits");
+  }
+
+  private UnsupportedOperationException unsupported(String method) {
+    return new UnsupportedOperationException(getClass().getName() + " has no " + method);
+  }
+
+  /**
    * Cancels a task. One that has not begun never runs, and one that runs is interrupted.
    *
    * @return false if the task had finished before
@@ -109,6 +221,72 @@ public interface StoredTasks {
    */
   default <T> void signal(TaskId<?> id, Signal<T> signal, T value) {
     throw new UnsupportedOperationException(getClass().getName() + " sends no signals");
+  }
+
+  /**
+   * Returns what a task has published last under a name; empty if it has not. Throws as {@link
+   * #read}.
+   */
+  default <T> Optional<T> value(TaskId<?> id, TaskValue<T> value) {
+    return value(id, value, Duration.ZERO);
+  }
+
+  /**
+   * As above, but first waits until the task has published the value or has finished, at most for a
+   * time.
+   */
+  default <T> Optional<T> value(TaskId<?> id, TaskValue<T> value, Duration wait) {
+    throw new UnsupportedOperationException(getClass().getName() + " reads no values");
+  }
+
+  /**
+   * Returns the next part of a task's stream, of about 128 KiB at most. A stream that the task has
+   * not appended to is empty.
+   *
+   * @param after an offset; 0 for the beginning
+   * @param wait how long to wait for an event, or for the task's end
+   * @throws WarrenException.NoSuchTaskException if no task has this id
+   * @throws WarrenException.EngineUnavailableException if no engine answers for 5 s; while there is
+   *     time to wait, for 30 s
+   * @throws WarrenException.TaskRefusedException if the store has removed the task's output to save
+   *     space, or the engine is of an earlier release
+   * @throws WarrenException.EncodingException if a chunk does not fit the type, or this process
+   *     lacks its codec
+   */
+  default <T> StreamPage<T> read(TaskId<?> id, TaskStream<T> stream, long after, Duration wait) {
+    throw new UnsupportedOperationException(getClass().getName() + " reads no streams");
+  }
+
+  /**
+   * Returns the events of a task's stream after an offset; 0 is the beginning. Taking an event
+   * blocks until there is one, or the thread is interrupted, and throws as {@link #read}. The
+   * events end when the task has finished, in whatever state. They hold no resource.
+   */
+  default <T> Stream<StreamEvent<T>> follow(TaskId<?> id, TaskStream<T> stream, long after) {
+    Iterator<StreamEvent<T>> events =
+        new Iterator<>() {
+          private StreamPage<T> page = new StreamPage<>(List.of(), after, false);
+          private Iterator<StreamEvent<T>> rest = page.events().iterator();
+
+          @Override
+          public boolean hasNext() {
+            while (!rest.hasNext() && !page.isLast()) {
+              page = read(id, stream, page.next(), ChronoUnit.FOREVER.getDuration());
+              rest = page.events().iterator();
+            }
+            return rest.hasNext();
+          }
+
+          @Override
+          public StreamEvent<T> next() {
+            if (!hasNext()) {
+              throw new NoSuchElementException();
+            }
+            return rest.next();
+          }
+        };
+    return StreamSupport.stream(
+        Spliterators.spliteratorUnknownSize(events, Spliterator.ORDERED), false);
   }
 
   /**

@@ -1,5 +1,6 @@
 package dev.warren;
 
+import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -78,6 +79,7 @@ public final class TaskId<R> {
   }
 
   @Override
+  @JsonValue
   public String toString() {
     return uuid.toString();
   }

@@ -1,12 +1,14 @@
 package dev.warren;
 
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A stored task, as it was when the engine read it. Warren creates these; later versions may add
- * methods.
+ * methods. Jackson writes one as an object with the values of these methods, without stack traces
+ * and secrets, so a controller can return it.
  *
  * @param <R> the result's type
  */
@@ -37,6 +39,32 @@ public interface TaskStatus<R> {
     }
   }
 
+  /**
+   * What an unfinished task waits for. Its {@link #dueAt} is the end of the wait, if it has one.
+   *
+   * @param step the step of a durable task that waits; null for other tasks, and for children
+   * @param signals the names of the signals that would end the wait
+   */
+  record Wait(Reason reason, @Nullable String step, List<String> signals) {
+    /** What ends a wait. */
+    public enum Reason {
+      /** A free slot of a worker. */
+      SLOT,
+      /** Its turn under its key or its limits, and then a slot. */
+      TURN,
+      /** The end of its queue's pause. */
+      PAUSE,
+      /** The end of a delay, a back-off, a snooze or a sleep. */
+      TIME,
+      /** A signal. */
+      SIGNAL,
+      /** The end of its children. */
+      CHILDREN,
+      /** A repair: the task is held. */
+      REPAIR
+    }
+  }
+
   /** Returns the task's id. */
   TaskId<R> id();
 
@@ -57,13 +85,31 @@ public interface TaskStatus<R> {
     return false;
   }
 
+  /** Returns what the task waits for; null while it runs, and once it has finished. */
+  default @Nullable Wait waitsFor() {
+    return null;
+  }
+
+  /** Returns the durable task or the workflow that has started this one, or null. */
+  default @Nullable TaskId<Object> parent() {
+    return null;
+  }
+
+  /** Returns the task that runs this finished one again, or null. That may have a retry in turn. */
+  default @Nullable TaskId<R> retriedAs() {
+    return null;
+  }
+
   /** Returns how many attempts have begun. */
   int attempts();
 
   /** Returns the labels of the call. */
   Map<String, String> labels();
 
-  /** Returns what the running attempt has reported, or {@link Progress#UNKNOWN}. */
+  /**
+   * Returns what the task has reported; {@link Progress#UNKNOWN} before that, and once it has
+   * finished.
+   */
   Progress progress();
 
   /** Returns when the task was accepted. */
@@ -79,7 +125,8 @@ public interface TaskStatus<R> {
   @Nullable Instant finishedAt();
 
   /**
-   * Returns the value of a task that has succeeded; else null.
+   * Returns the value of a task that has succeeded; else null. A status from a search asks the
+   * engine for it.
    *
    * @throws WarrenException.EncodingException if the value does not fit the result's type
    * @throws WarrenException.ResultLostException if the store has removed the value to make room

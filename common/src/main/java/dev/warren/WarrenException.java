@@ -336,9 +336,27 @@ public class WarrenException extends RuntimeException {
   public static final class TaskRefusedException extends WarrenException {
     private static final long serialVersionUID = 1L;
 
+    private final String reason;
+
     /** Creates an exception with the engine's reason. */
     public TaskRefusedException(String taskId, String reason) {
       super("task %s was refused: %s".formatted(taskId, reason));
+      this.reason = reason;
+    }
+
+    /** Returns why the task was refused. */
+    public String reason() {
+      return reason;
+    }
+  }
+
+  /** An engine refuses a search or a change: it is wrong, or not allowed. Nothing has changed. */
+  public static final class RequestRefusedException extends WarrenException {
+    private static final long serialVersionUID = 1L;
+
+    /** Creates an exception with the engine's reason. */
+    public RequestRefusedException(String reason) {
+      super(reason);
     }
   }
 

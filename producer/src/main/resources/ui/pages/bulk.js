@@ -11,11 +11,17 @@ export const load = (page) => get("bulk", { limit: 50, cursor: page.query.get("c
 const REASONS = {
   duplicate: "whose unique key another task holds",
   finished: "had finished",
+  undo: "undoing a task",
+  "runs-with-parent": "run again by their parent",
+  "schedule-change": "refused changes of schedules",
   "part-of-group": "parts of groups",
+  "not-undone": "whose undo has not succeeded",
+  "not-held": "no longer held",
+  retried: "had run again",
   "arguments-removed": "without arguments",
 };
 
-const DONE = { cancel: "cancelled", retry: "submitted again", delete: "deleted" };
+const DONE = { cancel: "cancelled", retry: "submitted again", delete: "deleted", erase: "erased", resume: "resumed", fail: "failed", abandon: "failed without undo" };
 
 const stop = (page, operation) =>
   ask({ title: "Stop this operation?", text: `${count(operation.done, "task")} stay changed. The others stay as they are.`, confirm: "Stop it", danger: true,
@@ -27,14 +33,15 @@ const skipped = (operation) =>
 function row(page, operation) {
   const { value, exact } = operation.matches;
   const handled = operation.done + Object.values(operation.skipped).reduce((sum, tasks) => sum + tasks, 0);
-  const left = skipped(operation);
+  const left = operation.report ? "" : skipped(operation);
   return html`<tr>
     <td class="fit">${chip(operation.state)}</td>
     <td><a href=${`#/tasks${operation.filter && `?q=${encodeURIComponent(operation.filter)}`}`}>${name(operation)}</a>
-      <span class="sub">by ${caller(operation.caller)}${operation.error ? `: ${operation.error}` : ""}</span></td>
+      <span class="sub">by ${caller(operation.caller)}${operation.error ? `: ${operation.error}` : ""}</span>
+      ${operation.report?.map((line) => html`<div class="anywhere">${line}</div>`)}</td>
     <td class="nowrap">${operation.state === "RUNNING" && exact
-      ? html`<progress max=${Math.max(value, handled, 1)} value=${handled} aria-label="Progress"></progress> ` : nothing}${number(operation.done)} of
-      ${number(value)}${exact ? "" : "+"} ${DONE[operation.action]}${left ? html`<span class="sub">skipped: ${left}</span>` : nothing}</td>
+      ? html`<progress max=${Math.max(value, handled, 1)} value=${handled} aria-label="Progress"></progress> ` : nothing}${number(operation.done)}
+      ${operation.report ? "" : `of ${number(value)}${exact ? "" : "+"}`} ${DONE[operation.action]}${left ? html`<span class="sub">skipped: ${left}</span>` : nothing}</td>
     <td class="fit muted">${time(operation.startedAt)}</td>
     <td class="fit">${operation.state === "RUNNING" && page.may("operate") ? html`<button @click=${() => stop(page, operation)}>Stop</button>` : nothing}</td>
   </tr>`;

@@ -18,18 +18,21 @@ const mayChange = (page) => page.may("operate") || page.may("admin");
 const change = (page, question, call, verb) =>
   ask({ ...question, action: async (values) => {
     const answer = await call(values);
-    say(`${count(answer?.[verb] ?? 1, "message")} ${verb}`);
+    const outdated = verb === "requeued" && answer?.dropped ? `; ${answer.dropped} had run again already, and went without a run` : "";
+    const skipped = Object.entries(answer?.skipped ?? {}).map(([reason, messages]) => `; ${messages} skipped: ${reason}`).join("");
+    say(`${count(answer?.[verb] ?? 1, "message")} ${verb}${outdated}${skipped}`);
     return true;
   } }).then((done) => done && page.refresh());
 
-const AGAIN = { title: "Run this message again?", text: "It goes ahead of new tasks.", confirm: "Run again" };
+const ONCE = "A stored task that has failed runs as its retry, unless it has run again already.";
+const AGAIN = { title: "Run this message again?", text: `It goes ahead of new tasks. ${ONCE}`, confirm: "Run again" };
 const UNKNOWN = "This page cannot read the arguments. What you leave empty stays; a message that is not a task needs all fields.";
 const LATE = "If the task has already failed for its caller, it stays failed there.";
 const DROP = { title: "Drop this message?", text: "It is lost for good.", confirm: "Drop", danger: true };
 
 const MOST = 1000;
 const THESE = {
-  requeued: { verb: "Requeue", text: "They go ahead of new tasks.", call: (name, parameters) => post(["dead-letters", name, "requeue"], undefined, { parameters }) },
+  requeued: { verb: "Requeue", text: `They go ahead of new tasks. ${ONCE}`, call: (name, parameters) => post(["dead-letters", name, "requeue"], undefined, { parameters }) },
   dropped: { verb: "Drop", text: "They are lost for good.", danger: true, call: (name, parameters) => remove(["dead-letters", name], parameters) },
 };
 
@@ -44,7 +47,7 @@ async function changeThese(page, done) {
   const total = found.messages.length;
   if (!total) return say("No dead letter matches any more");
   const scope = Object.entries({ queue, reason, task }).filter(([, value]) => value).map(([name, value]) => `${name}:${value}`).join(" ");
-  let sum = 0;
+  const sum = { requeued: 0, dropped: 0, skipped: {} };
   await change(page, {
     title: `${verb} ${total < MOST ? "" : "the oldest "}${count(total, "dead letter")}?`,
     text: html`<span class="muted">Filter:</span> <code>${scope || `all of ${[...left.keys()].join(", ")}`}</code><br />${text}`,
@@ -53,16 +56,19 @@ async function changeThese(page, done) {
   }, async () => {
     for (const [name, limit] of left) {
       try {
-        sum += (await call(name, { reason, task, limit }))[done];
+        const { requeued = 0, dropped = 0, skipped = {} } = await call(name, { reason, task, limit });
+        sum.requeued += requeued;
+        sum.dropped += dropped;
+        Object.entries(skipped).forEach(([why, messages]) => (sum.skipped[why] = (sum.skipped[why] ?? 0) + messages));
         left.delete(name); // if the next queue fails, a second try must not take more of this one
       } catch (e) {
         const part = e.body?.[done] ?? 0;
-        sum += part;
+        sum[done] += part;
         left.set(name, limit - part);
         throw e;
       }
     }
-    return { [done]: sum };
+    return sum;
   }, done);
 }
 

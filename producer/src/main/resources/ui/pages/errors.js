@@ -62,7 +62,7 @@ export function view(page, { errors }) {
     <nav class="tabs" aria-label="Status">${Object.entries(TABS).map(([one, label]) =>
       html`<a href=${href(one)} aria-current=${status === one ? "true" : nothing}>${label}</a>`)}</nav>
     <section class="card wraps">${errors.length
-      ? table(columns(page), errors, page)
+      ? table(columns(page), errors, page, "-tasks")
       : empty(`No ${TABS[status] ?? "such"} errors`, "Tasks that fail for good or are held appear here, equal failures as one error.")}</section>
     <p class="muted">Each row shows the latest of its failures. These are errors of stored tasks;
       <a href="#/tasks?state=FAILED">failed tasks</a> also lists direct ones, if the producer observes them.</p>`;

@@ -7,7 +7,7 @@ import { runFailedAgain } from "../parts/group-retry.js";
 import { table } from "../parts/table.js";
 import { columns } from "../parts/task-columns.js";
 
-export const title = (page) => `Group ${page.path[1]}`;
+export const title = ({ data, path }) => `Group ${data ? `of ${data.group.task} ` : ""}…${path[1].slice(-6)}`;
 
 const FAILED_PARTS = 10;
 

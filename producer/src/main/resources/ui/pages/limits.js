@@ -3,12 +3,12 @@ import { html, nothing } from "../lib/lit-html.js";
 import { get, put, remove } from "../api.js";
 import { ask } from "../parts/dialogs.js";
 import { card, chip, count, empty, named, number, time } from "../parts/format.js";
-import { figure, table, unseen } from "../parts/table.js";
-import { limitLink, limitLinks, retry, skip } from "../parts/turns.js";
+import { table, unseen } from "../parts/table.js";
+import { keyLink, limitLink, limitLinks, retry, searchLink, skip } from "../parts/turns.js";
 
 /**
  * @typedef {{concurrent?: number, rate?: string, burst?: number}} Rule
- * @typedef {Rule & {name: string, perKey?: Rule, admitted: number, waiting: number, closedUntil?: string}} Limit
+ * @typedef {Rule & {name: string, perKey?: Rule, admitted: number, waiting: number, closedUntil?: string, beforePause?: Rule}} Limit
  * @typedef {{queue: string, key: string, limits: string[], inOrder: boolean, waiting: number, stoppedBy: string, stoppedAt: string}} Key
  * @typedef {{query: URLSearchParams, may: (...scopes: string[]) => boolean, refresh: () => void}} Page
  */
@@ -65,9 +65,18 @@ const edit = (all, limit) =>
 const pause = ({ name, concurrent, rate, burst, perKey }) =>
   ask({
     title: `Pause ${name}?`,
-    text: `Its tasks at a time go from ${concurrent ?? "any number"} to 0. Admitted tasks still run. To go on, change that number again.`,
+    text: `Its tasks at a time go from ${concurrent ?? "any number"} to 0. Admitted tasks still run. Resume restores the number.`,
     confirm: "Pause it",
     action: () => put(["limits", name], { concurrent: 0, rate, burst, perKey }),
+  });
+
+/** @param {Limit} limit */
+const resume = ({ name, rate, burst, perKey, waiting, beforePause }) =>
+  ask({
+    title: `Resume ${name}?`,
+    text: `Its tasks at a time go back to ${beforePause?.concurrent ?? "any number"}. It has ${count(waiting, "waiting task")}.`,
+    confirm: "Resume it",
+    action: () => put(["limits", name], { concurrent: beforePause?.concurrent, rate, burst, perKey }),
   });
 
 /** @param {Limit} limit */
@@ -98,6 +107,16 @@ const runAgain = ({ key, stoppedBy }) =>
 const button = (page, scope, label, question) =>
   (page.may(scope) ? html`<button @click=${async () => (await question()) && page.refresh()}>${label}</button> ` : nothing);
 
+/**
+ * A narrow table has no head, so a figure says what it is.
+ *
+ * @param {string} text
+ */
+const unit = (text) => html`<span class="unit"> ${text}</span>`;
+
+/** @param {unknown} rows */
+const wrapping = (rows) => html`<div class="wraps">${rows}</div>`;
+
 /** @param {Rule} [rule] */
 const isZero = (rule) => rule?.concurrent === 0 || Number.parseFloat(rule?.rate ?? "") === 0;
 
@@ -120,13 +139,15 @@ const use = ({ admitted, concurrent }) => (concurrent
  */
 const limitColumns = (page, all) => ({
   name: { label: "Limit", kind: "name", by: (one) => one.name, cell: (one) => html`${limitLink(one.name)} ${isPaused(one) ? chip("PAUSED") : nothing}` },
-  admitted: { label: "Admitted", kind: "fit nowrap", by: (one) => one.admitted, cell: use },
-  waiting: figure("Waiting", (/** @type {Limit} */ one) => one.waiting, number),
+  admitted: { label: "Admitted", kind: "fit nowrap", by: (one) => one.admitted, cell: (one) => [use(one), unit("admitted")] },
+  waiting: { label: "Waiting", kind: "number", by: (one) => one.waiting, cell: (one) =>
+    html`<a href=${searchLink(`limit:${one.name} waiting:turn`)}>${number(one.waiting)}${unit("waiting")}</a>` },
   total: { label: "In total", cell: (one) => html`${words(one)}${one.closedUntil ? html`<span class="sub">opens ${time(one.closedUntil)}</span>` : nothing}` },
-  perKey: { label: "For each key", cell: (one) => words(one.perKey ?? {}) },
+  perKey: { label: "For each key", cell: (one) => [words(one.perKey ?? {}), unit("for each key")] },
   actions: { label: unseen("Actions"), kind: "fit nowrap", cell: (one) => [
     button(page, "operate", "Change", () => edit(all, one)),
     isPaused(one) ? nothing : button(page, "operate", "Pause", () => pause(one)),
+    one.beforePause ? button(page, "operate", "Resume", () => resume(one)) : nothing,
     button(page, "operate", "Delete", () => drop(one)),
   ] },
 });
@@ -134,10 +155,10 @@ const limitColumns = (page, all) => ({
 /** @type {Record<string, {label: unknown, kind?: string, cell: (one: Key) => unknown}>} */
 const KEY_COLUMNS = {
   key: { label: "Key", kind: "name", cell: (one) =>
-    html`${one.key || html`<span class="muted">no key</span>`}${one.inOrder ? html`<span class="sub">in order</span>` : nothing}` },
+    html`${one.key ? keyLink(one.key) : html`<span class="muted">no key</span>`}${one.inOrder ? html`<span class="sub">in order</span>` : nothing}` },
   queue: { label: "Queue", kind: "name", cell: (one) => named("queues", one.queue) },
   limits: { label: "Limits", cell: (one) => limitLinks(one.limits) },
-  waiting: { label: "Waiting", kind: "number", cell: (one) => number(one.waiting) },
+  waiting: { label: "Waiting", kind: "number", cell: (one) => [number(one.waiting), unit("waiting")] },
 };
 
 /**
@@ -159,10 +180,10 @@ const stoppedColumns = (page) => ({
  */
 export const view = (page, { limits, under, stopped, keys }) => html`
   <div class="head"><h1>Limits and keys</h1><div class="actions">${button(page, "operate", "New limit", () => edit(limits))}</div></div>
-  ${stopped.length ? card("Stopped keys", table(stoppedColumns(page), stopped)) : nothing}
+  ${stopped.length ? card("Stopped keys", wrapping(table(stoppedColumns(page), stopped))) : nothing}
   ${card("Limits", limits.length
-    ? table(limitColumns(page, limits), limits, page)
+    ? wrapping(table(limitColumns(page, limits), limits, page))
     : empty("No limits yet", "A limit bounds how many tasks run at a time, or start in a time, over all workers."))}
   ${card(under ? `Longest backlogs under ${under}` : "Longest backlogs",
-    keys.length ? table(KEY_COLUMNS, keys) : empty("No task waits for its turn", "Tasks with a key or a limit wait here."),
+    keys.length ? wrapping(table(KEY_COLUMNS, keys)) : empty("No task waits for its turn", "Tasks with a key or a limit wait here."),
     under ? html`<a href="#/limits">All keys</a>` : nothing)}`;

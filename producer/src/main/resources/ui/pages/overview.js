@@ -19,24 +19,40 @@ export async function load(page) {
   return { ...summary, ...(summary.overview ?? (await get("overview"))), charts, queues, direct };
 }
 
-const PLACES = { queue: ["Queue", "queues"], worker: ["Worker", "workers"], schedule: ["Schedule", "schedules"], key: ["Key"] };
+const PLACES = { queue: ["Queue", "queues"], worker: ["Worker", "workers"], schedule: ["Schedule", "schedules"], key: ["Key"], limit: ["Limit"] };
+const SHOWN_PROBLEMS = 6;
 
-function problem({ kind, name, detail, since }) {
-  const [label, page] = PLACES[kind] ?? [];
-  const search = { held: `held:true task:${quoted(name ?? "")}`, undo: "task:warren.undo state:failed,scheduled" }[kind];
-  const place = search ? html`<a href=${`#/tasks?q=${encodeURIComponent(search)}`}>${name ?? "Undo"}</a>: `
-    : name ? html`${label} <a href=${kind === "key" ? "#/limits" : `#/${page}/${encodeURIComponent(name)}`}>${name}</a>: ` : nothing;
-  return html`<li class="notice"><span>${place}${detail}.</span> <span class="since">${time(since)}</span></li>`;
+/** The search for the tasks that a problem is about, if it is about tasks. */
+function searchOf({ code, kind, name }) {
+  const task = name ? ` task:${quoted(name)}` : "";
+  return { held: `held:true${task}`, undo: "task:warren.undo state:failed,scheduled", task: `state:${code === "task-unknown" ? "unfinished" : "failed"}${task}` }[kind];
 }
 
-export function view(page, { tiles, problems, counts, errors, direct, charts: [outcomes, run, wait], queues }) {
+function problem(one) {
+  const { kind, name, level, detail, remedy, since } = one;
+  const [label, page] = PLACES[kind] ?? [];
+  const search = searchOf(one);
+  const place = search ? html`<a href=${`#/tasks?q=${encodeURIComponent(search)}`}>${name ?? (kind === "undo" ? "Undo" : "Tasks")}</a>: `
+    : name ? html`${label} <a href=${page ? `#/${page}/${encodeURIComponent(name)}` : "#/limits"}>${name}</a>: ` : nothing;
+  return html`<li class="notice ${level === "fail" ? "bad" : ""}"><span class="anywhere">${place}${detail}. <b>${remedy}.</b></span> <span class="since">${time(since)}</span></li>`;
+}
+
+function problemList(problems) {
+  const more = problems.slice(SHOWN_PROBLEMS);
+  return html`<ul class="problems" aria-label="Problems">${problems.slice(0, SHOWN_PROBLEMS).map(problem)}</ul>
+    ${more.length ? html`<details><summary>${count(more.length, "more problem")}</summary><ul class="problems">${more.map(problem)}</ul></details>` : nothing}`;
+}
+
+export function view(page, { tiles, problems, turns, counts, errors, direct, charts: [outcomes, run, wait], queues }) {
   const { slots } = tiles;
+  const behind = (queue) => turns.find((one) => one.queue === queue)?.tasks ?? 0;
+  const allBehind = turns.reduce((sum, one) => sum + one.tasks, 0);
   // Queues also hold direct tasks, which have no row before a worker reports them.
-  const backlog = [tiles.waiting && `${number(tiles.waiting)} in queues`, tiles.oldestSeconds && `oldest ${short(tiles.oldestSeconds)}`];
+  const backlog = [tiles.waiting && `${number(tiles.waiting)} in queues`, allBehind && `${number(allBehind)} behind limits or keys`, tiles.oldestSeconds && `oldest ${short(tiles.oldestSeconds)}`];
   const state = (name, label, more) => tile(tally(counts[name]), label, { href: `#/tasks?state=${name}`, ...more });
   return html`
     <div class="head"><h1>Overview</h1><div class="actions">${ranges(page)}</div></div>
-    ${problems.length ? html`<ul class="problems" aria-label="Problems">${problems.map(problem)}</ul>` : nothing}
+    ${problems.length ? problemList(problems) : nothing}
     <div class="tiles" aria-live="polite">
       ${state("STARTED", "running", { note: `${number(slots.busy)} of ${number(slots.all)} slots busy`, isBad: !slots.all })}
       ${state("QUEUED", "queued", { note: backlog.filter(Boolean).join(", "), isBad: tiles.oldestSeconds > 600 })}
@@ -50,10 +66,11 @@ export function view(page, { tiles, problems, counts, errors, direct, charts: [o
       ${timesCard("Run time", run, "names")}
       <div class="pile">
       ${card("Queues", queues.length ? html`<div class="scroll"><table>
-        <thead><tr><th>Queue</th><th class="number">Waiting</th><th class="number">Consumers</th></tr></thead>
+        <thead><tr><th>Queue</th><th class="number">Waiting</th>${allBehind ? html`<th class="number">Behind limits</th>` : nothing}<th class="number">Consumers</th></tr></thead>
         <tbody>${queues.map((one) => html`<tr>
           <td class="anywhere">${named("queues", one.name)} ${one.paused ? chip("PAUSED") : nothing}</td>
           <td class="number">${number(one.size + one.due)}${one.maxLength ? html`<span class="muted"> / ${number(one.maxLength)}</span>` : nothing}</td>
+          ${allBehind ? html`<td class="number"><a href="#/limits">${number(behind(one.name))}</a></td>` : nothing}
           <td class="number">${number(one.consumers)}</td></tr>`)}</tbody></table></div>`
         : empty("The broker is away", "Queues appear when it answers."))}
       ${timesCard("Wait time", wait, "queues")}

@@ -16,7 +16,7 @@ export async function load(page) {
 
 /** {cron}, {every} or {at} as the user wrote it. */
 export const when = (schedule) =>
-  schedule.when.map((one) => one.cron ?? (one.every ? `every ${one.every}` : `${one.at.length} timestamps`)).join(", ");
+  schedule.when.map((one) => one.cron ?? (one.every ? `every ${one.every}${one.afterEnd ? " after the end" : ""}` : `${one.at.length} timestamps`)).join(", ");
 
 /** A schedule whose tasks do not get done is not shown as well. */
 export const condition = ({ status, health }) => chip(status === "PAUSED" || health === "OK" ? status : health);

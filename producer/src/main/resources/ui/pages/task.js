@@ -5,16 +5,22 @@ import { attemptsCard } from "../parts/attempts.js";
 import { showCode } from "../parts/copy.js";
 import { ask, attempt } from "../parts/dialogs.js";
 import { counted, tasksOf } from "../parts/failures.js";
-import { caller, FINAL, card, code, count, duration, exactTime, facts, json, named, number, time } from "../parts/format.js";
+import { between, brief, caller, FINAL, card, code, count, duration, exactTime, facts, json, named, number, time } from "../parts/format.js";
 import { logs, watchLog } from "../parts/log.js";
+import { loadOutput, outputCard } from "../parts/output.js";
 import { byName, describe, signature } from "../parts/parameters.js";
 import { stackTrace } from "../parts/stack-trace.js";
-import { childrenCard, repairButtons, sendSignal, stepNotices, stepsCard, willRepeat, willUndo } from "../parts/steps.js";
+import { rowsOf } from "../parts/step-rows.js";
+import { childrenCard, repairButtons, sendSignal, stepNotices, willRepeat, willUndo } from "../parts/steps.js";
 import { table } from "../parts/table.js";
-import { columns, labels, progressOf, ranFor, stateOf } from "../parts/task-columns.js";
+import { columns, kindTag, labels, nameOf, planOf, progressOf, ranFor, startOf, stateOf, waitedFor } from "../parts/task-columns.js";
+import { loadSteps, timeLine } from "../parts/time-line.js";
 import { TURN_REASONS, retry, skip, turnFacts } from "../parts/turns.js";
 
-export const title = (page) => `Task ${page.path[1]}`;
+export const title = ({ data, path }) => `${data ? nameOf(data.task) : "Task"} …${path[1].slice(-6)}`;
+
+const CALLS_SHOWN = 5; // of a stage
+const ROWS_IN_SIGHT = 10;
 
 let stream = null;
 
@@ -53,22 +59,23 @@ export async function load(page) {
   const [task, call] = await Promise.all([get(["tasks", id]), page.state.call]);
   const isOwn = task.source !== "observed";
   const isFinal = FINAL.has(task.state);
-  if (isOwn && page.path[1] === id) watchLog(page, task);
-  if (call && task.task && !task.group && page.path[1] === id) askForNames(page, task.task);
-  const [all, why, errors, related, stopped, steps] = await Promise.all([
+  if (isOwn && !planOf(task) && page.path[1] === id) watchLog(page, task);
+  if (call && task.task && !planOf(task) && !task.group && page.path[1] === id) askForNames(page, task.task);
+  const [all, why, errors, related, stopped, steps, output] = await Promise.all([
     isOwn ? optional(get(["tasks", id, "attempts"])) : null,
     isFinal ? null : optional(get(["tasks", id, "why"])),
     isOwn && (task.state === "FAILED" || task.waitingFor?.reason === "repair") ? optional(get("errors", { of: id })) : null,
     optional(get(["tasks", id, "related"])),
     task.state === "FAILED" && task.options?.inOrder === "strict" ? optional(get("keys", { stopped: true })) : null,
-    isOwn && !task.group ? optional(get(["tasks", id, "steps"])) : null,
+    isOwn && !task.group ? loadSteps(page, task) : null,
+    isOwn && !task.group ? loadOutput(id) : null,
   ]);
   if (isOwn && !isFinal) follow(page, id);
-  return { task: { ...task, ...call }, attempts: all?.attempts ?? [], why, same: errors?.errors[0], related, steps, stops: stopped?.keys.find((one) => one.stoppedBy === task.id) };
+  return { task: { ...task, ...call }, attempts: all?.attempts ?? [], why, same: errors?.errors[0], related, steps, output, stops: stopped?.keys.find((one) => one.stoppedBy === task.id) };
 }
 
 async function runAgain(page, task) {
-  const hasArguments = task.args !== undefined && task.args !== null;
+  const hasArguments = task.args !== undefined && task.args !== null && !planOf(task);
   const next = await ask({
     title: "Run this task again?",
     text: `${hasArguments ? "Change its arguments if they were wrong." : "It becomes a new task with the same arguments."} ${willRepeat(page.data.steps)}`.trim(),
@@ -133,8 +140,24 @@ const REASONS = {
   searching: () => "It was not heard of for a while. The producer searches for it.",
 };
 
-const reasons = ({ reasons: all }) =>
-  card(all[0].code === "running" ? "Where it runs" : "Why it waits", html`<div class="body grid">${all.map((one) => html`<p>${REASONS[one.code]?.(one) ?? one.detail ?? one.code}</p>`)}</div>`);
+function reasons({ reasons: all }, isBrief) {
+  const lines = all.map((one) => html`<p>${REASONS[one.code]?.(one) ?? one.detail ?? one.code}</p>`);
+  return isBrief ? html`<div class="why">${lines}</div>` : card(all[0].code === "running" ? "Where it runs" : "Why it waits", html`<div class="body grid">${lines}</div>`);
+}
+
+/** The arguments of a workflow, as the calls that they stand for. */
+function stages(plan) {
+  const written = (one, takes) => `${one?.task}(${[
+    ...(takes ? ["‹result before›"] : []),
+    ...[one?.args ?? []].flat().map((value) => (planOf(one) ? "…" : brief(value))),
+    ...Object.entries(one?.kwargs ?? {}).map(([name, value]) => `${name}=${brief(value)}`),
+  ].join(", ")})`;
+  return facts(plan.map((stage, i) => {
+    const calls = [stage?.calls ?? stage?.call].flat();
+    const more = calls.length > CALLS_SHOWN ? [`and ${number(calls.length - CALLS_SHOWN)} more`] : [];
+    return [`${stage?.name ?? i + 1}`, code([...calls.slice(0, CALLS_SHOWN).map((one) => written(one, stage?.takes)), ...more].join("\n"))];
+  }));
+}
 
 /** Values of a direct task are texts, as Python writes them. */
 const text = (task, value) => (task.source === "observed" && value ? value : json(value));
@@ -143,6 +166,7 @@ function call(page, task) {
   if (!task.args) {
     return html`<p class="muted">${page.may("read-args") ? "The producer does not have them." : "Your key needs the scope read-args to show arguments and logs."}</p>`;
   }
+  if (planOf(task) && planOf(task) !== "signal" && Array.isArray(task.args)) return html`<div class="arguments">${stages(task.args)}</div>`;
   const whole = url(["tasks", task.id, "arguments"]);
   const kwargs = text(task, task.kwargs);
   const { parameters } = page.state;
@@ -151,10 +175,10 @@ function call(page, task) {
       ${parameters ? html`<p class="muted">Its parameters:</p>${signature(parameters)}` : nothing}`;
 }
 
-function failure({ state, error }, same) {
+function failure({ state, error }, same, isBrief) {
   return html`<div class="failure">${card(state === "FAILED" ? "Error" : "Last error", html`<div class="body grid">
     <p><b class="message">${error.message || error.type}</b>${error.message ? html`<span class="muted">${error.type}</span>` : nothing}</p>
-    ${error.trace ? stackTrace(error.trace) : nothing}</div>`,
+    ${!error.trace ? nothing : isBrief ? html`<details><summary class="muted">Stack trace</summary>${stackTrace(error.trace)}</details>` : stackTrace(error.trace)}</div>`,
     same ? html`<a href=${tasksOf(same)}>same error: ${counted(same)} ${same.count === 1 ? "task" : "tasks"}</a>` : nothing)}</div>`;
 }
 
@@ -183,18 +207,31 @@ function trace(page, id) {
   return place ? html`<a href=${place.replaceAll("{traceId}", id)}><code>${id}</code></a>` : html`<code>${id}</code>`;
 }
 
-export function view(page, { task, attempts, why, same, related, stops, steps }) {
+/** The time line and the graph. The task's error comes first, unless the first rows show it. */
+function flow(page, task, steps, same) {
+  const { error, state } = task;
+  const isShown = state === "REVOKED" || rowsOf(task, steps.steps).slice(0, ROWS_IN_SIGHT).flatMap((row) => row.members?.[0] ?? row)
+    .some(({ step }) => step.error?.message && error?.message.includes(step.error.message));
+  const fault = error ? failure(task, same, true) : nothing;
+  return html`${isShown ? nothing : fault} ${timeLine(page, task, steps)} ${isShown ? fault : nothing} ${childrenCard(task, steps)}`;
+}
+
+export function view(page, { task, attempts, why, same, related, stops, steps, output }) {
   const isFinal = FINAL.has(task.state);
   const isObserved = task.source === "observed";
+  const hasSteps = steps?.steps.length > 0;
+  const isPlan = Boolean(planOf(task));
+  const isOfCelery = !isObserved && !isPlan && !task.worker && task.state === "SUCCEEDED";
   const { progress } = task;
   return html`
     <div class="head">
-      <div><p class="crumb"><a href="#/tasks">Tasks</a>${task.task ? html` / ${named("names", task.task)}` : nothing}</p><h1>${task.task || "unknown"}</h1></div>
+      <div><p class="crumb"><a href="#/tasks">Tasks</a>${task.parent ? html` / <a href=${`#/tasks/${task.parent}`}>its parent</a>` : nothing}${
+        task.task && !isPlan ? html` / ${named("names", task.task)}` : nothing}</p><h1>${nameOf(task)} ${kindTag(task)}</h1></div>
       ${stateOf(task)}
       <div class="actions">
         ${isObserved || task.group || !task.args ? nothing : html`<button @click=${() => showCode(task, page.isSignedIn())}>Copy as code</button>`}
         ${task.state === "STARTED" && !isObserved && page.may("operate") ? html`<button @click=${() => showStack(page, task)}>Show stack</button>` : nothing}
-        ${!isFinal && steps?.steps.length && page.may("submit") ? html`<button @click=${() => sendSignal(page, task)}>Send a signal</button>` : nothing}
+        ${!isFinal && hasSteps && !isPlan && page.may("submit") ? html`<button @click=${() => sendSignal(page, task)}>Send a signal</button>` : nothing}
         ${isFinal || !page.may("cancel") ? nothing : html`<button aria-keyshortcuts="c" @click=${() => cancel(page, task)}>Cancel</button>`}
         ${repairButtons(page, task, steps)}
         ${stops && page.may("operate") ? html`<button @click=${async () => (await skip(task.id, stops.key)) && page.refresh()}>Skip</button>` : nothing}
@@ -203,9 +240,11 @@ export function view(page, { task, attempts, why, same, related, stops, steps })
     </div>
     ${stops ? html`<div class="notice"><span class="anywhere">It has stopped key <a href="#/limits">${stops.key}</a>, with ${count(stops.waiting, "waiting task")}. Run it again, or skip it.</span></div>` : nothing}
     ${steps ? stepNotices(steps) : nothing}
-    ${task.error ? failure(task, same) : nothing}
+    ${why?.state === task.state && hasSteps ? reasons(why, true) : nothing}
+    ${task.error && !hasSteps ? failure(task, same) : nothing}
     ${progress ? html`<div>${progressOf(progress)}</div>` : nothing}
-    ${why?.state === task.state ? reasons(why) : nothing}
+    ${why?.state === task.state && !hasSteps ? reasons(why) : nothing}
+    ${hasSteps ? flow(page, task, steps, same) : nothing}
     ${page.state.stack && !isFinal ? stack(page.state.stack) : nothing}
     <div class="columns">
       ${card("Task", html`<div class="body">${facts([
@@ -216,12 +255,15 @@ export function view(page, { task, attempts, why, same, related, stops, steps })
         ["Parent", task.parent ? html`<a href=${`#/tasks/${task.parent}`}>${task.parent}</a>` : null],
         ["Retry of", task.retryOf ? html`<a href=${`#/tasks/${task.retryOf}`}>${task.retryOf}</a>` : null],
         ["Schedule", task.schedule ? html`<a href=${`#/schedules/${encodeURIComponent(task.schedule)}`}>${task.schedule}</a>, ${exactTime(task.scheduledFor)}` : null],
-        ["Submitted", time(task.submittedAt)],
+        ["Submitted", task.calledAt
+          ? html`${time(task.calledAt)}<span class="sub">An engine learned of it ${duration(between(task.calledAt, task.submittedAt))} later, if the caller's clock is right.</span>`
+          : time(task.submittedAt)],
         ["Due", task.dueAt ? time(task.dueAt) : null],
-        ["Started", task.startedAt ? time(task.startedAt) : null],
+        ["Started", startOf(task) ? time(startOf(task)) : null],
         ["Finished", task.finishedAt ? time(task.finishedAt) : null],
-        ["Ran for", task.startedAt ? ranFor(task) : null],
-        ["Worker", named("workers", task.worker)],
+        ["Waited for", task.startedAt && (task.attempts === 1 || task.firstStartedAt) ? waitedFor(task) : null],
+        ["Ran for", startOf(task) ? `${ranFor(task)}${hasSteps ? ", with its waits" : ""}` : null],
+        ["Worker", isOfCelery ? html`<span class="muted">Not reported. A worker of Celery needs <code>task_track_started</code>, or a producer that observes tasks.</span>` : named("workers", task.worker)],
         ["Application", [steps?.application, steps?.version].filter(Boolean).join(" ") || null],
         ["Continued", steps?.round ? count(steps.round, "time") : null],
         ["Trace", task.traceId ? trace(page, task.traceId) : null],
@@ -229,8 +271,8 @@ export function view(page, { task, attempts, why, same, related, stops, steps })
         ...turnFacts(task.options ?? {}),
         ["Options", task.options ? html`<code>${JSON.stringify(task.options)}</code>` : null],
       ])}</div>`)}
-      ${card("Arguments", html`<div class="body grid">${call(page, task)}</div>`)}
+      ${card(isPlan ? "Calls" : "Arguments", html`<div class="body grid">${call(page, task)}</div>`)}
     </div>
-    ${result(task)} ${steps ? [stepsCard(page, task, steps), childrenCard(task, steps)] : nothing}
-    ${attemptsCard(task, attempts)} ${logs(page, task, attempts)} ${related ? relatedCard(task, related) : nothing}`;
+    ${result(task)} ${outputCard(output)} 
+    ${isPlan || (hasSteps && attempts.length < 2) ? nothing : attemptsCard(task, attempts, hasSteps)} ${isPlan ? nothing : logs(page, task, attempts)} ${related ? relatedCard(task, related) : nothing}`;
 }

@@ -9,6 +9,7 @@ import { ranges, series, seriesCard } from "../parts/series.js";
 import { everySource, tally } from "../parts/summary.js";
 import { table, unseen } from "../parts/table.js";
 import { chooser, chosenColumns, columns } from "../parts/task-columns.js";
+import { retry } from "../parts/turns.js";
 
 export const title = () => "Tasks";
 
@@ -22,7 +23,9 @@ const EXAMPLES = {
   "submitted:<2h": "within the last 2 hours; also started, finished, due",
   "finished:2026-01-31": "on that day, in the time zone that the console shows",
   "run:>30s": "run time; also wait, and ranges such as 1s..5s",
-  "held:true": "also application, version",
+  "held:true": "also application, version, parent",
+  "key:tenant-7": "also limit, and waiting: turn, sleep, signal, children, delay",
+  "-is:retried": "leaves out what has run again; also is:root",
   "attempts:>1": "also retries",
   "state:unfinished": "also group, trace, fingerprint",
 };
@@ -33,12 +36,27 @@ const sourceOf = (page) => page.query.get("source") ?? everySource(page);
 const hasChart = (page) => page.query.get("chart") === "on";
 const isLive = (page) => page.query.get("live") !== "off";
 
+const WAITS = { delay: "delayed", sleep: "sleeping", signal: "awaits signal", children: "awaits children", repair: "held" };
+
+/** A link or a search finds all that it names. The plain list has only the tasks without a parent. */
+const hasChildren = ({ query }) =>
+  (query.has("children") ? query.get("children") === "on" : ["q", "state", "task", "queue", "group"].some((name) => query.get(name)));
+
+/** The parameters of the page, with its switches as terms of the search. */
+function narrowed(page) {
+  const query = new URLSearchParams(page.query);
+  const wait = query.get("waiting");
+  const waiting = wait === "repair" ? "held:true" : Object.hasOwn(WAITS, wait) && `waiting:${wait}`;
+  query.set("q", [query.get("q"), waiting, !hasChildren(page) && "is:root"].filter(Boolean).join(" "));
+  return query;
+}
+
 /** Rows must not move away below the user's choice. */
 const isHeld = (page) => !isLive(page) || page.state.chosen.size > 0 || Boolean(document.querySelector("main td :focus-visible"));
 
 async function list(page) {
   const { state } = page;
-  const { range, columns, live, chart, ...filter } = Object.fromEntries(page.query);
+  const { range, columns, live, chart, children, waiting, ...filter } = Object.fromEntries(narrowed(page));
   const parameters = { ...filter, ...(filter.q && { q: zoned(filter.q) }), source: sourceOf(page), args: chosenColumns(page).includes("args"), limit: 50 };
   const asked = JSON.stringify(parameters);
   const stays = () => state.list?.asked === asked && isHeld(page);
@@ -70,12 +88,15 @@ const counted = (entry) => (entry ? html` <small>${tally(entry)}</small>` : noth
 
 function tabs(page, counts) {
   const state = page.query.get("state") ?? "";
-  const href = (value) => page.link({ state: value, cursor: "" });
-  return html`<nav class="tabs states" aria-label="States" aria-live="polite">
+  const href = (value) => page.link({ state: value, cursor: "", waiting: "", children: hasChildren(page) ? "on" : "off" });
+  return html`<nav class="tabs states" aria-label="States" aria-live="polite" title="The numbers include children">
     <a href=${href("")} aria-current=${state ? nothing : "true"}>all</a>
     ${STATES.map((one) => html`<a href=${href(one)} aria-current=${state === one ? "true" : nothing}>${word(one)}${counted(counts[one])}</a>`)}
   </nav>`;
 }
+
+const waits = (page) => html`<nav class="tabs states" aria-label="What they wait for">${Object.entries({ "": "any wait", ...WAITS }).map(([waiting, label]) =>
+  html`<a href=${page.link({ waiting, cursor: "" })} aria-current=${(page.query.get("waiting") ?? "") === waiting ? "true" : nothing}>${label}</a>`)}</nav>`;
 
 function source(page) {
   const chosen = sourceOf(page);
@@ -90,7 +111,7 @@ const help = () => ask({ title: "A task must match all terms", text: facts(Objec
 function filters(page) {
   const submit = (event) => {
     event.preventDefault();
-    page.search({ ...Object.fromEntries(new FormData(event.target)), cursor: "" });
+    page.search({ ...Object.fromEntries(new FormData(event.target)), cursor: "", children: "" });
   };
   return html`<form class="filters" @submit=${submit} role="search">
     <label class="grow"><span class="hidden">Search</span><input name="q" .value=${page.query.get("q") ?? ""} placeholder="Search: mail error:*Timeout* submitted:<2h"
@@ -117,7 +138,7 @@ async function each(page, tasks, verb, call) {
 
 function actions(page, tasks) {
   const chosen = tasks.filter((task) => page.state.chosen.has(task.id));
-  if (!chosen.length) return tasks.length && sourceOf(page) !== "observed" ? buttons(page) : nothing;
+  if (!chosen.length) return tasks.length && sourceOf(page) !== "observed" ? buttons({ ...page, query: narrowed(page) }) : nothing;
   const running = chosen.filter((task) => !FINAL.has(task.state));
   const ended = chosen.filter((task) => FINAL.has(task.state) && task.source !== "observed");
   return html`<span class="muted">${chosen.length} chosen</span>
@@ -126,7 +147,7 @@ function actions(page, tasks) {
         action: () => each(page, running, "cancelled", (task) => post(["tasks", task.id, "cancel"])) })}>Cancel</button>` : nothing}
     ${page.may("submit") ? html`<button aria-keyshortcuts="r" ?disabled=${!ended.length} @click=${() =>
       ask({ title: `Run ${count(ended.length, "task")} again?`, text: "Each one becomes a new task with the same arguments.", confirm: "Run again",
-        action: () => each(page, ended, "submitted again", (task) => post(["tasks", task.id, "retry"])) })}>Run again</button>` : nothing}`;
+        action: () => each(page, ended, "submitted again", (task) => retry(task.id)) })}>Run again</button>` : nothing}`;
 }
 
 function choice(page, task) {
@@ -141,6 +162,7 @@ function choice(page, task) {
 function none(page, { searchedTo, wrong }) {
   if (wrong) return html`<div role="alert">${empty("Correct the search", wrong)}</div>`;
   if (searchedTo) return empty("No task matches yet", "The search can go on with older tasks.");
+  if (search(page.query) && !hasChildren(page)) return empty("No root task matches", html`<a href=${page.link({ children: "on" })}>Include children</a>`);
   if (search(page.query)) return empty("No task matches", "Change the filter, or choose another state.");
   return empty("No tasks yet", sourceOf(page) === "observed"
     ? "Tasks that go straight to a queue appear here while they run."
@@ -151,6 +173,8 @@ const tools = (page, tasks) => html`<div class="tools">
   ${actions(page, tasks)}
   <label class="check"><input type="checkbox" role="switch" .checked=${isLive(page)}
     @change=${(event) => page.search({ live: event.target.checked ? "" : "off" })} /><span>Live${isLive(page) && isHeld(page) ? ", after your choice" : ""}</span></label>
+  <label class="check"><input type="checkbox" .checked=${hasChildren(page)}
+    @change=${(event) => page.search({ children: event.target.checked ? "on" : "off", cursor: "" })} /><span>Children</span></label>
   <label class="check"><input type="checkbox" .checked=${hasChart(page)}
     @change=${(event) => page.search({ chart: event.target.checked ? "on" : "" })} /><span>Chart</span></label>
   ${chooser(page)}</div>`;
@@ -161,11 +185,12 @@ export function view(page, data) {
   return html`
     <div class="pile">
       <div class="head"><h1>Tasks</h1>${tabs(page, counts)}</div>
+      ${page.query.get("state") === "SCHEDULED" ? waits(page) : nothing}
       ${filters(page)}
     </div>
     ${wrong || !hasChart(page) ? nothing : html`<div class="low">${seriesCard(page, observes(page) ? "Stored and direct tasks over time" : "Tasks over time", chart, ranges(page))}</div>`}
     ${warnings.map((text) => html`<p class="muted">${text}.</p>`)}
-    ${card("Newest first", tasks.length ? table(shown, tasks) : none(page, data), tools(page, tasks))}
+    ${card(hasChildren(page) ? "Newest first" : html`Newest first <span class="muted">without children</span>`, tasks.length ? table(shown, tasks) : none(page, data), tools(page, tasks))}
     <div class="head">
       ${page.query.get("cursor") ? html`<a class="button" href="#/tasks" @click=${(e) => (e.preventDefault(), page.search({ cursor: "" }))}>Newest</a>` : nothing}
       ${next ? html`<div class="actions">

@@ -2,10 +2,11 @@
 import { html, nothing } from "../lib/lit-html.js";
 import { between, card, chip, duration, exactTime, named, tone } from "./format.js";
 import { table } from "./table.js";
+import { stateOf } from "./task-columns.js";
 
 const THINNEST = 1; // per cent
 
-export function attemptsCard(task, attempts) {
+export function attemptsCard(task, attempts, isDurable) {
   if (!attempts.length) return nothing;
   const state = (one) => (one.error ? "FAILED" : one === attempts.at(-1) ? task.state : "lost");
   const end = (one) => one.endedAt ?? (state(one) === "STARTED" ? new Date() : null);
@@ -19,11 +20,11 @@ export function attemptsCard(task, attempts) {
   };
   return card("Attempts", table({
     number: { label: "No.", kind: "number fit", cell: (one) => one.number },
-    state: { label: "Outcome", kind: "fit", cell: (one) => chip(state(one)) },
+    state: { label: "Outcome", kind: "fit", cell: (one) => (state(one) === task.state ? stateOf(task) : chip(state(one))) },
     worker: { label: "Worker", kind: "name", cell: (one) =>
       html`${named("workers", one.worker)}${one.version ? html` <span class="muted">${one.version}</span>` : nothing}${one.error ? html`<span class="sub">${one.error.type}: ${one.error.message}</span>` : nothing}` },
     bar: { label: html`<span>submitted</span> <span>+ ${duration(length)}</span>`, kind: "axis", cell: bar },
     took: { label: "Took", kind: "number fit", cell: (one) => duration(between(one.startedAt, end(one))) },
     began: { label: "Began", kind: "fit muted", cell: (one) => one.startedAt && exactTime(one.startedAt) },
-  }, attempts));
+  }, attempts), isDurable ? html`<span class="muted">each with its last run</span>` : nothing);
 }

@@ -8,6 +8,7 @@ const ACTIONS = {
   cancel: { label: "Cancel all", verb: "Cancel", after: "", text: "Tasks that run are interrupted. The others do not begin.", scopes: ["operate", "cancel"], danger: true },
   retry: { label: "Run all again", verb: "Run", after: " again", text: "Each one becomes a new task with the same arguments. The old ones stay. Tasks that have already run again are left out.", scopes: ["operate", "submit"] },
   delete: { label: "Delete all", verb: "Delete", after: "", text: "Their arguments, results and errors are lost for good.", scopes: ["operate", "cancel"], danger: true },
+  erase: { label: "Erase all", verb: "Erase", after: "", text: "This also removes their children, undo calls, retries, dead letters and blobs, and reports what it could not remove.", scopes: ["operate", "cancel"], danger: true },
   resume: { label: "Resume all", verb: "Resume", after: "", text: "Each held task goes on behind its last recorded step.", scopes: ["operate"], isRepair: true },
   fail: { label: "Fail all", verb: "Fail", after: "", text: "Each held task fails, and its undo calls run.", scopes: ["operate", "cancel"], danger: true, isRepair: true },
   abandon: { label: "Fail all without undo", verb: "Fail", after: " without undo", text: "Each held task fails, and no undo call runs.", scopes: ["operate", "cancel"], danger: true, isRepair: true },
@@ -36,11 +37,12 @@ export async function start(action, filter) {
   let found;
   if (!(await attempt(null, async () => { found = await post("bulk", { ...order, dryRun: true }); }))) return;
   const { value, exact } = found.matches;
-  if (!value && exact) return say(`${label}: no stored task matches${action === "retry" ? ", or all have run again" : ""}`);
-  const tasks = value ? `${exact ? "" : "more than "}${count(value, "task")}` : "all tasks that a longer search finds";
+  if (!value && exact && action !== "erase") return say(`${label}: no stored task matches${action === "retry" ? ", or all have run again" : ""}`);
+  const tasks = value || exact ? `${exact ? "" : "more than "}${count(value, "task")}` : "all tasks that a longer search finds";
   const operation = await ask({
     title: `${verb} ${tasks}${after}?`,
     text: html`<span class="muted">Filter:</span> <code>${filter}</code><br />${text} This applies only to stored tasks.
+      ${found.forecast ? html`<p><b>${found.forecast.text}</b></p>` : nothing}
       ${value > 100 ? `This takes ${exact ? "about" : "more than"} ${duration(value / 100)}; you can stop it.` : nothing}`,
     confirm: `${verb} them${after}`,
     danger,
@@ -55,8 +57,9 @@ export function buttons(page) {
   const state = query.get("state");
   const hasState = state || /(^|\s)state:/i.test(query.get("q") ?? "");
   const isOfHeld = /(^|\s)held:true/i.test(query.get("q") ?? "");
+  const isOfSomebody = !state && /(^|\s)(label\.|key:|args?[.:]|kwargs\.)/i.test(query.get("q") ?? "");
   const fitting = Object.keys(ACTIONS).filter((action) =>
-    page.may(...ACTIONS[action].scopes) && (ACTIONS[action].isRepair ? isOfHeld : action === "cancel" ? !state || UNFINISHED.includes(state) : hasState && !UNFINISHED.includes(state)));
+    page.may(...ACTIONS[action].scopes) && (action === "erase" ? isOfSomebody : ACTIONS[action].isRepair ? isOfHeld : action === "cancel" ? !state || UNFINISHED.includes(state) : hasState && !UNFINISHED.includes(state)));
   return search(query) && fitting.length
     ? html`<span class="muted">All that match:</span> ${fitting.map((action) =>
         html`<button @click=${() => start(action, search(query))}>${ACTIONS[action].label}</button>`)}`

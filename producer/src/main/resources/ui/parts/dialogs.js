@@ -51,7 +51,7 @@ export function ask({ title, text = "", fields = [], confirm, danger = false, ac
             ${text ? html`<div class="anywhere">${text}</div>` : nothing} ${fields.map(field)}
             ${fault ? html`<p class="fault" role="alert">${fault}</p>` : nothing}
             <div class="buttons">
-              <button type="button" @click=${() => close(null)}>${confirm ? "Cancel" : "Close"}</button>
+              <button type="button" @click=${() => close(null)}>${!confirm ? "Close" : confirm.startsWith("Cancel") ? "Go back" : "Cancel"}</button>
               ${confirm ? html`<button class=${danger ? "danger" : "primary"} ?disabled=${isBusy}>${confirm}</button>` : nothing}
             </div>
           </form>

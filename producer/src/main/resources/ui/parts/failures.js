@@ -52,13 +52,13 @@ const stored = (error) => ({
 });
 
 /**
- * The failures that were seen last.
+ * The most frequent failures.
  * @param {any[] | null} errors the open errors; null if the producer cannot read them
  * @param {Failure[]} direct
  * @param {string} href where all of them are
  */
 export function failuresCard(errors, direct, href) {
-  const all = [...(errors ?? []).map(stored), ...direct].sort((one, other) => Date.parse(other.last) - Date.parse(one.last));
+  const all = [...(errors ?? []).map(stored), ...direct].sort((one, other) => other.count - one.count || Date.parse(other.last) - Date.parse(one.last));
   const none = errors ? empty("No open errors", "Equal failures appear here as one line.") : empty("No numbers", "The producer cannot read them now.");
   return card("Failures", all.length
     ? html`<ul class="failures">${all.slice(0, SHOWN).map((one) => html`<li>

@@ -52,6 +52,11 @@ export const word = (state) => (STATES[state] || ["", state])[1];
 export const tone = (state) => (STATES[state] || [""])[0];
 export const chip = (state) => html`<span class="chip ${tone(state)}">${word(state)}</span>`;
 
+const WAITS = { sleep: ["", "sleeping"], signal: ["warn", "awaits signal"], children: ["busy", "awaits children"], repair: ["bad", "held"] };
+
+/** Tone and word of what a scheduled task waits for; null for a task in another state. */
+export const waitOf = (task) => (task.state === "SCHEDULED" ? WAITS[task.waitingFor?.reason] ?? ["", "delayed"] : null);
+
 const NUMBER = new Intl.NumberFormat("en", { maximumFractionDigits: 2 });
 export const number = (value) => (value === null || value === undefined ? "–" : NUMBER.format(value));
 export const count = (value, one, many = `${one}s`) => `${number(value)} ${value === 1 ? one : many}`;

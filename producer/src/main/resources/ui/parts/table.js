@@ -6,9 +6,10 @@ const compare = (one, other) => (typeof one === "string" ? one.localeCompare(oth
 /**
  * @param columns name → {label, cell, kind, by}; `kind` has the classes of the cells, `by` gives the value to sort by
  * @param page its fragment holds the order: `order=name`, or `order=-name` for the largest first
+ * @param usual the order if the fragment has none
  */
-export function table(columns, rows, page) {
-  const order = page?.query.get("order") ?? "";
+export function table(columns, rows, page, usual = "") {
+  const order = page?.query.get("order") ?? usual;
   const sign = order.startsWith("-") ? -1 : 1;
   const chosen = columns[order.replace(/^-/, "")];
   const sorted = chosen?.by ? rows.toSorted((one, other) => sign * compare(chosen.by(one), chosen.by(other))) : rows;

@@ -1,8 +1,8 @@
 // Flow control of one task: its options, why it waits for its turn, and what lets its key go on.
 import { html, nothing } from "../lib/lit-html.js";
-import { Problem, post } from "../api.js";
+import { Problem, get, optional, post } from "../api.js";
 import { ask } from "./dialogs.js";
-import { count, number, time, word } from "./format.js";
+import { count, number, quoted, time, word } from "./format.js";
 
 /**
  * @typedef {object} Options
@@ -16,6 +16,12 @@ import { count, number, time, word } from "./format.js";
  * @typedef {{limit: string, key?: string, admitted: number, until?: string, task: string, state: string, ahead: number}} Reason
  */
 
+/** @param {string} search */
+export const searchLink = (search) => `#/tasks?q=${encodeURIComponent(search)}`;
+
+/** @param {string} [key] */
+export const keyLink = (key = "") => html`<a href=${searchLink(`key:${quoted(key)}`)}>${key}</a>`;
+
 /** @param {string} name */
 export const limitLink = (name) => html`<a href=${`#/limits?under=${encodeURIComponent(name)}`}>${name}</a>`;
 
@@ -24,7 +30,7 @@ export const limitLinks = (names) => names.map((name, index) => html`${index ? "
 
 /** @param {Options} options */
 export const turnFacts = ({ key, weight, inOrder, limits, unique, debounce }) => [
-  ["Key", key ? html`<code>${key}</code>${weight ? `, weight ${weight}` : ""}` : null],
+  ["Key", key ? html`${keyLink(key)}${weight ? `, weight ${weight}` : ""}` : null],
   ["Order", inOrder === "strict" ? "strict: a final failure stops the key" : inOrder ? "one task of the key at a time" : null],
   ["Limits", limits ? limitLinks(limits) : null],
   ["Unique", unique && html`by ${unique.key ? html`<code>${unique.key}</code>` : "its arguments"}, ${unique.within ? `for ${unique.within}` : `until it has ${unique.until}`}`],
@@ -32,7 +38,7 @@ export const turnFacts = ({ key, weight, inOrder, limits, unique, debounce }) =>
 ];
 
 /** @param {Reason} reason */
-const gate = ({ limit, key }) => html`Limit ${limitLink(limit)}${key ? html`, for key <code>${key}</code>,` : nothing}`;
+const gate = ({ limit, key }) => html`Limit ${limitLink(limit)}${key ? html`, for key ${keyLink(key)},` : nothing}`;
 
 /** @type {Record<string, (reason: Reason) => unknown>} */
 export const TURN_REASONS = {
@@ -41,8 +47,8 @@ export const TURN_REASONS = {
   "limit-rate": (one) => (one.until
     ? html`${gate(one)} waits for its rate, or a task has closed it. It opens ${time(one.until)}.`
     : html`${gate(one)} waits until the tasks of its burst have started.`),
-  "key-order": (one) => html`<a href=${`#/tasks/${one.task}`}>An earlier task</a> of key <code>${one.key}</code> is ${word(one.state)}.`,
-  "key-stopped": (one) => html`Key <code>${one.key}</code> has stopped at <a href=${`#/tasks/${one.task}`}>a failed task</a>. Run that task again, or skip it.`,
+  "key-order": (one) => html`<a href=${`#/tasks/${one.task}`}>An earlier task</a> of key ${keyLink(one.key)} is ${word(one.state)}.`,
+  "key-stopped": (one) => html`Key ${keyLink(one.key)} has stopped at <a href=${`#/tasks/${one.task}`}>a failed task</a>. Run that task again, or skip it.`,
   turn: (one) => `It waits in the database for its turn${one.ahead ? `, behind ${number(one.ahead)} of its ${one.key ? "key" : "kind"}` : ""}.`,
 };
 
@@ -59,13 +65,37 @@ export const skip = (id, key) =>
     action: () => post(["tasks", id, "skip"]),
   });
 
+const WARNING_HOLDS = 60_000;
+
+/** @type {Map<string, number>} when the user was told that a task has run again */
+const warned = new Map();
+
 /**
- * Runs a task again. The refusal of a duplicate has `words`, which link to the task that exists.
+ * Refuses the first try to run a task again that has done so already.
+ *
+ * @param {string} id
+ */
+async function warnOfEarlierRetry(id) {
+  if (Date.now() - (warned.get(id) ?? 0) < WARNING_HOLDS) return warned.delete(id);
+  const found = await optional(get("tasks", { q: `id:${id} is:retried` }));
+  if (!found?.tasks.length) return;
+  const earlier = (await optional(get(["tasks", id, "related"])))?.retries[0];
+  const advice = "Confirm again to repeat it all the same.";
+  warned.set(id, Date.now());
+  throw Object.assign(new Error(`It has run again already. ${advice}`), {
+    words: html`It has run again already, ${earlier
+      ? html`as <a href=${`#/tasks/${earlier.id}`}>another task</a> (${word(earlier.state)})` : "alone or with its parent"}. ${advice}`,
+  });
+}
+
+/**
+ * Runs a task again. A refusal may have `words`, which link to the task that is in the way.
  *
  * @param {string} id
  * @param {string} [body] other arguments
  */
 export async function retry(id, body) {
+  await warnOfEarlierRetry(id);
   try {
     return await post(["tasks", id, "retry"], body);
   } catch (e) {

@@ -6,6 +6,7 @@ import dev.warren.TaskCall;
 import dev.warren.TaskId;
 import dev.warren.TaskStatus;
 import dev.warren.Warren;
+import dev.warren.WarrenException;
 import dev.warren.rabbit.connection.Deadline;
 import java.time.Duration;
 import java.util.Collections;
@@ -92,11 +93,19 @@ final class DurableLoad implements Load {
 
   private void awaitAsleep(TaskId<?> id) throws InterruptedException {
     Deadline deadline = Deadline.in(PATIENCE);
-    while (tasks.find(id).orElseThrow().state() != TaskStatus.State.SCHEDULED) {
+    while (!isAsleep(id)) {
       if (deadline.hasPassed()) {
         throw new IllegalStateException("task " + id + " does not wait after " + PATIENCE);
       }
       Thread.sleep(50);
+    }
+  }
+
+  private boolean isAsleep(TaskId<?> id) {
+    try {
+      return tasks.find(id).orElseThrow().state() == TaskStatus.State.SCHEDULED;
+    } catch (WarrenException.EngineUnavailableException e) {
+      return false; // it is still in the intake
     }
   }
 

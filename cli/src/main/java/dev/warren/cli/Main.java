@@ -6,6 +6,7 @@ import dev.warren.cli.command.DeadLetterCommands;
 import dev.warren.cli.command.DoctorCommand;
 import dev.warren.cli.command.GroupCommands;
 import dev.warren.cli.command.LimitCommands;
+import dev.warren.cli.command.NearestName;
 import dev.warren.cli.command.QueueCommands;
 import dev.warren.cli.command.ScheduleCommands;
 import dev.warren.cli.command.TaskCommands;
@@ -31,14 +32,19 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.HelpCommand;
 import picocli.CommandLine.IVersionProvider;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.TypeConversionException;
+import picocli.CommandLine.UnmatchedArgumentException;
 
 /** The entry point of {@code warren}. */
 @Command(
@@ -47,6 +53,7 @@ import picocli.CommandLine.TypeConversionException;
     mixinStandardHelpOptions = true,
     versionProvider = Main.Version.class,
     synopsisSubcommandLabel = "COMMAND",
+    commandListHeading = "",
     footer = {
       "",
       "In a checkout:",
@@ -64,17 +71,19 @@ public final class Main {
   static {
     COMMANDS.put("up", UpCommand.class);
     COMMANDS.put("producer", ProducerCommand.class);
-    COMMANDS.put("rehearse", RehearseCommand.class);
+
     COMMANDS.put("task", TaskCommands.class);
     COMMANDS.put("group", GroupCommands.class);
     COMMANDS.put("bulk", BulkCommands.class);
+    COMMANDS.put("dead-letter", DeadLetterCommands.class);
     COMMANDS.put("queue", QueueCommands.class);
     COMMANDS.put("limit", LimitCommands.class);
     COMMANDS.put("worker", WorkerCommands.class);
     COMMANDS.put("schedule", ScheduleCommands.class);
-    COMMANDS.put("dead-letter", DeadLetterCommands.class);
+
     COMMANDS.put("top", TopCommand.class);
     COMMANDS.put("doctor", DoctorCommand.class);
+    COMMANDS.put("rehearse", RehearseCommand.class);
     COMMANDS.put("key", KeyCommand.class);
     COMMANDS.put("ctl", CtlCommand.class);
     COMMANDS.put("completion", CompletionCommand.class);
@@ -124,6 +133,7 @@ public final class Main {
     } else {
       COMMANDS.values().forEach(line::addSubcommand);
     }
+    line.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, new GroupedHelp());
     line.registerConverter(Duration.class, Main::duration);
     line.registerConverter(Charset.class, Main::encoding);
     line.setExpandAtFiles(false); // @ops is an argument of a task, not a file
@@ -153,8 +163,31 @@ public final class Main {
   private static int usageError(ParameterException e) {
     CommandLine command = e.getCommandLine();
     command.getErr().println("warren: " + SafeText.lines(String.valueOf(e.getMessage())));
+    if (e instanceof UnmatchedArgumentException unknown && !unknown.getUnmatched().isEmpty()) {
+      NearestName.among(wordsOf(command), unknown.getUnmatched().get(0))
+          .ifPresent(
+              near ->
+                  command
+                      .getErr()
+                      .println(
+                          "Did you mean "
+                              + command.getCommandSpec().qualifiedName()
+                              + " "
+                              + near
+                              + "?"));
+    }
     command.getErr().println("Help: " + command.getCommandSpec().qualifiedName() + " --help");
     return ExitCode.USAGE;
+  }
+
+  /** The subcommands and the long options of a command. */
+  private static List<String> wordsOf(CommandLine command) {
+    return Stream.concat(
+            command.getSubcommands().entrySet().stream()
+                .filter(one -> !one.getValue().getCommandSpec().usageMessage().hidden())
+                .map(Map.Entry::getKey),
+            command.getCommandSpec().options().stream().map(OptionSpec::longestName))
+        .toList();
   }
 
   private static int failure(Exception e, CommandLine command) throws Exception {

@@ -32,6 +32,28 @@ class MainTest {
   }
 
   @Test
+  void aMistypedCommandOrOptionGetsASuggestion() {
+    assertThat(errorOf("docter")).contains("Did you mean warren doctor?");
+    assertThat(errorOf("task", "cancle", "1")).contains("Did you mean warren task cancel?");
+    assertThat(errorOf("task", "list", "--serach", "x")).contains("warren task list --search?");
+    assertThat(errorOf("frobnicate")).doesNotContain("Did you mean");
+  }
+
+  @Test
+  void theHelpGroupsItsCommands() {
+    assertThat(Main.commandLine().getUsageMessage())
+        .containsSubsequence(
+            "Run Warren:",
+            "  up ",
+            "Work with tasks:",
+            "  bulk ",
+            "Find a problem:",
+            "  doctor ",
+            "Set up:")
+        .doesNotContain("warm-up");
+  }
+
+  @Test
   void slotsWithoutASignAreRefused() {
     assertThat(errorOf("worker", "pool", "name", "2")).contains("+2 or -1");
     assertThat(errorOf("worker", "pool", "name", "--frobnicate")).contains("+2 or -1");

@@ -1,5 +1,6 @@
 package dev.warren.autoconfigure;
 
+import dev.warren.OutboxBacklog;
 import dev.warren.StoredTasks;
 import dev.warren.client.stored.Intake;
 import java.util.function.Predicate;
@@ -16,5 +17,10 @@ public interface TransactionOutbox {
    */
   default Predicate<Intake.Entry> latecomers() {
     return entry -> false;
+  }
+
+  /** What waits in it. Never blocks. */
+  default OutboxBacklog backlog() {
+    return OutboxBacklog.NONE;
   }
 }

@@ -1,16 +1,25 @@
 package dev.warren.autoconfigure;
 
 import dev.warren.AsyncResult;
+import dev.warren.Schedules;
 import dev.warren.Signal;
 import dev.warren.StoredTasks;
+import dev.warren.StreamPage;
 import dev.warren.TaskCall;
 import dev.warren.TaskId;
+import dev.warren.TaskStatus;
+import dev.warren.TaskStream;
+import dev.warren.TaskValue;
 import dev.warren.client.stored.ForwardingTasks;
 import dev.warren.client.stored.Intake;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -84,7 +93,7 @@ public final class TransactionalTasks extends ForwardingTasks {
   }
 
   /** In the listeners of a transaction that has ended, only the second still holds. */
-  private static boolean isInTransaction() {
+  public static boolean isInTransaction() {
     return TransactionSynchronizationManager.isSynchronizationActive()
         && TransactionSynchronizationManager.isActualTransactionActive();
   }
@@ -148,6 +157,17 @@ public final class TransactionalTasks extends ForwardingTasks {
   }
 
   @Override
+  public <R> CompletableFuture<TaskStatus<R>> watch(
+      TaskId<R> id, Consumer<? super TaskStatus<R>> listener) {
+    return super.watch(committed(id), listener);
+  }
+
+  @Override
+  public Schedules schedules() {
+    return schedules(this, direct); // a bean gets them before the outbox exists
+  }
+
+  @Override
   public boolean cancel(TaskId<?> id) {
     return super.cancel(committed(id));
   }
@@ -160,6 +180,16 @@ public final class TransactionalTasks extends ForwardingTasks {
   @Override
   public <T> void signal(TaskId<?> id, Signal<T> signal, T value) {
     super.signal(committed(id), signal, value);
+  }
+
+  @Override
+  public <T> Optional<T> value(TaskId<?> id, TaskValue<T> value, Duration wait) {
+    return super.value(committed(id), value, wait);
+  }
+
+  @Override
+  public <T> StreamPage<T> read(TaskId<?> id, TaskStream<T> stream, long after, Duration wait) {
+    return super.read(committed(id), stream, after, wait);
   }
 
   @Override

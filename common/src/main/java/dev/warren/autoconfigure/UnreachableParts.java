@@ -24,7 +24,7 @@ final class UnreachableParts implements SmartInitializingSingleton {
   @Override
   public void afterSingletonsInstantiated() {
     if (environment.containsProperty("warren.worker.role")) {
-      return; // a child, or the test kit
+      return; // a child process
     }
     boolean hasEngine =
         Stream.of(beans.getBeanDefinitionNames())

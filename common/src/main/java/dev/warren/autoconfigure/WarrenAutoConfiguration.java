@@ -2,6 +2,8 @@ package dev.warren.autoconfigure;
 
 import dev.warren.CallInterceptor;
 import dev.warren.ContextCarrier;
+import dev.warren.Limits;
+import dev.warren.Schedules;
 import dev.warren.StoredTasks;
 import dev.warren.Warren;
 import dev.warren.WarrenException;
@@ -74,16 +76,21 @@ public class WarrenAutoConfiguration {
 
   /** Another thread must not create beans while the application starts; it waits for the engine. */
   private static void startEngineOnDemand(Broker broker, ConfigurableApplicationContext context) {
+    if (context.getBeanNamesForType(EarlyEngine.class, true, false).length == 0) {
+      return;
+    }
     Thread starter = Thread.currentThread();
     AtomicBoolean isAsked = new AtomicBoolean();
-    broker.onEngineNeeded(
-        () -> {
-          if (starter.equals(Thread.currentThread())
-              && !isAsked.getAndSet(true)
-              && !context.isRunning()) {
-            context.getBeanProvider(EarlyEngine.class).ifAvailable(EarlyEngine::start);
-          }
-        });
+    broker
+        .ownEngine()
+        .expect(
+            () -> {
+              if (starter.equals(Thread.currentThread())
+                  && !isAsked.getAndSet(true)
+                  && !context.isRunning()) {
+                context.getBeanProvider(EarlyEngine.class).ifAvailable(EarlyEngine::start);
+              }
+            });
   }
 
   @Bean
@@ -107,6 +114,7 @@ public class WarrenAutoConfiguration {
       broker.close();
       throw failure;
     }
+    startEngineOnDemand(broker, context);
     return broker;
   }
 
@@ -131,6 +139,11 @@ public class WarrenAutoConfiguration {
   @Nullable UnreachableParts warrenUnreachableParts(
       EmbeddedSettings settings, ConfigurableListableBeanFactory beans, Environment environment) {
     return settings.embedded() ? new UnreachableParts(beans, environment) : null;
+  }
+
+  @Bean
+  FollowersLifecycle warrenFollowers(ConfigurableListableBeanFactory beans) {
+    return new FollowersLifecycle(beans);
   }
 
   @Bean
@@ -163,6 +176,22 @@ public class WarrenAutoConfiguration {
   @ConditionalOnSingleCandidate(Warren.class)
   StoredTasks warrenStoredTasks(Warren warren) {
     return warren.stored();
+  }
+
+  @Bean
+  @Lazy
+  @ConditionalOnMissingBean
+  @ConditionalOnSingleCandidate(Warren.class)
+  Schedules warrenSchedules(Warren warren) {
+    return warren.stored().schedules();
+  }
+
+  @Bean
+  @Lazy
+  @ConditionalOnMissingBean
+  @ConditionalOnSingleCandidate(Warren.class)
+  Limits warrenLimits(Warren warren) {
+    return warren.stored().limits();
   }
 
   /** No bean if nothing travels, so that calls and tasks pass no interceptor. */

@@ -6,6 +6,9 @@ import org.jspecify.annotations.Nullable;
 /** The processes that belong to one pool. Thread-safe; only {@link #awaitGone} blocks. */
 public interface OwnProcesses {
 
+  /** After so many failed starts in a row, tasks that only these processes can run fail. */
+  int MOST_FAILED_STARTS = 3;
+
   /** The largest number of processes. */
   int maximum();
 

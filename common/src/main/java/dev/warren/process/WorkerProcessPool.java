@@ -52,9 +52,6 @@ public final class WorkerProcessPool implements OwnProcesses {
 
   private static final String MAIN = "dev.warren.worker.pool.PoolWorker";
 
-  /** The number of failed starts in a row after which the pool is broken. */
-  private static final int MOST_FAILURES = 3;
-
   private static final Duration FIRST_PAUSE = Duration.ofMillis(200);
   private static final Duration LONGEST_PAUSE = Duration.ofSeconds(5);
 
@@ -257,7 +254,7 @@ public final class WorkerProcessPool implements OwnProcesses {
       failures++;
       countedAt = System.nanoTime();
     }
-    if (failures < MOST_FAILURES) {
+    if (failures < MOST_FAILED_STARTS) {
       log.warn("Failed to start a worker process: {}", why);
       pause(failures);
     } else if (broken == null) {

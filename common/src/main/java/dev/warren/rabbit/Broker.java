@@ -8,7 +8,6 @@ import dev.warren.QueueType;
 import dev.warren.WarrenException;
 import dev.warren.WarrenException.AccessRefusedException;
 import dev.warren.WarrenException.BrokerUnavailableException;
-import dev.warren.WarrenException.EngineUnavailableException;
 import dev.warren.WarrenSettings;
 import dev.warren.rabbit.connection.BrokerLink;
 import dev.warren.rabbit.connection.ConnectionProperties;
@@ -70,8 +69,7 @@ public final class Broker implements AutoCloseable {
   private final KnownQueues known;
   private final AtomicInteger commands = new AtomicInteger();
   private final @Nullable InProcessBroker inProcess;
-  private volatile Runnable engineNeeded = () -> {}; // set once
-  private volatile boolean isEngineGone;
+  private final OwnEngine ownEngine;
 
   /**
    * Prepares both connections; {@link #start} opens them.
@@ -102,6 +100,7 @@ public final class Broker implements AutoCloseable {
         ConnectionFactories.prepare(ConnectionFactories.standIn.apply(factory, addresses));
     this.settings = settings;
     this.inProcess = InProcessBroker.behind(prepared);
+    this.ownEngine = new OwnEngine(inProcess != null);
     this.known = new KnownQueues(settings);
     this.connectionProperties = ConnectionProperties.of(factory, addresses);
     this.publishing = new BrokerLink(name + ".publish", prepared, addresses);
@@ -151,30 +150,9 @@ public final class Broker implements AutoCloseable {
     return inProcess != null && inProcess.isCrowded(queue);
   }
 
-  /** Sets what starts this process's engine, if a caller needs it before its turn. */
-  public void onEngineNeeded(Runnable start) {
-    engineNeeded = start;
-  }
-
-  /**
-   * Notes whether this process's engine has stopped. Only a broker in this process then has no
-   * other one.
-   */
-  public void engineHasStopped(boolean hasStopped) {
-    isEngineGone = hasStopped && inProcess != null;
-  }
-
-  /**
-   * Call it before a message to an engine, on the caller's thread.
-   *
-   * @throws EngineUnavailableException if none can come any more
-   */
-  public void needsEngine() {
-    if (isEngineGone) {
-      throw new EngineUnavailableException(
-          "the engine has stopped with its application, and nothing was done; a transaction can still enqueue for the next start");
-    }
-    engineNeeded.run();
+  /** The engine of this client's application. */
+  public OwnEngine ownEngine() {
+    return ownEngine;
   }
 
   /** Says why a reply queue does not exist yet. */
@@ -317,6 +295,15 @@ public final class Broker implements AutoCloseable {
   public @Nullable QueueCounts counts(String queue) {
     return QueueInspection.sizeOf(
         queue, () -> QueueInspection.taskQueueCounts(consuming.connection(), queue));
+  }
+
+  /** The messages and consumers of the intake; null if it is missing. As {@link #counts}. */
+  public QueueInspection.@Nullable Count intakeCount() {
+    List<String> intake = List.of(settings.intake());
+    List<QueueInspection.Count> counts =
+        QueueInspection.sizeOf(
+            settings.intake(), () -> QueueInspection.counts(consuming.connection(), intake));
+    return counts.isEmpty() ? null : counts.get(0);
   }
 
   /**

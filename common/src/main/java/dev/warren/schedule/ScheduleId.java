@@ -18,4 +18,16 @@ public final class ScheduleId {
   public static boolean isValid(String id) {
     return FORM.matcher(id).matches();
   }
+
+  /**
+   * Returns an id.
+   *
+   * @throws IllegalArgumentException if no schedule can have it
+   */
+  public static String require(String id) {
+    if (!isValid(id)) {
+      throw new IllegalArgumentException("the id of a schedule %s: '%s'".formatted(RULE, id));
+    }
+    return id;
+  }
 }

@@ -204,6 +204,41 @@ public final class ObservationTelemetry implements WarrenTelemetry {
   }
 
   @Override
+  public Attempt step(String task, String what, String name) {
+    TraceContext parent = tracer.currentTraceContext().context();
+    if (parent == null || !Boolean.TRUE.equals(parent.sampled())) {
+      return Attempt.UNRECORDED;
+    }
+    Span span =
+        tracer
+            .spanBuilder()
+            .setParent(parent)
+            .name(task + ": " + what + " " + name)
+            .tag(TaskAttribute.TASK.asString(), task)
+            .start();
+    return new Step(span, spans.open(span.context()));
+  }
+
+  /** Not an observation: its name is the application's already. */
+  private record Step(Span span, Scope scope) implements Attempt {
+
+    @Override
+    public void ended(String outcome, @Nullable String errorType, @Nullable String message) {
+      span.tag(TaskAttribute.OUTCOME.asString(), outcome);
+      if (errorType != null) {
+        span.tag(TaskAttribute.ERROR_TYPE.asString(), errorType);
+        span.error(ProcessContext.failure(errorType, message));
+      }
+    }
+
+    @Override
+    public void close() {
+      scope.close();
+      span.end();
+    }
+  }
+
+  @Override
   public Runnable wrap(Runnable work) {
     return tracer.currentTraceContext().wrap(work);
   }

@@ -48,9 +48,11 @@ public final class ProcessContext extends Observation.Context {
   /** The error as an exception without a stack trace; null if there is none. */
   @Nullable Throwable failure() {
     Ended end = ended;
-    return end == null || end.errorType() == null
-        ? null
-        : new TaskFailure(end.errorType() + ": " + end.message());
+    return end == null || end.errorType() == null ? null : failure(end.errorType(), end.message());
+  }
+
+  static Throwable failure(String type, @Nullable String message) {
+    return new TaskFailure(type + ": " + message);
   }
 
   /** The error of a task, of which only the text is known. */

@@ -77,6 +77,15 @@ public interface WarrenTelemetry {
     return Attempt.UNRECORDED;
   }
 
+  /**
+   * Begins a step of a durable task in the calling thread, below that thread's span.
+   *
+   * @param what its kind, such as {@code step} or {@code sleep}
+   */
+  default Attempt step(String task, String what, String name) {
+    return Attempt.UNRECORDED;
+  }
+
   /** Returns work that another thread will do as a part of the calling thread's trace. */
   default Runnable wrap(Runnable work) {
     return work;

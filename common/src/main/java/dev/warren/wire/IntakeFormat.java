@@ -2,6 +2,7 @@ package dev.warren.wire;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.warren.Schedules;
 import dev.warren.WarrenException;
 import dev.warren.wire.codec.Decoded;
 import dev.warren.wire.codec.Json;
@@ -53,6 +54,8 @@ public final class IntakeFormat {
   public static final String NO_SUCH_TASK = "NoSuchTask";
 
   private static final String BEGINNING = "{\"id\":\"";
+  private static final byte[] OF_SCHEDULE =
+      ("\",\"task\":\"" + Schedules.TASK + "\"").getBytes(UTF_8);
   private static final int ID_LENGTH = 36;
   private static final int NANO_DIGITS = 9;
 
@@ -64,6 +67,7 @@ public final class IntakeFormat {
     FIND,
     /**
      * Each task of {@code ids} that has finished, now and for a while; and the {@code unknown} ids.
+     * Of the ids in {@code seen}, each status whose {@code revision} differs from the one there.
      */
     WATCH,
     /** Cancels the task {@code id}: whether it was {@code unfinished}. */
@@ -91,8 +95,17 @@ public final class IntakeFormat {
      * held}.
      */
     FAIL,
+    /** A search or a change, which its {@code action} names; see {@link ClientAction}. */
+    MANAGE,
+    /** Takes an {@code entry} as the intake does, but only from the engine's own application. */
+    TAKE,
     /** The tasks of {@code ids} whose blobs the store does not need: {@code unneeded}. */
-    BLOBS
+    BLOBS,
+    /**
+     * A {@code value} of task {@code id}, or a {@code stream} {@code after} an offset. The engine
+     * may {@code wait} some milliseconds for it.
+     */
+    OUTPUT
   }
 
   /** How long the engine reports changes after a WATCH, and so how often a client repeats it. */
@@ -114,7 +127,7 @@ public final class IntakeFormat {
     Map<String, @Nullable Object> members = new LinkedHashMap<>();
     members.put("id", id.toString());
     String trace = TraceHeaders.valid(task.headers().get(TraceHeaders.PARENT));
-    if (trace != null) {
+    if (trace != null && !task.task().equals(Schedules.TASK)) {
       members.put(TraceHeaders.PARENT, trace);
     }
     members.putAll(call(task, queue, more));
@@ -175,6 +188,17 @@ public final class IntakeFormat {
     return beginning.startsWith(BEGINNING)
         ? TaskIds.parse(beginning.substring(BEGINNING.length()))
         : null;
+  }
+
+  /**
+   * Whether an entry is the change of a schedule. Its keyword arguments are {@code schedule},
+   * {@code change} ({@code put}, {@code delete}, {@code pause} or {@code resume}) and, for a put,
+   * {@code times}. The call of a put is its one argument, as a stage of a plan.
+   */
+  public static boolean changesSchedule(byte[] entry) {
+    int from = BEGINNING.length() + ID_LENGTH;
+    int to = from + OF_SCHEDULE.length;
+    return entry.length > to && Arrays.equals(entry, from, to, OF_SCHEDULE, 0, OF_SCHEDULE.length);
   }
 
   /** Returns the message of entries. */

@@ -160,7 +160,7 @@ final class ReplyFormat {
             status,
             value,
             failed ? error(result, body.path("traceback")) : null,
-            body.path("worker").asString(null),
+            body.path("worker").asString(status == TaskStatus.STARTED ? celerysName(result) : null),
             body.path("retries").isInt() ? body.path("retries").asInt() + 1 : 0,
             timestamp(body.path("date_started")),
             timestamp(body.path("date_done")),
@@ -170,6 +170,11 @@ final class ReplyFormat {
                 body.path(DECIDED).asBoolean(false),
                 number(body.path(TICKET)),
                 number(body.path(CustomHeaders.LIFE)))));
+  }
+
+  /** A worker of Celery names itself only in the result of a STARTED. */
+  private static @Nullable String celerysName(JsonNode result) {
+    return result.path("hostname").stringValue(null);
   }
 
   private static @Nullable Long number(JsonNode given) {

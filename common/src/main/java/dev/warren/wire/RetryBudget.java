@@ -24,6 +24,9 @@ public record RetryBudget(int used, int most) {
    */
   public static final String EARLIER_ATTEMPTS = CustomHeaders.EARLIER_ATTEMPTS;
 
+  /** The header of a task without a budget: how many of its retries were snoozes. */
+  public static final String SNOOZES = CustomHeaders.SNOOZES;
+
   private static final Pattern FORM = Pattern.compile("([0-9]{1,9})/([0-9]{1,9})");
 
   /** Returns the budget in the headers of a task; null if there is none. */
@@ -32,6 +35,13 @@ public record RetryBudget(int used, int most) {
         headers.get(HEADER),
         FORM,
         (used, most) -> new RetryBudget(Integer.parseInt(used), Integer.parseInt(most)));
+  }
+
+  /** Returns how often a task without a budget has snoozed. */
+  public static int snoozes(TaskMessage task) {
+    return task.headers().get(SNOOZES) instanceof Integer count
+        ? Math.max(0, Math.min(count, task.retries()))
+        : 0;
   }
 
   /** Returns a task whose retries are all unused again. */

@@ -17,6 +17,9 @@ public record TaskError(
   /** The type of the error of a task that a worker does not know; the name is Celery's. */
   public static final String NOT_REGISTERED = "NotRegistered";
 
+  /** The type of what a task shows while it snoozes. */
+  public static final String SNOOZE = "Snooze";
+
   /** The type of the error of a task whose arguments a payload codec cannot decode. */
   public static final String NOT_DECODABLE = "PayloadNotDecodable";
 

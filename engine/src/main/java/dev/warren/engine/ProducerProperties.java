@@ -14,10 +14,10 @@ import org.springframework.util.unit.DataSize;
  *
  * @param retention how long the producer keeps a finished task, its result and its idempotency key.
  *     After that the id is unknown (404). Unfinished tasks are kept. At most 366d. Default: 7d
- * @param maxFinishedBytes the size of the arguments, results and traces of all finished tasks in
- *     the database. Above it, the producer removes them, those of the oldest tasks first; the tasks
- *     remain, with resultRemoved. The producer checks the size every 30 s, or less often if that
- *     takes long. Default: 10GB
+ * @param maxFinishedBytes the size of the arguments, results, streams and traces of all finished
+ *     tasks in the database. Above it, the producer removes them, those of the oldest tasks first;
+ *     the tasks remain, with resultRemoved. The producer checks the size every 30 s, or less often
+ *     if that takes long. Default: 10GB
  * @param maxTasks the number of unfinished tasks in the database, over all producers. Further tasks
  *     get 503 store-full. Producers count periodically, so several of them may exceed the bound for
  *     some seconds. Default: 1000000
@@ -51,7 +51,7 @@ public record ProducerProperties(
     Duration heartbeat,
     @Nullable QueueType resultQueueType) {
 
-  private static final Duration LONGEST_RETENTION = Duration.ofDays(366);
+  static final Duration LONGEST_RETENTION = Duration.ofDays(366);
   private static final Duration LONGEST_WAIT = Duration.ofMinutes(10);
   private static final Duration LONGEST_HEARTBEAT = Duration.ofMinutes(1);
 
@@ -108,7 +108,7 @@ public record ProducerProperties(
         : QueueType.CLASSIC;
   }
 
-  private static void requireUpTo(Duration value, Duration longest, String property) {
+  static void requireUpTo(Duration value, Duration longest, String property) {
     require(
         !value.isNegative() && value.toMillis() > 0 && value.compareTo(longest) <= 0,
         property,

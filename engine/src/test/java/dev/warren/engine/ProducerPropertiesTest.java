@@ -7,6 +7,7 @@ import dev.warren.QueueSettings;
 import dev.warren.QueueType;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -70,6 +71,24 @@ class ProducerPropertiesTest {
         .hasRootCauseInstanceOf(IllegalArgumentException.class)
         .rootCause()
         .hasMessageContaining("warren.producer." + property + " must");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "task-retention.mail.send, 1h, end with one of",
+    "task-retention.mail.send.failed, soon, be a duration",
+    "task-retention.[mail.*].any, 1h, name one task",
+    "task-retention.mail.any, 400d, at most 366d",
+    "context-labels, a b, letters"
+  })
+  void aWrongRuleForTasksIsRefusedWithItsRemedy(String property, String value, String remedy) {
+    Binder binder =
+        new Binder(
+            new MapConfigurationPropertySource(Map.of("warren.producer." + property, value)));
+
+    assertThatThrownBy(() -> binder.bindOrCreate("warren.producer", TaskProperties.class))
+        .rootCause()
+        .hasMessageContaining(remedy);
   }
 
   private static ProducerProperties bind(String property, String value) {

@@ -202,6 +202,7 @@ class ArchitectureTest {
           "request",
           "db",
           "task",
+          "output",
           "search",
           "worker",
           "history",
@@ -220,6 +221,7 @@ class ArchitectureTest {
           "intake",
           "observe",
           "load",
+          "problem",
           "runtime",
           "embed");
 

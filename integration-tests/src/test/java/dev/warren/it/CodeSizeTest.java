@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import javax.lang.model.element.Modifier;
@@ -35,9 +36,11 @@ class CodeSizeTest {
           Map.entry("GroupView", 12),
           Map.entry("DeadLetterView", 14),
           Map.entry("FollowUp", 12),
+          Map.entry("LimitBody", 9),
           Map.entry("OptionsBody", 17),
           Map.entry("ReplyMessage", 9),
           Map.entry("Step", 17),
+          Map.entry("StepRequest", 9),
           Map.entry("StoredTask", 18),
           Map.entry("TaskGroup", 10),
           Map.entry("TaskMessage", 21),
@@ -64,6 +67,8 @@ class CodeSizeTest {
         .filteredOn(name -> !name.equals("package-info"))
         .filteredOn(name -> !name.equals("HostName")) // the deprecated one stands for the other
         .filteredOn(name -> !name.equals("TaskStatus")) // of a stored task, and of a reply
+        .filteredOn( // what an application asks for, and what the engine does for it
+            name -> !Set.of("Limit", "Limits", "Schedules", "TaskQuery").contains(name))
         .doesNotHaveDuplicates();
   }
 

@@ -3,9 +3,12 @@ package dev.warren.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.WarrenSettings;
+import dev.warren.engine.ClientPermissions;
 import dev.warren.engine.GroupProperties;
 import dev.warren.engine.ObserveProperties;
 import dev.warren.engine.ProducerProperties;
+import dev.warren.engine.ReviewProperties;
+import dev.warren.engine.TaskProperties;
 import dev.warren.engine.embed.EngineSettings;
 import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.ProjectFiles;
@@ -94,8 +97,11 @@ class ConfigurationPageTest {
         "| `warren.producer.data` | path | ./warren-data | the folder of the embedded database; unused if spring.datasource.url is set. |\n"
             + LIMITS,
         ProducerProperties.class,
+        ClientPermissions.class,
         GroupProperties.class,
         ObserveProperties.class,
+        ReviewProperties.class,
+        TaskProperties.class,
         SecuritySettings.class),
     JDBC("The outbox and once", "warren.jdbc", "", JdbcSettings.class),
     ENGINE("An engine inside an application", "warren.engine", "", EngineSettings.class),
@@ -221,7 +227,7 @@ class ConfigurationPageTest {
       case "Double" -> "number";
       case "Boolean" -> "boolean";
       case "DataSize" -> "size";
-      case "List" -> "list";
+      case "List", "Set" -> "list";
       case "Map" -> "map";
       case "Path" -> "path";
       case "ZoneId" -> "time zone";

@@ -7,6 +7,7 @@ import dev.warren.TaskRef;
 import dev.warren.Warren;
 import dev.warren.it.journal.Journal;
 import dev.warren.it.journal.JournalWorker;
+import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.EmbeddedWorker;
 import dev.warren.it.kit.TestBroker;
@@ -16,6 +17,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -23,6 +25,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Tasks that run for longer than the broker lets a message be unsettled. */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag(Ci.NIGHTLY)
 class LongTasksTest {
 
   private static final TaskRef<Object> WORK = TaskRef.of(Journal.TASK, Object.class);

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** The broker restarts, crashes and freezes under ends of queues. */
 @Timeout(240)
+@Tag(Ci.NIGHTLY)
 class QueueBrokerFaultsTest {
 
   /** How long a put or poll goes on while the broker is away. */
@@ -61,7 +62,6 @@ class QueueBrokerFaultsTest {
     }
   }
 
-  @Tag(Ci.NIGHTLY)
   @Test
   void aTakeThatWaitsOutlivesARestart() throws Exception {
     BoundedQueue<Integer> queue = warren.queue(name, 5, Integer.class);
@@ -89,7 +89,6 @@ class QueueBrokerFaultsTest {
   }
 
   /** A queue that was declared seconds ago may not outlive one: RabbitMQ has not written it yet. */
-  @Tag(Ci.NIGHTLY)
   @Test
   void itemsOutliveACrash() throws Exception {
     BoundedQueue<Integer> queue = warren.queue(name, 0, Integer.class);

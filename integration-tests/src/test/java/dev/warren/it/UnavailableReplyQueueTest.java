@@ -7,6 +7,7 @@ import com.rabbitmq.client.GetResponse;
 import dev.warren.AsyncResult;
 import dev.warren.TaskRef;
 import dev.warren.Warren;
+import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.EmbeddedWorker;
 import dev.warren.it.kit.PlainAmqp;
@@ -21,9 +22,11 @@ import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A reply queue that takes no replies holds up nobody but its own caller. */
+@Tag(Ci.NIGHTLY)
 class UnavailableReplyQueueTest {
 
   private static final TestBroker BROKER = TestBroker.shared();

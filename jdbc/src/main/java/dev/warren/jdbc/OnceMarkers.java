@@ -4,6 +4,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -80,6 +81,18 @@ final class OnceMarkers {
       delete.executeUpdate();
     }
     return Optional.empty();
+  }
+
+  /** Deletes all markers with these ids, and returns the number of ids. */
+  static int delete(Connection connection, List<String> ids) throws SQLException {
+    try (PreparedStatement delete =
+        connection.prepareStatement("delete from warren_once where task_id = ?")) {
+      for (String id : ids) {
+        delete.setString(1, id);
+        delete.addBatch();
+      }
+      return delete.executeBatch().length;
+    }
   }
 
   /** Deletes some markers that have expired, and returns their number. */

@@ -4,16 +4,19 @@ import dev.warren.WarrenException.ConfigurationException;
 import dev.warren.jdbc.OnceMarkers.Marker;
 import dev.warren.rabbit.connection.ErrorText;
 import dev.warren.rabbit.connection.Threads;
+import dev.warren.worker.Stored;
 import dev.warren.worker.execute.OnceTransactions;
 import java.lang.reflect.Method;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.annotation.AnnotationTransactionAttributeSource;
@@ -49,7 +52,12 @@ final class OnceTasks implements OnceTransactions, AutoCloseable {
     DefaultTransactionDefinition definition = new DefaultTransactionDefinition();
     definition.setName(name);
     if (declared != null) {
-      if (declared.isReadOnly() || !JOINING.contains(declared.getPropagationBehavior())) {
+      // The worker calls a stored method without its own advice, so this is its new transaction.
+      boolean isThisOne =
+          declared.getPropagationBehavior() == TransactionDefinition.PROPAGATION_REQUIRES_NEW
+              && AnnotatedElementUtils.hasAnnotation(method, Stored.class);
+      if (declared.isReadOnly()
+          || !(isThisOne || JOINING.contains(declared.getPropagationBehavior()))) {
         throw new ConfigurationException(
             ("@Task(\"%s\", once = true) runs in the transaction that stores its result, but its"
                     + " @Transactional is read-only or leaves that transaction; use the defaults")
@@ -68,6 +76,13 @@ final class OnceTasks implements OnceTransactions, AutoCloseable {
     return (id, item, body, isStale) ->
         new OnceRun(transactions, manager, definition, new Marker(id, name, item), retention)
             .run(body, isStale);
+  }
+
+  @Override
+  public void forget(List<String> ids) throws SQLException {
+    if (!ids.isEmpty()) {
+      SqlWork.apart(transactions.source(), connection -> OnceMarkers.delete(connection, ids));
+    }
   }
 
   private void expire() {

@@ -1,5 +1,6 @@
 package dev.warren.jdbc;
 
+import dev.warren.OutboxBacklog;
 import dev.warren.StoredTasks;
 import dev.warren.WarrenException;
 import dev.warren.WarrenException.EngineUnavailableException;
@@ -35,6 +36,7 @@ public final class Outbox implements AutoCloseable {
   private static final Duration POLL = Duration.ofMillis(5);
 
   private final Series series = new Series();
+  private final RecentRows recent = new RecentRows(this);
   private final StoredTasks direct;
   private final DataSource source;
   private final OutboxSender sender;
@@ -77,6 +79,14 @@ public final class Outbox implements AutoCloseable {
     return new OutboxTasks(this, new PlainTransaction(connection, this));
   }
 
+  /**
+   * Returns what waits in the outbox, as of the last reading. That is taken twice within {@link
+   * JdbcSettings#takeOverAfter}, and less often if it takes long. Never blocks.
+   */
+  public OutboxBacklog backlog() {
+    return sender.backlog();
+  }
+
   /** Returns whether committed rows wait. */
   private boolean hurry() {
     try {
@@ -100,6 +110,10 @@ public final class Outbox implements AutoCloseable {
 
   OutboxSender sender() {
     return sender;
+  }
+
+  RecentRows recent() {
+    return recent;
   }
 
   Series series() {

@@ -182,6 +182,36 @@ final class OutboxRows {
     return order == null ? null : UUID.fromString(order);
   }
 
+  static long count(Connection connection) throws SQLException {
+    try (PreparedStatement select =
+            connection.prepareStatement("select count(*) from warren_outbox");
+        ResultSet row = select.executeQuery()) {
+      return row.next() ? row.getLong(1) : 0;
+    }
+  }
+
+  /** The rows that were inserted first. */
+  static List<RowKey> oldest(Connection connection, int most) throws SQLException {
+    try (PreparedStatement select =
+        connection.prepareStatement(
+            "select task_id, nonce, octet_length(message), order_key from warren_outbox order by place limit "
+                + most)) {
+      return keys(select, Long.MAX_VALUE);
+    }
+  }
+
+  /** Empty if the row is gone. */
+  static byte[] message(Connection connection, RowKey key) throws SQLException {
+    try (PreparedStatement select =
+        connection.prepareStatement(
+            "select message from warren_outbox where task_id = ? and nonce = ?")) {
+      bind(select, 1, key);
+      try (ResultSet row = select.executeQuery()) {
+        return row.next() ? row.getBytes(1) : new byte[0];
+      }
+    }
+  }
+
   static boolean isEmpty(Connection connection) throws SQLException {
     try (PreparedStatement select =
             connection.prepareStatement("select 1 from warren_outbox limit 1");

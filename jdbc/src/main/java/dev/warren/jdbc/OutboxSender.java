@@ -1,5 +1,6 @@
 package dev.warren.jdbc;
 
+import dev.warren.OutboxBacklog;
 import dev.warren.client.stored.Intake;
 import dev.warren.jdbc.OutboxRows.RowKey;
 import dev.warren.rabbit.connection.Deadline;
@@ -20,6 +21,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.locks.LockSupport;
@@ -62,6 +64,7 @@ final class OutboxSender implements AutoCloseable {
   private final DataSource source;
   private final Function<Intake.Entry, CompletableFuture<Void>> intake;
   private final Duration lease;
+  private final OutboxWatch watch;
   private final Thread thread = Threads.named("warren-outbox-sender").newThread(this::run);
   private final OncePerMinute warnings = new OncePerMinute();
   private final BlockingQueue<RowKey> hints = new LinkedBlockingQueue<>(MOST_HINTS);
@@ -95,6 +98,11 @@ final class OutboxSender implements AutoCloseable {
     this.source = source;
     this.intake = intake;
     this.lease = lease;
+    this.watch = new OutboxWatch(source, lease);
+  }
+
+  OutboxBacklog backlog() {
+    return watch.backlog();
   }
 
   void start() {
@@ -142,6 +150,7 @@ final class OutboxSender implements AutoCloseable {
           LockSupport.parkNanos(pause().toNanos());
         }
       } catch (Throwable e) {
+        watch.unreadable(e);
         warn("Failed to read or change the outbox ({}); trying again", e);
         Deadline pause = Deadline.in(SWEEPS);
         while (!pause.hasPassed() && !end.hasPassed()) {
@@ -167,6 +176,7 @@ final class OutboxSender implements AutoCloseable {
   /** Returns whether there is more to do at once. */
   private boolean step() throws SQLException {
     takeAnswers();
+    watch.look();
     if (confirmed.size() >= BATCH
         || (!confirmed.isEmpty() && (isHurried || nextDelete.hasPassed() || !orders.isEmpty()))) {
       SqlWork.apart(source, connection -> OutboxRows.delete(connection, confirmed));
@@ -305,6 +315,7 @@ final class OutboxSender implements AutoCloseable {
       }
       Throwable failure = answer.failure();
       isFailing = failure != null;
+      watch.sent(answer.row(), failure == null ? null : ErrorText.of(cause(failure)));
       if (failure == null) {
         confirmed.add(answer.row());
       } else {
@@ -321,10 +332,16 @@ final class OutboxSender implements AutoCloseable {
       bytesUnderWay -= row.getKey().size();
       oldest.remove();
       isFailing = true;
+      watch.sent(row.getKey(), "no engine has confirmed it; see that one runs");
       if (warnings.tryAcquire("silence")) {
         log.warn("Tasks from the outbox are not confirmed after {}; they stay there", lease);
       }
     }
+  }
+
+  private static Throwable cause(Throwable failure) {
+    Throwable cause = failure.getCause();
+    return failure instanceof CompletionException && cause != null ? cause : failure;
   }
 
   private void warn(String line, Throwable failure) {

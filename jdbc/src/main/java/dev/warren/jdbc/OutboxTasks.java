@@ -3,9 +3,13 @@ package dev.warren.jdbc;
 import dev.warren.AsyncResult;
 import dev.warren.Signal;
 import dev.warren.StoredTasks;
+import dev.warren.StreamPage;
 import dev.warren.TaskCall;
 import dev.warren.TaskId;
 import dev.warren.TaskStatus;
+import dev.warren.TaskStep;
+import dev.warren.TaskStream;
+import dev.warren.TaskValue;
 import dev.warren.WarrenException;
 import dev.warren.WarrenException.BrokerUnavailableException;
 import dev.warren.WarrenException.EngineUnavailableException;
@@ -14,13 +18,17 @@ import dev.warren.client.stored.Intake;
 import dev.warren.client.stored.ReportedStatus;
 import dev.warren.jdbc.OutboxRows.RowKey;
 import dev.warren.rabbit.connection.ErrorText;
+import dev.warren.rabbit.connection.IntakeTopology;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
@@ -30,6 +38,8 @@ import tools.jackson.databind.node.ObjectNode;
 /** Stored tasks that enqueue into the outbox, and know the tasks that still wait there. */
 final class OutboxTasks extends ForwardingTasks {
   private static final Logger log = LoggerFactory.getLogger(OutboxTasks.class);
+
+  private static final Duration FOR_A_QUESTION = Duration.ofMillis(300);
 
   private final Outbox outbox;
   private final CallersTransaction transaction;
@@ -42,6 +52,16 @@ final class OutboxTasks extends ForwardingTasks {
   @Override
   protected StoredTasks others() {
     return outbox.direct();
+  }
+
+  /** A question gets its answer also while the broker is away. A change must not miss a task. */
+  @Override
+  protected void catchUp(boolean isForChange) {
+    if (!outbox.recent().await(isForChange ? IntakeTopology.REQUEST_TIMEOUT : FOR_A_QUESTION)
+        && isForChange) {
+      throw new EngineUnavailableException(
+          "what this thread has committed still waits in warren_outbox, and nothing was changed; see that the broker and an engine run, and try again");
+    }
   }
 
   @Override
@@ -64,11 +84,14 @@ final class OutboxTasks extends ForwardingTasks {
       transaction.write(
           dueIn ->
               connection ->
-                  OutboxRows.insert(
-                      connection,
-                      entries,
-                      outbox.series(),
-                      System.currentTimeMillis() + dueIn.toMillis()));
+                  outbox
+                      .recent()
+                      .add(
+                          OutboxRows.insert(
+                              connection,
+                              entries,
+                              outbox.series(),
+                              System.currentTimeMillis() + dueIn.toMillis())));
     } catch (SQLException e) {
       throw new WarrenException(
           "the task cannot be written to warren_outbox: %s; roll the transaction back"
@@ -131,6 +154,20 @@ final class OutboxTasks extends ForwardingTasks {
   }
 
   @Override
+  public <R> CompletableFuture<TaskStatus<R>> watch(
+      TaskId<R> id, Consumer<? super TaskStatus<R>> listener) {
+    List<RowKey> rows = committedRows(id);
+    outbox.sender().announce(rows);
+    return Intake.of(others())
+        .watch(id, listener, () -> !rows.isEmpty() && !outbox.committed(rows).isEmpty());
+  }
+
+  @Override
+  public List<TaskStep> steps(TaskId<?> id) {
+    return committedRows(id).isEmpty() || super.find(id).isPresent() ? super.steps(id) : List.of();
+  }
+
+  @Override
   public boolean cancel(TaskId<?> id) {
     outbox.deliver(committedRows(id));
     return super.cancel(id);
@@ -146,6 +183,20 @@ final class OutboxTasks extends ForwardingTasks {
   public <T> void signal(TaskId<?> id, Signal<T> signal, T value) {
     outbox.deliver(committedRows(id));
     super.signal(id, signal, value);
+  }
+
+  @Override
+  public <T> Optional<T> value(TaskId<?> id, TaskValue<T> value, Duration wait) {
+    outbox.deliver(committedRows(id));
+    return super.value(id, value, wait);
+  }
+
+  @Override
+  public <T> StreamPage<T> read(TaskId<?> id, TaskStream<T> stream, long after, Duration wait) {
+    if (after == 0) {
+      outbox.deliver(committedRows(id));
+    }
+    return super.read(id, stream, after, wait);
   }
 
   @Override

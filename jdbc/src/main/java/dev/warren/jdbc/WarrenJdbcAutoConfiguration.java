@@ -1,10 +1,13 @@
 package dev.warren.jdbc;
 
+import dev.warren.OutboxBacklog;
 import dev.warren.StoredTasks;
 import dev.warren.Warren;
 import dev.warren.autoconfigure.EmbeddedSettings;
 import dev.warren.autoconfigure.TransactionOutbox;
 import dev.warren.autoconfigure.WarrenAutoConfiguration;
+import dev.warren.autoconfigure.WarrenHealthAutoConfiguration;
+import dev.warren.autoconfigure.WarrenMetersAutoConfiguration;
 import dev.warren.client.stored.Intake;
 import java.time.Duration;
 import java.util.Map;
@@ -24,6 +27,7 @@ import org.springframework.core.env.Environment;
 /** Gives an application with a data source the outbox, and tasks with {@code once}. */
 @AutoConfiguration(
     after = WarrenAutoConfiguration.class,
+    before = {WarrenHealthAutoConfiguration.class, WarrenMetersAutoConfiguration.class},
     afterName = {
       "org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration",
       "org.springframework.boot.autoconfigure.jdbc.DataSourceAutoConfiguration"
@@ -81,6 +85,11 @@ public class WarrenJdbcAutoConfiguration {
       @Override
       public Predicate<Intake.Entry> latecomers() {
         return new Latecomers(outbox, transaction);
+      }
+
+      @Override
+      public OutboxBacklog backlog() {
+        return outbox.backlog();
       }
     };
   }

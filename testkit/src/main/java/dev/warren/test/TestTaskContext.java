@@ -1,13 +1,19 @@
 package dev.warren.test;
 
 import dev.warren.Progress;
+import dev.warren.TaskStream;
+import dev.warren.TaskValue;
 import dev.warren.wire.TaskIds;
 import dev.warren.worker.TaskContext;
 import dev.warren.worker.current.CurrentTask;
+import java.util.Collection;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
 
 /** A context for a task method that a unit test calls itself. Thread-safe. */
@@ -15,6 +21,8 @@ public final class TestTaskContext implements TaskContext {
 
   private final String id = TaskIds.next();
   private final Map<String, @Nullable Object> headers = new ConcurrentHashMap<>();
+  private final Map<String, Object> values = new ConcurrentHashMap<>();
+  private final Map<String, Collection<Object>> streams = new ConcurrentHashMap<>();
   private volatile int attempt = 1;
   private volatile boolean isCancelled;
   private volatile Progress progress = Progress.UNKNOWN;
@@ -81,5 +89,27 @@ public final class TestTaskContext implements TaskContext {
   @Override
   public boolean isCancelled() {
     return isCancelled;
+  }
+
+  @Override
+  public <T> void publish(TaskValue<T> name, T value) {
+    values.put(name.name(), value);
+  }
+
+  /** Returns what the task has published last under a name. */
+  @SuppressWarnings("unchecked") // published with this constant
+  public <T> Optional<T> published(TaskValue<T> name) {
+    return Optional.ofNullable((T) values.get(name.name()));
+  }
+
+  @Override
+  public <T> void append(TaskStream<T> stream, T chunk) {
+    streams.computeIfAbsent(stream.name(), first -> new ConcurrentLinkedQueue<>()).add(chunk);
+  }
+
+  /** Returns what the task has appended to a stream. */
+  @SuppressWarnings("unchecked") // appended with this constant
+  public <T> List<T> appended(TaskStream<T> stream) {
+    return (List<T>) List.copyOf(streams.getOrDefault(stream.name(), List.of()));
   }
 }

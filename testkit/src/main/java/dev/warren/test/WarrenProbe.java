@@ -240,7 +240,7 @@ public final class WarrenProbe implements AutoCloseable {
     return drain();
   }
 
-  private LookUps lookUps() {
+  LookUps lookUps() {
     if (rig == null) {
       throw new UnsupportedOperationException("on a real broker, ask the engine's REST API");
     }

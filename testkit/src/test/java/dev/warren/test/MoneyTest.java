@@ -8,10 +8,14 @@ import dev.warren.StoredTasks;
 import dev.warren.TaskId;
 import dev.warren.TaskRef;
 import dev.warren.TaskStatus;
+import dev.warren.engine.problem.ProblemList;
+import dev.warren.test.rig.Rig;
 import dev.warren.worker.DoNotRetry;
 import dev.warren.worker.Durable;
 import dev.warren.worker.Task;
 import dev.warren.worker.TaskContext;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -24,6 +28,8 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 class MoneyTest {
   private static final Signal<String> ITEM = Signal.of("item", String.class);
   private static final TaskRef<Object> RUN = TaskRef.of("run", Object.class);
+  private static final TaskRef<Object> PART = TaskRef.of("part", Object.class);
+  private static final TaskRef<Object> RECALL = TaskRef.of("recall", Object.class);
   private static final TaskRef<Object> REFUND = TaskRef.of("refund", Object.class);
 
   record Before(int cents) {}
@@ -40,6 +46,18 @@ class MoneyTest {
     @Durable("run")
     public void run(TaskContext c) {
       code.accept(c);
+    }
+
+    @Durable("part")
+    public void part(TaskContext c) {
+      c.undoWith("recall", RECALL.with());
+      c.awaitSignal("wait", ITEM);
+    }
+
+    @Durable("recall")
+    public void recall(TaskContext c) {
+      c.sleep("parcel", Duration.ofHours(1));
+      c.step("back", () -> ledger.add("recall"));
     }
   }
 
@@ -80,6 +98,64 @@ class MoneyTest {
     TaskStatus<Object> status = tasks.find(id).orElseThrow();
     assertThat(status.isHeld()).isTrue();
     assertThat(status.failure()).hasMessageContaining(why);
+  }
+
+  private double gauge(String name, String... tags) {
+    Rig rig = probe.lookUps().rig();
+    MeterRegistry meters = rig.ask(MeterRegistry.class, registry -> registry);
+    return rig.ask(
+        ProblemList.class,
+        problems -> {
+          problems.refresh();
+          return meters.find(name).tags(tags).gauges().stream().mapToDouble(Gauge::value).sum();
+        });
+  }
+
+  @Test
+  void theMetersCountHeldTasksByNameAndFailedUndosUntilTheirRepair() {
+    refundsFail = true;
+    start(
+        c -> {
+          c.undoWith("refund", REFUND.with());
+          throw new DoNotRetry("no");
+        });
+    for (int i = 0; i < 2; i++) {
+      start(
+          c -> {
+            throw new NoSuchMethodError("a bug");
+          });
+    }
+    assertThat(gauge("warren.tasks.held", "task", "run")).isEqualTo(2);
+    assertThat(gauge("warren.tasks.held")).isEqualTo(2);
+    assertThat(gauge("warren.undo.stuck")).isEqualTo(1);
+
+    refundsFail = false;
+    code = c -> {};
+    tasks.retry(probe.tasks("task:warren.undo").get(0).id());
+    probe.resumeHeld();
+
+    assertThat(gauge("warren.tasks.held")).isZero();
+    assertThat(gauge("warren.undo.stuck")).isZero();
+  }
+
+  @Test
+  void anUndoThatWaitsForTenMinutesIsAProblemAndGoesOnWaiting() {
+    tasks.cancel(
+        start(
+            c -> {
+              c.undoWith("refund", REFUND.with());
+              c.apply("part", PART.with());
+            }));
+
+    probe.advance(Duration.ofMinutes(9));
+    assertThat(gauge("warren.undo.stuck")).isZero();
+    probe.advance(Duration.ofMinutes(2));
+    assertThat(gauge("warren.undo.stuck")).isEqualTo(1);
+    assertThat(ledger).isEmpty();
+
+    probe.advance(Duration.ofHours(1));
+    assertThat(gauge("warren.undo.stuck")).isZero();
+    assertThat(ledger).containsExactly("recall", "refund");
   }
 
   @Test

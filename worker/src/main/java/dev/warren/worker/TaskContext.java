@@ -2,13 +2,18 @@ package dev.warren.worker;
 
 import dev.warren.Chain;
 import dev.warren.Group;
+import dev.warren.StreamEvent;
 import dev.warren.TaskCall;
+import dev.warren.TaskStream;
+import dev.warren.TaskValue;
+import dev.warren.WarrenException;
 import dev.warren.wire.WireFormat;
 import dev.warren.worker.current.CurrentTask;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -176,7 +181,8 @@ public interface TaskContext extends Steps {
    * Reports the task's progress to the caller, for {@code AsyncResult.progress()}. You can call
    * this method as often as you like: the worker sends about ten reports a second at most. The
    * worker always sends the latest report, unless the task ends first. Calls from a task of {@code
-   * map} have no effect, because the map counts its items.
+   * map} have no effect, because the map counts its items. A durable task keeps its progress while
+   * it waits.
    *
    * <p>Never blocks, and never fails: a report that cannot be sent is lost.
    *
@@ -184,6 +190,48 @@ public interface TaskContext extends Steps {
    * @param total the total amount; 0 or less if unknown
    */
   void progress(long current, long total);
+
+  /**
+   * Publishes a value of a stored task, in place of the one before. Readers get it with {@code
+   * StoredTasks.value} and over REST. It reaches the store as a chunk does, and this method throws
+   * as {@link #append}.
+   *
+   * @param value not null, and at most 128 KiB as JSON; the values of a task have at most 1 MiB
+   */
+  default <T> void publish(TaskValue<T> name, T value) {
+    throw new IllegalStateException("this task has no values"); // for doubles in tests
+  }
+
+  /**
+   * Appends a chunk to a stream of a stored task. Readers get it with {@code StoredTasks.follow}
+   * and over REST.
+   *
+   * <p>Chunks travel together, about every 50 ms, and the store has them before their step is
+   * recorded and before the task ends. This method blocks only while the store is far behind. If
+   * the store refuses a chunk, a later call throws, or else the end of the step or the task.
+   *
+   * <p>When a step or an attempt runs again, readers do not get the same chunks again. From its
+   * first chunk that differs, the earlier ones are {@link StreamEvent.Retraction retracted}.
+   *
+   * @param chunk not null, and at most 128 KiB as JSON
+   * @throws DoNotRetry if this is no stored task of its own, or exceeds a bound: 100 names, and 16
+   *     MiB of chunks, each of which counts 100 bytes more
+   * @throws WarrenException.EncodingException if the chunk is no JSON, or too large
+   * @throws WarrenException if the store has given this run up, or no engine takes the chunks
+   * @throws IllegalStateException if several steps run, and this thread is none of theirs; use
+   *     {@link #appender}
+   */
+  default <T> void append(TaskStream<T> stream, T chunk) {
+    throw new IllegalStateException("this task has no streams"); // for doubles in tests
+  }
+
+  /**
+   * Returns what appends for the step that runs now, from any thread. Once this try of the step is
+   * over, it has no effect. Outside steps, it is {@link #append}.
+   */
+  default <T> Consumer<T> appender(TaskStream<T> stream) {
+    return chunk -> append(stream, chunk);
+  }
 
   /**
    * Whether the task's thread is interrupted, which asks the task to end. The task was cancelled,

@@ -21,12 +21,13 @@ import tools.jackson.databind.JsonNode;
 /** {@code warren bulk}: cancels, retries or deletes all tasks that match a search. */
 @Command(
     name = "bulk",
-    description = "Cancels, retries or deletes all tasks that match a search.",
+    description = "Cancels, retries, deletes or erases all tasks that match a search.",
     mixinStandardHelpOptions = true,
     subcommands = {
       BulkCommands.Cancel.class,
       BulkCommands.Retry.class,
       BulkCommands.Delete.class,
+      BulkCommands.Erase.class,
       BulkCommands.Resume.class,
       BulkCommands.Fail.class,
       BulkCommands.Abandon.class,
@@ -83,13 +84,15 @@ public final class BulkCommands {
         return ExitCode.DONE;
       }
       JsonNode matches = trial.json().path("matches");
+      String forecast = trial.json().at("/forecast/text").asString("");
       confirmation.require(
           this,
-          "%s %s%d tasks?"
+          "%s %s%d tasks?%s"
               .formatted(
                   spec.name(),
                   matches.path("exact").asBoolean(true) ? "" : "more than ",
-                  matches.path("value").asLong(0)));
+                  matches.path("value").asLong(0),
+                  forecast.isEmpty() ? "" : " " + forecast));
       Answer operation = send("token", trial.json().path("token").toString());
       if (wait != null) {
         return await(this, operation.json().path("id").asString(), wait);
@@ -119,6 +122,12 @@ public final class BulkCommands {
 
   @Command(name = "delete", description = "Deletes the finished tasks that match.")
   static final class Delete extends Start {}
+
+  @Command(
+      name = "erase",
+      description =
+          "Removes all data of the tasks that match, and of their relatives. With --wait, it fails if some is left.")
+  static final class Erase extends Start {}
 
   @Command(name = "resume", description = "Lets the held tasks that match go on.")
   static final class Resume extends Start {}
@@ -180,6 +189,10 @@ public final class BulkCommands {
   private static int await(ApiCommand command, String id, Duration limit) {
     Answer operation = new Awaiter(command, limit).forOperation(id);
     command.write(operation, "id");
-    return Awaiter.exitCode(operation.json());
+    JsonNode report = operation.json().path("report");
+    report.forEach(line -> command.note(line.asString()));
+    int exitCode = Awaiter.exitCode(operation.json());
+    boolean hasLeftData = !report.isEmpty() && !operation.json().path("skipped").isEmpty();
+    return exitCode == ExitCode.DONE && hasLeftData ? ExitCode.FAILED : exitCode;
   }
 }

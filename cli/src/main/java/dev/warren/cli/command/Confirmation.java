@@ -9,7 +9,10 @@ import java.io.InputStreamReader;
 import java.nio.charset.Charset;
 import picocli.CommandLine.Option;
 
-/** The question before something is deleted. Without a terminal, {@code --yes} must answer it. */
+/**
+ * The question before something is deleted or repeated. Without a terminal, {@code --yes} must
+ * answer it.
+ */
 final class Confirmation {
 
   @Option(
@@ -38,6 +41,15 @@ final class Confirmation {
       }
     } catch (IOException e) {
       throw new CliException(ExitCode.FAILED, "nothing was changed: " + e.getMessage());
+    }
+  }
+
+  /** For a command that scripts run without {@code --yes}: they get a warning, and go on. */
+  void askOrWarn(ApiCommand command, String fact, String question) {
+    if (Terminal.canAsk()) {
+      require(command, fact + " " + question);
+    } else if (!yes) {
+      command.note(fact);
     }
   }
 }

@@ -10,51 +10,26 @@ import dev.warren.cli.monitor.Policies;
 import dev.warren.cli.output.Column;
 import dev.warren.cli.output.Format;
 import dev.warren.cli.output.SafeText;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** {@code warren doctor}: checks producer, queues, workers and schedules. */
+/** {@code warren doctor}: lists the problems that the engine knows. */
 @Command(
     name = "doctor",
     description =
-        "Checks producer, queues, workers and schedules; with "
+        "Lists what is stuck, each with its remedy; with "
             + BrokerManagement.VARIABLE
-            + " (http://user:password@host:15672), also the broker's policies. Exits with 1 if tasks do not run.")
+            + " (http://user:password@host:15672), also checks the broker's policies. Exits with 1 if something is stuck.")
 public final class DoctorCommand extends ApiCommand {
-
-  private static final String WAITING = "tasks?state=QUEUED&state=RETRYING&limit=1000";
 
   @Override
   public Integer call() {
     List<Finding> findings = new ArrayList<>();
-    check(findings, () -> QueueOverview.read(api()).ofQueues());
-    check(findings, () -> Diagnosis.ofWorkers(api().get("workers").json()));
-    check(
-        findings,
-        () ->
-            Diagnosis.ofSchedules(
-                api().get("schedules?limit=1000").json().path("schedules"), Instant.now()));
-    check(
-        findings,
-        () ->
-            Diagnosis.ofNames(
-                api().get(WAITING).json().path("tasks"),
-                api().get("task-names").json().path("tasks")));
-    check(
-        findings,
-        () -> {
-          JsonNode overview = api().get("overview").json();
-          return Stream.concat(
-                  Diagnosis.ofBroker(overview.path("problems")).stream(),
-                  Diagnosis.ofEmbedding(overview).stream())
-              .toList();
-        });
+    check(findings, () -> Diagnosis.of(api().get("overview").json()));
     String management = System.getenv(BrokerManagement.VARIABLE);
     if (management != null && !management.isBlank()) {
       check(findings, () -> Policies.of(BrokerManagement.queues(management, timeout)));

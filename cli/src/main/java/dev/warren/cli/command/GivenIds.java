@@ -1,7 +1,6 @@
 package dev.warren.cli.command;
 
 import dev.warren.cli.api.Answer;
-import dev.warren.cli.api.Api;
 import dev.warren.cli.exit.CliException;
 import dev.warren.cli.exit.ExitCode;
 import dev.warren.cli.output.Output;
@@ -36,7 +35,7 @@ final class GivenIds {
           continue;
         }
         try {
-          Answer answer = request.apply("tasks/" + Api.encoded(id));
+          Answer answer = request.apply(ShortId.path(command.api(), id));
           answers.add(answer.json(), answer.text());
         } catch (CliException e) {
           exitCode = Math.max(exitCode, command.noteFailure(id, e));

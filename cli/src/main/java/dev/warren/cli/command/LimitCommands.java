@@ -16,6 +16,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
 
 /** {@code warren limit}: shows and changes limits, and lists the keys whose tasks wait. */
 @Command(
@@ -26,6 +27,8 @@ import picocli.CommandLine.Parameters;
       LimitCommands.ListLimits.class,
       LimitCommands.Get.class,
       LimitCommands.Change.class,
+      LimitCommands.Pause.class,
+      LimitCommands.Resume.class,
       LimitCommands.Delete.class,
       LimitCommands.ListKeys.class
     })
@@ -40,6 +43,21 @@ public final class LimitCommands {
 
     final String path() {
       return "limits/" + Api.encoded(name);
+    }
+
+    /** Puts a limit again with another number of tasks at a time; null for any number. */
+    final Integer allow(Answer limit, @Nullable String concurrent) {
+      Map<String, String> fields = definition(limit);
+      fields.compute("concurrent", (field, before) -> concurrent);
+      write(api().send("PUT", path(), Body.json(JsonText.object(fields))), "name");
+      return ExitCode.DONE;
+    }
+
+    /** Returns a limit without its use. */
+    static Map<String, String> definition(Answer limit) {
+      Map<String, String> fields = JsonText.fields(limit.text());
+      fields.keySet().retainAll(Set.of("concurrent", "rate", "burst", "perKey"));
+      return fields;
     }
   }
 
@@ -74,8 +92,7 @@ public final class LimitCommands {
         "",
         "The value none removes a value.",
         "",
-        "  warren limit set crm --concurrent 50 --rate 100/s --key-concurrent 2",
-        "  warren limit set crm --concurrent 0     (pauses it, and keeps the other values)"
+        "  warren limit set crm --concurrent 50 --rate 100/s --key-concurrent 2"
       })
   static final class Change extends OfOne {
     private static final String NONE = "none";
@@ -141,9 +158,7 @@ public final class LimitCommands {
     /** Returns the definition without the limit's use; null if the limit is new. */
     private @Nullable Map<String, String> present() {
       try {
-        Map<String, String> fields = JsonText.fields(api().get(path()).text());
-        fields.keySet().retainAll(Set.of("concurrent", "rate", "burst", "perKey"));
-        return fields;
+        return definition(api().get(path()));
       } catch (CliException e) {
         if (e.exitCode() != ExitCode.NOT_FOUND) {
           throw e;
@@ -171,6 +186,30 @@ public final class LimitCommands {
       } else if (value != null) {
         rule.put(field, JsonText.valueOf(value));
       }
+    }
+  }
+
+  @Command(name = "pause", description = "Admits no more tasks, until the limit is resumed.")
+  static final class Pause extends OfOne {
+    @Override
+    public Integer call() {
+      return allow(api().get(path()), "0");
+    }
+  }
+
+  @Command(name = "resume", description = "Gives a paused limit its number back.")
+  static final class Resume extends OfOne {
+    @Override
+    public Integer call() {
+      Answer limit = api().get(path());
+      JsonNode before = limit.json().path("beforePause");
+      if (before.isMissingNode()) {
+        throw new CliException(
+            ExitCode.REFUSED,
+            "limit %s is not paused, or had no number before; see: warren limit set --help"
+                .formatted(name));
+      }
+      return allow(limit, before.path("concurrent").asString(null));
     }
   }
 

@@ -7,12 +7,12 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /** Finds the name that a mistyped one was meant to be. */
-final class NearestName {
+public final class NearestName {
 
   private NearestName() {}
 
   /** Returns nothing if the name is known, or if more than a third of it would have to change. */
-  static Optional<String> among(List<String> known, String typed) {
+  public static Optional<String> among(List<String> known, String typed) {
     if (known.contains(typed)) {
       return Optional.empty();
     }

@@ -24,11 +24,15 @@ import tools.jackson.databind.node.JsonNodeFactory;
     mixinStandardHelpOptions = true,
     subcommands = {
       TaskSubmit.class,
-      TaskCommands.Get.class,
+      TaskInspection.Get.class,
       TaskWait.class,
       TaskTail.class,
       TaskCommands.ListTasks.class,
       TaskCommands.Names.class,
+      TaskInspection.ShowError.class,
+      TaskInspection.ShowLog.class,
+      TaskInspection.Children.class,
+      TaskVersions.class,
       TaskCommands.Attempts.class,
       TaskCommands.Why.class,
       TaskCommands.ListSteps.class,
@@ -45,19 +49,6 @@ public final class TaskCommands {
       Column.of("id", "task", "queue", "state", "attempts", "submittedAt", "finishedAt");
 
   private TaskCommands() {}
-
-  @Command(name = "get", description = "Shows a task.")
-  static final class Get extends ApiCommand {
-    @Parameters(paramLabel = "ID")
-    private String id;
-
-    @Override
-    public Integer call() {
-      Answer task = api().get("tasks/" + Api.encoded(id));
-      write(task, "id");
-      return ExitCode.DONE;
-    }
-  }
 
   @Command(name = "list", description = "Lists tasks, newest first.")
   static final class ListTasks extends ApiCommand {
@@ -141,7 +132,7 @@ public final class TaskCommands {
 
     @Override
     public Integer call() {
-      Answer answer = api().get("tasks/" + Api.encoded(id) + "/attempts");
+      Answer answer = api().get(ShortId.path(api(), id) + "/attempts");
       output()
           .list(
               List.copyOf(answer.json().path("attempts").values()),
@@ -159,7 +150,7 @@ public final class TaskCommands {
 
     @Override
     public Integer call() {
-      Answer answer = api().get("tasks/" + Api.encoded(id) + "/why");
+      Answer answer = api().get(ShortId.path(api(), id) + "/why");
       output()
           .list(
               List.copyOf(answer.json().path("reasons").values()),
@@ -177,7 +168,7 @@ public final class TaskCommands {
 
     @Override
     public Integer call() {
-      String path = "tasks/" + Api.encoded(id) + "/steps";
+      String path = ShortId.path(api(), id) + "/steps";
       Answer first = api().get(path);
       List<JsonNode> steps = new ArrayList<>(first.json().path("steps").values());
       List<JsonNode> kept = new ArrayList<>(first.json().path("retryKeeps").values());
@@ -232,10 +223,11 @@ public final class TaskCommands {
 
     @Override
     public Integer call() {
+      String to = holderOf == null ? ShortId.resolve(api(), id) : id;
       String path =
           name.matches("\\w[\\w.-]*") // earlier producers know only this route
-              ? "tasks/" + Api.encoded(id) + "/signals/" + name
-              : "signals?to=" + Api.encoded(id) + "&name=" + Api.encoded(name);
+              ? "tasks/" + Api.encoded(to) + "/signals/" + name
+              : "signals?to=" + Api.encoded(to) + "&name=" + Api.encoded(name);
       if (holderOf != null) {
         path =
             "signals?task=%s&unique=%s&name=%s"
@@ -259,6 +251,7 @@ public final class TaskCommands {
   @Command(name = "retry", description = "Runs finished tasks again, as new tasks.")
   static final class Retry extends ApiCommand {
     @Mixin private GivenIds ids;
+    @Mixin private Confirmation confirmation;
 
     @Option(
         names = "--from",
@@ -270,7 +263,13 @@ public final class TaskCommands {
     public Integer call() {
       String body =
           from == null ? "" : JsonNodeFactory.instance.objectNode().put("from", from).toString();
-      return ids.each(this, task -> api().submit(task + "/retry", Body.json(body), Duration.ZERO));
+      return ids.each(
+          this,
+          task -> {
+            EarlierRetry.of(api(), task)
+                .ifPresent(fact -> confirmation.askOrWarn(this, fact, "Run it once more?"));
+            return api().submit(task + "/retry", Body.json(body), Duration.ZERO);
+          });
     }
   }
 

@@ -1,6 +1,5 @@
 package dev.warren.cli.command;
 
-import dev.warren.cli.api.Api;
 import dev.warren.cli.api.JsonText;
 import dev.warren.cli.exit.CliException;
 import dev.warren.cli.exit.ExitCode;
@@ -38,7 +37,7 @@ final class TaskTail extends ApiCommand {
   }
 
   private int follow(Output.Series views) throws InterruptedException {
-    String path = "tasks/" + Api.encoded(id);
+    String path = ShortId.path(api(), id);
     long lastAnswer = System.nanoTime();
     while (true) {
       try (BufferedReader events =

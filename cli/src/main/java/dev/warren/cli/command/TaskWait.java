@@ -38,7 +38,10 @@ final class TaskWait extends ApiCommand {
       for (String id : all) {
         pending.put(
             finished.submit(
-                () -> all.size() == 1 ? awaiter.forTask(id) : awaiter.silentlyForTask(id)),
+                () -> {
+                  String whole = ShortId.resolve(api(), id);
+                  return all.size() == 1 ? awaiter.forTask(whole) : awaiter.silentlyForTask(whole);
+                }),
             id);
       }
       while (!pending.isEmpty()) {

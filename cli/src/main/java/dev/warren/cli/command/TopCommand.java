@@ -1,5 +1,6 @@
 package dev.warren.cli.command;
 
+import dev.warren.cli.api.Api;
 import dev.warren.cli.exit.CliException;
 import dev.warren.cli.exit.ExitCode;
 import dev.warren.cli.monitor.Diagnosis;
@@ -92,13 +93,15 @@ public final class TopCommand extends ApiCommand {
   }
 
   private String frame() {
-    QueueOverview overview = QueueOverview.read(api());
+    List<JsonNode> loads = new ArrayList<>();
+    for (JsonNode queue : api().get("queues").json()) {
+      loads.add(api().get("queues/" + Api.encoded(queue.path("name").asString()) + "/load").json());
+    }
     JsonNode workers = api().get("workers").json();
-    List<Finding> findings = new ArrayList<>(overview.ofQueues());
-    findings.addAll(Diagnosis.ofWorkers(workers));
+    List<Finding> findings = Diagnosis.of(api().get("overview").json());
     List<JsonNode> running =
         List.copyOf(api().get("tasks?state=STARTED&limit=1000").json().path("tasks").values());
-    return table("QUEUES", List.copyOf(overview.loads().values()), QUEUES)
+    return table("QUEUES", loads, QUEUES)
         + table("WORKERS", sorted(workers), WorkerCommands.COLUMNS)
         + table("LONGEST-RUNNING TASKS", longest(running), TASKS)
         + problems(findings);

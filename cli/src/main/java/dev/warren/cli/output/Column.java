@@ -33,12 +33,27 @@ public record Column(String title, boolean isTime) {
     return name.replaceAll("[A-Z]", " $0").toUpperCase(Locale.ROOT);
   }
 
-  /** Returns the value as text: empty if it is absent, JSON if it is no scalar. */
-  String text(JsonNode row) {
+  /** As {@link #text}, but an error is its type and the first line of its message. */
+  String forPeople(JsonNode row) {
+    JsonNode value = value(row);
+    return title.equals("error") && value.has("type") && value.has("message")
+        ? value.path("type").asString("")
+            + ": "
+            + value.path("message").asString("").lines().findFirst().orElse("")
+        : text(row);
+  }
+
+  private JsonNode value(JsonNode row) {
     JsonNode value = row;
     for (String field : title.split("[.]")) {
       value = value.path(field);
     }
+    return value;
+  }
+
+  /** Returns the value as text: empty if it is absent, JSON if it is no scalar. */
+  String text(JsonNode row) {
+    JsonNode value = value(row);
     if (value.isMissingNode() || value.isNull()) {
       return "";
     }

@@ -93,6 +93,11 @@ public final class Output {
     return Arrays.asList(formats).contains(format);
   }
 
+  /** Whether the output is for a person: tables, and text. */
+  public boolean isForPeople() {
+    return orDefault(Format.JSON) == Format.TABLE;
+  }
+
   /** Writes a line of JSON. */
   public void json(String json) {
     line(SafeText.json(json));
@@ -146,7 +151,7 @@ public final class Output {
   }
 
   private String shown(Column column, JsonNode row) {
-    String text = SafeText.line(column.text(row));
+    String text = SafeText.line(column.forPeople(row));
     return column.isTime() && terminal.interactive() ? relative(text) : text;
   }
 

@@ -22,6 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -57,7 +58,23 @@ final class AwaitedResults {
   }
 
   <R> AsyncResult<R> await(TaskId<R> id, BooleanSupplier isOnItsWay) {
-    Handle<R> handle = new Handle<>(id, isOnItsWay);
+    return add(new Handle<>(id, isOnItsWay, null));
+  }
+
+  /** The handle behind a follower only ends the watch; it never has the task's result. */
+  <R> CompletableFuture<TaskStatus<R>> follow(
+      TaskId<R> id, Follower<R> follower, BooleanSupplier isOnItsWay) {
+    Handle<R> handle = add(new Handle<>(id, isOnItsWay, follower));
+    var unused =
+        handle
+            .future()
+            .whenComplete(
+                (none, failure) -> Optional.ofNullable(failure).ifPresent(follower::fail));
+    var ignored = follower.end().whenComplete((last, failure) -> handle.succeed(null));
+    return follower.end();
+  }
+
+  private <R> Handle<R> add(Handle<R> handle) {
     synchronized (this) {
       if (handles.size() >= warren.broker().settings().maxPending()) {
         throw new WarrenException(
@@ -70,6 +87,10 @@ final class AwaitedResults {
     var unused = handle.future().whenComplete((value, failure) -> forget(handle));
     watchSoon(handle.id());
     return handle;
+  }
+
+  void endFollowers(WarrenException why) {
+    all().stream().filter(handle -> handle.follower != null).forEach(handle -> handle.fail(why));
   }
 
   /**
@@ -165,8 +186,21 @@ final class AwaitedResults {
                   some.forEach(id -> of(id).forEach(handle -> handle.fail(none)));
                 }
               });
-      line.request(Operation.WATCH, Map.of("ids", some), correlationId(), sent);
+      line.request(Operation.WATCH, Map.of("ids", some, "seen", seen(some)), correlationId(), sent);
     }
+  }
+
+  /** For each task that has followers, the revision that all of them have; else an empty one. */
+  private Map<String, String> seen(List<String> ids) {
+    Map<String, String> seen = new HashMap<>();
+    for (String id : ids) {
+      for (Handle<?> handle : of(id)) {
+        if (handle.follower != null) {
+          seen.merge(id, handle.follower.revision(), (one, other) -> one.equals(other) ? one : "");
+        }
+      }
+    }
+    return seen;
   }
 
   private void heard(JsonNode answer) {
@@ -182,15 +216,17 @@ final class AwaitedResults {
 
     private final TaskId<R> task;
     private final BooleanSupplier isOnItsWay;
+    private final @Nullable Follower<R> follower;
     private volatile Deadline patience = patience(); // these four are written when an answer comes
     private volatile @Nullable Deadline mayStillArrive;
     private volatile @Nullable TaskStatus<R> latest;
     private volatile boolean isDecoding;
 
-    Handle(TaskId<R> task, BooleanSupplier isOnItsWay) {
+    Handle(TaskId<R> task, BooleanSupplier isOnItsWay, @Nullable Follower<R> follower) {
       super(task.toString(), Callbacks.none(), warren.callbacks());
       this.task = task;
       this.isOnItsWay = isOnItsWay;
+      this.follower = follower;
       accepted();
     }
 
@@ -221,7 +257,12 @@ final class AwaitedResults {
     void report(JsonNode json) {
       TaskStatus<R> status = new ReportedStatus<>(task, json, warren.wire());
       latest = status;
-      if (!warren.wire().payloads().mayBlock(json.path("result"))) {
+      if (follower != null) {
+        follower.offer(status, json.path("revision").asString(""));
+        if (status.state().isFinished()) {
+          succeed(null);
+        }
+      } else if (!warren.wire().payloads().mayBlock(json.path("result"))) {
         end(status);
       } else if (!isDecoding) {
         isDecoding = true;

@@ -1,5 +1,6 @@
 package dev.warren.client.stored;
 
+import dev.warren.Schedules;
 import dev.warren.Signal;
 import dev.warren.TaskCall;
 import dev.warren.WarrenException.TaskRefusedException;
@@ -9,6 +10,7 @@ import dev.warren.wire.Turn;
 import dev.warren.wire.codec.OneLine;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -57,7 +59,7 @@ final class CallCheck {
       for (TaskCall<?> member : stage.calls()) {
         new CallCheck(id, member, now)
             .that(
-                call.task().name().equals(Signal.TASK)
+                Set.of(Signal.TASK, Schedules.TASK).contains(call.task().name())
                     || (!member.storedOptions().containsKey("unique")
                         && !member.storedOptions().containsKey("debounce")),
                 "call",

@@ -8,10 +8,12 @@ import dev.warren.WarrenException.NoSuchQueueException;
 import dev.warren.WarrenException.NoSuchTaskException;
 import dev.warren.WarrenException.PoolClosedException;
 import dev.warren.WarrenException.QueueFullException;
+import dev.warren.WarrenException.RequestRefusedException;
 import dev.warren.WarrenException.StoreFullException;
 import dev.warren.WarrenException.TaskRefusedException;
 import dev.warren.client.submit.ClientContext;
 import dev.warren.rabbit.Broker;
+import dev.warren.rabbit.OwnEngine;
 import dev.warren.rabbit.TaskSender;
 import dev.warren.rabbit.connection.Backoff;
 import dev.warren.rabbit.connection.IntakeTopology;
@@ -27,9 +29,11 @@ import dev.warren.wire.WireFormat;
 import dev.warren.wire.codec.WireMessage;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
@@ -57,6 +61,7 @@ final class EngineLine implements ReplyListener.Handler, SharedRequests.Line, Au
   private final Set<CompletableFuture<?>> open = ConcurrentHashMap.newKeySet();
   private final AtomicLong numbers = new AtomicLong();
   private final SharedRequests requests;
+  private final boolean prefersOwnEngine;
   private volatile Consumer<JsonNode> late = answer -> {};
   private @Nullable ReplyListener replies; // guarded by this
   private boolean isClosed; // guarded by this
@@ -82,6 +87,7 @@ final class EngineLine implements ReplyListener.Handler, SharedRequests.Line, Au
     this.timer = timer;
     this.replyPrefix = replyPrefix;
     this.intake = intake;
+    this.prefersOwnEngine = replyPrefix.equals(ReplyListener.OF_CLIENTS);
     this.sender = new TaskSender(broker, wire);
     this.requests = new SharedRequests(this);
   }
@@ -104,7 +110,7 @@ final class EngineLine implements ReplyListener.Handler, SharedRequests.Line, Au
    * @throws PoolClosedException if it is closed already
    */
   <T extends @Nullable Object> CompletableFuture<T> future() {
-    broker.needsEngine();
+    broker.ownEngine().needsAny();
     return opened();
   }
 
@@ -132,8 +138,42 @@ final class EngineLine implements ReplyListener.Handler, SharedRequests.Line, Au
     CompletableFuture<JsonNode> answer = future();
     String id = listen(reply -> complete(answer, reply, members), answer);
     failAfter(IntakeTopology.REQUEST_TIMEOUT, answer, this::silent);
-    requests.send(wire.intake().request(operation, members, id, replies().queue()), answer);
+    if (!askedOwnEngine(operation, members, id)) {
+      requests.send(wire.intake().request(operation, members, id, replies().queue()), answer);
+    }
     return answer;
+  }
+
+  /**
+   * As {@link #ask}, but never over the broker if the application has an engine. That one trusts
+   * only what comes from within.
+   */
+  CompletableFuture<JsonNode> askWithin(Operation operation, Map<String, ?> members) {
+    OwnEngine own = broker.ownEngine();
+    if (own.exists()) {
+      own.needsThis();
+    }
+    return own.exists() && own.door() == null && !isInProcess()
+        ? CompletableFuture.failedFuture(
+            new EngineUnavailableException("the engine of this application has not started yet"))
+        : ask(operation, members);
+  }
+
+  /** Whether the application has an engine that other processes' messages can reach, too. */
+  boolean hasSharedEngine() {
+    return broker.ownEngine().exists() && !isInProcess();
+  }
+
+  private boolean askedOwnEngine(Operation operation, Map<String, ?> members, String id) {
+    OwnEngine.Door door = prefersOwnEngine ? broker.ownEngine().door() : null;
+    if (door != null) {
+      door.ask(
+          wire.intake().request(operation, members, id, ""),
+          answer ->
+              Optional.ofNullable(wire.ofAnySize().readReply(answer).value())
+                  .ifPresent(this::onReply));
+    }
+    return door != null;
   }
 
   /** Sends a request whose answers go to a listener. Fails the future if it cannot be sent. */
@@ -142,7 +182,9 @@ final class EngineLine implements ReplyListener.Handler, SharedRequests.Line, Au
       Map<String, ?> members,
       String correlationId,
       CompletableFuture<?> until) {
-    request(wire.intake().request(operation, members, correlationId, replies().queue()), until);
+    if (!askedOwnEngine(operation, members, correlationId)) {
+      request(wire.intake().request(operation, members, correlationId, replies().queue()), until);
+    }
   }
 
   /** A request expires within seconds, so the broker need not write it to disk. */
@@ -168,7 +210,10 @@ final class EngineLine implements ReplyListener.Handler, SharedRequests.Line, Au
     answer.completeExceptionally(
         switch (error.type()) {
           case IntakeFormat.NO_SUCH_TASK -> new NoSuchTaskException(id);
-          case IntakeFormat.REFUSED -> new TaskRefusedException(id, error.message());
+          case IntakeFormat.REFUSED ->
+              asked.containsKey("action")
+                  ? new RequestRefusedException(error.message())
+                  : new TaskRefusedException(id, error.message());
           default -> new EngineUnavailableException(error.message());
         });
   }
@@ -313,6 +358,31 @@ final class EngineLine implements ReplyListener.Handler, SharedRequests.Line, Au
     open.forEach(future -> future.completeExceptionally(closed()));
     if (listener != null) {
       listener.close();
+    }
+  }
+
+  /** Each of these futures ends by a timeout of its own. */
+  static <T extends @Nullable Object> T await(CompletableFuture<T> answer)
+      throws InterruptedException {
+    try {
+      return answer.get();
+    } catch (ExecutionException e) {
+      WarrenException failure =
+          e.getCause() instanceof WarrenException known
+              ? known
+              : new WarrenException("the call failed", e);
+      failure.setStackTrace(new Throwable().getStackTrace()); // the caller's, not the timer's
+      throw failure;
+    }
+  }
+
+  /** As {@link #await}, for callers that cannot be interrupted. */
+  static JsonNode answer(CompletableFuture<JsonNode> asked) {
+    try {
+      return await(asked);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new WarrenException("interrupted while waiting for an engine's answer", e);
     }
   }
 }

@@ -1,5 +1,6 @@
 package dev.warren.client.stored;
 
+import dev.warren.Schedules;
 import dev.warren.Signal;
 import dev.warren.TaskCall;
 import dev.warren.Workflows;
@@ -22,6 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
@@ -57,8 +59,8 @@ public final class EntryWriter {
   }
 
   /** Writes the call of a step, which has an id but is never sent twice. */
-  public Intake.Entry writeChild(UUID id, TaskCall<?> call) {
-    return write(id, call, null, false);
+  public Intake.Entry writeChild(UUID id, TaskCall<?> call, @Nullable String traceParent) {
+    return write(id, call, traceParent, false);
   }
 
   /**
@@ -85,7 +87,7 @@ public final class EntryWriter {
   }
 
   static List<Workflows.Stage> stages(TaskCall<?> call) {
-    return PlanFormat.is(call.task().name())
+    return PlanFormat.is(call.task().name()) || call.task().name().equals(Schedules.TASK)
         ? call.args().stream()
             .filter(Workflows.Stage.class::isInstance)
             .map(Workflows.Stage.class::cast)
@@ -178,16 +180,16 @@ public final class EntryWriter {
     }
     TaskMessage plain =
         TaskMessage.of(id.toString(), call.task().name(), args(call), call.kwargs());
-    boolean isSignal = call.task().name().equals(Signal.TASK);
+    boolean isCarrier = Set.of(Signal.TASK, Schedules.TASK).contains(call.task().name());
     String byDefault =
-        isSignal ? defaultQueue : Objects.requireNonNullElse(call.queue(), defaultQueue);
+        isCarrier ? defaultQueue : Objects.requireNonNullElse(call.queue(), defaultQueue);
     List<Map<String, Object>> plan =
         stages(call).stream().map(stage -> stage(id, stage, byDefault, isCompared)).toList();
     // The engine reads a plan, so only the arguments of its calls are encoded.
     TaskMessage encoded =
-        plan.isEmpty()
+        plan.isEmpty() && !isCarrier
             ? CallEncoder.encode(isCompared ? sorted(plain) : plain, payloads, true)
-            : plain.calling(plain.task(), plan, isSignal ? call.kwargs() : Map.of());
+            : plain.calling(plain.task(), plan, isCarrier ? call.kwargs() : Map.of());
     return Messages.timed(encoded, clock.counted(call)).withHeaders(headers);
   }
 

@@ -1,19 +1,35 @@
 package dev.warren.client.stored;
 
 import dev.warren.AsyncResult;
+import dev.warren.BulkResult;
+import dev.warren.Limits;
+import dev.warren.Page;
+import dev.warren.Schedules;
 import dev.warren.Signal;
 import dev.warren.StoredTasks;
+import dev.warren.StreamPage;
 import dev.warren.TaskCall;
+import dev.warren.TaskCount;
 import dev.warren.TaskId;
+import dev.warren.TaskQuery;
 import dev.warren.TaskStatus;
+import dev.warren.TaskStep;
+import dev.warren.TaskStream;
+import dev.warren.TaskValue;
 import java.sql.Connection;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 /** Stored tasks with another way to enqueue. All else goes to other stored tasks. */
 public abstract class ForwardingTasks implements StoredTasks {
   /** The tasks that answer what this class does not. */
   protected abstract StoredTasks others();
+
+  /** Lets the engine get what this thread has committed, before a call that names no task. */
+  protected void catchUp(boolean isForChange) {}
 
   @Override
   public final <R> TaskId<R> enqueue(TaskCall<R> call) {
@@ -31,6 +47,79 @@ public abstract class ForwardingTasks implements StoredTasks {
   }
 
   @Override
+  public <R> CompletableFuture<TaskStatus<R>> watch(
+      TaskId<R> id, Consumer<? super TaskStatus<R>> listener) {
+    return others().watch(id, listener);
+  }
+
+  @Override
+  public Page<TaskStatus<?>> search(TaskQuery query) {
+    catchUp(false);
+    return others().search(query);
+  }
+
+  @Override
+  public TaskCount count(TaskQuery query) {
+    catchUp(false);
+    return others().count(query);
+  }
+
+  @Override
+  public List<TaskStep> steps(TaskId<?> id) {
+    return others().steps(id);
+  }
+
+  @Override
+  public BulkResult cancelAll(TaskQuery query) {
+    catchUp(true);
+    return others().cancelAll(query);
+  }
+
+  @Override
+  public BulkResult retryAll(TaskQuery query) {
+    catchUp(true);
+    return others().retryAll(query);
+  }
+
+  @Override
+  public BulkResult deleteAll(TaskQuery query) {
+    catchUp(true);
+    return others().deleteAll(query);
+  }
+
+  @Override
+  public BulkResult resumeAll(TaskQuery query) {
+    catchUp(true);
+    return others().resumeAll(query);
+  }
+
+  @Override
+  public void pauseQueue(String queue, String reason) {
+    others().pauseQueue(queue, reason);
+  }
+
+  @Override
+  public void resumeQueue(String queue) {
+    others().resumeQueue(queue);
+  }
+
+  @Override
+  public Limits limits() {
+    return others().limits();
+  }
+
+  @Override
+  public Schedules schedules() {
+    return schedules(this, others());
+  }
+
+  /** Returns the schedules of some tasks, with changes that go the way of other ones. */
+  protected static Schedules schedules(StoredTasks way, StoredTasks owner) {
+    Schedules its = owner.schedules();
+    return its instanceof ClientSchedules known ? new ClientSchedules(way, known.engine()) : its;
+  }
+
+  @Override
   public boolean cancel(TaskId<?> id) {
     return others().cancel(id);
   }
@@ -43,6 +132,16 @@ public abstract class ForwardingTasks implements StoredTasks {
   @Override
   public <T> void signal(TaskId<?> id, Signal<T> signal, T value) {
     others().signal(id, signal, value);
+  }
+
+  @Override
+  public <T> Optional<T> value(TaskId<?> id, TaskValue<T> value, Duration wait) {
+    return others().value(id, value, wait);
+  }
+
+  @Override
+  public <T> StreamPage<T> read(TaskId<?> id, TaskStream<T> stream, long after, Duration wait) {
+    return others().read(id, stream, after, wait);
   }
 
   @Override
@@ -75,5 +174,12 @@ public abstract class ForwardingTasks implements StoredTasks {
     return new IllegalStateException(
         "task %s does not exist until the transaction that enqueued it has committed; ask for it after the commit"
             .formatted(id));
+  }
+
+  /** As {@link #catchUp}, for some tasks and all behind them. */
+  static void catchUpAll(StoredTasks tasks, boolean isForChange) {
+    for (StoredTasks next = tasks; next instanceof ForwardingTasks one; next = one.others()) {
+      one.catchUp(isForChange);
+    }
   }
 }

@@ -4,6 +4,7 @@ import dev.warren.AsyncResult;
 import dev.warren.StoredTasks;
 import dev.warren.TaskCall;
 import dev.warren.TaskId;
+import dev.warren.TaskStatus;
 import dev.warren.WarrenException;
 import dev.warren.schedule.Hash;
 import dev.warren.wire.IntakeFormat;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
@@ -29,6 +31,11 @@ public interface Intake {
   @SuppressWarnings("ArrayRecordComponent") // never compared
   record Entry(UUID id, byte[] bytes) {
     private static final Pattern ORDERING = Pattern.compile("\"(inOrder|debounce|unique)\"");
+
+    /** Whether this is no task, but the change of a schedule. */
+    public boolean changesSchedule() {
+      return IntakeFormat.changesSchedule(bytes);
+    }
 
     /**
      * Stands for each series of calls within which this entry must keep its place: that of its
@@ -87,6 +94,14 @@ public interface Intake {
     return send(entry);
   }
 
+  /** How many tasks this process has left with the broker since engines fell silent. */
+  default long unanswered() {
+    return 0;
+  }
+
+  /** Ends the watches, and the readers that wait for values and streams. New ones may begin. */
+  default void endFollowers() {}
+
   /**
    * Announces an outbox that sends to this intake.
    *
@@ -108,4 +123,8 @@ public interface Intake {
    * @param isOnItsWay whether the task is still in an outbox; may block
    */
   <R> AsyncResult<R> result(TaskId<R> id, BooleanSupplier isOnItsWay);
+
+  /** As {@link StoredTasks#watch}, for a task that may still be in an outbox. */
+  <R> CompletableFuture<TaskStatus<R>> watch(
+      TaskId<R> id, Consumer<? super TaskStatus<R>> listener, BooleanSupplier isOnItsWay);
 }

@@ -23,6 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -69,6 +70,7 @@ final class IntakeSender {
   private final EngineLine line;
   private final WarrenSettings settings;
   private final OncePerMinute logLimit = new OncePerMinute();
+  private final AtomicLong left = new AtomicLong(); // with the broker, since the last answer
   private final Gathering gathering = new Gathering(Gathering.FOR_CALLERS); // guarded by this
   private final Deque<Waiting> waiting =
       new ArrayDeque<>(); // guarded by this, as are the next five
@@ -123,6 +125,11 @@ final class IntakeSender {
   private synchronized void noteRoom(@Nullable JsonNode answer) {
     isFull = answer != null && answer.path("room").asLong(1) <= 0;
     roomKnown = Deadline.in(ROOM_HOLDS);
+  }
+
+  /** See {@link Intake#unanswered}. */
+  long unanswered() {
+    return isSilent ? left.get() : 0;
   }
 
   /** Never blocks. The future fails with a {@link TaskRefusedException} if the engine refuses. */
@@ -207,6 +214,9 @@ final class IntakeSender {
           answer.whenComplete(
               (value, failure) -> {
                 ended(batch);
+                if (failure == null && value.isMissingNode()) {
+                  left.addAndGet(batch.stream().filter(one -> !one.needsCommit).count());
+                }
                 settle(batch, false, value, failure);
                 if (failure != null) {
                   commit.completeExceptionally(failure);
@@ -237,6 +247,7 @@ final class IntakeSender {
 
   private void answered(ReplyMessage reply, CompletableFuture<JsonNode> answer) {
     isSilent = false;
+    left.set(0);
     wasAnswered = true;
     noteRoom(EngineLine.value(reply));
     answer.complete(EngineLine.value(reply));
@@ -246,6 +257,7 @@ final class IntakeSender {
   private void heardLate(JsonNode answer) {
     if (answer.has("refused")) {
       isSilent = false;
+      left.set(0);
     }
   }
 

@@ -1,11 +1,21 @@
 package dev.warren.client.stored;
 
 import dev.warren.AsyncResult;
+import dev.warren.BulkResult;
+import dev.warren.Limits;
+import dev.warren.Page;
+import dev.warren.Schedules;
 import dev.warren.Signal;
 import dev.warren.StoredTasks;
+import dev.warren.StreamPage;
 import dev.warren.TaskCall;
+import dev.warren.TaskCount;
 import dev.warren.TaskId;
+import dev.warren.TaskQuery;
 import dev.warren.TaskStatus;
+import dev.warren.TaskStep;
+import dev.warren.TaskStream;
+import dev.warren.TaskValue;
 import dev.warren.WarrenException;
 import dev.warren.WarrenException.EngineUnavailableException;
 import dev.warren.WarrenException.NoSuchTaskException;
@@ -13,9 +23,12 @@ import dev.warren.WarrenException.OutcomeUnknownException;
 import dev.warren.WarrenException.TaskRefusedException;
 import dev.warren.client.submit.ClientContext;
 import dev.warren.client.submit.SendGuard;
+import dev.warren.wire.ClientAction;
 import dev.warren.wire.IntakeFormat.Operation;
 import dev.warren.wire.TaskIds;
 import dev.warren.wire.step.StepValues;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -24,10 +37,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
 
 /** The implementation of {@link StoredTasks} on a broker. Thread-safe. */
@@ -36,11 +52,15 @@ public final class RabbitStoredTasks implements StoredTasks, Intake, AutoCloseab
   /** How many tasks of one {@link #enqueueAll} are on their way at most. */
   private static final int WINDOW = 2000;
 
+  private static final Logger log = LoggerFactory.getLogger(RabbitStoredTasks.class);
+
   private final ClientContext warren;
   private final EntryWriter entries;
   private final EngineLine line;
   private final IntakeSender sender;
   private final AwaitedResults results;
+  private final Management management;
+  private final AtomicLong ends = new AtomicLong(); // of all followers
 
   /** Touches the broker only when it is first used. */
   public RabbitStoredTasks(ClientContext warren) {
@@ -49,6 +69,7 @@ public final class RabbitStoredTasks implements StoredTasks, Intake, AutoCloseab
     this.line = new EngineLine(warren);
     this.sender = new IntakeSender(line, warren.broker().settings());
     this.results = new AwaitedResults(warren, line);
+    this.management = new Management(line, warren.wire(), this);
   }
 
   @Override
@@ -61,20 +82,45 @@ public final class RabbitStoredTasks implements StoredTasks, Intake, AutoCloseab
 
   @Override
   public CompletableFuture<Void> send(Entry entry) {
-    return evenIfRefused(sender.send(entry, false));
+    return evenIfRefused(entry, send(entry, false));
   }
 
   @Override
   public CompletableFuture<Void> commit(Entry entry) {
-    return evenIfRefused(sender.send(entry, true));
+    return evenIfRefused(entry, send(entry, true));
   }
 
-  private static CompletableFuture<Void> evenIfRefused(CompletableFuture<Void> sent) {
+  @Override
+  public long unanswered() {
+    return sender.unanswered();
+  }
+
+  /**
+   * The application's own engine gets the change of a schedule from within, so it needs no
+   * permission.
+   */
+  private CompletableFuture<Void> send(Entry entry, boolean needsCommit) {
+    return entry.changesSchedule() && line.hasSharedEngine()
+        ? line.askWithin(
+                Operation.TAKE,
+                Map.of(
+                    "id", entry.id(), "entry", new String(entry.bytes(), StandardCharsets.UTF_8)))
+            .thenAccept(answer -> {})
+        : sender.send(entry, needsCommit);
+  }
+
+  private static CompletableFuture<Void> evenIfRefused(Entry entry, CompletableFuture<Void> sent) {
     return sent.exceptionallyCompose(
-        failure ->
-            failure instanceof TaskRefusedException
-                ? CompletableFuture.completedFuture(null)
-                : CompletableFuture.failedFuture(failure));
+        failure -> {
+          Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+          if (!(cause instanceof TaskRefusedException refused)) {
+            return CompletableFuture.failedFuture(failure);
+          }
+          if (entry.changesSchedule()) {
+            log.error("A transaction has committed, but {}", refused.reason());
+          }
+          return CompletableFuture.completedFuture(null);
+        });
   }
 
   @Override
@@ -95,17 +141,19 @@ public final class RabbitStoredTasks implements StoredTasks, Intake, AutoCloseab
     try {
       for (TaskCall<R> call : calls) {
         Entry entry = write(call);
-        sender.requireRoom();
+        if (!entry.changesSchedule()) {
+          sender.requireRoom();
+        }
         ids.add(TaskId.of(entry.id().toString(), call.task()));
         if (!goesAnotherWay.test(entry)) {
-          open.add(sender.send(entry, false));
+          open.add(send(entry, false));
         }
         if (open.size() == WINDOW) {
-          await(open.remove());
+          EngineLine.await(open.remove());
         }
       }
       for (CompletableFuture<Void> sent : open) {
-        await(sent);
+        EngineLine.await(sent);
       }
       return ids;
     } catch (InterruptedException e) {
@@ -135,6 +183,73 @@ public final class RabbitStoredTasks implements StoredTasks, Intake, AutoCloseab
   @Override
   public <R> AsyncResult<R> result(TaskId<R> id, BooleanSupplier isOnItsWay) {
     return results.await(id, isOnItsWay);
+  }
+
+  @Override
+  public <R> CompletableFuture<TaskStatus<R>> watch(
+      TaskId<R> id, Consumer<? super TaskStatus<R>> listener) {
+    return watch(id, listener, () -> false);
+  }
+
+  @Override
+  public <R> CompletableFuture<TaskStatus<R>> watch(
+      TaskId<R> id, Consumer<? super TaskStatus<R>> listener, BooleanSupplier isOnItsWay) {
+    return results.follow(id, new Follower<>(listener), isOnItsWay);
+  }
+
+  @Override
+  public Page<TaskStatus<?>> search(TaskQuery query) {
+    return management.search(query);
+  }
+
+  @Override
+  public TaskCount count(TaskQuery query) {
+    return management.count(query);
+  }
+
+  @Override
+  public List<TaskStep> steps(TaskId<?> id) {
+    return management.steps(id);
+  }
+
+  @Override
+  public BulkResult cancelAll(TaskQuery query) {
+    return management.bulk("CANCEL", query);
+  }
+
+  @Override
+  public BulkResult retryAll(TaskQuery query) {
+    return management.bulk("RETRY", query);
+  }
+
+  @Override
+  public BulkResult deleteAll(TaskQuery query) {
+    return management.bulk("DELETE", query);
+  }
+
+  @Override
+  public BulkResult resumeAll(TaskQuery query) {
+    return management.bulk("RESUME", query);
+  }
+
+  @Override
+  public void pauseQueue(String queue, String reason) {
+    management.change(ClientAction.PAUSE_QUEUE, Map.of("queue", queue, "reason", reason));
+  }
+
+  @Override
+  public void resumeQueue(String queue) {
+    management.change(ClientAction.RESUME_QUEUE, Map.of("queue", queue));
+  }
+
+  @Override
+  public Schedules schedules() {
+    return new ClientSchedules(this, management);
+  }
+
+  @Override
+  public Limits limits() {
+    return new ClientLimits(management);
   }
 
   @Override
@@ -185,6 +300,16 @@ public final class RabbitStoredTasks implements StoredTasks, Intake, AutoCloseab
   }
 
   @Override
+  public <T> Optional<T> value(TaskId<?> id, TaskValue<T> value, Duration wait) {
+    return reader().value(id, value, wait);
+  }
+
+  @Override
+  public <T> StreamPage<T> read(TaskId<?> id, TaskStream<T> stream, long after, Duration wait) {
+    return reader().read(id, stream, after, wait);
+  }
+
+  @Override
   public boolean resume(TaskId<?> id) {
     SendGuard.announce("resumes a task");
     return ask(Operation.RESUME, Map.of("id", id.toString())).path("held").asBoolean(false);
@@ -198,28 +323,31 @@ public final class RabbitStoredTasks implements StoredTasks, Intake, AutoCloseab
         .asBoolean(false);
   }
 
-  private JsonNode ask(Operation operation, Map<String, ?> members) {
-    try {
-      return await(line.ask(operation, members));
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new WarrenException("interrupted while waiting for an engine's answer", e);
-    }
+  private OutputReader reader() {
+    long begun = ends.get();
+    return new OutputReader(
+        (operation, members) -> {
+          if (ends.get() != begun) {
+            throw stopping();
+          }
+          return ask(operation, members);
+        },
+        warren.wire());
   }
 
-  /** Each of these futures ends by a timeout of its own. */
-  private static <T extends @Nullable Object> T await(CompletableFuture<T> answer)
-      throws InterruptedException {
-    try {
-      return answer.get();
-    } catch (ExecutionException e) {
-      WarrenException failure =
-          e.getCause() instanceof WarrenException known
-              ? known
-              : new WarrenException("the call failed", e);
-      failure.setStackTrace(new Throwable().getStackTrace()); // the caller's, not the timer's
-      throw failure;
-    }
+  @Override
+  public void endFollowers() {
+    ends.incrementAndGet();
+    results.endFollowers(stopping());
+  }
+
+  private static WarrenException stopping() {
+    return new WarrenException.PoolClosedException(
+        "this application stops; the task goes on, and another instance can follow it");
+  }
+
+  private JsonNode ask(Operation operation, Map<String, ?> members) {
+    return EngineLine.answer(line.ask(operation, members));
   }
 
   @Override

@@ -34,6 +34,9 @@ public final class StepClient implements AutoCloseable {
   /** Outlasts the restart of an engine or of its database. */
   private static final Duration PATIENCE = Duration.ofSeconds(30);
 
+  /** Enough to meet an upgraded engine among earlier ones. */
+  private static final int MOST_REFUSALS = 5;
+
   private static final Duration FIRST_PAUSE = Duration.ofMillis(100);
   private static final Duration LONGEST_PAUSE = Duration.ofSeconds(2);
 
@@ -67,6 +70,7 @@ public final class StepClient implements AutoCloseable {
         Map.of("request", new RawValue(JsonMapper.shared().writeValueAsString(request)));
     Deadline end = Deadline.in(Pace.of(PATIENCE));
     Backoff pauses = new Backoff(FIRST_PAUSE, LONGEST_PAUSE);
+    int refusals = 0;
     while (true) {
       try {
         return JsonMapper.shared()
@@ -75,6 +79,13 @@ public final class StepClient implements AutoCloseable {
         if (e.getCause() instanceof WarrenException.EncodingException tooLarge) {
           return StepAnswer.of(
               StepAnswer.Verdict.UNFIT, "a step cannot be sent: " + tooLarge.getMessage());
+        }
+        if (request.verb() == StepRequest.Verb.WRITE
+            && e.getCause() instanceof WarrenException.TaskRefusedException
+            && ++refusals > MOST_REFUSALS) {
+          return StepAnswer.of(
+              StepAnswer.Verdict.UNFIT,
+              "the engine refuses them; upgrade all engines of the store");
         }
         if (end.hasPassed() || !pause(pauses.next())) {
           return silent(Objects.requireNonNullElse(e.getCause(), e));

@@ -4,6 +4,7 @@ import dev.warren.CallInterceptor;
 import dev.warren.Chain;
 import dev.warren.Chord;
 import dev.warren.Group;
+import dev.warren.Schedules;
 import dev.warren.TaskCall;
 import dev.warren.TaskRef;
 import java.util.List;
@@ -29,9 +30,12 @@ public final class Interceptors {
   /** Returns the call to send, with its follow-up intercepted too. */
   @SuppressWarnings("unchecked") // it calls the same task
   public <R> TaskCall<R> apply(TaskCall<R> given) {
-    SendGuard.announce(SUBMITS);
+    SendGuard.announce(given.task().name().equals(Schedules.TASK) ? "changes a schedule" : SUBMITS);
     if (all.isEmpty()) {
       return given;
+    }
+    if (given.task().name().equals(Schedules.TASK)) {
+      return (TaskCall<R>) ScheduleCalls.withCall(given, this::apply);
     }
     TaskCall<?> followUp = given.followUp();
     TaskCall<?> call = followUp == null ? given : given.onFailure(apply(followUp));

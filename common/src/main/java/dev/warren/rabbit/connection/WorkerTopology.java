@@ -72,6 +72,20 @@ public final class WorkerTopology {
   }
 
   /**
+   * Declares a queue of this connection for the commands that clients send to workers.
+   *
+   * @return its name
+   */
+  public static String declareOverheardCommands(Channel channel) throws IOException {
+    Topology.declareControlExchange(channel);
+    String queue = "warren.workers.commands." + UUID.randomUUID();
+    channel.queueDeclare(
+        queue, false, true, true, Map.of("x-queue-type", "classic", "x-max-length", MOST_EVENTS));
+    channel.queueBind(queue, Topology.CONTROL_EXCHANGE, "");
+    return queue;
+  }
+
+  /**
    * Declares the queue for the events of all tasks. The producers of a database share it. The
    * broker sends the events to one of them at a time, and to another one if that one is gone.
    */

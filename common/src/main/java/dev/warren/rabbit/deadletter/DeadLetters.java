@@ -183,7 +183,18 @@ public final class DeadLetters {
    * @param filter which messages to requeue. It does not see their bodies
    */
   public Moved requeueAll(String queue, int limit, Predicate<DeadLetter> filter) {
-    return browse(queue, scan -> requeueAll(queue, limit, filter, scan));
+    return requeueAll(queue, limit, filter, letter -> true);
+  }
+
+  /**
+   * As above.
+   *
+   * @param needsCopy whether a message that matches is published again. The others are only
+   *     removed, and count too
+   */
+  public Moved requeueAll(
+      String queue, int limit, Predicate<DeadLetter> filter, Predicate<DeadLetter> needsCopy) {
+    return browse(queue, scan -> requeueAll(queue, limit, filter, needsCopy, scan));
   }
 
   /**
@@ -210,7 +221,11 @@ public final class DeadLetters {
   }
 
   private Moved requeueAll(
-      String queue, int limit, Predicate<DeadLetter> filter, DeadLetterScan scan)
+      String queue,
+      int limit,
+      Predicate<DeadLetter> filter,
+      Predicate<DeadLetter> needsCopy,
+      DeadLetterScan scan)
       throws IOException {
     int requeued = 0;
     while (requeued < limit) {
@@ -220,7 +235,11 @@ public final class DeadLetters {
       }
       List<CompletableFuture<PublishOutcome>> published = new ArrayList<>(batch.size());
       batch.forEach(
-          message -> published.add(copies.publish(queue, message.getProps(), message.getBody())));
+          message ->
+              published.add(
+                  needsCopy.test(DeadLetterMessages.letter(message, 0))
+                      ? copies.publish(queue, message.getProps(), message.getBody())
+                      : CompletableFuture.completedFuture(PublishOutcome.ACCEPTED)));
       WarrenException failure = null;
       for (int i = 0; i < published.size(); i++) {
         try {

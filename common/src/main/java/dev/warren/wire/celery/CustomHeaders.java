@@ -52,9 +52,18 @@ public final class CustomHeaders {
   public static final String EARLIER_ATTEMPTS = "warren_earlier_attempts";
   public static final String ITEM_PLACE = "warren_items";
   public static final String LIFE = "warren_life";
+  public static final String SNOOZES = "warren_snoozes";
 
   private static final Set<String> READABLE =
-      Set.of(SCHEDULE, SCHEDULED_FOR, WANTS_LOG, RETRY_BUDGET, EARLIER_ATTEMPTS, ITEM_PLACE, LIFE);
+      Set.of(
+          SCHEDULE,
+          SCHEDULED_FOR,
+          WANTS_LOG,
+          RETRY_BUDGET,
+          EARLIER_ATTEMPTS,
+          ITEM_PLACE,
+          LIFE,
+          SNOOZES);
 
   /** Headers by which the broker sends copies of a message to other queues. */
   private static final Set<String> ROUTING = Set.of("CC", "BCC");

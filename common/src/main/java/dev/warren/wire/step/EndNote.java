@@ -7,14 +7,16 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * What the failure of a durable task means. It travels as a {@link TurnNote} does. A held task is
- * reported as a retry, so an engine that knows no notes only runs it again later.
+ * What the failure of a task means beyond its error. It travels as a {@link TurnNote} does. A held
+ * task is reported as a retry, so an engine that knows no notes only runs it again later.
  */
 public enum EndNote {
   /** The task waits for a repair. */
   HELD,
   /** The task's code, or an operator, has said that it fails. */
-  FINAL;
+  FINAL,
+  /** The task runs again, and uses up no retry. */
+  SNOOZED;
 
   private static final String MEMBER = "end";
 

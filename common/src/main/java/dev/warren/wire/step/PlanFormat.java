@@ -34,6 +34,12 @@ public final class PlanFormat {
   /** A worker's task that waits until the transaction of a {@code stepOnce} has ended. */
   public static final String FENCE = "warren.fence";
 
+  /**
+   * A worker's task that deletes what erased tasks have left with it. Its arguments are the ids
+   * that own blobs, and those of {@code once} markers.
+   */
+  public static final String ERASE = "warren.erase";
+
   private PlanFormat() {}
 
   /** Whether an engine runs the task of this name. */

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param hasMore whether another page follows
  * @param detail the reason, for UNFIT and SILENT; why a recorded undo call is wrong; or a slice
  * @param loose those of a page's steps that a run need not ask for; null for none
+ * @param receipt for a WRITE that an engine has read
  */
 public record StepAnswer(
     Verdict verdict,
@@ -19,7 +20,8 @@ public record StepAnswer(
     List<StepRecord> steps,
     boolean hasMore,
     @Nullable String detail,
-    @Nullable List<String> loose) {
+    @Nullable List<String> loose,
+    Writing.@Nullable Receipt receipt) {
 
   public StepAnswer(
       Verdict verdict,
@@ -27,7 +29,7 @@ public record StepAnswer(
       List<StepRecord> steps,
       boolean hasMore,
       @Nullable String detail) {
-    this(verdict, grant, steps, hasMore, detail, null);
+    this(verdict, grant, steps, hasMore, detail, null, null);
   }
 
   /**

@@ -83,6 +83,11 @@ public record StepRecord(
     return Hash.uuid(parent, "child\n" + name);
   }
 
+  /** Returns the idempotency key of a step, which is also the id of its {@code once} marker. */
+  public static UUID idempotencyKey(UUID scope, String name) {
+    return Hash.uuid(scope, "step\n" + name);
+  }
+
   /** Returns the size of a JSON text. */
   public static int bytes(@Nullable String json) {
     return json == null ? 0 : json.getBytes(StandardCharsets.UTF_8).length;

@@ -1,5 +1,6 @@
 package dev.warren.wire.step;
 
+import dev.warren.Progress;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.BitSet;
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  *     for COMMIT, the step, or none if the run ends with the commit
  * @param steps for RECORD, the new steps; for a wait, its step, unless only children are awaited
  * @param remarks of a RECORD or a wait; an engine that does not know them loses nothing
+ * @param writing for WRITE
  */
 public record StepRequest(
     Verb verb,
@@ -25,7 +27,8 @@ public record StepRequest(
     List<String> names,
     List<StepRecord> steps,
     @Nullable Condition condition,
-    @Nullable Remarks remarks) {
+    @Nullable Remarks remarks,
+    @Nullable Writing writing) {
 
   public StepRequest(
       Verb verb,
@@ -35,7 +38,7 @@ public record StepRequest(
       List<String> names,
       List<StepRecord> steps,
       @Nullable Condition condition) {
-    this(verb, task, run, claim, names, steps, condition, null);
+    this(verb, task, run, claim, names, steps, condition, null, null);
   }
 
   /** Whether the task has a new step after this request. A failure and a repeated undo are none. */
@@ -52,8 +55,14 @@ public record StepRequest(
    *
    * @param loose steps that later runs need not ask for, or not in their order
    * @param warnings for the task's page
+   * @param progress the latest, if it is new; a run that waits has no time to report it otherwise
+   * @param tries that have failed since the last request; null from workers of earlier releases
    */
-  public record Remarks(List<String> loose, List<String> warnings) {}
+  public record Remarks(
+      List<String> loose,
+      List<String> warnings,
+      @Nullable Progress progress,
+      @Nullable List<FailedTries> tries) {}
 
   /** What is asked. An engine refuses a verb that it does not know, and the run asks again. */
   public enum Verb {
@@ -77,7 +86,9 @@ public record StepRequest(
     /** Get a part of a large value. The names are that of the step, and the offset. */
     SLICE,
     /** Drop all steps, and begin anew with the call that is the value of the request's step. */
-    CONTINUE
+    CONTINUE,
+    /** Store values, and chunks of streams. */
+    WRITE
   }
 
   /**

@@ -1,11 +1,14 @@
 package dev.warren.wire.step;
 
+import dev.warren.TaskStream;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.codec.Json;
 import dev.warren.wire.step.StepRequest.Condition;
 import dev.warren.wire.step.StepRequest.RunClaim;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -52,6 +55,7 @@ public final class StepRequestReader {
       case CLAIM -> check(request.claim());
       case PAGE -> require(!request.names().isEmpty(), "the name at which the page begins");
       case RECORD, COMMIT -> {}
+      case WRITE -> check(request.writing());
       case SUSPEND -> check(request.condition(), request.steps().size());
       case RACE, DECLINE -> {
         require(request.steps().size() == 1, "the step of the wait");
@@ -142,6 +146,31 @@ public final class StepRequestReader {
                 require(schema != null && isJson(schema), "schemas that are JSON");
               });
     }
+  }
+
+  private static void check(@Nullable Writing writing) {
+    if (writing == null || !areThere(writing.values(), writing.pieces())) {
+      throw refusal("values and pieces");
+    }
+    writing.values().forEach((name, value) -> checkOutput(name, Collections.singletonList(value)));
+    for (Writing.Piece piece : writing.pieces()) {
+      require(
+          piece != null
+              && areThere(piece.stream(), piece.origin(), piece.chunks())
+              && piece.from() >= 0,
+          "pieces with a stream, an origin, a place and chunks");
+      checkOutput(piece.stream(), piece.chunks());
+    }
+  }
+
+  private static void checkOutput(String name, List<String> texts) {
+    require(TaskStream.isName(name), "valid names of values and streams");
+    require(
+        texts.stream()
+            .allMatch(
+                text ->
+                    text != null && StepRecord.bytes(text) <= Writing.MOST_BYTES && isJson(text)),
+        "values and chunks that are JSON of at most " + Writing.MOST_BYTES + " bytes");
   }
 
   private static boolean isNumbers(String text) {

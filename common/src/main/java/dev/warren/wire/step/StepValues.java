@@ -25,6 +25,11 @@ public record StepValues(WireFormat wire) {
    * @throws EncodingException if it is no JSON, or too large
    */
   public String write(String what, @Nullable Object value, UUID task) {
+    return write(what, value, task, StepRecord.MOST_BYTES);
+  }
+
+  /** As above, with another bound. */
+  public String write(String what, @Nullable Object value, UUID task, int mostBytes) {
     byte[] json;
     try {
       json =
@@ -37,15 +42,19 @@ public record StepValues(WireFormat wire) {
     } catch (EncodingException e) {
       throw new EncodingException(String.valueOf(e.getMessage()).replace("the item", what), e);
     }
-    return small(what, json);
+    return small(what, json, mostBytes);
   }
 
   /** As {@link #write}, for JSON that is written already. */
   public static String small(String what, byte[] json) {
-    if (json.length > StepRecord.MOST_BYTES) {
+    return small(what, json, StepRecord.MOST_BYTES);
+  }
+
+  private static String small(String what, byte[] json, int mostBytes) {
+    if (json.length > mostBytes) {
       throw new EncodingException(
           "%s has %d bytes, and may have %d; keep the data elsewhere, and pass its address"
-              .formatted(what, json.length, StepRecord.MOST_BYTES),
+              .formatted(what, json.length, mostBytes),
           null);
     }
     return new String(json, StandardCharsets.UTF_8);

@@ -2,6 +2,7 @@ package dev.warren.engine.accept;
 
 import dev.warren.Signal;
 import dev.warren.WarrenSettings;
+import dev.warren.engine.TaskProperties;
 import dev.warren.engine.flow.FlowRules;
 import dev.warren.engine.flow.UniqueKeys;
 import dev.warren.engine.request.FieldErrors;
@@ -23,6 +24,7 @@ import dev.warren.wire.TurnRule;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.codec.Envelope;
 import dev.warren.wire.codec.Json;
+import dev.warren.wire.step.PlanFormat;
 import java.time.Clock;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -58,6 +60,7 @@ public final class TaskReader {
   private final Clock clock;
   private final FlowRules flows;
   private final Payloads payloads;
+  private final ContextLabels labels;
 
   @Autowired
   TaskReader(
@@ -66,8 +69,16 @@ public final class TaskReader {
       RequestBinder binder,
       Clock clock,
       FlowRules flows,
-      WireFormat wire) {
-    this(settings, queues, binder, clock, flows, wire.payloads());
+      WireFormat wire,
+      TaskProperties properties) {
+    this(
+        settings,
+        queues,
+        binder,
+        clock,
+        flows,
+        wire.payloads(),
+        new ContextLabels(properties.contextLabels()));
   }
 
   public TaskReader(
@@ -77,6 +88,18 @@ public final class TaskReader {
       Clock clock,
       FlowRules flows,
       Payloads payloads) {
+    this(settings, queues, binder, clock, flows, payloads, new ContextLabels(List.of()));
+  }
+
+  private TaskReader(
+      WarrenSettings settings,
+      KnownQueues queues,
+      RequestBinder binder,
+      Clock clock,
+      FlowRules flows,
+      Payloads payloads,
+      ContextLabels labels) {
+    this.labels = labels;
     this.payloads = payloads;
     this.flows = flows;
     this.settings = settings;
@@ -91,7 +114,8 @@ public final class TaskReader {
    */
   public TaskOptions validOptions(ObjectNode entry, Instant now) {
     TaskReader lenient =
-        new TaskReader(settings, queues, binder, clock, FlowRules.declaredIn(flows), payloads);
+        new TaskReader(
+            settings, queues, binder, clock, FlowRules.declaredIn(flows), payloads, labels);
     ObjectNode body = entry.deepCopy();
     while (true) {
       FieldErrors errors = new FieldErrors();
@@ -221,7 +245,9 @@ public final class TaskReader {
     TurnRule rule = flows.declared(name);
     String queue = name.equals(Signal.TASK) ? Signal.QUEUE : queue(call.queue(), errors);
     TaskOptions options =
-        call.options() == null ? TaskOptions.NONE : call.options().toOptions(asOf, errors);
+        call.options() == null
+            ? TaskOptions.NONE
+            : labels.addTo(call.options().toOptions(asOf, errors), errors);
     NewTask given = new NewTask(name, args, kwargs, queue, options);
     // A key is clear text, so a caller's own key goes before an argument that it has encrypted.
     NewTask keyed =
@@ -321,8 +347,8 @@ public final class TaskReader {
   }
 
   private static String name(@Nullable String name, FieldErrors errors) {
-    if (OWN.equals(name)) {
-      errors.add("/task", "must not be '" + OWN + "': that task is Warren's own");
+    if (OWN.equals(name) || PlanFormat.ERASE.equals(name)) {
+      errors.add("/task", "must not be '" + name + "': that task is Warren's own");
     }
     return name == null ? "" : name;
   }
@@ -338,7 +364,7 @@ public final class TaskReader {
       signature = task.args().get(0);
     }
     String inner = signature == null ? "" : signature.path("task").asString("");
-    if (CHUNKS.contains(inner) || inner.equals(OWN)) {
+    if (CHUNKS.contains(inner) || inner.equals(OWN) || inner.equals(PlanFormat.ERASE)) {
       errors.add(
           isNamed ? "/kwargs/task/task" : "/args/0/task",
           "must be the task that runs each item, not " + inner);
@@ -351,7 +377,9 @@ public final class TaskReader {
       errors.add("/options/onFailure", "is only for a single task");
     }
     TaskOptions read =
-        options == null ? TaskOptions.NONE : options.toOptions(clock.instant(), errors);
+        options == null
+            ? TaskOptions.NONE
+            : labels.addTo(options.toOptions(clock.instant(), errors), errors);
     Flow.Uniqueness unique = read.flow().unique();
     if (read.flow().debounce() != null) {
       errors.add("/options/debounce", "is only for a single task");

@@ -20,17 +20,22 @@ import dev.warren.engine.task.NewRow;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskReads;
 import dev.warren.engine.task.TaskRows;
+import dev.warren.engine.task.TaskState;
+import dev.warren.wire.step.PlanFormat;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -42,13 +47,15 @@ final class BulkBatches {
   /** A batch ends early once it has read this many characters of arguments. */
   private static final int MOST_CHARACTERS = 8_000_000;
 
-  private static final String PART = "part-of-group";
-  private static final String RETRIED = "retried";
+  private static final String PART = Repairs.Obstacle.PART;
+  private static final String RETRIED = BulkOperations.RETRIED;
   private static final String DUPLICATE = "duplicate";
   private static final String FINISHED = "finished";
-  private static final String NOT_UNDONE = "not-undone";
+  private static final String UNDO = "undo";
+  private static final String WITH_PARENT = "runs-with-parent";
+
   private static final String NOT_HELD = "not-held";
-  private static final String WITHOUT_ARGUMENTS = "arguments-removed";
+  private static final String WITHOUT_ARGUMENTS = BulkOperations.WITHOUT_ARGUMENTS;
 
   /** Else the same failure would run again, also if its retry has succeeded. */
   private static final String NOT_RETRIED = " and retried_as is null";
@@ -77,16 +84,22 @@ final class BulkBatches {
   }
 
   /** What became of the tasks of a batch. */
-  private static final class Effect {
+  static final class Effect {
     private final Map<String, Long> skipped = new TreeMap<>();
 
-    private int done;
+    int done;
 
     /** The last task that was handled, if the batch ends before its last task. */
     private @Nullable StoredTask last;
 
     void skip(String reason) {
-      skipped.merge(reason, 1L, Long::sum);
+      skip(reason, 1);
+    }
+
+    void skip(String reason, long count) {
+      if (count > 0) {
+        skipped.merge(reason, count, Long::sum);
+      }
     }
   }
 
@@ -113,15 +126,26 @@ final class BulkBatches {
     FoundTasks step = find(action, filter, operation.progress().next(), Math.min(MOST_TASKS, rate));
     Effect effect =
         switch (action) {
-          case CANCEL -> cancel(step.tasks(), now, revoke);
-          case RETRY -> retry(step.tasks(), again);
+          case CANCEL -> cancel(step.tasks(), filter, now, revoke);
+          case RETRY -> retry(step.tasks(), above -> appliesTo(Action.RETRY, filter, above), again);
           case DELETE -> delete(step.tasks());
+          case ERASE -> throw new IllegalArgumentException("see Erasure");
           case RESUME -> repaired(step.tasks(), repairs.resume(ids(step.tasks()), now));
           case FAIL, ABANDON ->
               repaired(step.tasks(), repairs.fail(ids(step.tasks()), action == Action.FAIL, now));
         };
     Place next = effect.last == null ? step.next() : Place.of(effect.last);
     Instant dueAt = now.plus(Duration.ofSeconds(step.tasks().size()).dividedBy(rate));
+    return advanced(operation, effect, next, dueAt, now);
+  }
+
+  /**
+   * Writes how far an operation is after a batch.
+   *
+   * @param next null if it is done
+   */
+  BulkOperation advanced(
+      BulkOperation operation, Effect effect, @Nullable Place next, Instant dueAt, Instant now) {
     BulkOperation after = after(operation, effect, next, dueAt, now);
     write(after);
     FailPoint.BULK_BEFORE_COMMIT.hit();
@@ -168,8 +192,21 @@ final class BulkBatches {
         .update();
   }
 
-  private Effect cancel(List<StoredTask> tasks, Instant now, Consumer<List<StoredTask>> revoke) {
+  /**
+   * A cancel starts an undo, which has its task's labels. So a second cancel must leave that alone.
+   */
+  private Effect cancel(
+      List<StoredTask> found, TaskFilter filter, Instant now, Consumer<List<StoredTask>> revoke) {
     Effect effect = new Effect();
+    Ancestors ancestors = new Ancestors(database);
+    List<StoredTask> tasks = new ArrayList<>();
+    for (StoredTask task : found) {
+      if (ancestors.undoes(task) && !asksForUndo(filter)) {
+        effect.skip(UNDO);
+      } else {
+        tasks.add(task);
+      }
+    }
     List<Cancelled> cancelled = cancels.cancelNow(ids(tasks), now);
     for (Cancelled one : cancelled) {
       if (one.ended() || one.requested()) {
@@ -186,9 +223,69 @@ final class BulkBatches {
     return effect;
   }
 
-  private Effect retry(List<StoredTask> tasks, BiFunction<StoredTask, Content, NewRow> again) {
+  private static boolean asksForUndo(TaskFilter filter) {
+    return filter.conditions().stream()
+        .anyMatch(
+            one ->
+                !one.isNegated()
+                    && (one.field() == TaskFilter.Field.ID
+                        || one.values().contains(new TaskFilter.Text(PlanFormat.UNDO))));
+  }
+
+  /** Whether an action with this filter applies to a task. */
+  boolean appliesTo(Action action, TaskFilter filter, StoredTask task) {
+    List<TaskFilter.Condition> conditions = new ArrayList<>(filter.conditions());
+    conditions.add(
+        new TaskFilter.Condition(
+            TaskFilter.Field.ID, false, List.of(new TaskFilter.Id(task.id()))));
+    return !find(action, new TaskFilter(conditions), Place.FIRST, 1).tasks().isEmpty();
+  }
+
+  /** As {@link BulkOperations#retryOnce}, within a transaction. */
+  @Nullable String retryOnce(StoredTask task, BiFunction<StoredTask, Content, NewRow> again) {
+    Predicate<StoredTask> mayBeRetried =
+        above -> above.state().isFinished() && above.state() != TaskState.SUCCEEDED;
+    return retry(List.of(task), mayBeRetried, again).skipped.keySet().stream()
+        .findAny()
+        .orElse(null);
+  }
+
+  /** What a retry would do with each task: resume it, begin it anew, or skip it for a reason. */
+  List<String> foreseeRetry(List<StoredTask> tasks, TaskFilter filter) {
+    Ancestors ancestors = new Ancestors(database);
+    Set<UUID> withArguments =
+        database
+            .sql("select task_id from task_content where task_id = any(:ids)", ids(tasks))
+            .query(UUID.class)
+            .set();
+    List<String> outcomes = new ArrayList<>();
+    for (StoredTask task : tasks) {
+      String obstacle = obstacle(task, ancestors, above -> appliesTo(Action.RETRY, filter, above));
+      if (obstacle != null || !withArguments.contains(task.id())) {
+        outcomes.add(Objects.requireNonNullElse(obstacle, WITHOUT_ARGUMENTS));
+      } else {
+        outcomes.add(repairs.keepsSteps(task) ? BulkForecast.RESUMED : BulkForecast.ANEW);
+      }
+    }
+    return outcomes;
+  }
+
+  private @Nullable String obstacle(
+      StoredTask task, Ancestors ancestors, Predicate<StoredTask> isRetriedNow) {
+    Repairs.Obstacle obstacle = repairs.againstRetry(task, false);
+    if (obstacle != null) {
+      return obstacle.reason();
+    }
+    return ancestors.repeat(task, isRetriedNow) ? WITH_PARENT : null;
+  }
+
+  private Effect retry(
+      List<StoredTask> tasks,
+      Predicate<StoredTask> isRetriedNow,
+      BiFunction<StoredTask, Content, NewRow> again) {
     Effect effect = new Effect();
     List<NewRow> retried = new ArrayList<>();
+    Ancestors ancestors = new Ancestors(database);
     int characters = 0;
     Set<UUID> own = // of two operations, the second waits here and then finds the task retried
         database
@@ -200,16 +297,13 @@ final class BulkBatches {
             .query(UUID.class)
             .set();
     for (StoredTask task : tasks) {
-      if (task.part() != null) {
-        effect.skip(PART);
-        continue;
-      }
       if (!own.contains(task.id())) {
         effect.skip(RETRIED);
         continue;
       }
-      if (repairs.openUndo(task) != null) {
-        effect.skip(NOT_UNDONE);
+      String obstacle = obstacle(task, ancestors, isRetriedNow);
+      if (obstacle != null) {
+        effect.skip(obstacle);
         continue;
       }
       Optional<Content> content = reads.content(task.id());
@@ -257,7 +351,7 @@ final class BulkBatches {
     return effect;
   }
 
-  private static List<UUID> ids(List<StoredTask> tasks) {
+  static List<UUID> ids(Collection<StoredTask> tasks) {
     return tasks.stream().map(StoredTask::id).toList();
   }
 }

@@ -38,6 +38,7 @@ public final class BulkLoop implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(BulkLoop.class);
 
   private final BulkOperations operations;
+  private final Erasure erasure;
   private final Consumer<List<StoredTask>> revoke;
 
   private final TaskCapacity capacity;
@@ -52,10 +53,12 @@ public final class BulkLoop implements AutoCloseable {
    */
   BulkLoop(
       BulkOperations operations,
+      Erasure erasure,
       Consumer<List<StoredTask>> revoke,
       TaskCapacity capacity,
       Clock clock) {
     this.operations = operations;
+    this.erasure = erasure;
     this.revoke = revoke;
 
     this.capacity = capacity;
@@ -133,15 +136,17 @@ public final class BulkLoop implements AutoCloseable {
     }
     try {
       Optional<BulkOperation> batch =
-          operations.advance(
-              operation.id(),
-              filter(operation),
-              now,
-              (task, content) ->
-                  Resubmission.row(newId(operation.id(), task.id()), task, content, now),
-              revoke);
+          operation.order().action() == Action.ERASE
+              ? erasure.advance(operation, filter(operation), now)
+              : operations.advance(
+                  operation.id(),
+                  filter(operation),
+                  now,
+                  (task, content) ->
+                      Resubmission.row(newId(operation.id(), task.id()), task, content, now),
+                  revoke);
       if (batch.isEmpty()) {
-        return now.plus(POLL); // another producer handles it
+        return now.plus(POLL); // another producer handles it, or it waits for workers
       }
       FailPoint.BULK_COMMITTED.hit();
       committed(batch.get());

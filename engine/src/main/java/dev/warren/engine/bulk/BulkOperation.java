@@ -26,6 +26,28 @@ public record BulkOperation(
     Instant startedAt,
     @Nullable Instant endedAt) {
 
+  /** How many operations may run or wait. */
+  public static final int MOST_RUNNING = 100;
+
+  public static final String TOO_MANY =
+      MOST_RUNNING + " bulk operations run or wait; stop one, or try again later";
+
+  /** In tasks per second. */
+  public static final int HIGHEST_RATE = 1000;
+
+  /** An operation that has handled no task yet. */
+  public static BulkOperation begun(UUID id, Order order, Matches matches, Instant now) {
+    return new BulkOperation(
+        id,
+        order,
+        matches,
+        State.RUNNING,
+        new Progress(Place.upTo(order.asOf), now, 0, Map.of()),
+        null,
+        now,
+        null);
+  }
+
   /** What happens to each task. */
   public enum Action {
     /** Cancel unfinished tasks. */
@@ -39,16 +61,38 @@ public record BulkOperation(
     /** Fail held tasks, and undo them. */
     FAIL,
     /** Fail held tasks without their undo. */
-    ABANDON;
+    ABANDON,
+    /** Remove all data of finished tasks and of their relatives. */
+    ERASE;
+
+    /** A filter as audit and log may have it. */
+    public String recorded(String text, TaskFilter filter) {
+      return this == ERASE ? Mentions.of(filter).masked(text) : text;
+    }
 
     /** Whether it applies to held tasks only. */
     public boolean isRepair() {
       return this == RESUME || this == FAIL || this == ABANDON;
     }
 
+    /**
+     * Whether a filter must name a state, because this action would apply to tasks that have
+     * succeeded.
+     */
+    public boolean lacksState(TaskFilter filter) {
+      return this != CANCEL
+          && this != ERASE
+          && !isRepair()
+          && filter.conditions().stream()
+              .noneMatch(one -> one.field() == TaskFilter.Field.STATE && !one.isNegated());
+    }
+
     /** The states of the tasks that match a filter and that the action applies to. */
     public Set<TaskState> states(TaskFilter filter) {
       Set<TaskState> states = filter.states();
+      if (this == ERASE) {
+        return states; // it reports those that have not finished
+      }
       states.removeIf(
           state ->
               isRepair() ? state != TaskState.SCHEDULED : state.isFinished() == (this == CANCEL));

@@ -29,6 +29,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -45,6 +46,12 @@ import org.jspecify.annotations.Nullable;
  * </ol>
  */
 public final class BulkOperations {
+
+  /** Why a retry skips a task that has run again already. */
+  public static final String RETRIED = "retried";
+
+  /** Why a retry skips a task whose arguments are removed. */
+  public static final String WITHOUT_ARGUMENTS = "arguments-removed";
 
   private static final Duration RETENTION = Duration.ofDays(30);
 
@@ -63,6 +70,34 @@ public final class BulkOperations {
       Repairs repairs) {
     this.database = database;
     this.batches = new BulkBatches(database, inserts, cancels, retention, repairs);
+  }
+
+  /**
+   * Runs one finished task again, by the rules of a bulk retry. A child is left to a parent that
+   * has not succeeded.
+   *
+   * @param again creates the new task
+   * @return why it is skipped; null if it runs
+   */
+  public @Nullable String retryOnce(
+      StoredTask task, BiFunction<StoredTask, Content, NewRow> again) {
+    return database.<@Nullable String>write(() -> batches.retryOnce(task, again));
+  }
+
+  /**
+   * What an operation would do, beyond the number of its matches; null if that says it all. Takes
+   * about 2 s at most.
+   */
+  public @Nullable BulkForecast forecast(Action action, TaskFilter filter, Instant now) {
+    return switch (action) {
+      case RETRY -> database.read(() -> BulkForecast.ofRetry(batches, filter, now));
+      case ERASE ->
+          database.read(
+              () ->
+                  BulkForecast.ofErasure(
+                      batches, new Families(database, batches, filter), filter, now));
+      default -> null;
+    };
   }
 
   /**
@@ -202,6 +237,11 @@ public final class BulkOperations {
       Instant now,
       BiFunction<StoredTask, Content, NewRow> again,
       Consumer<List<StoredTask>> revoke) {
+    return advance(id, now, locked -> batches.next(locked, filter, now, again, revoke));
+  }
+
+  /** As above, for any batch. It runs while the operation's row is locked. */
+  Optional<BulkOperation> advance(UUID id, Instant now, UnaryOperator<BulkOperation> batch) {
     return database.write(
         () ->
             database
@@ -212,7 +252,11 @@ public final class BulkOperations {
                 .param("now", SqlValues.time(now))
                 .query(BulkOperations::row)
                 .optional()
-                .map(locked -> batches.next(locked, filter, now, again, revoke)));
+                .map(batch));
+  }
+
+  BulkBatches batches() {
+    return batches;
   }
 
   private static BulkOperation row(ResultSet row, int index) throws SQLException {

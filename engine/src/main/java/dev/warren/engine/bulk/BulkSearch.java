@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 
 /**
  * Counts the tasks that an action would apply to. Blocks for the database, for about 2 s at most.
@@ -35,12 +36,18 @@ public final class BulkSearch {
   public record Result(Matches matches, List<StoredTask> sample) {}
 
   public Result search(Action action, TaskFilter filter, Instant now) {
+    return count(
+        (before, limit) -> operations.find(action, filter, before, limit), Place.upTo(now));
+  }
+
+  /** Counts what a walk finds behind a place. */
+  public static Result count(BiFunction<Place, Integer, FoundTasks> walk, Place from) {
     long end = System.nanoTime() + TIME;
     List<StoredTask> sample = new ArrayList<>();
     long count = 0;
-    Place next = Place.upTo(now);
+    Place next = from;
     do {
-      FoundTasks found = operations.find(action, filter, next, AT_ONCE);
+      FoundTasks found = walk.apply(next, AT_ONCE);
       found.tasks().stream().limit(SAMPLE - sample.size()).forEach(sample::add);
       count += found.tasks().size();
       next = found.next();

@@ -19,34 +19,42 @@ public final class ProducerInstances {
   static final Duration KEPT = Duration.ofMinutes(1);
 
   private final Database database;
+  private volatile List<ProducerInstance> latest = List.of(); // written by the reporting thread
 
   /** Uses a database that has its tables. */
   public ProducerInstances(Database database) {
     this.database = database;
   }
 
+  /** What the last report has returned. Never blocks. */
+  public List<ProducerInstance> latest() {
+    return latest;
+  }
+
   /** Records that a producer runs, and returns all that do, the oldest first. */
   public List<ProducerInstance> report(ProducerInstance producer, Instant now) {
-    return database.write(
-        () -> {
-          database
-              .sql("delete from producer_instance where seen_at < :before")
-              .param("before", SqlValues.time(now.minus(KEPT)))
-              .update();
-          int known =
+    latest =
+        database.write(
+            () -> {
               database
-                  .sql("update producer_instance set seen_at = :now where id = :id")
-                  .param("now", SqlValues.time(now))
-                  .param("id", producer.id())
+                  .sql("delete from producer_instance where seen_at < :before")
+                  .param("before", SqlValues.time(now.minus(KEPT)))
                   .update();
-          if (known == 0) {
-            insert(producer, now);
-          }
-          return database
-              .sql("select * from producer_instance order by started_at, id")
-              .query(ProducerInstances::row)
-              .list();
-        });
+              int known =
+                  database
+                      .sql("update producer_instance set seen_at = :now where id = :id")
+                      .param("now", SqlValues.time(now))
+                      .param("id", producer.id())
+                      .update();
+              if (known == 0) {
+                insert(producer, now);
+              }
+              return database
+                  .sql("select * from producer_instance order by started_at, id")
+                  .query(ProducerInstances::row)
+                  .list();
+            });
+    return latest;
   }
 
   private void insert(ProducerInstance producer, Instant now) {

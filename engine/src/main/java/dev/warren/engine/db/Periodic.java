@@ -19,14 +19,22 @@ public final class Periodic implements AutoCloseable {
     this.thread = Threads.scheduler(name);
   }
 
+  /** Runs a job once, as soon as the thread is free. */
+  public Periodic now(Runnable job) {
+    Threads.later(thread, 0, () -> guarded(once(job)));
+    return this;
+  }
+
+  private static BooleanSupplier once(Runnable job) {
+    return () -> {
+      job.run();
+      return false;
+    };
+  }
+
   /** Adds a job, which first runs after one period. */
   public Periodic every(Duration period, Runnable job) {
-    return whileBusy(
-        period,
-        () -> {
-          job.run();
-          return false;
-        });
+    return whileBusy(period, once(job));
   }
 
   /**

@@ -8,6 +8,7 @@ import dev.warren.engine.task.CountedTask;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskOutcome;
 import dev.warren.engine.task.TaskReads;
+import dev.warren.engine.task.TaskRows;
 import dev.warren.engine.task.TaskState;
 import dev.warren.wire.TaskError;
 import java.time.Clock;
@@ -25,7 +26,7 @@ public final class HandedOutTasks {
       """
       update task set publish_at = submitted_at, heard_at = null, state = ?, dispatch = ?,
         run_state = ?, stepless = ?, error_type = ?, error_message = ?,
-        progress_current = null, progress_total = null
+        progress_current = ?, progress_total = ?
       where id = ?
       """;
 
@@ -69,7 +70,8 @@ public final class HandedOutTasks {
           to.count(task.steps().current() + 1).text(task.steps().run().abandoned(isLost).text());
           to.flag(!task.steps().isDurable());
           to.text(error == null ? null : error.type()).text(error == null ? null : error.message());
-          to.id(task.id());
+          TaskRows.bindProgress(to, task.steps().isDurable() ? task.progress() : null)
+              .id(task.id());
         });
     after.count(
         tasks.stream()

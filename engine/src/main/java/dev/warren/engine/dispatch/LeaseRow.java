@@ -34,6 +34,8 @@ final class LeaseRow {
   private final Database database;
   private final String me;
   private final String hold;
+  private final String host =
+      ShortText.of(HostName.get(), 200) + " (pid " + ProcessHandle.current().pid() + ")";
 
   /**
    * @param leftBehind null if no task remains that an earlier holder had handed out
@@ -56,19 +58,7 @@ final class LeaseRow {
 
   /** Takes or extends the lease, unless another holder has it. Returns whether this one has it. */
   boolean hold() {
-    return database.read(
-            () ->
-                database
-                    .sql(hold)
-                    .param("me", me)
-                    .param(
-                        "host",
-                        ShortText.of(HostName.get(), 200)
-                            + " (pid "
-                            + ProcessHandle.current().pid()
-                            + ")")
-                    .update())
-        > 0;
+    return database.read(() -> database.sql(hold).param("me", me).param("host", host).update()) > 0;
   }
 
   Holder read() {

@@ -306,7 +306,8 @@ public final class OutboxClaims {
         database.changed(
             """
             update task set state = 'REVOKED', finished_at = ?, heard_at = null, due_at = null,
-              publish_at = null, error_type = ?, error_message = ?, error_trace = null
+              publish_at = null, error_type = ?, error_message = ?, error_trace = null,
+              progress_current = null, progress_total = null
             where id = ? and cancel_requested = true
             """,
             List.copyOf(lost),

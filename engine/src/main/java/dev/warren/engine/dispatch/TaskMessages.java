@@ -19,6 +19,7 @@ import dev.warren.wire.celery.Canvas;
 import dev.warren.wire.celery.CustomHeaders;
 import dev.warren.wire.codec.WireMessage;
 import dev.warren.wire.step.Life;
+import dev.warren.wire.step.PlanFormat;
 import dev.warren.wire.step.Ticket;
 import java.time.Clock;
 import java.time.Duration;
@@ -120,7 +121,8 @@ public final class TaskMessages {
     if (claimsAll
         || options.flow().order() != Flow.Order.NONE
         || !options.flow().limits().isEmpty()
-        || task.steps().isStepless()) {
+        || task.steps().isStepless()
+        || task.task().equals(PlanFormat.ERASE)) {
       more.put(Ticket.CLAIM, true);
     }
     if (!intake.equals(WarrenSettings.DEFAULT_INTAKE)) {

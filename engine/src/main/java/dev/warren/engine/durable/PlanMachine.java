@@ -1,9 +1,11 @@
 package dev.warren.engine.durable;
 
 import dev.warren.engine.task.Content;
+import dev.warren.engine.task.DurableState;
 import dev.warren.engine.task.ExactJson;
 import dev.warren.engine.task.StepState;
 import dev.warren.engine.task.StoredTask;
+import dev.warren.engine.task.TaskBuilder;
 import dev.warren.engine.task.TaskGroup;
 import dev.warren.engine.task.TaskState;
 import dev.warren.engine.task.TaskStateMachine;
@@ -43,6 +45,8 @@ public final class PlanMachine {
   private static final String INVALID = "InvalidWorkflow";
   private static final Set<String> MEMBERS = Set.of("call", "calls", "takes", "name", "within");
 
+  private static final int STAGES_NAMED = 5;
+  private static final int NAMES_OF_A_STAGE = 2;
   private static final int PARTS_AT_ONCE = 50;
   private static final int MOST_RESULTS = 16 * 1024 * 1024;
 
@@ -54,7 +58,7 @@ public final class PlanMachine {
   /** From this name follows the id of a receiver that a signal starts. */
   static final String RECEIVER = "receiver";
 
-  private static final String DELIVERED = "delivered";
+  static final String DELIVERED = "delivered";
 
   private final StepTables tables;
   private final StepMachine steps;
@@ -67,7 +71,21 @@ public final class PlanMachine {
       int number,
       boolean isGroup,
       boolean takes,
-      long withinMillis) {}
+      long withinMillis) {
+    /** Such as {@code report.page ×200}. */
+    String words() {
+      List<String> tasks =
+          calls.stream().map(call -> call.path("task").asString("")).distinct().toList();
+      return tasks.stream()
+              .limit(NAMES_OF_A_STAGE)
+              .map(name -> TaskStateMachine.shortened(name, TaskStateMachine.LONGEST_NAME))
+              .collect(Collectors.joining(", "))
+          + (tasks.size() > NAMES_OF_A_STAGE ? ", …" : "")
+          + (calls.size() == tasks.size() && tasks.size() <= NAMES_OF_A_STAGE && !calls.isEmpty()
+              ? ""
+              : " ×" + calls.size());
+    }
+  }
 
   public PlanMachine(StepTables tables, StepMachine.CallRules calls, Instant now) {
     this.tables = tables;
@@ -92,7 +110,7 @@ public final class PlanMachine {
       List<Stage> stages = stages(ExactJson.read(plan.args()));
       JsonNode group = ExactJson.read(plan.kwargs()).path(GroupEnd.GROUP);
       return group.isMissingNode()
-          ? advance(task, stages, () -> "null", null)
+          ? advance(described(task, stages), stages, () -> "null", null)
           : afterGroup(task, stages, UUID.fromString(group.asString("")));
     } catch (IllegalArgumentException e) {
       return end(
@@ -101,6 +119,19 @@ public final class PlanMachine {
           null,
           new TaskError(INVALID, String.valueOf(e.getMessage()), null));
     }
+  }
+
+  /** All workflows have one name, so lists show what they call. The next wait stores it. */
+  private static StoredTask described(StoredTask task, List<Stage> stages) {
+    List<String> words =
+        new ArrayList<>(stages.stream().limit(STAGES_NAMED).map(Stage::words).toList());
+    if (stages.size() > STAGES_NAMED) {
+      words.add((stages.size() - STAGES_NAMED) + " more");
+    }
+    DurableState durable = task.steps().durable();
+    TaskBuilder draft = new TaskBuilder(task);
+    draft.steps = task.steps().with(durable.with(durable.story().planned(words)));
+    return draft.done();
   }
 
   /** The step keeps a second call from delivering the signal to another holder of the key. */
@@ -116,6 +147,7 @@ public final class PlanMachine {
         address.has("to")
             ? tables.own(UUID.fromString(address.path("to").asString("")))
             : steps.receiver(
+                task,
                 address.path("task").asString(""),
                 address.path("unique").asString(""),
                 stages.path(1).get("call"),
@@ -124,6 +156,11 @@ public final class PlanMachine {
         receiver == null
             ? StepMachine.Signalled.NO_SUCH_TASK
             : steps.signal(receiver, task.id(), name, text);
+    if (receiver != null && outcome == StepMachine.Signalled.REPEATED) {
+      // This task has delivered nothing yet, so that was a deleted one with the same id.
+      tables.forgetSignalKey(receiver, task.id());
+      outcome = steps.signal(receiver, task.id(), name, text);
+    }
     Instant due = Objects.requireNonNullElse(task.options().eta(), task.submittedAt());
     if (outcome == StepMachine.Signalled.NO_SUCH_TASK
         && now.isBefore(Collections.max(List.of(due, task.submittedAt())).plus(RECEIVER_WITHIN))) {
@@ -160,9 +197,10 @@ public final class PlanMachine {
             && group.parts().getOrDefault(TaskState.SUCCEEDED, 0)
                 == group.parts().values().stream().mapToInt(Integer::intValue).sum();
     String name = hasSucceeded ? GroupEnd.THEN : GroupEnd.ON_FAILURE;
+    List<Stage> chosen = stages.stream().filter(stage -> stage.names.contains(name)).toList();
     return advance(
-        task,
-        stages.stream().filter(stage -> stage.names.contains(name)).toList(),
+        described(task, chosen),
+        chosen,
         () -> results(group),
         hasSucceeded
             ? null

@@ -1,5 +1,6 @@
 package dev.warren.engine.durable;
 
+import dev.warren.Schedules;
 import dev.warren.engine.db.Database;
 import dev.warren.engine.db.DatabaseTime;
 import dev.warren.engine.db.SqlValues;
@@ -37,6 +38,15 @@ public final class Repairs {
   private final Database database;
   private final StepStore store;
   private final ResultUpdates results;
+
+  /**
+   * Why a task cannot run again.
+   *
+   * @param reason under which a bulk operation counts it
+   */
+  public record Obstacle(String reason, String detail) {
+    public static final String PART = "part-of-group";
+  }
 
   private record Undo(String state, @Nullable UUID retriedAs) {}
 
@@ -132,10 +142,33 @@ public final class Repairs {
   }
 
   /**
+   * Judges a retry, for every door. Returns null if the task may run again.
+   *
+   * @param isFromStep whether an operator has chosen the steps to keep
+   */
+  public @Nullable Obstacle againstRetry(StoredTask task, boolean isFromStep) {
+    if (task.part() != null) {
+      return new Obstacle(
+          Obstacle.PART, "a part of a group cannot run again by itself; post its items");
+    }
+    if (!task.state().isFinished()) {
+      return new Obstacle(
+          "unfinished", "only a task that has finished can be run again; it is " + task.state());
+    }
+    if (task.task().equals(Schedules.TASK)) {
+      return new Obstacle(
+          "schedule-change",
+          "this is a refused change of a schedule, which may be outdated; let the application make it again");
+    }
+    String openUndo = isFromStep ? null : openUndo(task);
+    return openUndo == null ? null : new Obstacle("not-undone", openUndo);
+  }
+
+  /**
    * Says why a finished task with {@code @Durable} must not simply run again: its undo is not done,
    * so its effects would double. Null if it may.
    */
-  public @Nullable String openUndo(StoredTask task) {
+  private @Nullable String openUndo(StoredTask task) {
     if (!task.steps().durable().holdsFailures() || task.steps().durable().skipsUndo()) {
       return null;
     }
@@ -164,6 +197,12 @@ public final class Repairs {
           }
           return null;
         });
+  }
+
+  /** Whether a plain retry of a finished task goes on behind recorded steps. */
+  public boolean keepsSteps(StoredTask task) {
+    return task.steps().isDurable()
+        && !StepEnds.keptByARetry(task, store.outline(task.id())).isEmpty();
   }
 
   /** The next held tasks behind a place, in the order in which they were held. */

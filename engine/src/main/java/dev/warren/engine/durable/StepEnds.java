@@ -112,6 +112,7 @@ public final class StepEnds {
         Content call = tables.content(key).orElse(null);
         if (call != null
             && carrier.task().equals(PlanFormat.SIGNAL)
+            && hasDelivered(carrier, call, receiver)
             && ExactJson.read(call.args()).size() > 1
             && !receiver.id().equals(StepRecord.childId(carrier.scope(), PlanMachine.RECEIVER))) {
           StoredTask again =
@@ -126,6 +127,13 @@ public final class StepEnds {
         }
       }
     }
+  }
+
+  /** The id of a deleted carrier can come back, with another signal. */
+  private boolean hasDelivered(StoredTask carrier, Content call, StoredTask receiver) {
+    String key = Objects.requireNonNull(receiver.options().flow().unique()).key();
+    return !tables.steps(carrier.id(), List.of(PlanMachine.DELIVERED)).isEmpty()
+        && ExactJson.read(call.kwargs()).path("unique").asString("").equals(key);
   }
 
   private void tell(StoredTask parent, List<StoredTask> children) {
@@ -348,6 +356,7 @@ public final class StepEnds {
     tables.copySignals(earlier.id(), id);
     if (!kept.isEmpty()) {
       tables.copy(earlier.id(), id, kept);
+      tables.copyValues(earlier.id(), id);
       // The retry fills the gap before it asks for the steps behind it.
       tables.loosen(
           id, outline.stream().dropWhile(StepEnds::isKept).map(StepRecord::name).toList());

@@ -21,6 +21,7 @@ import dev.warren.wire.IntakeFormat;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.TraceHeaders;
 import dev.warren.wire.celery.CustomHeaders;
+import dev.warren.wire.step.FailedTries;
 import dev.warren.wire.step.Life;
 import dev.warren.wire.step.PlanFormat;
 import dev.warren.wire.step.StepAnswer;
@@ -40,6 +41,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -145,6 +148,15 @@ public final class StepMachine {
       case PAGE, COMMIT -> {
         yield paged(task, verdict(row), null, page(task, request.names().get(0)));
       }
+      case WRITE ->
+          new StepAnswer(
+              verdict(row),
+              null,
+              List.of(),
+              false,
+              null,
+              null,
+              tables.write(task.id(), request.run(), Objects.requireNonNull(request.writing())));
       case SLICE -> slice(verdict(row), value(tables, task, request), request);
       case RECORD -> record(remarked(task, request), row.isCancelled(), request);
       case SUSPEND, RACE, DECLINE ->
@@ -152,7 +164,9 @@ public final class StepMachine {
               ? StepAnswer.of(Verdict.CANCELLED)
               : suspend(remarked(task, request), request);
       case CONTINUE ->
-          row.isCancelled() ? StepAnswer.of(Verdict.CANCELLED) : continueAs(task, request);
+          row.isCancelled()
+              ? StepAnswer.of(Verdict.CANCELLED)
+              : continueAs(remarked(task, request), request);
     };
   }
 
@@ -162,7 +176,7 @@ public final class StepMachine {
       StepAnswer.@Nullable Grant grant,
       StepTables.StepPage page) {
     return new StepAnswer(
-        verdict, grant, light(task, page.steps()), page.hasMore(), null, page.loose());
+        verdict, grant, light(task, page.steps()), page.hasMore(), null, page.loose(), null);
   }
 
   /** Leaves large values out, unless the worker is too old to ask for slices. */
@@ -192,9 +206,36 @@ public final class StepMachine {
     return new StepAnswer(verdict, null, List.of(), to < value.length(), value.substring(from, to));
   }
 
-  private StoredTask remarked(StoredTask task, StepRequest request) {
+  private StoredTask remarked(StoredTask before, StepRequest request) {
     StepRequest.Remarks remarks = request.remarks();
-    return remarks == null ? task : warned(task, remarks.warnings());
+    if (remarks == null) {
+      return before;
+    }
+    StoredTask task = remarks.tries() == null ? before : tried(before, remarks.tries());
+    if (remarks.progress() == null || remarks.progress().equals(task.progress())) {
+      return warned(task, remarks.warnings());
+    }
+    TaskBuilder draft = new TaskBuilder(task);
+    draft.progress = remarks.progress();
+    tables.noted(keep(draft.done()));
+    return warned(draft.done(), remarks.warnings());
+  }
+
+  /** As in {@link #stamped}, a worker's clock only tells how long the tries took. */
+  private StoredTask tried(StoredTask task, List<FailedTries> tries) {
+    DurableState durable = task.steps().durable();
+    List<FailedTries> stamped =
+        tries.stream()
+            .map(
+                one ->
+                    new FailedTries(
+                        one.step(),
+                        one.count(),
+                        now.minus(Duration.between(one.since(), one.until()).abs()),
+                        one.until(),
+                        one.error()))
+            .toList();
+    return noted(task, task.steps().with(durable.with(durable.story().failed(stamped))));
   }
 
   private StoredTask warned(StoredTask task, List<String> warnings) {
@@ -251,7 +292,10 @@ public final class StepMachine {
     Wait wait = before.waits();
     boolean isAsleep = task.waitsFor() != null && task.dueAt() == null;
     if (!run.equals(before.owner())) {
+      boolean isOverdue =
+          !task.steps().isClaimed() && claim.attempt() != null && claim.attempt() < task.attempts();
       if (isAsleep
+          || isOverdue
           || claim.ticket().dispatch() != task.steps().current()
           || claim.ticket().turn() <= before.turn()) {
         return StepAnswer.of(Verdict.RELEASED);
@@ -317,18 +361,23 @@ public final class StepMachine {
         claim.attempt() != null
             ? Math.max(task.attempts(), claim.attempt())
             : task.attempts() + (isNew ? 1 : 0) + Math.max(0, claim.losses() - before.losses());
+    draft.progress =
+        claim.attempt() == null || draft.attempts == task.attempts() ? task.progress() : null;
     draft.life = claim.life() == null && task.mayHaveForerunner() ? null : task.life();
     draft.worker = TaskStateMachine.shortened(claim.worker(), TaskStateMachine.LONGEST_NAME);
     draft.startedAt = TaskStateMachine.timestamp(claim.at());
     draft.dueAt = null;
     draft.error = null;
+    DurableState durable = task.steps().durable().runBy(claim.code());
     draft.steps =
         new StepState(
             task.steps().current(),
             new Run(claim.ticket().turn(), run, claim.losses(), before.forgiven(), null),
             task.steps().parent(),
             claim.attempt() != null,
-            task.steps().durable().runBy(claim.code()));
+            claim.attempt() == null
+                ? durable.with(durable.story().after(task.startedAt()))
+                : durable);
     return draft.done();
   }
 
@@ -441,7 +490,7 @@ public final class StepMachine {
       boolean claims =
           !PlanFormat.is(row.task().task())
               && (!PlanFormat.is(parent.task()) || parent.steps().parent() != null);
-      tables.add(StepEnds.childOf(parent.id(), call.name(), row, claims));
+      tables.add(StepEnds.childOf(parent.id(), call.name(), labelledLike(parent, row), claims));
       step = new StepRecord(call.name(), call.number(), Kind.CHILD, null, null, id, now, null);
     } catch (IllegalArgumentException e) {
       TaskError why = new TaskError(IntakeFormat.REFUSED, String.valueOf(e.getMessage()), null);
@@ -449,6 +498,19 @@ public final class StepMachine {
     }
     tables.add(parent.id(), step);
     return step;
+  }
+
+  /** A task has the labels of the one that starts it, except where it has its own value. */
+  private static NewRow labelledLike(StoredTask parent, NewRow row) {
+    SortedMap<String, String> labels = new TreeMap<>(parent.options().labels());
+    labels.putAll(row.task().options().labels());
+    return new NewRow(
+        row.task().with(row.task().options().with(draft -> draft.labels = labels)),
+        row.args(),
+        row.kwargs(),
+        row.publishAt(),
+        row.accepted(),
+        row.idempotency());
   }
 
   /** Reads a call with what it inherits: the parent's queue, headers and trace. */
@@ -676,7 +738,7 @@ public final class StepMachine {
     TaskBuilder draft = new TaskBuilder(task);
     draft.state = TaskState.SCHEDULED;
     draft.dueAt = deadline == null ? null : DatabaseTime.micros(deadline);
-    draft.progress = null;
+
     draft.steps = task.steps().next(wait);
     return draft.done();
   }
@@ -749,11 +811,13 @@ public final class StepMachine {
   /**
    * Returns the task that holds a unique key, or null.
    *
+   * @param carrier the task that carries the signal
    * @param start the call that takes the key if it is free, or null
    * @param id for the task of that call
    * @throws IllegalArgumentException if the call is refused, or has another key
    */
-  @Nullable UUID receiver(String task, String key, @Nullable JsonNode start, UUID id) {
+  @Nullable UUID receiver(
+      StoredTask carrier, String task, String key, @Nullable JsonNode start, UUID id) {
     if (start == null) {
       return tables.holder(task, key).orElse(null);
     }
@@ -766,7 +830,7 @@ public final class StepMachine {
       throw new IllegalArgumentException(
           "the call that starts the receiver must have its name and its unique key");
     }
-    return tables.find(List.of(id)).isEmpty() ? tables.addUnique(row) : id;
+    return tables.find(List.of(id)).isEmpty() ? tables.addUnique(labelledLike(carrier, row)) : id;
   }
 
   /** Says why a signal was not accepted; null if it was. */

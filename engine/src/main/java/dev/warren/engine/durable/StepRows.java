@@ -7,6 +7,7 @@ import dev.warren.engine.db.SqlValues;
 import dev.warren.engine.durable.StepTables.Held;
 import dev.warren.engine.flow.TurnRequests;
 import dev.warren.engine.flow.UniqueKeys;
+import dev.warren.engine.output.OutputWrites;
 import dev.warren.engine.result.CancelStatements;
 import dev.warren.engine.task.AfterCommit;
 import dev.warren.engine.task.Content;
@@ -23,6 +24,7 @@ import dev.warren.engine.task.TaskRows;
 import dev.warren.engine.task.TaskState;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.step.StepRecord;
+import dev.warren.wire.step.Writing;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -74,8 +76,8 @@ final class StepRows implements StepTables {
       update task set state = ?, attempts = ?, due_at = ?, publish_at = ?, heard_at = ?, worker = ?,
         started_at = ?, dispatch = ?, run_state = ?, stepless = ?, life = ?, expires = ?,
         durable_state = ?, application = ?, app_version = ?, repair_since = null,
-        error_fingerprint = null, error_trace = null, progress_current = null,
-        progress_total = null, error_type = null, error_message = null, accepted = true
+        error_fingerprint = null, error_trace = null, progress_current = ?,
+        progress_total = ?, error_type = null, error_message = null, accepted = true
       where id = ?
       """;
 
@@ -118,13 +120,14 @@ final class StepRows implements StepTables {
     database.batchAtOnce(MOVE, tasks, this::bindMove);
     askForTurns(tasks);
     database.batch(
-        "update task set dispatch = ?, run_state = ?, durable_state = ? where id = ?",
+        "update task set dispatch = ?, run_state = ?, durable_state = ?, progress_current = ?, progress_total = ? where id = ?",
         List.copyOf(noted.values()),
-        (to, task) ->
-            to.count(task.steps().dispatch())
-                .text(task.steps().run().text())
-                .text(task.steps().durable().text())
-                .id(task.id()));
+        (to, task) -> {
+          to.count(task.steps().dispatch())
+              .text(task.steps().run().text())
+              .text(task.steps().durable().text());
+          TaskRows.bindProgress(to, task.progress()).id(task.id());
+        });
     database.batch(
         "update task set repair_since = ? where id = ?",
         List.copyOf(repairs.entrySet()),
@@ -178,7 +181,8 @@ final class StepRows implements StepTables {
     to.flag(task.steps().isStepless()).number(task.life());
     to.timestamp(task.steps().isStepless() ? task.options().expires() : null);
     DurableState durable = task.steps().durable();
-    to.text(durable.text()).text(durable.application()).text(durable.version()).id(task.id());
+    to.text(durable.text()).text(durable.application()).text(durable.version());
+    TaskRows.bindProgress(to, task.progress()).id(task.id());
   }
 
   private void flushSteps() {
@@ -321,6 +325,17 @@ final class StepRows implements StepTables {
         .sql("update task_content set args = ?, kwargs = ? where task_id = ?")
         .params(call.args(), call.kwargs(), task)
         .update();
+    OutputWrites.countBytes(database, task);
+  }
+
+  @Override
+  public Writing.Receipt write(UUID task, UUID run, Writing writing) {
+    return new OutputWrites(database, after, task, run, writing).apply();
+  }
+
+  @Override
+  public void copyValues(UUID from, UUID to) {
+    OutputWrites.copyValues(database, from, to);
   }
 
   @Override
@@ -539,6 +554,14 @@ final class StepRows implements StepTables {
         .param(task)
         .query((row, index) -> TaskRows.uuid(row, "signal_key"))
         .list();
+  }
+
+  @Override
+  public void forgetSignalKey(UUID task, UUID key) {
+    database
+        .sql("update task_signal set signal_key = ? where task_id = ? and signal_key = ?")
+        .params(UUID.randomUUID(), task, key)
+        .update();
   }
 
   @Override

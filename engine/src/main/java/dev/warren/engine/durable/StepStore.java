@@ -152,6 +152,10 @@ public final class StepStore implements Relatives {
           Earlier first = new TaskInserts(database, after, this).addNow(List.of(retry)).get(0);
           if (first == null) {
             TaskRows.removeSteps(database, List.of(retry.task().id())); // those of a plain retry
+            database
+                .sql("delete from task_output where task_id = ?")
+                .param(retry.task().id())
+                .update();
             new StepEnds(rows, now).inheritBefore(earlier, retry, from);
           }
           return Optional.ofNullable(first);

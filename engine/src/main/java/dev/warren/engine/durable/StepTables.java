@@ -5,6 +5,7 @@ import dev.warren.engine.task.NewRow;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskGroup;
 import dev.warren.wire.step.StepRecord;
+import dev.warren.wire.step.Writing;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
@@ -58,7 +59,7 @@ public interface StepTables {
    */
   void released(StoredTask task);
 
-  /** Writes only a task's {@link StoredTask#steps}. */
+  /** Writes only a task's {@link StoredTask#steps} and its progress. */
   void noted(StoredTask task);
 
   /** Adds a task with its place in the outbox, unless its id exists. */
@@ -108,6 +109,9 @@ public interface StepTables {
   /** The keys of the signals that no wait has taken, the oldest first. */
   List<UUID> untakenKeys(UUID task);
 
+  /** Keeps a signal, and frees its key for another one. */
+  void forgetSignalKey(UUID task, UUID key);
+
   /** Keeps a signal that does not fit its wait, for whoever looks. */
   void setAside(UUID task, Received signal);
 
@@ -143,4 +147,10 @@ public interface StepTables {
 
   /** Removes a step of any kind. */
   void remove(UUID task, String name);
+
+  /** Stores values and chunks of the run that owns a task. */
+  Writing.Receipt write(UUID task, UUID run, Writing writing);
+
+  /** Gives a task the values that another has published. */
+  void copyValues(UUID from, UUID to);
 }

@@ -1,11 +1,11 @@
 package dev.warren.engine.embed;
 
-import dev.warren.WarrenSettings;
 import dev.warren.autoconfigure.EarlyEngine;
 import dev.warren.engine.db.StoreHealth;
 import dev.warren.engine.dispatch.EngineLease;
 import dev.warren.engine.schema.OwnDatabase;
 import dev.warren.rabbit.Broker;
+import dev.warren.rabbit.OwnEngine;
 import dev.warren.telemetry.WarrenTelemetry;
 import dev.warren.wire.WireFormat;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -14,12 +14,10 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.support.GenericApplicationContext;
-import org.springframework.validation.beanvalidation.LocalValidatorFactoryBean;
 
 /**
  * The engine inside an application, in a {@link PrivateContext}. It shares the application's
@@ -55,13 +53,20 @@ public final class EmbeddedEngine implements SmartLifecycle, EarlyEngine {
     try {
       GenericApplicationContext context = new GenericApplicationContext();
       PrivateContext.scan(context, application, "dev.warren.engine");
-      share(context.getBeanFactory());
-      context.getBeanFactory().registerSingleton("storePool", database.pool());
-      context.registerBean("validator", LocalValidatorFactoryBean.class, PrivateContext::validator);
+      Broker broker = application.getBean(Broker.class);
+      PrivateContext.supply(
+          context,
+          broker,
+          application.getBean(WireFormat.class),
+          application.getBeanProvider(MeterRegistry.class).getIfUnique(SimpleMeterRegistry::new),
+          database.pool());
+      application
+          .getBeanProvider(WarrenTelemetry.class)
+          .ifUnique(
+              telemetry -> context.getBeanFactory().registerSingleton("telemetry", telemetry));
       context.refresh();
       running = new Running(database, context);
-      Broker broker = context.getBean(Broker.class);
-      broker.engineHasStopped(false);
+      broker.ownEngine().started(context.getBean(OwnEngine.Door.class));
       if (broker.inProcess() != null && database.pool().getJdbcUrl().startsWith("jdbc:h2:mem:")) {
         log.warn(
             "Stored tasks end with this process, because the database is in memory. To keep them, set spring.datasource.url to a file of H2 or to PostgreSQL");
@@ -70,18 +75,6 @@ public final class EmbeddedEngine implements SmartLifecycle, EarlyEngine {
       database.close();
       throw e;
     }
-  }
-
-  private void share(ConfigurableListableBeanFactory beans) {
-    beans.registerSingleton("broker", application.getBean(Broker.class));
-    beans.registerSingleton("wire", application.getBean(WireFormat.class));
-    beans.registerSingleton("warrenSettings", application.getBean(WarrenSettings.class));
-    beans.registerSingleton(
-        "meters",
-        application.getBeanProvider(MeterRegistry.class).getIfUnique(SimpleMeterRegistry::new));
-    application
-        .getBeanProvider(WarrenTelemetry.class)
-        .ifUnique(telemetry -> beans.registerSingleton("telemetry", telemetry));
   }
 
   /** The beans of the engine, while it runs. */
@@ -110,7 +103,7 @@ public final class EmbeddedEngine implements SmartLifecycle, EarlyEngine {
     Running was = running;
     running = null;
     if (was != null) {
-      was.context().getBean(Broker.class).engineHasStopped(true);
+      was.context().getBean(Broker.class).ownEngine().stopped();
       was.context().close();
       was.database().close();
     }

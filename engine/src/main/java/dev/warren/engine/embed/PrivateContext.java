@@ -1,7 +1,12 @@
 package dev.warren.engine.embed;
 
 import dev.warren.engine.Standalone;
+import dev.warren.rabbit.Broker;
+import dev.warren.wire.WireFormat;
+import io.micrometer.core.instrument.MeterRegistry;
+import javax.sql.DataSource;
 import org.hibernate.validator.messageinterpolation.ParameterMessageInterpolator;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.ClassPathBeanDefinitionScanner;
@@ -35,7 +40,23 @@ public final class PrivateContext {
     scanner.scan(root);
   }
 
-  static LocalValidatorFactoryBean validator() {
+  /** Registers what an engine takes from its surroundings. */
+  static void supply(
+      GenericApplicationContext context,
+      Broker broker,
+      WireFormat wire,
+      MeterRegistry meters,
+      DataSource pool) {
+    ConfigurableListableBeanFactory beans = context.getBeanFactory();
+    beans.registerSingleton("broker", broker);
+    beans.registerSingleton("wire", wire);
+    beans.registerSingleton("warrenSettings", broker.settings());
+    beans.registerSingleton("meters", meters);
+    beans.registerSingleton("storePool", pool);
+    context.registerBean("validator", LocalValidatorFactoryBean.class, PrivateContext::validator);
+  }
+
+  private static LocalValidatorFactoryBean validator() {
     LocalValidatorFactoryBean validator = new LocalValidatorFactoryBean();
     validator.setMessageInterpolator(new ParameterMessageInterpolator());
     validator.setConfigurationInitializer(configuration -> configuration.ignoreXmlConfiguration());

@@ -1,6 +1,7 @@
 package dev.warren.engine.embed;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.warren.engine.TaskProperties;
 import dev.warren.engine.db.Database;
 import dev.warren.engine.db.SqlValues;
 import dev.warren.engine.dispatch.OutboxRelay;
@@ -10,7 +11,10 @@ import dev.warren.engine.durable.RepairLoop;
 import dev.warren.engine.flow.Admission;
 import dev.warren.engine.flow.Limits;
 import dev.warren.engine.intake.ReplyForwarder;
+import dev.warren.engine.problem.ProblemList;
+import dev.warren.engine.queue.PausedQueues;
 import dev.warren.engine.queue.QueueDiscovery;
+import dev.warren.engine.queue.QueuePauses;
 import dev.warren.engine.retention.Housekeeping;
 import dev.warren.engine.schedule.ScheduleLoop;
 import dev.warren.engine.schedule.WorkerDeclarations;
@@ -30,7 +34,6 @@ import java.util.stream.Stream;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.validation.beanvalidation.LocalValidatorFactoryBean;
 
 /**
  * The engine of a test: on a store in memory, and with its broker's clock. It consumes as any
@@ -70,7 +73,9 @@ public final class SteppedEngine implements AutoCloseable {
     this.admission = bean(Admission.class);
     this.schedules = bean(ScheduleLoop.class);
     this.forwarder = bean(ReplyForwarder.class);
-    this.prunes = context.getEnvironment().containsProperty("warren.producer.retention");
+    this.prunes =
+        context.getEnvironment().containsProperty("warren.producer.retention")
+            || !bean(TaskProperties.class).taskRetention().isEmpty();
   }
 
   /** Starts an engine with an empty store. It keeps finished tasks unless a retention is set. */
@@ -82,13 +87,8 @@ public final class SteppedEngine implements AutoCloseable {
       context.setClassLoader(SteppedEngine.class.getClassLoader());
       context.setEnvironment(environment);
       PrivateContext.scan(context, "dev.warren.engine");
-      context.getBeanFactory().registerSingleton("broker", broker);
-      context.getBeanFactory().registerSingleton("wire", wire);
-      context.getBeanFactory().registerSingleton("warrenSettings", broker.settings());
-      context.getBeanFactory().registerSingleton("meters", new SimpleMeterRegistry());
-      context.getBeanFactory().registerSingleton("storePool", pool);
+      PrivateContext.supply(context, broker, wire, new SimpleMeterRegistry(), pool);
       context.registerBean("clock", Clock.class, broker::clock, bean -> bean.setPrimary(true));
-      context.registerBean("validator", LocalValidatorFactoryBean.class, PrivateContext::validator);
       context.refresh();
       SteppedEngine engine = new SteppedEngine(pool, context, broker.clock());
       engine.stopLoops();
@@ -109,6 +109,7 @@ public final class SteppedEngine implements AutoCloseable {
     bean(QueueDiscovery.class).close();
     bean(Housekeeping.class).close();
     bean(RepairLoop.class).close();
+    bean(ProblemList.class).close();
   }
 
   /** One of the engine's services. Thread-safe. */
@@ -192,6 +193,9 @@ public final class SteppedEngine implements AutoCloseable {
 
   /** Empties the store. */
   public void clear() {
+    bean(PausedQueues.class)
+        .names()
+        .forEach(queue -> bean(QueuePauses.class).resume(queue, "the end of a test"));
     marker.flush();
     ScratchDatabase.clear(pool);
     keepHouse();

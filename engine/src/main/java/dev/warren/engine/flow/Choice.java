@@ -110,8 +110,8 @@ public final class Choice {
         }
         return true;
       }
-      if (closed.block() == Gate.Block.CLOSED) {
-        lane.notBefore = closed.openAt();
+      if (closed.restsUntil() != null) {
+        lane.notBefore = closed.restsUntil();
         hasMore = true; // other lanes move up
       }
     }

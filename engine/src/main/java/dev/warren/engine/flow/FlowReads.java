@@ -1,6 +1,7 @@
 package dev.warren.engine.flow;
 
 import dev.warren.engine.db.Database;
+import dev.warren.engine.db.SqlValues;
 import dev.warren.engine.task.AfterCommit;
 import dev.warren.engine.task.Flow;
 import dev.warren.engine.task.StoredTask;
@@ -8,6 +9,7 @@ import dev.warren.engine.task.TaskReads;
 import dev.warren.engine.task.TaskRows;
 import dev.warren.wire.Turn;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -70,6 +72,13 @@ public final class FlowReads {
       long waiting,
       @Nullable UUID stoppedBy,
       @Nullable Instant stoppedAt) {}
+
+  /**
+   * Tasks behind a limit of 0.
+   *
+   * @param key null if the limit is 0 for all keys
+   */
+  public record Paused(String limit, @Nullable String key, long waiting) {}
 
   public FlowReads(Database database) {
     this.database = database;
@@ -187,6 +196,53 @@ public final class FlowReads {
                           stoppedAt);
                     })
                 .list());
+  }
+
+  /** The limits of 0 that tasks wait behind, and up to so many such keys. */
+  public List<Paused> paused(Instant now, int mostKeys) {
+    return database.read(
+        () -> {
+          Gates gates = limits.gates(now);
+          List<String> closed =
+              limits.read().keySet().stream()
+                  .filter(
+                      name ->
+                          gates.pauseKeys(List.of(name))
+                              || gates.of(List.of(name), null).stream()
+                                  .anyMatch(gate -> gate.block() == Gate.Block.PAUSED))
+                  .toList();
+          List<Paused> paused = new ArrayList<>();
+          if (!closed.isEmpty()) {
+            uses(now)
+                .forEach(
+                    (name, use) -> {
+                      if (closed.contains(name) && use.waiting() > 0) {
+                        paused.add(new Paused(name, null, use.waiting()));
+                      }
+                    });
+          }
+          for (Lane lane : resting(now, mostKeys)) {
+            gates.of(lane.limits, lane.key).stream()
+                .filter(gate -> gate.block() == Gate.Block.PAUSED)
+                .map(gate -> gate.id().limit())
+                .filter(name -> !closed.contains(name))
+                .forEach(name -> paused.add(new Paused(name, lane.key, lane.waiting)));
+          }
+          return paused;
+        });
+  }
+
+  /**
+   * The lane of a paused key rests for a day at a time, and so is among those that rest longest.
+   */
+  private List<Lane> resting(Instant now, int most) {
+    return database
+        .sql(
+            "select * from lane where not_before > :now and waiting > 0 order by not_before desc limit :most")
+        .param("now", SqlValues.time(now))
+        .param("most", most)
+        .query(LaneRows::lane)
+        .list();
   }
 
   /** How many keys a failed task has stopped. Reads all lanes. */

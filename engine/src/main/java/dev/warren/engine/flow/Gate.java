@@ -17,6 +17,9 @@ public final class Gate {
   private static final double NANOS = 1e9;
   private static final Duration LONGEST_REFILL = Duration.ofDays(3660);
 
+  /** A change of the limit wakes the lanes earlier. */
+  private static final Duration WHILE_PAUSED = Duration.ofDays(1);
+
   /**
    * Names a gate.
    *
@@ -95,6 +98,14 @@ public final class Gate {
 
   public Instant openAt() {
     return openAt;
+  }
+
+  /**
+   * Until when the lanes behind this gate need not be read; null if the end of a task may open it.
+   */
+  @Nullable Instant restsUntil() {
+    Block block = block();
+    return block == Block.PAUSED ? now.plus(WHILE_PAUSED) : block == Block.CLOSED ? openAt : null;
   }
 
   /** Counts a task that an earlier round has admitted. */

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The gates of all limits during one round of the admission. Not thread-safe. */
@@ -19,18 +20,28 @@ public final class Gates {
 
   private final Map<String, Limit> limits;
   private final Function<Set<Gate.Id>, Map<Gate.Id, Gate.Bucket>> buckets;
+  private final OwnKeys own;
   private final Instant now;
   private final Map<Gate.Id, Gate> gates = new HashMap<>();
+
+  /**
+   * The keys that have numbers of their own.
+   *
+   * @param limits the limits that have such keys
+   */
+  record OwnKeys(Set<String> limits, Function<Set<Gate.Id>, Map<Gate.Id, Limit.Rule>> rules) {}
 
   /**
    * Creates gates that have admitted nothing.
    *
    * @param buckets reads those buckets that are stored
    */
-  public Gates(
+  Gates(
       Map<String, Limit> limits,
       Function<Set<Gate.Id>, Map<Gate.Id, Gate.Bucket>> buckets,
+      OwnKeys own,
       Instant now) {
+    this.own = own;
     this.limits = limits;
     this.buckets = buckets;
     this.now = now;
@@ -46,13 +57,20 @@ public final class Gates {
   private void read(Set<Gate.Id> ids) {
     ids.removeIf(gates::containsKey);
     Map<Gate.Id, Gate.Bucket> stored = ids.isEmpty() ? Map.of() : buckets.apply(ids);
+    Map<Gate.Id, Limit.Rule> ofKeys =
+        own.rules.apply(
+            ids.stream()
+                .filter(id -> id.key() != null && own.limits.contains(id.limit()))
+                .collect(Collectors.toSet()));
     for (Gate.Id id : ids) {
       Limit limit = Objects.requireNonNull(limits.get(id.limit()));
       gates.put(
           id,
           new Gate(
               id,
-              id.key() == null ? limit.total() : limit.perKey(),
+              id.key() == null
+                  ? limit.total()
+                  : ofKeys.getOrDefault(id, Limit.Rule.NONE).or(limit.perKey()),
               stored.getOrDefault(id, Gate.Bucket.FULL),
               now));
     }
@@ -85,14 +103,16 @@ public final class Gates {
 
   /** Whether one of these limits restricts the tasks of a key. */
   boolean restrictKeys(List<String> names) {
-    return names.stream()
-        .map(limits::get)
-        .anyMatch(limit -> limit != null && !limit.perKey().equals(Limit.Rule.NONE));
+    return names.stream().anyMatch(own.limits::contains)
+        || names.stream()
+            .map(limits::get)
+            .anyMatch(limit -> limit != null && !limit.perKey().equals(Limit.Rule.NONE));
   }
 
   /** Whether one of these limits pauses every key. */
   boolean pauseKeys(List<String> names) {
     return names.stream()
+        .filter(name -> !own.limits.contains(name))
         .map(limits::get)
         .filter(Objects::nonNull)
         .map(Limit::perKey)

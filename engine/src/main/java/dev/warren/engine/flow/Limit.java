@@ -1,5 +1,6 @@
 package dev.warren.engine.flow;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.warren.schedule.RateText;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
@@ -7,8 +8,17 @@ import tools.jackson.databind.json.JsonMapper;
 /**
  * A limit over all workers. The store keeps this record as JSON, so its components are only ever
  * added to.
+ *
+ * @param beforePause has the {@code concurrent} that a 0 has replaced; else null
  */
-public record Limit(Rule total, Rule perKey) {
+public record Limit(
+    Rule total,
+    Rule perKey,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Rule beforePause) {
+
+  public Limit(Rule total, Rule perKey) {
+    this(total, perKey, null);
+  }
 
   /**
    * One half of a limit.
@@ -28,10 +38,32 @@ public record Limit(Rule total, Rule perKey) {
       return given == null ? Double.POSITIVE_INFINITY : given.perSecond();
     }
 
+    /** This rule, with the numbers of another one for those that it leaves out. */
+    Rule or(Rule other) {
+      Rule ofRate = rate == null ? other : this;
+      return new Rule(
+          concurrent == null ? other.concurrent : concurrent, ofRate.rate, ofRate.burst);
+    }
+
     /** The burst that holds. */
     public int burstInEffect() {
       return burst != null ? burst : (int) Math.max(1, Math.ceil(perSecond()));
     }
+  }
+
+  /** This limit in the place of another one. A pause remembers the number that it replaces. */
+  Limit replacing(@Nullable Limit before) {
+    if (before == null || !hasNoPermits()) {
+      return this;
+    }
+    return new Limit(
+        total,
+        perKey,
+        before.hasNoPermits() ? before.beforePause : new Rule(before.total.concurrent, null, null));
+  }
+
+  private boolean hasNoPermits() {
+    return Integer.valueOf(0).equals(total.concurrent);
   }
 
   /** Whether the buckets of this limit are still right for another one. */

@@ -7,6 +7,7 @@ import dev.warren.engine.request.FieldErrors;
 import dev.warren.engine.request.RefusalException.Refusal;
 import dev.warren.engine.request.RequestBinder;
 import dev.warren.schedule.RateText;
+import dev.warren.wire.OptionRules;
 import dev.warren.wire.Turn;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.media.Schema.AdditionalPropertiesValue;
@@ -42,7 +43,8 @@ public record LimitBody(
     @Schema(description = LimitBody.IGNORED) @Nullable JsonNode name,
     @Schema(description = LimitBody.IGNORED) @Nullable JsonNode admitted,
     @Schema(description = LimitBody.IGNORED) @Nullable JsonNode waiting,
-    @Schema(description = LimitBody.IGNORED) @Nullable JsonNode closedUntil) {
+    @Schema(description = LimitBody.IGNORED) @Nullable JsonNode closedUntil,
+    @Schema(description = LimitBody.IGNORED) @Nullable JsonNode beforePause) {
 
   static final String IGNORED = "ignored, so that the view of a limit can be sent back";
 
@@ -77,6 +79,21 @@ public record LimitBody(
             body.perKey == null ? Limit.Rule.NONE : rule(body.perKey, "/perKey", errors));
     errors.raise(Refusal.INVALID_LIMIT);
     return limit;
+  }
+
+  /**
+   * Reads the numbers of one key.
+   *
+   * @throws RefusalException as {@link #read}
+   */
+  public static Limit.Rule readOfKey(String key, JsonNode json, RequestBinder binder) {
+    FieldErrors errors = new FieldErrors();
+    if (!OptionRules.TEXT.matcher(key).matches()) {
+      errors.add("/key", OptionRules.TEXT_RULE);
+    }
+    Limit.Rule rule = rule(binder.bind(json, PerKeyBody.class, errors), "", errors);
+    errors.raise(Refusal.INVALID_LIMIT);
+    return rule;
   }
 
   private static Limit.Rule rule(PerKeyBody body, String pointer, FieldErrors errors) {

@@ -8,6 +8,7 @@ import dev.warren.engine.task.TaskRows;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -59,8 +60,9 @@ public final class LimitRows implements OldRows {
         });
   }
 
-  private boolean putNow(String name, Limit limit) {
+  private boolean putNow(String name, Limit given) {
     Limit before = read().get(name);
+    Limit limit = given.replacing(before);
     if (!limit.equals(before)) {
       database
           .sql(
@@ -74,17 +76,20 @@ public final class LimitRows implements OldRows {
     return before == null;
   }
 
-  /** The times in buckets and lanes belong to the rate that has set them. */
+  /**
+   * The times in buckets belong to the rate that has set them. A lane that wakes too early rests
+   * again.
+   */
   private void changed(String name, boolean hasNewRate) {
     if (hasNewRate) {
       database.sql("delete from gate where limit_name = ?").param(name).update();
-      database
-          .sql(
-              "update lane set not_before = :now where not_before > :now and position(:name in ',' || limits || ',') > 0")
-          .param("now", SqlValues.time(Instant.EPOCH))
-          .param("name", "," + name + ",")
-          .update();
     }
+    database
+        .sql(
+            "update lane set not_before = :now where not_before > :now and position(:name in ',' || limits || ',') > 0")
+        .param("now", SqlValues.time(Instant.EPOCH))
+        .param("name", "," + name + ",")
+        .update();
     after.wakeAdmission(false);
   }
 
@@ -126,7 +131,23 @@ public final class LimitRows implements OldRows {
 
   /** The gates of all limits, which have admitted nothing. */
   Gates gates(Instant now) {
-    return new Gates(read(), this::buckets, now);
+    Map<String, Limit> limits = new HashMap<>();
+    Set<String> withOwnKeys = new HashSet<>();
+    database
+        .sql(
+            "select name, definition, (select limit_key from key_limit where limit_name = name order by limit_name, limit_key limit 1) as own from flow_limit")
+        .query(
+            row -> {
+              limits.put(TaskRows.text(row, "name"), Limit.read(TaskRows.text(row, "definition")));
+              if (row.getString("own") != null) {
+                withOwnKeys.add(TaskRows.text(row, "name"));
+              }
+            });
+    return new Gates(
+        limits,
+        this::buckets,
+        new Gates.OwnKeys(withOwnKeys, new KeyLimits(database, after)::of),
+        now);
   }
 
   private Map<Gate.Id, Gate.Bucket> buckets(Set<Gate.Id> ids) {
@@ -148,7 +169,7 @@ public final class LimitRows implements OldRows {
     return buckets;
   }
 
-  private static String key(Gate.Id id) {
+  static String key(Gate.Id id) {
     return id.key() == null ? TOTAL : "=" + id.key();
   }
 

@@ -10,6 +10,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -119,6 +120,46 @@ public final class ErrorGroups {
       database.sql(FORGET_OLD).param("before", SqlValues.time(now.minus(KEPT))).update();
       database.sql(FORGET_MANY).param("most", MOST_GROUPS).update();
     }
+  }
+
+  /**
+   * The groups of these tasks, and of the earlier attempts that may have held them. Within a
+   * transaction.
+   */
+  public List<String> ofTasks(List<UUID> tasks) {
+    List<String> groups =
+        new ArrayList<>(
+            database
+                .sql(
+                    "select distinct error_fingerprint from task where id = any(:ids) and error_fingerprint is not null",
+                    tasks)
+                .query(String.class)
+                .list());
+    Set<ErrorFingerprint> earlier =
+        database
+            .sql(
+                "select distinct error_type, error_message, cast(null as varchar) as error_trace from task_attempt where task_id = any(:ids) and error_type is not null",
+                tasks)
+            .query((row, index) -> ErrorFingerprint.of(TaskRows.present(TaskRows.error(row))))
+            .set();
+    for (ErrorFingerprint error : earlier) {
+      groups.addAll(
+          database
+              .sql("select fingerprint from error_group where error_type = ? and error_message = ?")
+              .params(error.type(), error.message())
+              .query(String.class)
+              .list());
+    }
+    return groups;
+  }
+
+  /** Deletes those of the groups that no task has any more. Within a transaction. */
+  public void forgetUnused(List<String> groups) {
+    database
+        .sql(
+            "delete from error_group where fingerprint = any(:ids) and not exists (select 1 from task where error_fingerprint = fingerprint)")
+        .param("ids", SqlValues.texts(groups))
+        .update();
   }
 
   // --- reading -----------------------------------------------------------------------------------

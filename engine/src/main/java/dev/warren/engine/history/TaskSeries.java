@@ -189,6 +189,36 @@ public final class TaskSeries implements OldRows {
         .sum();
   }
 
+  /** How the tasks of a name have ended. */
+  public record Ends(String task, long failed, long succeeded) {}
+
+  /** By name, the ends since a timestamp within {@link #DETAILED}, to 30 s. */
+  public List<Ends> ends(Instant since) {
+    String sql =
+        """
+        select task, sum(case when outcome = 'FAILED' then tasks else 0 end) as failed,
+          sum(case when outcome = 'SUCCEEDED' then tasks else 0 end) as succeeded
+        from (%s) counts group by task order by failed desc, task
+        """
+            .formatted(
+                eachCountOnce(
+                    STEPS.get(1),
+                    since.getEpochSecond(),
+                    Long.MAX_VALUE,
+                    rows -> "select task, outcome, tasks from task_series" + rows));
+    return database.read(
+        () ->
+            database
+                .sql(sql)
+                .query(
+                    (row, index) ->
+                        new Ends(
+                            TaskRows.text(row, "task"),
+                            row.getLong("failed"),
+                            row.getLong("succeeded")))
+                .list());
+  }
+
   // --- retention ---------------------------------------------------------------------------------
 
   /** The start of the oldest rows of short steps, in seconds since 1970. */

@@ -9,11 +9,8 @@ import dev.warren.engine.durable.DurableTasks;
 import dev.warren.engine.durable.Repairs;
 import dev.warren.engine.durable.StepMachine;
 import dev.warren.engine.durable.UnfinishedTasks;
-import dev.warren.engine.history.AuditWriter;
+import dev.warren.engine.request.RefusalException;
 import dev.warren.engine.result.Cancellations;
-import dev.warren.engine.result.TaskWatch;
-import dev.warren.engine.result.Watch;
-import dev.warren.engine.result.WatchListener;
 import dev.warren.engine.retention.BlobOwners;
 import dev.warren.engine.search.QueryStore;
 import dev.warren.engine.task.Content;
@@ -21,6 +18,7 @@ import dev.warren.engine.task.NewRow;
 import dev.warren.engine.task.NotAcceptedException;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskCapacity;
+import dev.warren.rabbit.OwnEngine;
 import dev.warren.rabbit.connection.Deadline;
 import dev.warren.rabbit.connection.IntakeTopology;
 import dev.warren.wire.CoalescedReplies;
@@ -32,20 +30,20 @@ import dev.warren.wire.codec.OneLine;
 import dev.warren.wire.codec.WireMessage;
 import dev.warren.wire.step.StepAnswer;
 import dev.warren.wire.step.StepRequestReader;
+import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ExecutorService;
-import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
@@ -58,14 +56,11 @@ import tools.jackson.databind.util.RawValue;
  *
  * <p>One thread reads all requests, and answers those of runs. What would delay them goes on
  * elsewhere: a question about an unknown id, which first waits for the {@link IntakeBarrier}, one
- * about blobs, and a rehearsal.
+ * about blobs, a rehearsal, a search, and all that the engine's own application asks.
  */
-final class ClientRequests {
+final class ClientRequests implements OwnEngine.Door {
 
   static final String UNAVAILABLE = "Unavailable";
-
-  /** Each may be as large as a message. */
-  private static final int RESULTS_AT_ONCE = 50;
 
   private static final Logger log = LoggerFactory.getLogger(ClientRequests.class);
 
@@ -78,7 +73,7 @@ final class ClientRequests {
       IntakeRows rows,
       Cancellations cancellations,
       TaskCapacity capacity,
-      TaskWatch watch,
+      StatusReports reports,
       IntakeBarrier barrier,
       EngineLease lease,
       ExecutorService blockingExecutor) {}
@@ -88,10 +83,19 @@ final class ClientRequests {
   private final Repairs repairs;
   private final UnfinishedTasks unfinished;
   private final BlobOwners blobs;
+  private final Helpers helpers;
   private final Answers answers;
   private final RequestAudit audit;
   private final WireFormat wire;
   private final Clock clock;
+
+  /** What answers the requests that have a class of their own. */
+  record Helpers(
+      ClientWatches watches,
+      ClientActions actions,
+      OutputRequests outputs,
+      IntakeWriter writer,
+      RequestThreads threads) {}
 
   /** What the requests about durable tasks act on. */
   record DurableParts(DurableTasks tasks, Repairs repairs, UnfinishedTasks unfinished) {}
@@ -100,16 +104,18 @@ final class ClientRequests {
       Parts parts,
       DurableParts durable,
       BlobOwners blobs,
+      Helpers helpers,
       Answers answers,
-      AuditWriter audit,
+      RequestAudit audit,
       WireFormat wire,
       Clock clock) {
-    this.audit = new RequestAudit(audit, clock);
+    this.audit = audit;
     this.parts = parts;
     this.durable = durable.tasks;
     this.repairs = durable.repairs;
     this.unfinished = durable.unfinished;
     this.blobs = blobs;
+    this.helpers = helpers;
     this.answers = answers;
     this.wire = wire.ofAnySize();
     this.clock = clock;
@@ -138,21 +144,41 @@ final class ClientRequests {
     for (Request request : requests) {
       if (request.body.path("operation").asString("").equals(Operation.REHEARSE.name())) {
         parts.blockingExecutor.execute(() -> guarded(request, wanted, false));
-      } else if (!StepRequests.is(request) && !guarded(request, wanted, false)) {
-        var unused =
-            parts
-                .barrier
-                .passed()
-                .thenAcceptAsync(
-                    hasPassed -> {
-                      if (hasPassed) {
-                        guarded(request, wanted, true);
-                      } else {
-                        answers.fail(request.from, UNAVAILABLE, IntakeBarrier.UNSURE);
-                      }
-                    },
-                    parts.blockingExecutor);
+      } else if (request.body.path("operation").asString("").equals(Operation.MANAGE.name())) {
+        helpers.threads.run(request.from, () -> answer(request, wanted));
+      } else if (!StepRequests.is(request)) {
+        answer(request, wanted);
       }
+    }
+  }
+
+  @Override
+  public void ask(WireMessage request, Consumer<WireMessage> within) {
+    Deadline wanted = Deadline.in(IntakeTopology.REQUEST_TIMEOUT);
+    Recipient from = new Recipient("", String.valueOf(request.correlationId()), within);
+    helpers.threads.run(
+        from,
+        () ->
+            answer(
+                new Request(from, Objects.requireNonNull(wire.intake().body(request).value())),
+                wanted));
+  }
+
+  private void answer(Request request, Deadline wanted) {
+    if (!guarded(request, wanted, false)) {
+      var unused =
+          parts
+              .barrier
+              .passed()
+              .thenAcceptAsync(
+                  hasPassed -> {
+                    if (hasPassed) {
+                      guarded(request, wanted, true);
+                    } else {
+                      answers.fail(request.from, UNAVAILABLE, IntakeBarrier.UNSURE);
+                    }
+                  },
+                  parts.blockingExecutor);
     }
   }
 
@@ -168,7 +194,7 @@ final class ClientRequests {
           "the engine's database does not answer, or refuses; try again later");
     } catch (BrokerUnavailableException e) {
       answers.fail(request.from, UNAVAILABLE, "the engine has lost the broker; try again later");
-    } catch (IllegalArgumentException | NotAcceptedException e) {
+    } catch (IllegalArgumentException | NotAcceptedException | RefusalException e) {
       answers.fail(request.from, IntakeFormat.REFUSED, String.valueOf(e.getMessage()));
     } catch (RuntimeException e) {
       log.error("Failed to answer a client's request", e);
@@ -190,11 +216,19 @@ final class ClientRequests {
                         "this engine does not know the request '%s'; upgrade it"
                             .formatted(OneLine.of(name))));
     if (operation == Operation.WATCH) {
-      watch(to, request.body.path("ids").valueStream().map(ClientRequests::id).toList());
+      helpers.watches.watch(
+          to,
+          request.body.path("ids").valueStream().map(ClientRequests::id).toList(),
+          request.body.path("seen"));
+      return true;
+    }
+    if (operation == Operation.OUTPUT
+        && helpers.outputs.answer(to, id(request.body.path("id")), request.body)) {
       return true;
     }
     Optional<?> value =
         switch (operation) {
+          case OUTPUT -> Optional.empty();
           case ROOM -> Optional.of(Map.of("room", parts.capacity.room()));
           case REHEARSE -> Optional.of(rehearse(request));
           case RESUME ->
@@ -204,6 +238,7 @@ final class ClientRequests {
                   .map(
                       task ->
                           repaired(
+                              to,
                               "task.resume",
                               task,
                               repairs.resume(List.of(task.id()), clock.instant())));
@@ -214,6 +249,7 @@ final class ClientRequests {
                   .map(
                       task ->
                           repaired(
+                              to,
                               "task.fail",
                               task,
                               repairs.fail(
@@ -222,19 +258,24 @@ final class ClientRequests {
                                   clock.instant())));
           case STEP, STRICT_STEP, WATCH ->
               throw new IllegalStateException(operation + " is answered elsewhere");
-          case SIGNAL -> signal(request.body);
+          case SIGNAL -> signal(to, request.body);
+          case MANAGE -> helpers.actions.answer(to, request.body);
+          case TAKE -> Optional.of(take(to, request.body));
           case BLOBS ->
               isBehindIntake
                   ? Optional.of(Map.of("unneeded", unneeded(request.body.path("ids"))))
                   : Optional.empty();
-          case FIND -> parts.store.find(id(request.body.path("id"))).map(StatusReport::of);
+          case FIND -> parts.store.find(id(request.body.path("id"))).map(parts.reports::of);
           case CANCEL ->
-              parts.cancellations.cancel(id(request.body.path("id"))).map(this::cancelled);
+              parts
+                  .cancellations
+                  .cancel(id(request.body.path("id")))
+                  .map(done -> cancelled(to, done));
           case RETRY ->
               parts
                   .store
                   .find(id(request.body.path("id")))
-                  .map(task -> retry(task, id(request.body.path("as"))));
+                  .map(task -> retry(to, task, id(request.body.path("as"))));
         };
     if (value.isPresent()) {
       answers.answer(to, value.get());
@@ -262,9 +303,23 @@ final class ClientRequests {
                         body.path("cursor").asString(""))));
   }
 
-  private Object repaired(String action, StoredTask task, int changed) {
+  private Object take(Recipient from, JsonNode request) {
+    if (from.within() == null) {
+      throw new IllegalArgumentException("send entries to the intake");
+    }
+    helpers.writer.take(
+        new Offer(
+            id(request.path("id")),
+            request.path("entry").asString("").getBytes(StandardCharsets.UTF_8),
+            from,
+            null,
+            null));
+    return Map.of();
+  }
+
+  private Object repaired(Recipient by, String action, StoredTask task, int changed) {
     if (changed > 0) {
-      audit.changed(action, task.id(), "");
+      audit.changed(by, action, task.id(), "");
     }
     return Map.of("held", changed > 0);
   }
@@ -276,7 +331,7 @@ final class ClientRequests {
     return ids;
   }
 
-  private static UUID id(JsonNode text) {
+  static UUID id(JsonNode text) {
     UUID id = TaskIds.parse(text.asString(""));
     if (id == null) {
       throw new IllegalArgumentException("an id is a UUID");
@@ -284,15 +339,15 @@ final class ClientRequests {
     return id;
   }
 
-  private Object cancelled(Cancellations.Cancelled done) {
+  private Object cancelled(Recipient by, Cancellations.Cancelled done) {
     boolean wasUnfinished = done.ended() || !done.task().state().isFinished();
     if (wasUnfinished) {
-      audit.changed("task.cancel", done.task().id(), "");
+      audit.changed(by, "task.cancel", done.task().id(), "");
     }
     return Map.of("unfinished", wasUnfinished);
   }
 
-  private Optional<Object> signal(JsonNode request) {
+  private Optional<Object> signal(Recipient by, JsonNode request) {
     StepMachine.Signalled outcome =
         durable.signal(
             id(request.path("id")),
@@ -307,22 +362,15 @@ final class ClientRequests {
       throw new IllegalArgumentException(refusal);
     }
     if (outcome == StepMachine.Signalled.ACCEPTED) {
-      audit.changed("task.signal", id(request.path("id")), request.path("name").asString(""));
+      audit.changed(by, "task.signal", id(request.path("id")), request.path("name").asString(""));
     }
     return Optional.of(Map.of());
   }
 
-  private Object retry(StoredTask task, UUID as) {
-    if (task.part() != null) {
-      throw new IllegalArgumentException("a part of a group cannot run again by itself");
-    }
-    if (!task.state().isFinished()) {
-      throw new IllegalArgumentException(
-          "only a task that has finished can be run again; it is " + task.state());
-    }
-    String openUndo = repairs.openUndo(task);
-    if (openUndo != null) {
-      throw new IllegalArgumentException(openUndo);
+  private Object retry(Recipient by, StoredTask task, UUID as) {
+    Repairs.Obstacle obstacle = repairs.againstRetry(task, false);
+    if (obstacle != null) {
+      throw new IllegalArgumentException(obstacle.detail());
     }
     Content content =
         parts
@@ -341,88 +389,9 @@ final class ClientRequests {
       throw new IllegalArgumentException(Resubmission.duplicateOf(known.duplicateOf()));
     }
     if (known == null) {
-      audit.changed("task.retry", task.id(), "task " + as);
+      audit.changed(by, "task.retry", task.id(), "task " + as);
     }
 
     return Map.of();
-  }
-
-  /**
-   * Half of the watchers' places stay free for REST. Without a place, the next request finds the
-   * change.
-   */
-  private void watch(Recipient to, List<UUID> ids) {
-    Set<UUID> unknown = watch(to, ids, StatusReport::of);
-    parts
-        .store
-        .aliases(unknown)
-        .forEach(
-            (alias, task) -> {
-              unknown.remove(alias);
-              watch(
-                  to,
-                  List.of(task),
-                  found -> {
-                    Map<String, @Nullable Object> report = StatusReport.of(found);
-                    report.put("id", alias.toString());
-                    return report;
-                  });
-            });
-    answers.answer(to, Map.of("watched", ids));
-    if (!unknown.isEmpty()) {
-      var unused =
-          parts
-              .barrier
-              .passed()
-              .thenAcceptAsync(
-                  hasPassed -> {
-                    if (hasPassed) {
-                      parts.store.findAll(unknown).forEach(task -> unknown.remove(task.id()));
-                      unknown.removeAll(parts.store.aliases(unknown).keySet());
-                      answers.answer(to, Map.of("unknown", unknown));
-                    }
-                  },
-                  parts.blockingExecutor);
-    }
-  }
-
-  /** Returns the ids that no task has. */
-  private Set<UUID> watch(Recipient to, List<UUID> ids, Function<StoredTask, Object> report) {
-    Map<UUID, Watch<StoredTask>.Registration> watching = new HashMap<>();
-    for (UUID id : ids) {
-      if (parts.watch.isHalfFree()) {
-        watching.put(id, parts.watch.register(id, IntakeFormat.WATCH_FOR, listener(to, report)));
-      }
-    }
-    Set<UUID> unknown = new HashSet<>(ids);
-    for (int from = 0; from < ids.size(); from += RESULTS_AT_ONCE) {
-      for (StoredTask task :
-          parts.store.findAll(ids.subList(from, Math.min(ids.size(), from + RESULTS_AT_ONCE)))) {
-        unknown.remove(task.id());
-        Watch<StoredTask>.Registration registration = watching.get(task.id());
-        if (registration != null) {
-          registration.offer(task);
-        } else if (task.state().isFinished()) {
-          answers.answer(to, report.apply(task));
-        }
-      }
-    }
-    return unknown;
-  }
-
-  private WatchListener<StoredTask> listener(Recipient to, Function<StoredTask, Object> report) {
-    return new WatchListener<>() {
-      @Override
-      public void onChange(StoredTask task, boolean isLast) {
-        if (isLast || task.progress() != null) {
-          answers.answer(to, report.apply(task));
-        }
-      }
-
-      @Override
-      public void onEnd() {
-        // The client asks again.
-      }
-    };
   }
 }

@@ -1,14 +1,18 @@
 package dev.warren.engine.intake;
 
+import dev.warren.engine.ClientPermissions;
 import dev.warren.engine.ProducerProperties;
 import dev.warren.engine.accept.TaskReader;
 import dev.warren.engine.result.ResultQueue;
 import dev.warren.rabbit.Broker;
+import dev.warren.rabbit.CeleryCommandListener;
 import dev.warren.rabbit.connection.IntakeTopology;
 import dev.warren.rabbit.reply.IntakeQueues;
 import dev.warren.wire.WireFormat;
 import java.time.Clock;
 import java.util.List;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
@@ -20,10 +24,38 @@ import org.springframework.context.annotation.Import;
   Answers.class,
   ClientRequests.class,
   ClientRequests.Parts.class,
+  ClientRequests.Helpers.class,
   ClientRequests.DurableParts.class,
+  CeleryRevocations.class,
+  ClientActions.class,
+  ClientWatches.class,
+  LimitActions.class,
+  OutputRequests.class,
+  RequestAudit.class,
+  RequestThreads.class,
+  ScheduleActions.class,
+  StatusReports.class,
+  TaskActions.class,
   IntakeBarrier.class
 })
+@EnableConfigurationProperties(ClientPermissions.class)
 public class IntakeConfiguration {
+
+  /**
+   * No Celery client reaches a broker in this process. A read-only producer leaves this to others.
+   */
+  @Bean(destroyMethod = "close")
+  CeleryCommandListener celeryCommands(
+      Broker broker,
+      WireFormat wire,
+      CeleryRevocations revocations,
+      @Value("${warren.producer.read-only:false}") boolean isReadOnly) {
+    CeleryCommandListener listener = new CeleryCommandListener(broker, wire, revocations::heard);
+    if (broker.inProcess() == null && !isReadOnly) {
+      listener.start();
+    }
+    return listener;
+  }
 
   @Bean
   OfferRules offerRules(TaskReader reader, Broker broker, WireFormat wire) {

@@ -6,8 +6,11 @@ import dev.warren.engine.db.DatabaseTime;
 import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.engine.dispatch.OutboxRelay;
 import dev.warren.engine.intake.IntakeRows.Arrival;
+import dev.warren.engine.request.RefusalException;
+import dev.warren.engine.request.StrictJson;
 import dev.warren.engine.task.Claim;
 import dev.warren.engine.task.NewRow;
+import dev.warren.engine.task.NotAcceptedException;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskCapacity;
 import dev.warren.engine.task.TaskOptions;
@@ -25,10 +28,12 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Stores the calls from the intake, publishes them, and answers. One thread; blocks.
@@ -54,6 +59,7 @@ final class IntakeWriter {
   private final Clock clock;
   private final OncePerMinute logLimit = new OncePerMinute();
   private final IntakeBarrier barrier;
+  private final ScheduleActions schedules;
 
   IntakeWriter(
       OfferRules rules,
@@ -62,7 +68,9 @@ final class IntakeWriter {
       OutboxRelay relay,
       Answers answers,
       IntakeBarrier barrier,
+      ScheduleActions schedules,
       Clock clock) {
+    this.schedules = schedules;
     this.barrier = barrier;
     this.rules = rules;
     this.store = store;
@@ -83,20 +91,65 @@ final class IntakeWriter {
     }
   }
 
+  /**
+   * Takes the change of a schedule from the engine's own application. Any thread may call this.
+   *
+   * @throws IllegalArgumentException if it is refused
+   */
+  void take(Offer change) {
+    changeSchedule(change)
+        .ifPresent(
+            why -> {
+              throw new IllegalArgumentException(why);
+            });
+  }
+
+  /** Returns why the change is refused. Only then does it leave a task. */
+  private Optional<String> changeSchedule(Offer offer) {
+    JsonNode entry = null;
+    String why;
+    try {
+      entry = StrictJson.read(offer.entry());
+      rules.prepare(entry.path("args"));
+      schedules.change(offer.message(), entry);
+      return Optional.empty();
+    } catch (StoreUnavailableException | BrokerUnavailableException e) {
+      throw e;
+    } catch (IllegalArgumentException | RefusalException | NotAcceptedException e) {
+      why = String.valueOf(e.getMessage()).replaceFirst("^/(options/)?", "its ");
+    } catch (RuntimeException e) {
+      log.error("Failed to change a schedule by entry {}; it is refused", offer.id(), e);
+      why = "the engine has failed; see its log";
+    }
+    Instant now = DatabaseTime.micros(clock.instant());
+    String id = entry == null ? "" : entry.at("/kwargs/schedule").asString("");
+    String refusal = "schedule '%s' is not changed: %s".formatted(id, why);
+    store.add(List.of(rules.refused(offer, entry, refusal, now)), now);
+    return Optional.of(refusal);
+  }
+
   private void storeAndAnswer(List<Offer> offers) {
 
-    capacity.require(1);
+    if (!offers.stream().allMatch(Offer::changesSchedule)) {
+      capacity.require(1);
+    }
     IdentityHashMap<Offer, String> refused = new IdentityHashMap<>();
     Set<String> absent = new HashSet<>();
     Map<UUID, Offer> batch = new LinkedHashMap<>();
     for (Offer offer : offers) {
+      if (offer.changesSchedule()) {
+        changeSchedule(offer).ifPresent(why -> refused.put(offer, why));
+        continue;
+      }
       if (batch.size() == MOST_ROWS || batch.containsKey(offer.id())) {
         store(batch.values(), absent, refused);
         batch.clear();
       }
       batch.put(offer.id(), offer);
     }
-    store(batch.values(), absent, refused);
+    if (!batch.isEmpty()) {
+      store(batch.values(), absent, refused);
+    }
     answer(offers, refused);
     FailPoint.INTAKE_ANSWERED.hit();
   }

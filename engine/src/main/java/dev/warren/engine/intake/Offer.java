@@ -24,6 +24,10 @@ record Offer(
     return new Offer(id, new byte[0], null, null, null);
   }
 
+  boolean changesSchedule() {
+    return fault == null && IntakeFormat.changesSchedule(entry);
+  }
+
   boolean isMark() {
     return entry.length == 0;
   }

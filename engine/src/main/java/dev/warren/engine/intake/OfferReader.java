@@ -87,7 +87,8 @@ final class OfferReader {
             : null);
   }
 
-  private static UUID storable(@Nullable String text) {
+  /** The id in the store for the id that a Celery client has chosen. */
+  static UUID storable(@Nullable String text) {
     if (text == null) {
       return StoreIds.next(System.currentTimeMillis());
     }

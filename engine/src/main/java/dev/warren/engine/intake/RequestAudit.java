@@ -1,31 +1,103 @@
 package dev.warren.engine.intake;
 
+import dev.warren.engine.ClientPermissions;
 import dev.warren.engine.history.AuditEntry;
 import dev.warren.engine.history.AuditWriter;
 import dev.warren.engine.task.StoreIds;
+import dev.warren.engine.task.TaskStateMachine;
+import dev.warren.rabbit.Broker;
+import dev.warren.rabbit.connection.OncePerMinute;
+import dev.warren.wire.ClientAction;
+import dev.warren.wire.codec.OneLine;
 import java.time.Clock;
 import java.time.Instant;
-import java.util.UUID;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
-/** Records the changes that clients make over the broker, as those over REST are recorded. */
-record RequestAudit(AuditWriter writer, Clock clock) {
+/**
+ * Decides what a client may do, and records it as what happens over REST is recorded. Thread-safe.
+ */
+final class RequestAudit {
   /** The broker does not say whose message it delivers. No name of an API key has a colon. */
-  private static final String CALLER = "broker:client";
+  private static final String ON_BROKER = "broker:client";
+
+  private static final String WITHIN = "engine:application";
 
   /** What REST answers to such a change. */
   private static final int ACCEPTED = 202;
 
-  void changed(String action, UUID task, String parameters) {
+  private static final int OK = 200;
+  private static final int FORBIDDEN = 403;
+  private static final int LONGEST_TEXT = 200;
+
+  private final AuditWriter writer;
+  private final ClientPermissions permissions;
+  private final boolean isOneProcess;
+  private final Clock clock;
+  private final OncePerMinute repeats = new OncePerMinute();
+
+  RequestAudit(AuditWriter writer, ClientPermissions permissions, Broker broker, Clock clock) {
+    this.writer = writer;
+    this.permissions = permissions;
+    this.isOneProcess = broker.inProcess() != null;
+    this.clock = clock;
+  }
+
+  /** The name of a client in the audit. A Celery client is null. */
+  String caller(@Nullable Recipient client) {
+    return isOnBroker(client) ? ON_BROKER : WITHIN;
+  }
+
+  private boolean isOnBroker(@Nullable Recipient client) {
+    return !isOneProcess && (client == null || client.within() == null);
+  }
+
+  /**
+   * Checks a permission.
+   *
+   * @throws IllegalArgumentException if the client lacks it
+   */
+  void require(@Nullable Recipient client, ClientAction.Permission needed) {
+    if (isOnBroker(client) && !permissions.allowClients().contains(needed)) {
+      String name = needed.name().toLowerCase(Locale.ROOT);
+      if (repeats.tryAcquire(name)) {
+        record(ON_BROKER, "client.refused", name, "", 0, FORBIDDEN);
+      }
+      throw new IllegalArgumentException(
+          "the engine does not allow this over the broker; add '%s' to warren.producer.allow-clients in the settings of every engine"
+              .formatted(name));
+    }
+  }
+
+  /**
+   * A page that repeats its search would bury the changes, so an equal one counts once a minute.
+   */
+  void read(Recipient client, String action, String parameters) {
+    if (isOnBroker(client) && repeats.tryAcquire(action + " " + parameters)) {
+      record(ON_BROKER, action, "", parameters, 0, OK);
+    }
+  }
+
+  void changed(@Nullable Recipient client, String action, Object subject, String parameters) {
+    record(caller(client), action, subject.toString(), parameters, 1, ACCEPTED);
+  }
+
+  private void record(
+      String caller, String action, String subject, String parameters, long count, int status) {
     Instant now = clock.instant();
     writer.record(
         new AuditEntry(
             StoreIds.next(now.toEpochMilli()),
             now,
-            CALLER,
+            caller,
             action,
-            task.toString(),
-            parameters,
-            1,
-            ACCEPTED));
+            brief(subject),
+            brief(parameters),
+            count,
+            status));
+  }
+
+  private static String brief(String text) {
+    return TaskStateMachine.shortened(OneLine.of(text), LONGEST_TEXT);
   }
 }

@@ -3,7 +3,6 @@ package dev.warren.engine.load;
 import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.engine.flow.FlowReads;
 import dev.warren.rabbit.connection.Threads;
-import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
@@ -32,7 +31,7 @@ final class FlowMeters implements AutoCloseable {
   private static final Tags PRODUCER = Tags.of("component", "producer");
   private static final Logger log = LoggerFactory.getLogger(FlowMeters.class);
 
-  private record Reading(Map<Tags, FlowReads.Use> limits, Map<Tags, Long> keys, long stopped) {}
+  private record Reading(Map<Tags, FlowReads.Use> limits, Map<Tags, Long> keys) {}
 
   private final FlowReads reads;
   private final Clock clock;
@@ -53,10 +52,6 @@ final class FlowMeters implements AutoCloseable {
     waiting = gauges(registry, "warren.limit.waiting", "due tasks without a permit");
     concurrent = gauges(registry, "warren.limit.concurrent", "the number of permits");
     keys = gauges(registry, "warren.key.waiting", "due tasks of the keys with the most");
-    Gauge.builder("warren.keys.stopped", () -> value(Reading::stopped))
-        .description("keys that a failed task has stopped")
-        .tags(PRODUCER)
-        .register(registry);
   }
 
   private static MultiGauge gauges(MeterRegistry registry, String name, String description) {
@@ -85,13 +80,12 @@ final class FlowMeters implements AutoCloseable {
     Map<Tags, FlowReads.Use> limits = new HashMap<>();
     reads.uses(clock.instant()).forEach((name, use) -> limits.put(Tags.of("limit", name), use));
     Map<Tags, Long> longest = new HashMap<>();
-    var lanes = reads.longest(null, false, MOST_KEYS);
-    for (FlowReads.KeyBacklog one : lanes) {
+    for (FlowReads.KeyBacklog one : reads.longest(null, false, MOST_KEYS)) {
       if (one.waiting() >= SHORTEST_BACKLOG) {
         longest.merge(Tags.of("queue", one.queue(), "key", one.key()), one.waiting(), Long::sum);
       }
     }
-    return new Reading(limits, longest, lanes.isEmpty() ? 0 : reads.stoppedKeys());
+    return new Reading(limits, longest);
   }
 
   private void limits(

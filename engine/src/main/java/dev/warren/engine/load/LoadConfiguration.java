@@ -1,6 +1,5 @@
 package dev.warren.engine.load;
 
-import dev.warren.engine.durable.Repairs;
 import dev.warren.engine.flow.FlowReads;
 import dev.warren.rabbit.Broker;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -22,10 +21,5 @@ class LoadConfiguration {
   @Bean(initMethod = "start", destroyMethod = "close")
   LoadMeters loadMeters(Broker broker, MeterRegistry registry, QueueLoads loads, Clock clock) {
     return new LoadMeters(registry, loads, broker.knownQueues().names(), clock);
-  }
-
-  @Bean(initMethod = "start", destroyMethod = "close")
-  RepairMeters repairMeters(MeterRegistry registry, Repairs repairs, Clock clock) {
-    return new RepairMeters(registry, repairs, clock);
   }
 }

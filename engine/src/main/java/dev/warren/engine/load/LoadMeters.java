@@ -2,6 +2,7 @@ package dev.warren.engine.load;
 
 import dev.warren.QueueStatus;
 import dev.warren.rabbit.KnownQueues;
+import dev.warren.rabbit.connection.QueueInspection;
 import dev.warren.rabbit.connection.Threads;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -50,6 +51,12 @@ final class LoadMeters implements AutoCloseable {
         tags,
         SECONDS,
         this::outboxLag);
+    gauge(
+        "warren.intake.messages",
+        "messages with new tasks that wait for an engine",
+        tags,
+        "",
+        () -> read(loads.intake(), QueueInspection.Count::ready));
   }
 
   /** Begins to read. */

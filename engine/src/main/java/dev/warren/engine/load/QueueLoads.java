@@ -13,6 +13,7 @@ import dev.warren.engine.worker.QueueShare;
 import dev.warren.engine.worker.Throughput;
 import dev.warren.engine.worker.WorkerRegistry;
 import dev.warren.rabbit.Broker;
+import dev.warren.rabbit.connection.QueueInspection;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -44,6 +45,7 @@ public final class QueueLoads implements AutoCloseable {
   private final Clock clock;
   private final RefreshedValue<Map<String, QueueStatus>> queues;
   private final RefreshedValue<Stored> stored;
+  private volatile QueueInspection.@Nullable Count intake; // written by the reader of queues
   private final Map<String, Growth> growth = new ConcurrentHashMap<>();
 
   /** What the database knows: the outbox by queue, and the oldest published task of each queue. */
@@ -111,6 +113,11 @@ public final class QueueLoads implements AutoCloseable {
     return all == null ? null : all.get(queue);
   }
 
+  /** The last known counts of the intake; null if they are unknown. Never blocks. */
+  public QueueInspection.@Nullable Count intake() {
+    return queues.latest() == null ? null : intake;
+  }
+
   /** The last known outbox of a queue; null if it is unknown. Never blocks. */
   @Nullable Backlog outbox(String queue) {
     Stored database = stored.latest();
@@ -167,7 +174,17 @@ public final class QueueLoads implements AutoCloseable {
         log.debug("Failed to measure queue {}", queue, e);
       }
     }
+    intake = readIntake();
     return all;
+  }
+
+  private QueueInspection.@Nullable Count readIntake() {
+    try {
+      return broker.intakeCount();
+    } catch (WarrenException e) {
+      log.debug("Failed to measure the intake", e);
+      return null;
+    }
   }
 
   private Stored readStored() {

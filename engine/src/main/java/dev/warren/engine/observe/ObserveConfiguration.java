@@ -3,6 +3,7 @@ package dev.warren.engine.observe;
 import dev.warren.control.ControlSender;
 import dev.warren.engine.ObserveProperties;
 import dev.warren.engine.ObserveProperties.Observe;
+import dev.warren.engine.db.Database;
 import dev.warren.engine.task.ObservedTask;
 import dev.warren.engine.task.TaskReads;
 import dev.warren.engine.worker.KnownWorker;
@@ -33,12 +34,19 @@ class ObserveConfiguration {
     return observer;
   }
 
+  @Bean
+  CeleryStarts celeryStarts(Database database, WorkerRegistry workers) {
+    return new CeleryStarts(
+        database, name -> workers.find(name).filter(worker -> !worker.isWarren()).isPresent());
+  }
+
   @Bean(destroyMethod = "close")
   TaskEventListener<ObservedTask> taskEvents(
       Broker broker,
       WireFormat wire,
       TaskReads database,
       Observer observer,
+      CeleryStarts starts,
       WorkerRegistry workers,
       Clock clock,
       ObserveProperties properties) {
@@ -47,7 +55,13 @@ class ObserveConfiguration {
             wire.mapper(), worker -> onlyQueue(workers, worker), clock, observer::drop);
     TaskEventListener<ObservedTask> listener =
         new TaskEventListener<>(
-            broker, () -> QUEUE + database.storeId(), reader::read, observer::add);
+            broker,
+            () -> QUEUE + database.storeId(),
+            reader::read,
+            events -> {
+              observer.add(events);
+              starts.add(events);
+            });
     if (properties.observe() == Observe.TASKS) {
       listener.start();
     }

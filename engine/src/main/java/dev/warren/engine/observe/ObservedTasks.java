@@ -46,9 +46,14 @@ public final class ObservedTasks implements OldRows {
           Field.SCHEDULE,
           Field.LABEL,
           Field.TRACE,
+          Field.ARG,
           Field.ARGS,
           Field.KWARGS,
           Field.HELD,
+          Field.PARENT,
+          Field.KEY,
+          Field.LIMIT,
+          Field.WAITING,
           Field.APPLICATION,
           Field.VERSION);
 

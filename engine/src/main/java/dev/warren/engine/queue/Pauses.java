@@ -57,6 +57,15 @@ public final class Pauses {
     return change(queue, true, reason, by, until, now);
   }
 
+  /** Pauses queues without an end. One that an operator has paused like that keeps its reason. */
+  void holdForReview(Set<String> queues, Instant now) {
+    Set<String> open = new TreeSet<>(queues);
+    all().stream()
+        .filter(pause -> pause.paused() && pause.until() == null)
+        .forEach(pause -> open.remove(pause.queue()));
+    open.forEach(queue -> pause(queue, "held for review", QueuePause.REVIEW, null, now));
+  }
+
   /** Resumes a queue, whether or not it is paused. */
   public QueuePause resume(String queue, @Nullable String by, Instant now) {
     return change(queue, false, null, by, null, now);

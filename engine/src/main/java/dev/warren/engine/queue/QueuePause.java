@@ -21,6 +21,14 @@ public record QueuePause(
     long version,
     boolean isAnnounced) {
 
+  /** Stands for the caller in the pauses that an engine makes at its start. */
+  static final String REVIEW = "warren.producer.hold-for-review";
+
+  /** Whether an engine has made this pause at its start. */
+  public boolean isForReview() {
+    return paused && REVIEW.equals(by);
+  }
+
   /** Whether no task of the queue may begin at this time. */
   public boolean pausesAt(Instant now) {
     return paused && (until == null || now.isBefore(until));

@@ -140,7 +140,7 @@ public final class QueuePauses implements AutoCloseable {
   }
 
   /** Also ends the pauses whose time has come, for Celery's workers. */
-  private void announceMissing() {
+  void announceMissing() {
     Instant now = clock.instant();
     for (QueuePause pause : store.all()) {
       if (pause.paused() && !pause.pausesAt(now)) {

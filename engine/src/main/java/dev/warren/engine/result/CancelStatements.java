@@ -102,6 +102,7 @@ public final class CancelStatements {
     draft.state = TaskState.REVOKED;
     draft.finishedAt = now;
     draft.dueAt = null;
+    draft.progress = null;
     draft.error = TaskStateMachine.CANCELLED;
     return new Cancelled(draft.done(), true, false);
   }

@@ -344,7 +344,8 @@ public final class ResultUpdates {
           update.status() == TaskStatus.FAILURE || update.status() == TaskStatus.RETRY;
       if (reported
           && (after.state() == TaskState.RETRYING || after.isHeld())
-          && after.attempts() > 0) {
+          && after.attempts() > 0
+          && !after.isSnoozing()) { // a task may snooze any number of times
         Instant doneAt = TaskStateMachine.timestamp(update.doneAt());
         keep(after, doneAt == null ? now : doneAt, after.error());
       }

@@ -4,6 +4,7 @@ import dev.warren.Progress;
 import dev.warren.engine.ProducerProperties;
 import dev.warren.engine.search.QueryStore;
 import dev.warren.engine.task.GroupPart;
+import dev.warren.engine.task.StepState;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskState;
 import java.util.Collection;
@@ -35,7 +36,13 @@ public final class TaskWatch extends Watch<StoredTask> {
 
   @Override
   Object state(StoredTask task) {
-    return new Visible(task.state(), task.attempts(), task.retries(), task.progress(), task.part());
+    return new Visible(
+        task.state(),
+        task.attempts(),
+        task.retries(),
+        task.progress(),
+        task.part(),
+        task.waitsFor());
   }
 
   @Override
@@ -48,5 +55,6 @@ public final class TaskWatch extends Watch<StoredTask> {
       int attempts,
       int retries,
       @Nullable Progress progress,
-      @Nullable GroupPart part) {}
+      @Nullable GroupPart part,
+      StepState.@Nullable Wait waits) {}
 }

@@ -27,7 +27,7 @@ import org.springframework.context.SmartLifecycle;
  * that another producer records: one query serves all watchers.
  *
  * <ol>
- *   <li><b>I1</b> At most {@code max} watchers are registered.
+ *   <li><b>I1</b> At most {@code max} watchers are registered, beside the followers.
  *   <li><b>I2</b> A watcher receives one call at a time. No call follows a finished value, {@link
  *       Watcher#onEnd} or {@link Registration#cancel}.
  *   <li><b>I3</b> A watcher receives each state once. A poll that began before the latest change
@@ -50,12 +50,15 @@ public abstract class Watch<V> implements SmartLifecycle {
   /** The pause after a poll is at least this many times as long as the poll took. */
   private static final int PAUSE_FACTOR = 4;
 
+  private static final int MOST_FOLLOWERS = 5000;
+
   private static final Logger log = LoggerFactory.getLogger(Watch.class);
 
   private final String name;
   private final int max;
   private final Map<UUID, List<Registration>> registrations = new HashMap<>();
   private int count;
+  private int followers;
   private @Nullable ScheduledExecutorService timeouts; // null while stopped; never blocks
   private @Nullable ScheduledExecutorService polls; // null while stopped; blocks for the database
 
@@ -88,22 +91,10 @@ public abstract class Watch<V> implements SmartLifecycle {
    */
   public Registration register(
       UUID id, @Nullable Duration timeout, WatchListener<? super V> watcher) {
-    Registration registration = new Registration(id, watcher);
-    synchronized (this) {
-      if (timeouts != null) {
-        if (count >= max) {
-          throw new TooManyWaitersException(count);
-        }
-        if (timeout != null) {
-          registration.timeout =
-              timeouts.schedule(registration::end, timeout.toMillis(), TimeUnit.MILLISECONDS);
-        }
-        registrations.computeIfAbsent(id, key -> new ArrayList<>(1)).add(registration);
-        count++;
-        return registration;
-      }
+    Registration registration = new Registration(id, watcher, false);
+    if (!add(registration, timeout)) {
+      registration.end();
     }
-    registration.end();
     return registration;
   }
 
@@ -112,9 +103,43 @@ public abstract class Watch<V> implements SmartLifecycle {
     of(id(value)).forEach(registration -> registration.deliver(value));
   }
 
-  /** Whether at most half of the watchers' places are taken. */
-  public synchronized boolean isHalfFree() {
-    return count < max / 2;
+  /**
+   * As {@link #register}, for a client that asks again. Those that wait for an end leave half of
+   * the places to REST. Followers stay for long, so they have places of their own.
+   *
+   * @return null if no place is free
+   */
+  public synchronized @Nullable Registration registerIfFree(
+      UUID id, Duration timeout, boolean isFollower, WatchListener<? super V> watcher) {
+    Registration registration = new Registration(id, watcher, isFollower);
+    return (isFollower ? followers < MOST_FOLLOWERS : count < max / 2) && add(registration, timeout)
+        ? registration
+        : null;
+  }
+
+  /** Returns false if this watch has stopped. */
+  private synchronized boolean add(Registration registration, @Nullable Duration timeout) {
+    if (timeouts == null) {
+      return false;
+    }
+    if (!registration.isFollower && count >= max) {
+      throw new TooManyWaitersException(count);
+    }
+    if (timeout != null) {
+      registration.timeout =
+          timeouts.schedule(registration::end, timeout.toMillis(), TimeUnit.MILLISECONDS);
+    }
+    registrations.computeIfAbsent(registration.id, key -> new ArrayList<>(1)).add(registration);
+    counted(registration, 1);
+    return true;
+  }
+
+  private synchronized void counted(Registration registration, int change) {
+    if (registration.isFollower) {
+      followers += change;
+    } else {
+      count += change;
+    }
   }
 
   /** How many watchers are registered. */
@@ -209,7 +234,7 @@ public abstract class Watch<V> implements SmartLifecycle {
   private synchronized void remove(Registration registration) {
     List<Registration> all = registrations.get(registration.id);
     if (all != null && all.remove(registration)) {
-      count--;
+      counted(registration, -1);
       if (all.isEmpty()) {
         registrations.remove(registration.id);
       }
@@ -220,12 +245,14 @@ public abstract class Watch<V> implements SmartLifecycle {
   public final class Registration {
     private final UUID id;
     private final WatchListener<? super V> watcher;
+    private final boolean isFollower;
     private volatile @Nullable Future<?> timeout; // set once, before the registration is published
     private @Nullable Object latest;
     private int changes;
     private boolean over;
 
-    private Registration(UUID id, WatchListener<? super V> watcher) {
+    private Registration(UUID id, WatchListener<? super V> watcher, boolean isFollower) {
+      this.isFollower = isFollower;
       this.id = id;
       this.watcher = watcher;
     }

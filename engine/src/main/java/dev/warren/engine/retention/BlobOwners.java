@@ -26,6 +26,7 @@ public final class BlobOwners {
       where (t.retry_of is not null or t.parent_id is not null or t.headers like '%"parent_id"%')
         and (c.args like :name or c.kwargs like :name or t.on_failure like :name)
       union all select step_value, '', '' from task_step where step_value like :name
+      union all select output_value, '', '' from task_output where output_value like :name
       union all select signal_value, '', '' from task_signal where signal_value like :name
       """;
 

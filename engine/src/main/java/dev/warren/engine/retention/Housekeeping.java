@@ -5,10 +5,9 @@ import dev.warren.engine.task.TaskCapacity;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Predicate;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Counts unfinished tasks and deletes old ones, a few rows at a time so that no other transaction
@@ -24,13 +23,11 @@ public final class Housekeeping implements AutoCloseable {
   private static final Duration OPEN_GROUP = Duration.ofHours(1);
 
   private static final int PRUNE_AT_ONCE = 1000;
-  private static final Logger log = LoggerFactory.getLogger(Housekeeping.class);
 
-  private final Retention store;
   private final TaskCapacity capacity;
   private final FinishedBytes finished;
   private final List<Predicate<Instant>> others;
-  private final Duration retention;
+  private final TaskRetention retention;
   private final Clock clock;
   private final Periodic jobs = new Periodic("warren-housekeeping");
 
@@ -39,13 +36,12 @@ public final class Housekeeping implements AutoCloseable {
    *     more are left
    */
   public Housekeeping(
-      Retention store,
       TaskCapacity capacity,
       FinishedBytes finished,
       List<Predicate<Instant>> others,
-      Duration retention,
+      TaskRetention retention,
       Clock clock) {
-    this.store = store;
+
     this.capacity = capacity;
     this.finished = finished;
     this.others = List.copyOf(others);
@@ -56,7 +52,7 @@ public final class Housekeeping implements AutoCloseable {
   /** Starts with a count, so that the limit applies to the first request. */
   public void start() {
     capacity.count();
-    Duration period = retention.compareTo(PRUNE_EVERY) < 0 ? retention : PRUNE_EVERY;
+    Duration period = Collections.min(List.of(retention.shortest(), PRUNE_EVERY));
     jobs.every(COUNT_EVERY, capacity::count)
         .whileBusy(period, this::prune)
         .every(PRUNE_EVERY, finished::bound);
@@ -70,6 +66,7 @@ public final class Housekeeping implements AutoCloseable {
 
   /** Deletes all that is old, on this thread. */
   public void pruneNow() {
+    retention.walkAgain();
     while (prune() || others.stream().anyMatch(other -> other.test(clock.instant()))) {
       // more is left
     }
@@ -77,10 +74,6 @@ public final class Housekeeping implements AutoCloseable {
 
   private boolean prune() {
     Instant now = clock.instant();
-    int deleted = store.prune(now.minus(retention), now.minus(OPEN_GROUP), PRUNE_AT_ONCE);
-    if (deleted > 0) {
-      log.debug("Deleted {} tasks that finished more than {} ago", deleted, retention);
-    }
-    return deleted == PRUNE_AT_ONCE;
+    return retention.prune(now, now.minus(OPEN_GROUP), PRUNE_AT_ONCE);
   }
 }

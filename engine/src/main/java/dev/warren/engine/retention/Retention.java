@@ -6,6 +6,7 @@ import dev.warren.engine.flow.TurnRequests;
 import dev.warren.engine.flow.TurnRequests.Kind;
 import dev.warren.engine.flow.TurnRequests.Request;
 import dev.warren.engine.flow.TurnRows;
+import dev.warren.engine.output.OutputWrites;
 import dev.warren.engine.retention.Retention.Removed;
 import dev.warren.engine.search.TaskQuery.Place;
 import dev.warren.engine.task.AfterCommit;
@@ -64,7 +65,12 @@ public final class Retention {
    * @return how many tasks were deleted: call again while it is {@code limit}
    */
   public int prune(Instant finishedBefore, Instant openBefore, int limit) {
-    int pruned = database.write(() -> pruneTasks(finishedBefore, limit));
+    return prune(finishedBefore, finishedBefore, openBefore, limit);
+  }
+
+  /** As above, with another timestamp for the tasks that belong to no group. */
+  int prune(Instant singleBefore, Instant finishedBefore, Instant openBefore, int limit) {
+    int pruned = database.write(() -> pruneTasks(singleBefore, limit));
     database.write(() -> dropOpenGroups(openBefore));
     Place checked = new Place(Instant.EPOCH, new UUID(0, 0));
     while (pruned < limit) {
@@ -151,14 +157,32 @@ public final class Retention {
         removed += task.getValue();
       }
     }
+    removeContentsOf(ids);
+    return new Removed(ids.size(), removed);
+  }
+
+  /**
+   * Removes all that callers and workers have written into finished parts. Their groups keep their
+   * counts. Within a transaction.
+   */
+  public void emptyParts(List<UUID> parts) {
+    removeContentsOf(parts);
+    update("delete from task_attempt where task_id = any(:ids)", parts);
+    update("delete from task_label where task_id = any(:ids)", parts);
+    update(
+        "update task set error_message = null, error_fingerprint = null, labels = null, headers = null, flow = null where id = any(:ids)",
+        parts);
+  }
+
+  private void removeContentsOf(List<UUID> ids) {
     update("delete from task_content where task_id = any(:ids)", ids);
     update("delete from task_log where task_id = any(:ids)", ids);
     TaskRows.removeSteps(database, ids);
+    OutputWrites.removeContents(database, ids);
     update(
         "update task set result = null, error_trace = null, content_bytes = 0, result_bytes = 0"
             + " where id = any(:ids)",
         ids);
-    return new Removed(ids.size(), removed);
   }
 
   private void dropOpenGroups(Instant openBefore) {

@@ -15,6 +15,7 @@ import dev.warren.engine.durable.StepStore;
 import dev.warren.engine.durable.UnfinishedTasks;
 import dev.warren.engine.flow.AdmissionRound;
 import dev.warren.engine.flow.FlowReads;
+import dev.warren.engine.flow.KeyLimits;
 import dev.warren.engine.flow.LimitRows;
 import dev.warren.engine.group.GroupLifecycle;
 import dev.warren.engine.history.AuditTrail;
@@ -25,6 +26,7 @@ import dev.warren.engine.intake.IntakeRows;
 import dev.warren.engine.intake.Recipients;
 import dev.warren.engine.load.Backlogs;
 import dev.warren.engine.observe.ObservedTasks;
+import dev.warren.engine.output.Outputs;
 import dev.warren.engine.queue.Pauses;
 import dev.warren.engine.queue.QueueNames;
 import dev.warren.engine.result.CancelStatements;
@@ -67,11 +69,13 @@ import org.springframework.jdbc.core.JdbcTemplate;
   FlowReads.class,
   GroupLifecycle.class,
   IntakeRows.class,
+  KeyLimits.class,
   KnownSecrets.class,
   KnownValues.class,
   LimitRows.class,
   ObservedTasks.class,
   OutboxClaims.class,
+  Outputs.class,
   Pauses.class,
   ProducerInstances.class,
   QueueNames.class,

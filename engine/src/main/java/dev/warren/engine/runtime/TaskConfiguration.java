@@ -6,6 +6,7 @@ import dev.warren.WarrenException.BrokerUnavailableException;
 import dev.warren.control.ControlSender;
 import dev.warren.control.LostTaskDetector;
 import dev.warren.engine.ProducerProperties;
+import dev.warren.engine.TaskProperties;
 import dev.warren.engine.accept.AsyncSubmissionStore;
 import dev.warren.engine.accept.CallerTrace;
 import dev.warren.engine.accept.FirstPublish;
@@ -38,6 +39,7 @@ import dev.warren.engine.result.TaskWatch;
 import dev.warren.engine.retention.FinishedBytes;
 import dev.warren.engine.retention.Housekeeping;
 import dev.warren.engine.retention.Retention;
+import dev.warren.engine.retention.TaskRetention;
 import dev.warren.engine.search.QueryStore;
 import dev.warren.engine.task.AfterCommit;
 import dev.warren.engine.task.TaskCapacity;
@@ -80,7 +82,7 @@ import org.springframework.context.annotation.Import;
 
 /** Assembles the classes that move tasks between the store and the broker. */
 @Configuration(proxyBeanMethods = false)
-@EnableConfigurationProperties(ProducerProperties.class)
+@EnableConfigurationProperties({ProducerProperties.class, TaskProperties.class})
 @Import({
   PublishedMarker.class,
   DurableTasks.class,
@@ -181,19 +183,20 @@ class TaskConfiguration {
 
   @Bean(destroyMethod = "close")
   Housekeeping housekeeping(
+      Database database,
       Retention store,
       TaskCapacity capacity,
       FinishedBytes finished,
       List<OldRows> others,
       ProducerProperties properties,
+      TaskProperties tasks,
       Clock clock) {
     Housekeeping housekeeping =
         new Housekeeping(
-            store,
             capacity,
             finished,
             others.stream().<Predicate<Instant>>map(rows -> rows::prune).toList(),
-            properties.retention(),
+            new TaskRetention(database, store, properties.retention(), tasks.retentionRules()),
             clock);
     housekeeping.start();
     return housekeeping;

@@ -125,8 +125,25 @@ public final class CodeDeclarations {
    * @throws RefusalException if the definition is not valid here
    */
   void declare(String id, @Nullable JsonNode definition, Instant build, boolean isBinding) {
+    declare(id, definition, null, build, isBinding);
+  }
+
+  /**
+   * As above.
+   *
+   * @param initialDelay from the first declaration of an interval to its first tick, or null
+   */
+  void declare(
+      String id,
+      @Nullable JsonNode definition,
+      @Nullable Duration initialDelay,
+      Instant build,
+      boolean isBinding) {
     Instant now = DatabaseTime.micros(clock.instant());
-    ScheduleDefinition schedule = definition == null ? null : reader.read(id, definition, now);
+    ScheduleDefinition schedule =
+        definition == null
+            ? null
+            : reader.read(id, withStart(id, definition, initialDelay, now), now);
     Declaration declaration =
         new Declaration(
             schedule == null ? OFF : schedule.fields().toString(),
@@ -147,6 +164,24 @@ public final class CodeDeclarations {
               ? null
               : ScheduleChange.to(changed(before, known, schedule, declaration));
         });
+  }
+
+  /** Gives an interval its first tick. Later declarations keep it, so a restart moves no tick. */
+  private JsonNode withStart(
+      String id, JsonNode definition, @Nullable Duration initialDelay, Instant now) {
+    if (initialDelay == null || !(definition.at("/when/0") instanceof ObjectNode)) {
+      return definition;
+    }
+    Instant first = now.plus(initialDelay.isZero() ? Duration.ofNanos(1) : initialDelay);
+    String start =
+        store
+            .find(id)
+            .map(StoredSchedule::declaration)
+            .map(known -> Schedules.json(known.json()).path("start").stringValue(null))
+            .orElse(Ticks.roundedUp(first).toString());
+    ObjectNode fields = ((ObjectNode) definition).deepCopy().put("start", start);
+    ((ObjectNode) fields.at("/when/0")).put("anchor", start);
+    return fields;
   }
 
   /** Whether a known declaration makes a new one superfluous. */

@@ -136,8 +136,14 @@ public final class DueSchedules {
           return past.tasks().isEmpty() ? null : past;
         }
         Situation situation = new Situation(locked.isRunning(), locked.buffered());
+        Progress progress =
+            FixedDelay.applied(
+                schedule,
+                before.progress(),
+                () -> locked.isRunning() ? now : store.lastEnd(before.id()),
+                now);
         Decision decision =
-            Firing.decide(schedule.ticks(), schedule.policy(), before.progress(), situation, now);
+            Firing.decide(schedule.ticks(), schedule.policy(), progress, situation, now);
         List<NewRow> rows = tasks(schedule, before.progress(), decision);
         String failures = rows.isEmpty() ? null : failures(schedule, before);
         if (failures != null) {

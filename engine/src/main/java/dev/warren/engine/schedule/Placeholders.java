@@ -4,6 +4,7 @@ import dev.warren.engine.request.FieldErrors;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -17,7 +18,7 @@ import tools.jackson.databind.node.ObjectNode;
  * Replaces {@code ${tick}}, {@code ${previousTick}} and {@code ${scheduleId}} in the strings of
  * arguments. {@code $$&#123;} writes {@code $&#123;}.
  */
-final class Placeholders {
+public final class Placeholders {
 
   private static final Set<String> NAMES = Set.of("tick", "previousTick", "scheduleId");
   private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\$\\{|\\$\\{([^}]*)}");
@@ -83,17 +84,28 @@ final class Placeholders {
    * The value with all placeholders replaced. A string that is only one without a value is null.
    */
   JsonNode fill(JsonNode value) {
+    return inStrings(value, this::filled);
+  }
+
+  /** The value that {@link #fill} turns into this one. */
+  public static JsonNode escaped(JsonNode value) {
+    return inStrings(value, text -> NODES.stringNode(text.replace("${", "$${")));
+  }
+
+  private static JsonNode inStrings(JsonNode value, Function<String, JsonNode> change) {
     if (value.isString()) {
-      return filled(value.asString());
+      return change.apply(value.asString());
     }
     if (value.isArray()) {
       ArrayNode array = NODES.arrayNode(value.size());
-      value.forEach(element -> array.add(fill(element)));
+      value.forEach(element -> array.add(inStrings(element, change)));
       return array;
     }
     if (value.isObject()) {
       ObjectNode object = NODES.objectNode();
-      value.properties().forEach(field -> object.set(field.getKey(), fill(field.getValue())));
+      value
+          .properties()
+          .forEach(field -> object.set(field.getKey(), inStrings(field.getValue(), change)));
       return object;
     }
     return value;

@@ -36,9 +36,10 @@ final class ScheduleChanges {
   /** Surplus runs are removed once in this many changes. */
   private static final int TRIM_EACH = 50;
 
+  /** In the order of the index, so that a pass does not sort all schedules that are due. */
   private static final String DUE =
-      "select * from schedule where status = 'ACTIVE' and next_at <= :now"
-          + " order by case when held_since is null then 0 else 1 end, next_at limit :limit for update skip locked";
+      "select * from schedule where status = 'ACTIVE' and next_at <= :now and held_since is %s"
+          + " order by next_at limit :limit for update skip locked";
 
   private static final String WAITING =
       "select * from schedule where buffered > 0 and status = 'ACTIVE' and not exists (select 1"
@@ -106,15 +107,12 @@ final class ScheduleChanges {
         database.write(
             () -> {
               Map<String, StoredSchedule> found = new LinkedHashMap<>();
-              for (String sql : List.of(DUE, WAITING, BACKFILLED)) {
-                database
-                    .sql(sql)
-                    .param("now", SqlValues.time(now))
-                    .param("limit", limit)
-                    .query(ScheduleRows::schedule)
-                    .list()
-                    .forEach(schedule -> found.putIfAbsent(schedule.id(), schedule));
+              lock(DUE.formatted("null"), now, limit, found);
+              if (found.size() < limit) { // those that wait for room must not crowd out the others
+                lock(DUE.formatted("not null"), now, limit - found.size(), found);
               }
+              lock(WAITING, now, limit, found);
+              lock(BACKFILLED, now, limit, found);
               return found.isEmpty()
                   ? new Fired(0, 0, 0)
                   : fire(now, List.copyOf(found.values()), decide);
@@ -123,6 +121,16 @@ final class ScheduleChanges {
       FailPoint.S0_COMMITTED.hit();
     }
     return fired;
+  }
+
+  private void lock(String sql, Instant now, int limit, Map<String, StoredSchedule> found) {
+    database
+        .sql(sql)
+        .param("now", SqlValues.time(now))
+        .param("limit", limit)
+        .query(ScheduleRows::schedule)
+        .list()
+        .forEach(schedule -> found.putIfAbsent(schedule.id(), schedule));
   }
 
   private Fired fire(

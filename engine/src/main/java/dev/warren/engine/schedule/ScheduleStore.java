@@ -91,6 +91,20 @@ public final class ScheduleStore {
                 .list());
   }
 
+  /** Active schedules whose next tick was due before a timestamp, the latest last. */
+  public List<StoredSchedule> late(Instant before, int limit) {
+    return database.read(
+        () ->
+            database
+                .sql(
+                    "select * from schedule where next_at %s and next_at < :before and status = 'ACTIVE' order by next_at limit :limit"
+                        .formatted(SqlValues.IS_SET))
+                .param("before", SqlValues.time(before))
+                .param("limit", limit)
+                .query(ScheduleRows::schedule)
+                .list());
+  }
+
   /** How many schedules there are. */
   public int count() {
     return database.read(
@@ -217,6 +231,21 @@ public final class ScheduleStore {
           return null;
         });
     return handled;
+  }
+
+  /** When a task of a schedule has ended last; null if the store has no such task. */
+  @Nullable Instant lastEnd(String schedule) {
+    return database
+        .read(
+            () ->
+                database
+                    .sql(
+                        "select finished_at from task where schedule_id = :schedule"
+                            + " and finished_at is not null order by finished_at desc limit 1")
+                    .param("schedule", schedule)
+                    .query((row, index) -> TaskRows.present(TaskRows.timestamp(row, "finished_at")))
+                    .optional())
+        .orElse(null);
   }
 
   private record Ended(UUID id, TaskState state) {}

@@ -14,8 +14,10 @@ import dev.warren.engine.schedule.StoredSchedule.Revision;
 import dev.warren.engine.schedule.StoredSchedule.Status;
 import dev.warren.engine.task.NotAcceptedException;
 import dev.warren.engine.task.NotAcceptedException.Reason;
+import dev.warren.rabbit.connection.Deadline;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -29,11 +31,15 @@ import tools.jackson.databind.JsonNode;
  */
 public final class Schedules {
 
-  static final int MOST = 100_000;
+  static final int MOST = 1_000_000;
+
+  private static final Duration COUNT_HOLDS = Duration.ofSeconds(10);
 
   private final ScheduleStore store;
   private final ScheduleReader reader;
   private final Clock clock;
+  private Deadline counted = Deadline.in(Duration.ZERO); // guarded by this, as is the next
+  private int count;
 
   public Schedules(ScheduleStore store, ScheduleReader reader, Clock clock) {
     this.store = store;
@@ -95,10 +101,19 @@ public final class Schedules {
     }
   }
 
+  /** Counting reads all schedules, so it does not happen for each new one. */
+  private synchronized boolean isFull() {
+    if (counted.hasPassed() || count >= MOST) {
+      count = store.count();
+      counted = Deadline.in(COUNT_HOLDS);
+    }
+    return count++ >= MOST;
+  }
+
   /** A new schedule. */
   StoredSchedule created(
       ScheduleDefinition schedule, @Nullable Declaration declaration, Instant now) {
-    if (store.count() >= MOST) {
+    if (isFull()) {
       throw new NotAcceptedException(
           Reason.STORE_FULL, "there are %d schedules, which is the limit".formatted(MOST));
     }

@@ -72,6 +72,13 @@ public final class Ticks {
         .orElse(null);
   }
 
+  /** Whether a timestamp lies between start and end, and no exception excludes it. */
+  boolean allows(Instant tick) {
+    return (window.start() == null || !tick.isBefore(window.start()))
+        && (window.end() == null || !tick.isAfter(window.end()))
+        && zones.stream().allMatch(zoned -> zoned.except.skip(tick).equals(tick));
+  }
+
   /** The time zone in which a tick was asked for. */
   ZoneId zoneOf(Instant tick) {
     return zones.stream()
@@ -132,6 +139,11 @@ public final class Ticks {
       lookBack = lookBack.multipliedBy(4);
     }
     return null;
+  }
+
+  /** The first whole second that is not before a timestamp. */
+  static Instant roundedUp(Instant timestamp) {
+    return Instant.ofEpochSecond(timestamp.getEpochSecond() + Integer.signum(timestamp.getNano()));
   }
 
   Duration jitter() {

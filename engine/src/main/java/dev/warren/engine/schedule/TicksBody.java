@@ -62,7 +62,9 @@ public record TicksBody(
           @ErrorDetail("must be a duration from 1s to 366d" + EXAMPLES)
           @Schema(example = "15m")
           @Nullable Duration every,
-      @Schema(description = "one of the ticks of every") @Nullable OffsetDateTime anchor) {}
+      @Schema(description = "one of the ticks of every") @Nullable OffsetDateTime anchor,
+      @Schema(description = "whether every counts from the end of the last task")
+          @Nullable Boolean afterEnd) {}
 
   @Schema(
       description = "times without a tick",

@@ -52,7 +52,8 @@ public final class TicksInWords {
       return "at %d listed timestamps".formatted(at.size());
     }
     Duration every = DurationText.parse(time.path("every").asString(""));
-    return every == null ? null : "every " + interval(every);
+    String from = time.has(FixedDelay.MEMBER) ? ", counted from the end of the last task" : "";
+    return every == null ? null : "every " + interval(every) + from;
   }
 
   private static String interval(Duration every) {

@@ -71,6 +71,9 @@ final class TicksReader {
       errors.add("/end", "must not be before /start");
     }
     Duration jitter = Objects.requireNonNullElse(body.jitter(), Duration.ZERO);
+    if (times.findValue(FixedDelay.MEMBER) != null && (when.size() > 1 || !jitter.isZero())) {
+      errors.add("/when", "with afterEnd must have no other element, and the schedule no jitter");
+    }
     if (body.except() == null) {
       normal.putNull("except");
     } else {
@@ -144,6 +147,9 @@ final class TicksReader {
     }
     Instant anchor = Objects.requireNonNullElse(second(body.anchor()), Instant.EPOCH);
     normal.put("every", DurationText.of(body.every())).put("anchor", anchor.toString());
+    if (Boolean.TRUE.equals(body.afterEnd())) {
+      normal.put(FixedDelay.MEMBER, true);
+    }
     return new IntervalTicks(body.every(), anchor);
   }
 

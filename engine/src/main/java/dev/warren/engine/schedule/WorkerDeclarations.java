@@ -10,6 +10,7 @@ import dev.warren.engine.worker.KnownWorker;
 import dev.warren.engine.worker.WorkerRegistry;
 import dev.warren.rabbit.connection.OncePerMinute;
 import dev.warren.rabbit.connection.Threads;
+import dev.warren.schedule.DurationText;
 import dev.warren.wire.codec.OneLine;
 import java.time.DateTimeException;
 import java.time.Duration;
@@ -194,7 +195,11 @@ public final class WorkerDeclarations implements AutoCloseable {
       JsonNode definition =
           isOff(schedule) ? null : declarations.withQueue(id, schedule.path("definition"), queues);
       declarations.declare(
-          id, definition, declared.build, schedule.path("override").asBoolean(false));
+          id,
+          definition,
+          DurationText.parse(schedule.path("initialDelay").asString("")),
+          declared.build,
+          schedule.path("override").asBoolean(false));
       noted.put(id, new Noted(declared, queues, now));
       fault(id, definition == null ? null : declarations.unreachable(id, definition, queues));
     } catch (RefusalException | NotAcceptedException e) {

@@ -84,6 +84,11 @@ final class ArgumentSearch {
   }
 
   private static boolean matches(Condition condition, Content content) {
+    if (condition.field() == Field.ARG) {
+      List<JsonNode> both = List.of(read(content.args()), read(content.kwargs()));
+      return condition.values().stream()
+          .anyMatch(value -> both.stream().anyMatch(all -> has(all, ((Argument) value).text())));
+    }
     JsonNode all = read(condition.field() == Field.ARGS ? content.args() : content.kwargs());
     return condition.values().stream()
         .map(Argument.class::cast)
@@ -95,6 +100,13 @@ final class ArgumentSearch {
               }
               return at.isValueNode() && matches(at, argument.text());
             });
+  }
+
+  /** Whether a value at any depth matches. */
+  private static boolean has(JsonNode all, String wanted) {
+    return all.isValueNode()
+        ? matches(all, wanted)
+        : all.valueStream().anyMatch(part -> has(part, wanted));
   }
 
   private static boolean matches(JsonNode value, String wanted) {

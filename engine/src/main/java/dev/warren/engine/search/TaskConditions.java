@@ -4,18 +4,39 @@ import dev.warren.engine.db.SqlValues;
 import dev.warren.engine.search.TaskFilter.Condition;
 import dev.warren.engine.search.TaskFilter.Field;
 import dev.warren.engine.search.TaskFilter.Value;
+import dev.warren.engine.task.Flow;
 import dev.warren.engine.task.TaskRows;
 import dev.warren.engine.task.TaskState;
+import dev.warren.wire.step.PlanFormat;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * A search as SQL, without its conditions on the state: {@link TaskFilter#states} has them. All
  * values are parameters.
  */
 public final class TaskConditions {
+
+  /** As {@code StepState.Wait#reason}, and what tasks without steps wait for. */
+  private static final String WAITING =
+      """
+      case
+        when exists (select 1 from turn where task_id = id and waits_in is not null) then 'turn'
+        when state = 'SCHEDULED' and run_state like '%"waits":{%' then case
+          when run_state like '%,"signal":"%' or run_state like '%,"signals":{"%' then 'signal'
+          when run_state like '%,"open":-1%' then 'repair'
+          when run_state like '%{"step":null%' or run_state like '%,"children":"%' then 'children'
+          else 'sleep' end
+        when due_at is not null then 'delay'
+        when queue in (select p.queue from queue_pause p where p.paused) then 'pause'
+        when state in ('SCHEDULED', 'QUEUED', 'RETRYING') then 'slot'
+      end""";
+
+  /** How many tasks above a task are asked whether they were retried. */
+  private static final int ANCESTORS = 4;
 
   private final Map<String, Object> parameters = new LinkedHashMap<>();
   private final Set<Field> missing;
@@ -74,10 +95,13 @@ public final class TaskConditions {
   private static boolean isIndexed(Condition condition) {
     return switch (condition.field()) {
       case SUBMITTED -> !condition.isNegated() && condition.values().size() == 1;
-      case ID, GROUP, FINGERPRINT, TRACE, LABEL -> !condition.isNegated();
+      case GROUP, FINGERPRINT, TRACE, LABEL -> !condition.isNegated();
       case SCHEDULE ->
           !condition.isNegated()
               && condition.values().stream().allMatch(TaskFilter.Exact.class::isInstance);
+      case ID, PARENT ->
+          !condition.isNegated()
+              && condition.values().stream().allMatch(TaskFilter.Id.class::isInstance);
       default -> false;
     };
   }
@@ -87,10 +111,16 @@ public final class TaskConditions {
     if (missing.contains(condition.field())) {
       return condition.isNegated() ? "" : " and false";
     }
+    if (condition.field() == Field.PARENT || condition.field() == Field.IS) {
+      return (condition.isNegated() ? " and not " : " and ")
+          + condition.values().stream()
+              .map(condition.field() == Field.IS ? this::ofKind : this::ofParent)
+              .collect(Collectors.joining(" or ", "(", ")"));
+    }
     String column = column(condition.field());
     String any =
         condition.values().stream()
-            .map(value -> sql(column, value))
+            .map(value -> sql(column, inColumn(condition.field(), value)))
             .collect(Collectors.joining(" or "));
     if (condition.field() == Field.LABEL) {
       // not IN: under NOT, PostgreSQL would read a long list of ids anew for each task
@@ -104,10 +134,52 @@ public final class TaskConditions {
         : " and (" + any + ")";
   }
 
+  /** Only the steps of a parent have an index that leads to its children. */
+  private String ofParent(Value value) {
+    return value instanceof TaskFilter.Id parent
+        ? "id in (select child_id from task_step where child_id is not null and task_id = "
+            + parameter(parent.id())
+            + ")"
+        : "parent_id is null";
+  }
+
+  /** Observed tasks have no retries. */
+  private String ofKind(Value kind) {
+    if (kind.equals(new TaskFilter.Exact("root"))) {
+      return "parent_id is null";
+    }
+    return missing.contains(Field.PARENT) ? "false" : retried("task", ANCESTORS);
+  }
+
+  /** The retry of a task also repeats the children that have not succeeded, but not its undo. */
+  private static String retried(String row, int above) {
+    String itself = row + ".retried_as is not null";
+    return above == 0
+        ? itself
+        : "%1$s or (%2$s.parent_id is not null and %2$s.state <> 'SUCCEEDED' and %2$s.task <> '%3$s' and exists (select 1 from task %4$s where %4$s.id = %2$s.parent_id and (%5$s)))"
+            .formatted(
+                itself, row, PlanFormat.UNDO, "up" + above, retried("up" + above, above - 1));
+  }
+
+  /**
+   * Key and limits are parts of the JSON of a {@link Flow}, whose texts have no bare quotation
+   * marks.
+   */
+  private static Value inColumn(Field field, Value value) {
+    if (!(value instanceof TaskFilter.Exact exact)
+        || (field != Field.KEY && field != Field.LIMIT)) {
+      return value;
+    }
+    String json = JsonMapper.shared().writeValueAsString(exact.text());
+    return field == Field.KEY
+        ? new TaskFilter.Start("{\"key\":" + json + ",")
+        : new TaskFilter.Text("*,\"limits\":[*" + json + "*],\"unique\":*");
+  }
+
   private static String column(Field field) {
     return switch (field) {
       case ID, LABEL -> "id";
-      case ARGS, KWARGS -> throw new IllegalArgumentException("see ArgumentSearch");
+      case ARG, ARGS, KWARGS -> throw new IllegalArgumentException("see ArgumentSearch");
       case GROUP -> "group_id";
       case STATE -> "state";
       case TASK -> "task";
@@ -128,6 +200,9 @@ public final class TaskConditions {
       case HELD -> "case when " + TaskRows.HELD + " then 'true' else 'false' end";
       case APPLICATION -> "application";
       case VERSION -> "app_version";
+      case PARENT, IS -> "parent_id";
+      case KEY, LIMIT -> "flow";
+      case WAITING -> WAITING;
     };
   }
 
@@ -136,7 +211,11 @@ public final class TaskConditions {
       return sql(column, both.one()) + " and " + sql(column, both.other());
     }
     if (value instanceof TaskFilter.Text text) {
-      return column + " like " + parameter(like(text.pattern())) + " escape '\\'";
+      String asText = column.equals("id") ? "cast(id as varchar)" : column;
+      return asText + " like " + parameter(like(text.pattern())) + " escape '\\'";
+    }
+    if (value instanceof TaskFilter.Start start) {
+      return "position(" + parameter(start.text()) + " in " + column + ") = 1";
     }
     if (value instanceof TaskFilter.Exact exact) {
       return column + " = " + parameter(exact.text());

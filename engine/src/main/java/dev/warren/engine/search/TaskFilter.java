@@ -27,6 +27,8 @@ public record TaskFilter(List<Condition> conditions) {
         Set<TaskState> named = EnumSet.noneOf(TaskState.class);
         condition.values().forEach(value -> named.addAll(((States) value).states()));
         possible.removeIf(state -> named.contains(state) == condition.isNegated());
+      } else if (condition.field() == Field.WAITING && !condition.isNegated()) {
+        possible.removeIf(state -> state.isFinished() || state == TaskState.STARTED);
       }
     }
     return possible;
@@ -60,13 +62,19 @@ public record TaskFilter(List<Condition> conditions) {
     HELD,
     APPLICATION,
     VERSION,
+    PARENT,
+    KEY,
+    LIMIT,
+    WAITING,
+    IS,
     LABEL,
+    ARG,
     ARGS,
     KWARGS;
 
     /** Whether the arguments have the value. */
     public boolean isArguments() {
-      return this == ARGS || this == KWARGS;
+      return this == ARG || this == ARGS || this == KWARGS;
     }
   }
 
@@ -83,6 +91,9 @@ public record TaskFilter(List<Condition> conditions) {
 
   /** A text in which {@code *} stands for any characters. */
   public record Text(String pattern) implements Value {}
+
+  /** A text that begins like this. */
+  record Start(String text) implements Value {}
 
   /** A text that is the same. */
   public record Exact(String text) implements Value {}

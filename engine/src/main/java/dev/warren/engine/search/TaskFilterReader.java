@@ -8,6 +8,7 @@ import dev.warren.engine.search.TaskFilter.Value;
 import dev.warren.engine.task.ObservedTask;
 import dev.warren.engine.task.TaskState;
 import dev.warren.schedule.DurationText;
+import dev.warren.wire.Turn;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -58,6 +59,10 @@ public final class TaskFilterReader {
   private static final Map<String, String> STATE_WORDS =
       Map.of("RUNNING", "STARTED", "CANCELLED", "REVOKED", "CANCELED", "REVOKED");
 
+  private static final List<String> WAITS =
+      List.of("slot", "turn", "pause", "delay", "sleep", "signal", "children", "repair");
+
+  private static final Pattern END_OF_ID = Pattern.compile("[*][0-9a-f]{12}");
   private static final Pattern RANGE = Pattern.compile("(?s)(.+?)\\.\\.(.+)");
   private static final Pattern LIMIT = Pattern.compile("([<>])(.+)");
   private static final Duration LONGEST_DURATION = Duration.ofDays(999_999_999);
@@ -246,17 +251,29 @@ public final class TaskFilterReader {
               text.contains("*") ? new TaskFilter.Text(text) : new TaskFilter.Exact(text);
           case TASK, QUEUE, WORKER, ERROR, APPLICATION, VERSION -> new TaskFilter.Text(text);
           case HELD -> small.matches("true|false") ? new TaskFilter.Exact(small) : null;
+          case KEY -> new TaskFilter.Exact(text);
+          case LIMIT -> Turn.NAME.matcher(text).matches() ? new TaskFilter.Exact(text) : null;
+          case WAITING -> WAITS.contains(small) ? new TaskFilter.Exact(small) : null;
+          case IS -> small.matches("root|retried") ? new TaskFilter.Exact(small) : null;
           case FINGERPRINT ->
               FINGERPRINT.matcher(small).matches() ? new TaskFilter.Exact(small) : null;
           case TRACE -> TRACE.matcher(small).matches() ? TaskFilter.TextRange.ofTrace(small) : null;
           case ID, GROUP ->
-              id(text) != null || (field == Field.ID && takesAnyId)
-                  ? new TaskFilter.Id(ObservedTask.idOf(text))
-                  : null;
+              field == Field.ID && END_OF_ID.matcher(small).matches()
+                  ? new TaskFilter.Text(small)
+                  : id(text) != null || (field == Field.ID && takesAnyId)
+                      ? new TaskFilter.Id(ObservedTask.idOf(text))
+                      : null;
+          case PARENT ->
+              small.equals("none")
+                  ? new TaskFilter.Exact(small)
+                  : id(text) == null ? null : new TaskFilter.Id(UUID.fromString(text));
           case STATE -> states(text.toUpperCase(Locale.ROOT));
           case SUBMITTED, STARTED, FINISHED, DUE -> time(text);
-          case LABEL -> new TaskFilter.Label(text, null);
+          case LABEL ->
+              LABEL_NAME.matcher(text).matches() ? new TaskFilter.Label(text, null) : null;
           case RUN, WAIT -> length(text);
+          case ARG -> new TaskFilter.Argument(List.of(), text);
           case ARGS, KWARGS -> null; // without a path
           case ATTEMPTS, RETRIES -> numbers(text);
         };
@@ -277,7 +294,13 @@ public final class TaskFilterReader {
       case TRACE -> "use the 32 digits of a trace";
       case ID, GROUP -> "use a UUID";
       case HELD -> "use true or false";
+      case KEY -> "use the whole key";
+      case LIMIT -> "use the whole name of a limit";
+      case WAITING -> "use " + String.join(", ", WAITS);
+      case IS -> "use root or retried";
+      case PARENT -> "use the UUID of a task, or none";
       case LABEL -> "use label:name or label.name:value";
+      case ARG -> "use a value; * matches any characters";
       case ARGS -> "use args.0:7 or args.0.name:value";
       case KWARGS -> "use kwargs.name:value";
       case STATE ->

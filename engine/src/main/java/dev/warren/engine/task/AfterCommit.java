@@ -2,8 +2,10 @@ package dev.warren.engine.task;
 
 import dev.warren.engine.db.Database;
 import java.util.List;
+import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
+import java.util.function.ObjLongConsumer;
 
 /**
  * Collects what follows the commit of a transaction. Code inside a transaction only adds to it, so
@@ -13,6 +15,8 @@ public final class AfterCommit {
   // Each is set once, when its receiver is created.
   private volatile Consumer<StoredTask> waiters = task -> {};
   private volatile Consumer<List<StoredTask>> workers = tasks -> {};
+  private volatile ObjLongConsumer<UUID> readers = (task, changes) -> {};
+  private volatile Consumer<UUID> outputEnds = task -> {};
   private volatile Runnable relay = () -> {};
   private volatile Consumer<Boolean> admission = onlyStarts -> {};
   private volatile IntConsumer capacity = tasks -> {};
@@ -20,7 +24,19 @@ public final class AfterCommit {
 
   /** Tells those who wait for these tasks. */
   public void changed(List<StoredTask> tasks) {
-    Database.afterCommit(() -> tasks.forEach(waiters));
+    Database.afterCommit(
+        () -> {
+          tasks.forEach(waiters);
+          tasks.stream()
+              .filter(task -> task.state().isFinished())
+              .map(StoredTask::id)
+              .forEach(outputEnds);
+        });
+  }
+
+  /** Tells the readers of a task that its values and streams have had so many changes. */
+  public void wrote(UUID task, long changes) {
+    Database.afterCommit(() -> readers.accept(task, changes));
   }
 
   /** Asks the workers to skip or stop these tasks. */
@@ -56,6 +72,11 @@ public final class AfterCommit {
 
   public void onChanged(Consumer<StoredTask> receiver) {
     waiters = receiver;
+  }
+
+  public void onOutput(ObjLongConsumer<UUID> written, Consumer<UUID> ended) {
+    readers = written;
+    outputEnds = ended;
   }
 
   public void onStop(Consumer<List<StoredTask>> receiver) {

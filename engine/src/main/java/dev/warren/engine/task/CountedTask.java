@@ -59,7 +59,7 @@ public record CountedTask(
         endedAt == null ? null : Duration.between(startedAt, endedAt),
         task.attempts() > 1 || task.generation() > 0
             ? null
-            : Duration.between(dueAt(task), startedAt));
+            : Duration.between(dueAt(task), Objects.requireNonNull(task.firstStartedAt())));
   }
 
   private static @Nullable TaskOutcome outcome(TaskState state) {

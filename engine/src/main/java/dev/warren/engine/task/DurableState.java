@@ -2,6 +2,7 @@ package dev.warren.engine.task;
 
 import dev.warren.wire.step.CodeVersion;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
@@ -22,11 +23,17 @@ public record DurableState(
     int retriesBefore,
     List<String> heldBy,
     List<String> warnings,
-    boolean skipsUndo) {
-  public static final DurableState NONE = new DurableState(null, 0, 0, List.of(), List.of(), false);
+    boolean skipsUndo,
+    TaskStory story) {
+  public static final DurableState NONE =
+      new DurableState(null, 0, 0, List.of(), List.of(), false, TaskStory.NONE);
 
   private static final int MOST_BUILDS = 20;
   private static final int MOST_WARNINGS = 5;
+
+  public DurableState {
+    story = Objects.requireNonNullElse(story, TaskStory.NONE);
+  }
 
   public static DurableState read(@Nullable String text) {
     return text == null ? NONE : JsonMapper.shared().readValue(text, DurableState.class);
@@ -50,17 +57,17 @@ public record DurableState(
   }
 
   public DurableState runBy(@Nullable CodeVersion other) {
-    return new DurableState(other, round, retriesBefore, heldBy, warnings, skipsUndo);
+    return new DurableState(other, round, retriesBefore, heldBy, warnings, skipsUndo, story);
   }
 
   /** After a new step of a task that has had this many retries. */
   public DurableState advanced(int retries) {
-    return new DurableState(code, round, retries, List.of(), warnings, skipsUndo);
+    return new DurableState(code, round, retries, List.of(), warnings, skipsUndo, story);
   }
 
   /** The task gets its retries anew. */
   public DurableState resumed(int retries) {
-    return new DurableState(code, round, retries, heldBy, warnings, skipsUndo);
+    return new DurableState(code, round, retries, heldBy, warnings, skipsUndo, story);
   }
 
   /** The build of the last run has held the task. */
@@ -73,7 +80,8 @@ public record DurableState(
             retriesBefore,
             latest(heldBy, List.of(code.build()), MOST_BUILDS),
             warnings,
-            skipsUndo);
+            skipsUndo,
+            story);
   }
 
   public DurableState warned(List<String> more) {
@@ -82,15 +90,26 @@ public record DurableState(
             .map(text -> TaskStateMachine.shortened(text, TaskStateMachine.LONGEST_NOTE))
             .toList();
     return new DurableState(
-        code, round, retriesBefore, heldBy, latest(warnings, brief, MOST_WARNINGS), skipsUndo);
+        code,
+        round,
+        retriesBefore,
+        heldBy,
+        latest(warnings, brief, MOST_WARNINGS),
+        skipsUndo,
+        story);
   }
 
   public DurableState continued(int retries) {
-    return new DurableState(code, round + 1, retries, List.of(), warnings, skipsUndo);
+    return new DurableState(
+        code, round + 1, retries, List.of(), warnings, skipsUndo, story.continued());
+  }
+
+  public DurableState with(TaskStory other) {
+    return new DurableState(code, round, retriesBefore, heldBy, warnings, skipsUndo, other);
   }
 
   public DurableState withoutUndo() {
-    return new DurableState(code, round, retriesBefore, heldBy, warnings, true);
+    return new DurableState(code, round, retriesBefore, heldBy, warnings, true, story);
   }
 
   private static List<String> latest(List<String> known, List<String> more, int most) {

@@ -33,6 +33,19 @@ public record Identity(Database database) {
     return tasks;
   }
 
+  /** The tasks that run those of these tasks again that were retried. */
+  public Map<UUID, UUID> retries(Collection<UUID> ids) {
+    Map<UUID, UUID> retries = new HashMap<>();
+    database
+        .sql("select id, retried_as from task where id = any(:ids) and retried_as is not null")
+        .param("ids", SqlValues.ids(ids))
+        .query(
+            row -> {
+              retries.put(TaskRows.uuid(row, "id"), TaskRows.uuid(row, "retried_as"));
+            });
+    return retries;
+  }
+
   /** Lets the ids of duplicates lead to their tasks. */
   public void addAliases(Map<UUID, UUID> duplicates) {
     database.batch(

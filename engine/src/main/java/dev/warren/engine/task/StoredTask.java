@@ -81,6 +81,17 @@ public record StoredTask(
     return round == 0 ? first : Hash.uuid(first, "round\n" + round);
   }
 
+  /** Whether its last attempt has asked to run again later, without using up a retry. */
+  public boolean isSnoozing() {
+    return state == TaskState.RETRYING && error != null && error.type().equals(TaskError.SNOOZE);
+  }
+
+  /** When the first run of a durable task began; of any other, {@link #startedAt}. */
+  public @Nullable Instant firstStartedAt() {
+    Instant first = steps.durable().story().firstStartedAt();
+    return first == null ? startedAt : first;
+  }
+
   /** Whether it waits for a repair. */
   public boolean isHeld() {
     return StepState.Wait.REPAIR.equals(waitsFor());

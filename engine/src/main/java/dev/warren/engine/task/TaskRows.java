@@ -173,14 +173,12 @@ public final class TaskRows {
       @Nullable Instant heardAt,
       @Nullable ErrorFingerprint failure)
       throws SQLException {
-    Progress progress = task.progress();
     TaskError error = task.error();
     GroupPart part = task.part();
     to.text(task.state().name()).count(task.attempts()).count(task.retries());
     to.timestamp(task.dueAt()).text(task.worker());
     to.timestamp(task.startedAt()).timestamp(task.finishedAt());
-    to.number(progress == null ? null : progress.current());
-    to.number(progress == null ? null : progress.total());
+    bindProgress(to, task.progress());
     to.text(task.result()).text(error == null ? null : error.type());
     to.text(error == null ? null : error.message()).text(error == null ? null : error.trace());
     to.count(part == null ? null : part.done()).count(part == null ? null : part.failed());
@@ -188,6 +186,12 @@ public final class TaskRows {
     to.timestamp(publishAt).timestamp(heardAt);
     to.number(bytes(task.result(), error == null ? null : error.trace()));
     to.text(failure == null ? null : failure.id()).id(task.id());
+  }
+
+  public static ParameterBinder bindProgress(ParameterBinder to, @Nullable Progress progress)
+      throws SQLException {
+    return to.number(progress == null ? null : progress.current())
+        .number(progress == null ? null : progress.total());
   }
 
   public static long bytes(@Nullable String... texts) {

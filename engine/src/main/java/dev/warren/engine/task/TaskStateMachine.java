@@ -7,6 +7,7 @@ import dev.warren.wire.TaskError;
 import dev.warren.wire.TaskStatus;
 import dev.warren.wire.step.EndNote;
 import dev.warren.wire.step.PlanFormat;
+import dev.warren.wire.step.Ticket;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
@@ -24,9 +25,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <ol>
  *   <li><b>I1</b> The first final state wins, and nothing changes afterwards.
- *   <li><b>I2</b> Each failed attempt uses up one retry, however often its reply arrives. For that,
- *       the message of a retry must count higher than every attempt before: its header {@code
- *       retries} is the task's {@link StoredTask#attempts}.
+ *   <li><b>I2</b> Each failed attempt but a snooze uses up one retry, however often its reply
+ *       arrives. For that, the message of a retry must count higher than every attempt before: its
+ *       header {@code retries} is the task's {@link StoredTask#attempts}.
  *   <li><b>I3</b> A failed task with retries left is due again at {@link StoredTask#dueAt}.
  *   <li><b>I4</b> Of a claimed task, only replies with the highest ticket count, and the engine's
  *       own. {@link StepMachine} takes it back from STARTED to SCHEDULED while it waits.
@@ -84,7 +85,7 @@ public final class TaskStateMachine {
       return task;
     }
     return switch (update.status()) {
-      case STARTED, PROGRESS -> started(task, update);
+      case STARTED, PROGRESS -> started(task, update, now);
       case RETRY -> delayed(task, update);
       case FAILURE ->
           isOldFailure(task, update) ? task : failed(task, update, now, jitter, mayRunAgain);
@@ -92,11 +93,22 @@ public final class TaskStateMachine {
           part == null
               ? finished(task, update, TaskState.SUCCEEDED, now)
               : PartStateMachine.succeeded(task, part, update, now, mayRunAgain);
-      case REVOKED -> finished(task, update, revoked(update), now);
+      case REVOKED ->
+          isExpiryOfACopy(task, update) ? task : finished(task, update, revoked(update), now);
     };
   }
 
-  private static StoredTask started(StoredTask task, TaskUpdate update) {
+  /** A task may be published twice. What could not claim it must not end its run either. */
+  private static boolean isExpiryOfACopy(StoredTask task, TaskUpdate update) {
+    StepState.Run run = task.steps().run();
+    Long ticket = update.extras().ticket();
+    return revoked(update) == TaskState.EXPIRED
+        && task.state() == TaskState.STARTED
+        && run.owner() != null
+        && (update.worker() == null || (ticket != null && Ticket.of(ticket).turn() <= run.turn()));
+  }
+
+  private static StoredTask started(StoredTask task, TaskUpdate update, Instant now) {
     boolean running = task.state() == TaskState.STARTED;
     int next = running ? task.attempts() : task.attempts() + 1;
     int attempt = update.attempt() > 0 ? update.attempt() : next;
@@ -112,6 +124,9 @@ public final class TaskStateMachine {
     draft.worker = worker(task, update);
     draft.startedAt =
         progress && sameAttempt ? startedAt(task, update, attempt) : timestamp(update.startedAt());
+    if (!progress && update.startedAt() == null) { // a worker of Celery sends no time
+      draft.startedAt = now;
+    }
     draft.progress = progress ? progress(update.result()) : null;
     draft.error = null;
     return draft.done();
@@ -138,7 +153,8 @@ public final class TaskStateMachine {
     if (task.options().maxRetries() == 0 && !task.takesTurns()) {
       return false;
     }
-    boolean retrying = task.state() == TaskState.RETRYING && task.retries() > 0;
+    boolean retrying =
+        task.state() == TaskState.RETRYING && (task.retries() > 0 || task.isSnoozing());
     if (update.attempt() == 0) {
       return retrying && task.dueAt() != null;
     }
@@ -214,7 +230,7 @@ public final class TaskStateMachine {
     draft.attempts = attempt;
     draft.worker = worker(task, update);
     draft.dueAt = null;
-    draft.progress = null;
+    draft.progress = task.steps().isDurable() ? task.progress() : null; // its steps stay, too
     draft.error = null;
     return draft;
   }
@@ -227,6 +243,7 @@ public final class TaskStateMachine {
   static void finish(TaskBuilder draft, TaskState state, Instant now) {
     draft.state = state;
     draft.finishedAt = now;
+    draft.progress = null;
   }
 
   /** Whether another attempt follows a failure. A worker of Celery leaves that to the store. */
@@ -243,7 +260,8 @@ public final class TaskStateMachine {
       TaskBuilder draft, TaskUpdate update, int retries, Instant now, DoubleSupplier jitter) {
     BigDecimal least = draft.done().options().more().retryDelay();
     draft.state = TaskState.RETRYING;
-    draft.retries = retries + 1;
+    boolean snoozes = EndNote.read(update.result()) == EndNote.SNOOZED;
+    draft.retries = snoozes ? retries : retries + 1;
     if (draft.steps.isClaimed()) {
       draft.steps = draft.steps.next(null);
     }
@@ -253,7 +271,8 @@ public final class TaskStateMachine {
         due == null || done == null
             ? RetryBackoff.before(retries + 1, jitter.getAsDouble())
             : Duration.between(done, due.isBefore(done) ? done : due);
-    Duration asked = Duration.ofMillis(least == null ? 0 : least.movePointRight(3).longValue());
+    Duration asked =
+        Duration.ofMillis(least == null || snoozes ? 0 : least.movePointRight(3).longValue());
     draft.dueAt = now.plus(wait.compareTo(asked) < 0 ? asked : wait);
     draft.error = brief(update.error());
   }
@@ -285,7 +304,10 @@ public final class TaskStateMachine {
   /** The value of the reply, or the known one if it belongs to the same attempt. */
   private static @Nullable Instant startedAt(StoredTask task, TaskUpdate update, int attempt) {
     Instant reported = timestamp(update.startedAt());
-    return reported != null || attempt != task.attempts() ? reported : task.startedAt();
+    boolean isFromAnEvent = task.attempts() == 0 && task.part() == null;
+    return reported != null || (attempt != task.attempts() && !isFromAnEvent)
+        ? reported
+        : task.startedAt();
   }
 
   private static @Nullable String worker(StoredTask task, TaskUpdate update) {

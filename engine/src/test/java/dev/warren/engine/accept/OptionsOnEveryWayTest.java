@@ -61,7 +61,6 @@ class OptionsOnEveryWayTest {
           "countdown",
           "eta",
           "expires",
-          "labels",
           "onFailure",
           "key",
           "weight",

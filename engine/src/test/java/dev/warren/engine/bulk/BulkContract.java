@@ -2,6 +2,7 @@ package dev.warren.engine.bulk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.warren.WarrenSettings;
 import dev.warren.engine.TaskStore;
 import dev.warren.engine.TickingClock;
 import dev.warren.engine.accept.Resubmission;
@@ -16,6 +17,7 @@ import dev.warren.engine.search.TaskFilterReader;
 import dev.warren.engine.search.TaskQuery;
 import dev.warren.engine.search.TaskQuery.Place;
 import dev.warren.engine.task.Content;
+import dev.warren.engine.task.DurableState;
 import dev.warren.engine.task.GroupPart;
 import dev.warren.engine.task.NewRow;
 import dev.warren.engine.task.StoreIds;
@@ -23,6 +25,8 @@ import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskCapacity;
 import dev.warren.engine.task.TaskOptions;
 import dev.warren.engine.task.TaskState;
+import dev.warren.rabbit.Broker;
+import dev.warren.rabbit.inprocess.InProcessBroker;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -38,6 +42,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -49,6 +54,12 @@ public abstract class BulkContract {
 
   private final TickingClock clock = new TickingClock();
   private final List<StoredTask> revoked = new ArrayList<>();
+
+  /** It is never connected, so it has no dead letters to read. */
+  @AutoClose
+  private final Broker broker =
+      new Broker(new InProcessBroker(), WarrenSettings.defaults(), "bulk");
+
   private JdbcTemplate jdbc;
   private TaskStore tasks;
   private BulkOperations operations;
@@ -72,9 +83,13 @@ public abstract class BulkContract {
     loop = loop();
   }
 
+  private Erasure erasure() {
+    return new Erasure(tasks.database, operations, tasks.inserts, tasks.retention, broker);
+  }
+
   private BulkLoop loop() {
     TaskCapacity capacity = tasks.capacity(100_000);
-    return new BulkLoop(operations, revoked::addAll, capacity, clock);
+    return new BulkLoop(operations, erasure(), revoked::addAll, capacity, clock);
   }
 
   @Test
@@ -202,6 +217,67 @@ public abstract class BulkContract {
   }
 
   @Test
+  void aSearchFindsWhatWaitsForASlotAndLeavesOutWhatHasRunAgain() {
+    List<UUID> failed = add(2, TaskState.FAILED, "mail.send");
+    finish(start(Action.RETRY, "state:failed id:" + failed.get(0)));
+
+    assertThat(found("state:failed -is:retried is:root")).containsExactly(failed.get(1));
+    assertThat(found("waiting:slot -key:a -limit:b")).hasSize(1);
+    assertThat(found("-waiting:slot")).containsExactlyInAnyOrderElementsOf(failed);
+  }
+
+  private List<UUID> found(String search) {
+    TaskFilter filter = new TaskFilterReader("q", clock.instant()).read(search);
+    return tasks.list(new TaskQuery(Set.of(), null, null, null, filter, null, 100)).tasks().stream()
+        .map(StoredTask::id)
+        .toList();
+  }
+
+  @Test
+  void anErasureKeepsTasksWhoseDeadLettersItCannotRead() {
+    List<UUID> failed = add(1, TaskState.FAILED, "mail.send");
+
+    BulkOperation done = finish(start(Action.ERASE, "task:mail.send"));
+
+    assertThat(done.progress().skipped()).containsEntry("broker-unavailable", 1L);
+    assertThat(found("")).isEqualTo(failed);
+  }
+
+  @Test
+  void anErasureTakesRetriesAndTheChildrenOfEarlierRoundsAndReportsWhatStays() {
+    UUID parent = add(TaskState.FAILED, "order", null);
+    UUID child = add(TaskState.SUCCEEDED, "mail.send", null);
+    UUID other = add(TaskState.SUCCEEDED, "report", null);
+    UUID childOfOther = add(TaskState.SUCCEEDED, "order", null);
+    UUID waiting = add(TaskState.QUEUED, "order", null);
+    UUID part =
+        add(TaskState.FAILED, "order", new GroupPart(UUID.randomUUID(), 0, 1, 0, 0, 0, false));
+    UUID retry =
+        add(List.of(retryOf(tasks.find(parent).orElseThrow())), TaskState.SUCCEEDED).get(0);
+    jdbc.update(
+        "update task set dispatch = 1, durable_state = ? where id = ?",
+        DurableState.NONE.continued(0).text(),
+        parent);
+    jdbc.update("update task set parent_id = ?, parent_step = 's' where id = ?", parent, child);
+    jdbc.update(
+        "update task set parent_id = ?, parent_step = 's' where id = ?", other, childOfOther);
+    jdbc.update("update task set queue = 'gone'");
+    BulkOperation earlier =
+        finish(start(Action.CANCEL, "key:12345678901234567890,123456789012345678901"));
+
+    BulkOperation done =
+        finish(start(Action.ERASE, "task:order arg:12345678901234567890 -id:" + retry));
+
+    assertThat(found("-task:warren.erase")).containsExactlyInAnyOrder(other, waiting, part);
+    assertThat(tasks.content(part)).isEmpty();
+    assertThat(done.progress().done()).isEqualTo(5);
+    assertThat(done.progress().skipped())
+        .contains(Map.entry("unfinished", 1L), Map.entry("parent", 1L), Map.entry("workers", 1L));
+    assertThat(done.order().filter()).contains("arg:[…]");
+    assertThat(current(earlier).order().filter()).isEqualTo("key:[…],123456789012345678901");
+  }
+
+  @Test
   void deleteLeavesPartsOfGroups() {
     List<UUID> failed = add(2, TaskState.FAILED, "mail.send");
     GroupPart part = new GroupPart(UUID.randomUUID(), 0, 1, 0, 0, 0, false);
@@ -231,6 +307,7 @@ public abstract class BulkContract {
     BulkLoop broken =
         new BulkLoop(
             operations,
+            erasure(),
             cancelled -> {
               throw new IllegalStateException("planned");
             },

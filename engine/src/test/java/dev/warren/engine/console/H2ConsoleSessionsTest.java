@@ -7,6 +7,6 @@ class H2ConsoleSessionsTest extends ConsoleSessionsContract {
 
   @Override
   protected DataSource emptyDatabase() {
-    return StoreFixture.migrated(StoreFixture.memorySource());
+    return StoreFixture.migratedMemory();
   }
 }

@@ -21,8 +21,7 @@ class H2ScansTest {
       from system_range(1, 100)
       """;
 
-  private final JdbcClient database =
-      JdbcClient.create(StoreFixture.migrated(StoreFixture.memorySource()));
+  private final JdbcClient database = JdbcClient.create(StoreFixture.migratedMemory());
 
   @Test
   void periodicQueriesReadNoFinishedTasks() {

@@ -4,7 +4,7 @@ import dev.warren.engine.schema.StoreFixture;
 import javax.sql.DataSource;
 
 class H2StepStoreTest extends StepStoreContract {
-  private final DataSource source = StoreFixture.migrated(StoreFixture.memorySource());
+  private final DataSource source = StoreFixture.migratedMemory();
 
   @Override
   protected DataSource emptyDatabase() {

@@ -1,9 +1,15 @@
 package dev.warren.engine.durable;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.warren.engine.Mutator;
+import dev.warren.engine.TaskProperties;
 import dev.warren.engine.TaskStore;
+import dev.warren.engine.output.Outputs;
+import dev.warren.engine.retention.FinishedBytes;
+import dev.warren.engine.retention.Housekeeping;
+import dev.warren.engine.retention.TaskRetention;
 import dev.warren.engine.schema.StoreFixture;
 import dev.warren.engine.task.NewRow;
 import dev.warren.engine.task.StoredTask;
@@ -13,6 +19,7 @@ import dev.warren.engine.task.TaskUpdate;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.TaskStatus;
 import dev.warren.wire.codec.Json;
+import dev.warren.wire.step.FailedTries;
 import dev.warren.wire.step.Life;
 import dev.warren.wire.step.StepAnswer;
 import dev.warren.wire.step.StepAnswer.Verdict;
@@ -23,13 +30,19 @@ import dev.warren.wire.step.StepRequest.Condition;
 import dev.warren.wire.step.StepRequest.Verb;
 import dev.warren.wire.step.StepRequestReader;
 import dev.warren.wire.step.Ticket;
+import dev.warren.wire.step.Writing;
+import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -37,6 +50,8 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -141,6 +156,29 @@ public abstract class StepStoreContract {
     tasks.apply(Stream.of(ids).map(id -> success(id, null)).toList(), NOW);
   }
 
+  private void expire(@Nullable Ticket ticket) {
+    TaskError why = new TaskError("TaskRevokedError", "expired", null);
+    TaskUpdate.Extras extras =
+        new TaskUpdate.Extras(null, null, false, ticket == null ? null : ticket.number(), null);
+    String worker = ticket == null ? null : "w";
+    tasks.apply(
+        List.of(
+            new TaskUpdate(task, 0, TaskStatus.REVOKED, null, why, worker, 0, null, NOW, extras)),
+        NOW);
+  }
+
+  @Test
+  void aSecondCopyThatExpiresDoesNotEndTheRunOfTheFirst() {
+    claim(0, 0);
+
+    expire(null); // in the outbox
+    expire(new Ticket(0, 0));
+    assertThat(state(task)).isEqualTo(TaskState.STARTED);
+
+    expire(new Ticket(0, 1)); // after the loss of its worker
+    assertThat(state(task)).isEqualTo(TaskState.EXPIRED);
+  }
+
   private TaskState state(UUID id) {
     return tasks.find(id).orElseThrow().state();
   }
@@ -167,6 +205,31 @@ public abstract class StepStoreContract {
     assertThat(state(task)).isEqualTo(TaskState.STARTED);
     tasks.apply(List.of(success(task, new Ticket(0, 1))), NOW);
     assertThat(state(task)).isEqualTo(TaskState.SUCCEEDED);
+  }
+
+  @Test
+  protected void failedTriesThatAreReportedTwiceCountOnce() {
+    claim(0, 0);
+    for (Instant end : List.of(NOW, NOW, LATER, LATER)) {
+      FailedTries tried = FailedTries.one("a", NOW, end, new TaskError("IOException", "502", null));
+      StepRequest.Remarks remarks =
+          new StepRequest.Remarks(List.of(), List.of(), null, List.of(tried));
+      ask(
+          new StepRequest(
+              Verb.RECORD,
+              task,
+              run(0, 0),
+              null,
+              List.of(),
+              step("a", 1, Kind.STEP, "1"),
+              null,
+              remarks,
+              null));
+    }
+
+    assertThat(tasks.find(task).orElseThrow().steps().durable().story().tries())
+        .extracting(FailedTries::count)
+        .containsExactly(2);
   }
 
   @Test
@@ -452,5 +515,109 @@ public abstract class StepStoreContract {
           }
           return true;
         });
+  }
+
+  // --- values, streams and retention -------------------------------------------------------------
+
+  private Verdict write(UUID run, int number, String json) {
+    Writing.Piece piece = new Writing.Piece("s", task, 0, List.of(json), true, false);
+    Writing writing = new Writing(number, Map.of("v", json), List.of(piece));
+    return ask(new StepRequest(
+            Verb.WRITE, task, run, null, List.of(), List.of(), null, null, writing))
+        .verdict();
+  }
+
+  private List<String> output() {
+    Outputs outputs = new Outputs(tasks.database);
+    Outputs.State state = outputs.state(task).orElseThrow();
+    return Stream.of(outputs.value(state, "v"), outputs.stream(state, "s", 0))
+        .flatMap(page -> page.entries().stream())
+        .map(entry -> String.valueOf(entry.json()))
+        .toList();
+  }
+
+  @Test
+  protected void neitherALateCopyOfARequestNorAFormerOwnerChangesTheOutput() {
+    claim(0, 0);
+    write(run(0, 0), 1, "1");
+    write(run(0, 0), 2, "2");
+    write(run(0, 0), 1, "1");
+    assertThat(output()).containsExactly("2", "2");
+
+    claim(0, 1);
+    write(run(0, 1), 1, "3");
+    assertThat(write(run(0, 0), 3, "4")).isEqualTo(Verdict.RELEASED);
+    assertThat(output()).containsExactly("3", "3");
+  }
+
+  @Test
+  protected void theOutputCountsAsContentAndGoesWithItAndWithItsTask() {
+    claim(0, 0);
+    write(run(0, 0), 1, "1".repeat(500));
+    UUID other = submitted();
+    succeed(task, other);
+    assertThat(tasks.finishedBytes()).isGreaterThan(1000);
+
+    tasks.removeContents(Long.MAX_VALUE, 10);
+    assertThatThrownBy(this::output).isInstanceOf(Outputs.RemovedException.class);
+    tasks.retention.prune(LATER, LATER, 10);
+
+    assertThat(tasks.database.sql("select count(*) from task_output").query(Long.class).single())
+        .isZero();
+  }
+
+  @Test
+  protected void aRetentionForANameAndAnOutcomeGoesBeforeAVaguerOne() {
+    Map<String, UUID> ids = new TreeMap<>();
+    for (String name : List.of("a.b", "c", "d")) {
+      for (String outcome : List.of("succeeded", "revoked")) {
+        UUID id = UUID.randomUUID();
+        ids.put(name + " " + outcome, id);
+        tasks.add(
+            List.of(
+                NewRow.due(
+                    StoredTask.submitted(id, name, "q", TaskOptions.NONE, NOW, null), "[]", "{}")));
+        if (outcome.equals("revoked")) {
+          tasks.cancels.cancel(id, NOW);
+        } else {
+          succeed(id);
+        }
+      }
+    }
+    TaskProperties rules =
+        new Binder(
+                new MapConfigurationPropertySource(
+                    Map.of(
+                        "p.task-retention.[a.b].succeeded", "1h",
+                        "p.task-retention.[a.b].any", "5h",
+                        "p.task-retention.c.any", "2h",
+                        "p.task-retention.[*].revoked", "4h")))
+            .bindOrCreate("p", TaskProperties.class);
+    TaskRetention retention =
+        new TaskRetention(
+            tasks.database, tasks.retention, Duration.ofHours(3), rules.retentionRules());
+
+    Map<String, Integer> goneAfter = new TreeMap<>();
+    for (int hours = 0; hours <= 5; hours++) {
+      Clock clock = Clock.fixed(LATER.plus(Duration.ofHours(hours)), ZoneOffset.UTC);
+      try (Housekeeping keeper =
+          new Housekeeping(
+              tasks.capacity(9),
+              new FinishedBytes(tasks.retention, 1),
+              List.of(),
+              retention,
+              clock)) {
+        keeper.pruneNow();
+      }
+      for (Map.Entry<String, UUID> one : ids.entrySet()) {
+        if (tasks.find(one.getValue()).isEmpty()) {
+          goneAfter.putIfAbsent(one.getKey(), hours);
+        }
+      }
+    }
+
+    assertThat(goneAfter)
+        .hasToString(
+            "{a.b revoked=5, a.b succeeded=1, c revoked=2, c succeeded=2, d revoked=4, d succeeded=3}");
   }
 }

@@ -7,6 +7,6 @@ class H2AuditTrailTest extends AuditTrailContract {
 
   @Override
   protected DataSource emptyDatabase() {
-    return StoreFixture.migrated(StoreFixture.memorySource());
+    return StoreFixture.migratedMemory();
   }
 }

@@ -27,11 +27,10 @@ class HousekeepingTest {
         };
     try (Housekeeping housekeeping =
         new Housekeeping(
-            store.retention,
             store.capacity(1),
             new FinishedBytes(store.retention, 1),
             List.of(endless, counted),
-            Duration.ofMillis(300),
+            new TaskRetention(store.database, store.retention, Duration.ofMillis(300), List.of()),
             Clock.systemUTC())) {
       housekeeping.start();
 

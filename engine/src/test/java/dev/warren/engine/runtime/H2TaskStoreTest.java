@@ -17,7 +17,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 
 class H2TaskStoreTest extends TaskStoreContract {
 
-  private final DataSource source = StoreFixture.migrated(StoreFixture.memorySource());
+  private final DataSource source = StoreFixture.migratedMemory();
 
   @Override
   protected DataSource emptyDatabase() {

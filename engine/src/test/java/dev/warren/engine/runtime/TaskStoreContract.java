@@ -853,18 +853,19 @@ public abstract class TaskStoreContract {
         NOW);
     assertThat(store.attempts(store.find(task.id()).orElseThrow()))
         .containsExactly(
-            new Attempt(1, "w1", null, null, null, null),
-            new Attempt(2, "w2", null, NOW, "IllegalStateException", "no"));
+            new Attempt(
+                1, "w1", NOW, null, null, null), // a start without a time is dated on arrival
+            new Attempt(2, "w2", NOW, NOW, "IllegalStateException", "no"));
 
     store.apply(List.of(Updates.started(task.id(), 3)), NOW);
     store.apply(List.of(Updates.failure(task.id(), "no", 2)), NOW);
     assertThat(store.attempts(store.find(task.id()).orElseThrow()))
         .hasSize(3)
-        .endsWith(new Attempt(3, "w3", null, null, null, null));
+        .endsWith(new Attempt(3, "w3", NOW, null, null, null));
 
     store.apply(List.of(Updates.success(task.id(), "1", 3)), NOW.plusSeconds(1));
     assertThat(store.attempts(store.find(task.id()).orElseThrow()))
-        .endsWith(new Attempt(3, "w3", null, NOW.plusSeconds(1), null, null));
+        .endsWith(new Attempt(3, "w3", NOW, NOW.plusSeconds(1), null, null));
   }
 
   @Test

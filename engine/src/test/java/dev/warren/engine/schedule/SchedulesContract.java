@@ -549,6 +549,61 @@ public abstract class SchedulesContract {
     assertThat(on.progress().nextTick()).isEqualTo(clock.instant().plus(HOUR));
   }
 
+  @Test
+  void anIntervalAfterTheEndWaitsForItsTaskAndMissesNothing() {
+    one.put("poll", "{'when':[{'every':'1h','afterEnd':true}],'task':'t'}");
+    clock.tick(HOUR);
+    one.poll();
+    clock.tick(Duration.ofMinutes(150).plusMillis(1));
+    other.poll();
+    clock.tick(Duration.ofMinutes(10));
+    finish("t");
+
+    clock.tick(HOUR.minusSeconds(1));
+    one.poll();
+    assertThat(one.tasksOf("t")).hasSize(1);
+    clock.tick(Duration.ofSeconds(2));
+    other.poll();
+    assertThat(one.tasksOf("t")).hasSize(2);
+
+    finish("t");
+    clock.tick(Duration.ofDays(3));
+    one.poll();
+    assertThat(one.outcomes("poll")).isEqualTo("FIRED, FIRED, FIRED");
+  }
+
+  @Test
+  void anIntervalAfterTheEndKeepsItsExceptionsAndStandsAlone() {
+    String delay = "{'every':'1h','afterEnd':true}";
+    one.put("poll", "{'when':[%s],'except':{'cron':['* 14 * * *']},'task':'t'}".formatted(delay));
+    clock.tick(HOUR.plusSeconds(60));
+    one.poll();
+    clock.tick(Duration.ofMinutes(30));
+    finish("t");
+    clock.tick(HOUR);
+    one.poll();
+
+    assertThat(one.outcomes("poll")).isEqualTo("FIRED");
+    assertThatThrownBy(
+            () -> one.put("two", "{'when':[%s,{'cron':'@daily'}],'task':'t'}".formatted(delay)))
+        .hasMessageContaining("afterEnd");
+  }
+
+  @Test
+  void anInitialDelayCountsFromTheFirstDeclaration() {
+    JsonNode hourly = ScheduleFixture.json("{" + HOURLY + ",'task':'t'}");
+    Instant first = clock.instant().plusSeconds(600);
+
+    one.declarations.declare("rate", hourly, Duration.ofMinutes(10), clock.instant(), false);
+    clock.tick(Duration.ofMinutes(5));
+    other.declarations.declare("rate", hourly, Duration.ofMinutes(10), clock.instant(), false);
+
+    assertThat(one.schedules.find("rate").progress().nextTick()).isEqualTo(first);
+    clock.tick(Duration.ofMinutes(5));
+    one.poll();
+    assertThat(one.schedules.find("rate").progress().nextTick()).isEqualTo(first.plus(HOUR));
+  }
+
   private void declare(String definition, Instant build, boolean isBinding) {
     one.declarations.declare("nightly", ScheduleFixture.json(definition), build, isBinding);
   }

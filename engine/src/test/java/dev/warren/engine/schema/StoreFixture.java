@@ -6,25 +6,44 @@ import dev.warren.engine.db.DatabaseSettings;
 import dev.warren.engine.history.TaskCounts;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.UUID;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
 import org.springframework.boot.jdbc.DatabaseDriver;
 import org.springframework.core.io.ClassPathResource;
+import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.datasource.init.DatabasePopulatorUtils;
 import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
+import org.springframework.util.function.SingletonSupplier;
 
 /** Makes stores for tests of other packages. */
 public final class StoreFixture {
 
   private static final String H2 = ";MODE=PostgreSQL;DATABASE_TO_LOWER=TRUE;LOCK_TIMEOUT=3000";
 
+  private static final SingletonSupplier<List<String>> TABLES =
+      SingletonSupplier.of(
+          () ->
+              new JdbcTemplate(migrated(memorySource()))
+                  .query("script nopasswords nosettings", (row, index) -> row.getString(1)));
+
   private StoreFixture() {}
 
   /** An empty store in this process' memory, of its own; it ends with the process. */
   public static TaskStore memory() {
-    return on(migrated(memorySource()));
+    return on(migratedMemory());
+  }
+
+  /**
+   * As {@link #memorySource}, with the tables. H2 copies a table for each change of it, so only one
+   * store is migrated.
+   */
+  public static DataSource migratedMemory() {
+    DataSource source = memorySource();
+    new JdbcTemplate(source).batchUpdate(TABLES.obtain().toArray(String[]::new));
+    return source;
   }
 
   /** A store on a database that has its tables. */
@@ -101,7 +120,9 @@ public final class StoreFixture {
             new ClassPathResource("dev/warren/engine/migration/V31__lives_and_claims.sql"),
             new ClassPathResource("dev/warren/engine/migration/V33__held_tasks.sql"),
             new ClassPathResource(
-                "dev/warren/engine/migration-" + vendor(source) + "/V33_1__repair_index.sql")),
+                "dev/warren/engine/migration-" + vendor(source) + "/V33_1__repair_index.sql"),
+            new ClassPathResource("dev/warren/engine/migration/V34__values_and_streams.sql"),
+            new ClassPathResource("dev/warren/engine/migration/V35__limits_of_keys.sql")),
         source);
     return source;
   }

@@ -13,7 +13,7 @@ class KnownSecretsTest {
   @Test
   void anEngineKnowsTheLatestPlacesAtItsStartWhateverOlderWorkersHaveLeftOut() {
     JsonMapper json = JsonMapper.shared();
-    DataSource source = StoreFixture.migrated(StoreFixture.memorySource());
+    DataSource source = StoreFixture.migratedMemory();
     KnownSecrets first = new KnownSecrets(new Database(source));
 
     first.announce(json.readTree("{\"pay\": {\"args\": {\"0\": true}}}"));

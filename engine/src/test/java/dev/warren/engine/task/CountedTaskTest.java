@@ -63,4 +63,18 @@ class CountedTaskTest {
         .returns(Duration.ofSeconds(2), CountedTask::ranFor)
         .returns(null, CountedTask::waitedFor);
   }
+
+  @Test
+  void theWaitsOfADurableTaskAreNoWaitForItsStart() {
+    TaskBuilder draft =
+        new TaskBuilder(
+            StoredTask.submitted(new UUID(0, 2), "t", "q", TaskOptions.NONE, NOW, null));
+    draft.state = TaskState.SUCCEEDED;
+    draft.startedAt = NOW.plus(Duration.ofDays(3));
+    draft.steps =
+        StepState.NONE.with(DurableState.NONE.with(TaskStory.NONE.after(NOW.plusSeconds(1))));
+
+    assertThat(CountedTask.changed(draft.done(), null))
+        .returns(Duration.ofSeconds(1), CountedTask::waitedFor);
+  }
 }

@@ -48,6 +48,16 @@ class TaskStateMachineTest {
   }
 
   @Test
+  void aReplyWithoutTimesKeepsTheStartThatAnEventHasTold() {
+    TaskBuilder told = new TaskBuilder(queued);
+    told.startedAt = NOW.minusSeconds(5);
+
+    StoredTask done = after(told.done(), update(TaskStatus.SUCCESS, null, 0, null, null));
+
+    assertThat(done.startedAt()).isEqualTo(NOW.minusSeconds(5));
+  }
+
+  @Test
   void whenATaskFinishedDoesNotDependOnItsWorkersClock() {
     Instant eightDaysAgo = NOW.minus(Duration.ofDays(8));
     StoredTask started = after(queued, update(TaskStatus.STARTED, "w", 1, eightDaysAgo, null));

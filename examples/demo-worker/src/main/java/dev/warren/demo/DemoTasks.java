@@ -1,13 +1,17 @@
 package dev.warren.demo;
 
+import dev.warren.Group;
 import dev.warren.Signal;
 import dev.warren.TaskRef;
 import dev.warren.worker.Durable;
 import dev.warren.worker.Task;
 import dev.warren.worker.TaskContext;
+import java.io.IOException;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
@@ -93,7 +97,45 @@ final class DemoTasks {
     return context.step("ship", String.class, () -> noted("Shipped"));
   }
 
-  /** {@code demo.refund}: the undo of {@code demo.order}. */
+  /**
+   * {@code demo.checkout}: a durable task with all that a time line shows. Its payment needs three
+   * tries. It then waits for the signal {@code approval}, sleeps, and has a child for each parcel.
+   *
+   * @param parcels from 137 on, one child fails, and that holds the task
+   */
+  @Durable("demo.checkout")
+  public int checkout(int parcels, TaskContext context) throws IOException {
+    context.step("reserve", Object.class, () -> Map.of("parcels", parcels));
+    context.step("charge", Object.class, () -> charge(context.attempt()));
+    context.undoWith("refund", TaskRef.of("demo.refund", String.class).with());
+    context.awaitSignal("approval", Signal.of("approval", Object.class));
+    context.sleep("cool-off", Duration.ofSeconds(1));
+    TaskRef<String> label = TaskRef.of("demo.label", String.class);
+    return context
+        .apply(
+            "labels",
+            Group.of(
+                IntStream.rangeClosed(1, parcels).mapToObj(parcel -> label.with(parcel)).toList()))
+        .size();
+  }
+
+  private static Object charge(int attempt) throws IOException {
+    if (attempt < 3) {
+      throw new IOException("the payment provider answered 502");
+    }
+    return Map.of("charge", "ch_4711");
+  }
+
+  /** {@code demo.label}: a child of {@code demo.checkout}. It fails for parcel 137. */
+  @Task("demo.label")
+  public String label(int parcel) {
+    if (parcel == 137) {
+      throw new IllegalArgumentException("parcel 137 has no postcode");
+    }
+    return "label-" + parcel + ".pdf";
+  }
+
+  /** {@code demo.refund}: the undo of {@code demo.order} and {@code demo.checkout}. */
   @Task("demo.refund")
   public String refund() {
     return noted("Refunded");

@@ -1,6 +1,7 @@
 package com.example.shop;
 
 import dev.warren.StoredTasks;
+import dev.warren.TaskCall;
 import dev.warren.TaskId;
 import dev.warren.WarrenException.TaskRefusedException;
 import jakarta.persistence.EntityManager;
@@ -34,7 +35,11 @@ class DeliveryController {
       throw new ResponseStatusException(HttpStatus.NOT_FOUND);
     }
     if (purchase.delivery == null) {
-      purchase.delivery = tasks.enqueue(Fulfilment.FULFIL.with(id)).toString();
+      TaskCall<String> call = Fulfilment.FULFIL.with(id).label("purchase", String.valueOf(id));
+      purchase.delivery =
+          tasks
+              .enqueue(purchase.customer == null ? call : call.label("customer", purchase.customer))
+              .toString();
     }
     return new Ordered(purchase.delivery);
   }

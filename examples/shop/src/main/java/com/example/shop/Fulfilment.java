@@ -29,9 +29,11 @@ class Fulfilment {
   public String fulfil(long purchase, TaskContext c) {
     c.undoWith("release", RELEASE.with(purchase));
     c.stepOnce("reserve", String.class, () -> mark(purchase, "reserved"));
+    c.progress(1, 3);
     Payment payment =
         c.awaitSignal("payment", PAID, Duration.ofDays(3))
             .orElseThrow(() -> new DoNotRetry("not paid within three days"));
+    c.progress(2, 3);
     c.stepOnce("ship", String.class, () -> mark(purchase, "shipped"));
     return payment.reference();
   }

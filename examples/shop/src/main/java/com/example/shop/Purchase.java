@@ -14,6 +14,9 @@ class Purchase {
   String item;
   int quantity;
 
+  /** The user who has bought it; null for a guest. */
+  String customer;
+
   /** The id of the task that writes the invoice. */
   String billing;
 

@@ -9,7 +9,11 @@ import dev.warren.TaskId;
 import jakarta.persistence.EntityManager;
 import java.time.Duration;
 import java.util.concurrent.TimeoutException;
+import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.http.HttpStatus;
+import org.springframework.security.authentication.AnonymousAuthenticationToken;
+import org.springframework.security.core.Authentication;
+import org.springframework.security.core.context.SecurityContextHolder;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -28,8 +32,10 @@ class PurchaseController {
 
   private final EntityManager database;
   private final StoredTasks tasks;
+  private final ApplicationEventPublisher events;
 
-  PurchaseController(EntityManager database, StoredTasks tasks) {
+  PurchaseController(EntityManager database, StoredTasks tasks, ApplicationEventPublisher events) {
+    this.events = events;
     this.database = database;
     this.tasks = tasks;
   }
@@ -44,7 +50,9 @@ class PurchaseController {
     Purchase purchase = new Purchase();
     purchase.item = wish.item();
     purchase.quantity = wish.quantity();
+    purchase.customer = customer();
     database.persist(purchase);
+    events.publishEvent(new PurchasePlaced(purchase.id, purchase.customer));
     TaskId<Receipt> billing =
         tasks.enqueue(BILLS.call(bills -> bills.bill(purchase.id)).label("item", wish.item()));
     purchase.billing = billing.toString();
@@ -58,6 +66,11 @@ class PurchaseController {
             .debounce(wish.item(), Duration.ofSeconds(5), Duration.ofMinutes(1))
             .limits("supplier"));
     return new Placed(purchase.id);
+  }
+
+  private static String customer() {
+    Authentication user = SecurityContextHolder.getContext().getAuthentication();
+    return user == null || user instanceof AnonymousAuthenticationToken ? null : user.getName();
   }
 
   /** Any instance can answer, also after a restart. */

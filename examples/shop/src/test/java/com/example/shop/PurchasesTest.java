@@ -14,6 +14,8 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.security.authentication.TestingAuthenticationToken;
+import org.springframework.security.core.context.SecurityContextHolder;
 import org.springframework.test.context.TestPropertySource;
 
 @WarrenTest
@@ -110,5 +112,27 @@ class PurchasesTest {
     warren.advance(Duration.ofDays(3));
 
     assertThat(status(purchase)).isEqualTo("released");
+  }
+
+  @Test
+  void aCustomerGetsOneDigestADayAndSeesOnlyTheirOwnOrders(
+      WarrenProbe warren, @Autowired MyOrdersController my) {
+    SecurityContextHolder.getContext()
+        .setAuthentication(new TestingAuthenticationToken("Ann Lee", ""));
+    try {
+      delivered();
+      delivered();
+    } finally {
+      SecurityContextHolder.clearContext();
+    }
+    delivered();
+
+    warren.advance(Duration.ofDays(1));
+
+    assertThat(my.orders(() -> "Ann Lee", null).items()).hasSize(2);
+    assertThat(my.orders(() -> "Bob", null).items()).isEmpty();
+    assertThat(warren.tasks("task:shop.digest"))
+        .extracting(task -> task.result())
+        .containsExactly(2);
   }
 }

@@ -11,6 +11,7 @@ import dev.warren.QueueType;
 import dev.warren.Warren;
 import dev.warren.WarrenException.TaskLostException;
 import dev.warren.WarrenSettings;
+import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.EmbeddedProducer;
 import dev.warren.it.kit.EmbeddedWorker;
@@ -33,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,6 +42,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Policies that an operator has set for all queues of a virtual host. */
 @ExtendWith(ShortWaits.class)
+@Tag(Ci.NIGHTLY)
 class PoliciesTest {
 
   private static final int LIMIT = 2;

@@ -33,9 +33,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A broker that is slow, or that answers heartbeats and leaves other things unanswered. */
+@Tag(Ci.NIGHTLY)
 class SlowBrokerTest {
 
   private final TestBroker server = TestBroker.shared();

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.core.type.TypeReference;
 
 /** A chord is submitted while the broker, or the connection to it, is not there. */
+@Tag(Ci.NIGHTLY)
 class ChordFaultsTest {
 
   private static final TaskRef<Integer> ADD = TaskRef.of(CanvasTasks.ADD, Integer.class);
@@ -43,7 +44,6 @@ class ChordFaultsTest {
   @AutoClose private final Warren warren = Warren.connect(broker.uri());
   private final WorkerPool pool = warren.pool(queue);
 
-  @Tag(Ci.NIGHTLY)
   @Test
   void aChordThatIsSubmittedWhileTheBrokerIsAwayIsSentWhenItIsBack() throws Exception {
     broker.stop();

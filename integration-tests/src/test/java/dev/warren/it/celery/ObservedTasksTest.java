@@ -102,6 +102,25 @@ class ObservedTasksTest {
   }
 
   @Test
+  void aStoredTaskOnACeleryWorkerGetsWorkerAndStartFromTheEvents() {
+    String id =
+        warren
+            .stored()
+            .enqueue(TaskRef.of("p.echo", Integer.class).with(1).onQueue(PYTHON_QUEUE))
+            .toString();
+    await(id, "SUCCEEDED");
+
+    Deadline.awaitAsserted(
+        "the start is known",
+        Deadline.TASK,
+        () -> {
+          JsonNode task = rest.get(TASKS + "/" + id).json();
+          assertThat(task.path("worker").asString("")).isEqualTo("python@observed");
+          assertThat(task.path("startedAt").isString()).isTrue();
+        });
+  }
+
+  @Test
   void aTaskOfAJavaClientIsShownAndCancelled() {
     AsyncResult<Double> running = pool.applyAsync(SLEEP, 600);
 

@@ -76,6 +76,25 @@ class ApiCommandsTest {
   }
 
   @Test
+  void aPersonReadsAFailureAndIsLedToItsTraceItsLogAndItsRetry() {
+    String id = run("task", "submit", "demo.fail", "no luck\nat all").json().path("id").asString();
+    String brief = id.substring(24);
+    assertThat(run("task", "wait", brief, "--for", "30s").json().path("id").asString())
+        .isEqualTo(id);
+
+    Result sheet = run("task", "get", brief, "-o", "table");
+    assertThat(sheet.out()).containsPattern("error +\\S+: no luck\\R").doesNotContain("\\n");
+    assertThat(sheet.err())
+        .containsPattern("warren task error +" + brief)
+        .containsPattern("warren task retry +" + brief);
+    assertThat(run("task", "get", brief).err()).as("for a program").isEmpty();
+    assertThat(run("task", "error", brief).out()).contains("no luck\nat all", "\n\tat dev.warren");
+    assertThat(run("task", "log", brief, "-o", "json").json().path("attempt").asInt()).isOne();
+    assertThat(run("task", "retry", brief).json().path("retryOf").asString()).isEqualTo(id);
+    assertThat(run("task", "error", "0123456789ab").exitCode()).isEqualTo(3);
+  }
+
+  @Test
   void aTaskThatTakesLongerThanTheWaitContinues() {
     Result result = run("task", "submit", "demo.sleep", "2", "--wait", "100ms");
 
@@ -212,7 +231,10 @@ class ApiCommandsTest {
         "the worker is known",
         Deadline.HEALED,
         () -> run("worker", "list", "-o", "id").out().contains(worker.name()));
-    assertThat(run("doctor").exitCode()).isZero();
+    Deadline.awaitAsserted(
+        "what other tests have stopped is forgotten",
+        Deadline.HEALED,
+        () -> assertThat(run("doctor")).returns(0, Result::exitCode));
     assertThat(run("worker", "pool", worker.name(), "-1").err())
         .as("the worker's own words")
         .contains("warren.worker.control.allow");

@@ -302,9 +302,10 @@ class ImapConformanceTest {
 
   @Test
   void i10_closingThePoolReleasesTheFeederOfAnEndlessInput() throws Exception {
-    ResultStream<Long> stream =
-        pool.imap(SQUARE, CountingInput.endless(), StreamOptions.bufferSize(5));
+    CountingInput input = CountingInput.endless();
+    ResultStream<Long> stream = pool.imap(SQUARE, input, StreamOptions.bufferSize(5));
     assertThat(stream.next(Deadline.TASK)).isZero();
+    Deadline.await("the buffer is full", Deadline.TASK, () -> input.handedOut() >= 5);
 
     pool.close();
 

@@ -2,6 +2,7 @@ package dev.warren.it.durable;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.warren.StreamEvent;
 import dev.warren.TaskCall;
 import dev.warren.TaskId;
 import dev.warren.TaskRef;
@@ -87,6 +88,12 @@ class DurableCampaignTest {
             .enqueue(TaskRef.of(Saga.HALT, Integer.class).with(halts.toString()).onQueue(QUEUE));
     TaskId<Integer> large =
         warren.stored().enqueue(TaskRef.of(Saga.LARGE, Integer.class).with().onQueue(QUEUE));
+    TaskId<Object> talking =
+        warren.stored().enqueue(TaskRef.of(Saga.TALK, Object.class).with().onQueue(QUEUE));
+    warren
+        .stored()
+        .result(talking)
+        .get(Deadline.HEALED); // more losses would end a task without steps
     do {
       faults().forEach(this::underLoad);
     } while (ids.size() < WANTED);
@@ -101,6 +108,17 @@ class DurableCampaignTest {
                 .isEmpty());
     assertThat(warren.stored().find(halting).orElseThrow().result()).isGreaterThan(3);
     assertThat(warren.stored().find(large).orElseThrow().result()).isEqualTo(850_000);
+    assertThat(
+            warren
+                .stored()
+                .follow(talking, Saga.SAID, 0)
+                .map(
+                    event ->
+                        event.offset()
+                            + " "
+                            + ((StreamEvent.Chunk<String>) event).value().replace("\"", "")))
+        .containsExactlyElementsOf(
+            IntStream.range(0, Saga.CHUNKS).mapToObj(i -> (i + 1) + " " + i).toList());
     assertThat(Files.readAllLines(halts)).containsOnly("step-0", "step-1", "step-2");
     check();
   }

@@ -25,10 +25,12 @@ import dev.warren.it.kit.ProducerProcess;
 import dev.warren.it.kit.Rest;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.WorkerProcess;
+import dev.warren.wire.TaskIds;
 import dev.warren.worker.DoNotRetry;
 import dev.warren.worker.Subtask;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -72,9 +74,11 @@ abstract class DurableContract {
                 ProducerProcess.on(uri)
                     .queue("tasks", 1000)
                     .set("warren.queues.idle.max-length", 100)
-                    .set("warren.limits.one.concurrent", 1))
+                    .set("warren.queues.moved.max-length", 1000)
+                    .set("warren.limits.one.concurrent", 1)
+                    .set("warren.producer.context-labels", "tenant"))
             .startEmbedded();
-    worker = worker("1");
+    worker = worker("1").startEmbedded();
     warren = Warren.connect(uri);
     tasks = warren.stored();
   }
@@ -82,17 +86,16 @@ abstract class DurableContract {
   /** Replaces the worker by one of another build. */
   void deploy(String version) {
     worker.close();
-    worker = worker(version);
+    worker = worker(version).startEmbedded();
   }
 
-  private EmbeddedWorker worker(String version) {
+  WorkerProcess.Spec worker(String version) {
     return WorkerProcess.on(uri)
         .set("spring.application.name", "work")
         .set("spring.application.version", version)
         .queue("tasks", 1000)
         .concurrency(1)
-        .running(DurableWorker.class)
-        .startEmbedded();
+        .running(DurableWorker.class);
   }
 
   @AfterAll
@@ -154,6 +157,16 @@ abstract class DurableContract {
   // --- steps -------------------------------------------------------------------------------------
 
   @Test
+  void aTaskThatReachedTheStoreLateSaysWhenItWasCalled() throws Exception {
+    Instant called = Instant.ofEpochMilli(System.currentTimeMillis() - 40_000);
+    TaskId<Integer> id =
+        tasks.enqueue(ADD.with(1, 2).withId(TaskIds.at(called.toEpochMilli(), 7).toString()));
+    result(id);
+
+    assertThat(get(id, "").path("calledAt").asString("")).isEqualTo(called.toString());
+  }
+
+  @Test
   void stepsRunOnceOverManyRunsAndAWaitIsNoAttempt() throws Exception {
     TaskId<Object> id =
         tasks.enqueue(
@@ -168,9 +181,13 @@ abstract class DurableContract {
     awaitWaiting(id, "signal");
     assertThat(get(id, "").path("state").asString()).isEqualTo("SCHEDULED");
     assertThat(get(id, "/why").at("/reasons/0/code").asString()).isEqualTo("awaits-signal");
+    JsonNode waiting = get(id, "");
     assertThat(post(id, "/signals/go", "\"!\"").status()).isEqualTo(202);
 
     assertThat(result(id)).isEqualTo("a!3");
+    assertThat(Instant.parse(get(id, "").path("firstStartedAt").asString()))
+        .isEqualTo(waiting.path("firstStartedAt").asString())
+        .isBefore(waiting.path("startedAt").asString());
     assertThat(journal).containsExactly("run 1", "a", "run 1", "b", "run 1", "run 1");
     assertThat(steps(id))
         .containsExactly(
@@ -373,7 +390,7 @@ abstract class DurableContract {
                 + c.step("a", String.class, () -> note("again"))
                 + c.awaitSignal("go", GO, DAY).orElseThrow());
     tasks.signal(id, GO, "!");
-    worker = worker("1");
+    worker = worker("1").startEmbedded();
 
     assertThat(result(id)).isEqualTo("newa!");
     assertThat(journal).containsExactly("a", "new");

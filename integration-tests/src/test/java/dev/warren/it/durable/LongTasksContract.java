@@ -8,31 +8,47 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.warren.Group;
+import dev.warren.Secret;
 import dev.warren.Signal;
+import dev.warren.StreamEvent;
 import dev.warren.TaskCall;
 import dev.warren.TaskId;
+import dev.warren.TaskRef;
+import dev.warren.TaskValue;
 import dev.warren.it.durable.DurableWork.Code;
 import dev.warren.it.durable.DurableWork.Declined;
 import dev.warren.it.kit.Deadline;
+import dev.warren.it.kit.EmbeddedWorker;
+import dev.warren.it.kit.Rest;
+import dev.warren.it.kit.WorkerProcess;
 import dev.warren.worker.DoNotRetry;
+import dev.warren.worker.Durable;
 import dev.warren.worker.Race;
 import dev.warren.worker.Rehearsal;
 import dev.warren.worker.Retry;
 import dev.warren.worker.StepTimeoutException;
 import dev.warren.worker.Subtask;
 import dev.warren.worker.TaskContext;
+import dev.warren.worker.WorkerProperties;
 import dev.warren.worker.plain.Worker;
 import java.io.IOException;
+import java.net.URI;
 import java.net.URLEncoder;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.JsonNode;
@@ -117,6 +133,39 @@ abstract class LongTasksContract extends DurableContract {
     assertThat(journal).containsExactly("charge", "shipped", "next");
     assertThat(get(id, "/attempts").at("/attempts/1/version").asString()).isEqualTo("mended");
     assertThat(search("version:mended held:false").toString()).contains(id.toString());
+  }
+
+  static final class Moving {
+    @Durable("d.moving")
+    public String run(TaskContext c) {
+      return c.awaitSignal("go", GO);
+    }
+  }
+
+  private Worker onItsOwnQueue(Object beans) {
+    return Worker.builder(uri)
+        .register(beans)
+        .queue("moved")
+        .properties(WorkerProperties.defaults().withUnknownTaskTtl(Duration.ZERO))
+        .start();
+  }
+
+  @Test
+  void aTaskWhoseNameNoWorkerHasIsHeldUntilItsBuildIsBack() throws Exception {
+    TaskId<Object> id;
+    try (Worker before = onItsOwnQueue(new Moving())) {
+      id = asleep(TaskRef.of("d.moving", Object.class).with().onQueue("moved"));
+      assertThat(before.isReady()).isTrue();
+    }
+    try (Worker lacking = onItsOwnQueue(new DurableWork())) {
+      tasks.signal(id, GO, "!");
+      assertThat(heldFor(id)).contains("d.moving");
+      assertThat(lacking.isReady()).isTrue();
+    }
+    try (Worker back = onItsOwnQueue(new Moving())) {
+      assertThat(result(id)).isEqualTo("!");
+      assertThat(back.isReady()).isTrue();
+    }
   }
 
   @Test
@@ -232,6 +281,11 @@ abstract class LongTasksContract extends DurableContract {
         .containsExactly("run", "quick", "quick", "quick", "slow", "run", "slow", "never", "never");
     tasks.resume(id);
     assertThat(result(id)).isEqualTo("done");
+    assertThat(get(id, "/steps").path("steps"))
+        .as("the failed tries outlive the success")
+        .extracting(
+            step -> step.at("/failedTries/count") + " " + step.at("/failedTries/error/message"))
+        .containsExactly("2 \"quick\"", "1 \"slow\"", "3 \"never\"");
   }
 
   private void failBefore(int times, String name) throws IOException {
@@ -343,6 +397,31 @@ abstract class LongTasksContract extends DurableContract {
     assertThat(journal).containsExactly("charge", "charge", "shipped", "shipped");
   }
 
+  @Test
+  void aWorkerThatRehearsesStartsOnlyIfItWouldHarmNoTask() throws Exception {
+    TaskCall<Object> call = strict(order(c -> "shipped")).onQueue("moved");
+    WorkerProcess.Spec next =
+        worker("next").queue("moved", 1000).set("warren.worker.rehearse", "before-start");
+    TaskId<Object> id;
+    try (EmbeddedWorker first = next.startEmbedded()) {
+      id = asleep(call);
+      assertThat(first.isAlive()).isTrue();
+    }
+    tasks.signal(id, GO, "!");
+
+    DurableWork.deploy(call, c -> c.step("pay", String.class, () -> note("pay")));
+    assertThatThrownBy(() -> next.startEmbedded().close())
+        .hasStackTraceContaining("1 d.strict would be held: step 'charge' is no longer asked for");
+    assertThat(get(id, "").path("state").asString()).isEqualTo("QUEUED");
+
+    DurableWork.deploy(call, order(c -> "shipped"));
+    try (EmbeddedWorker mended = next.startEmbedded()) {
+      assertThat(result(id)).isEqualTo("shipped");
+      assertThat(mended.isAlive()).isTrue();
+    }
+    assertThat(journal).containsExactly("charge");
+  }
+
   // --- all runs see the same ---------------------------------------------------------------------
 
   @Test
@@ -438,7 +517,11 @@ abstract class LongTasksContract extends DurableContract {
         Deadline.TASK,
         () -> get(id, "/steps").at("/signals/0/setAside").asString("").contains("does not fit"));
 
-    assertThat(producer.rest().post(path, new Approval("ops", 12)).status()).isEqualTo(202);
+    assertThat(post(id, "%2Fsignals/order", "1").status()).isEqualTo(400);
+    assertThat(post(id, "/signals%2Forder", "1").status()).isEqualTo(400);
+    assertThat(post(id, "/signals/order%252Fapproved", "1").status()).isEqualTo(400);
+    assertThat(post(id, "/signals/order%2Fapproved", "{\"by\": \"ops\", \"amount\": 12}").status())
+        .isEqualTo(202);
     assertThat(result(id)).isEqualTo(12);
   }
 
@@ -465,6 +548,47 @@ abstract class LongTasksContract extends DurableContract {
     assertThat(
             producer.rest().post("/api/v1/signals?name=go&task=d.strict&unique=none", "c").status())
         .isEqualTo(404);
+  }
+
+  private void delete(TaskId<?> id) {
+    Map<String, Object> order =
+        new HashMap<>(
+            Map.of("action", "delete", "filter", "state:succeeded id:" + id, "dryRun", true));
+    JsonNode dry = producer.rest().post("/api/v1/bulk", order).json();
+    order.putAll(Map.of("dryRun", false, "token", dry.path("token")));
+    producer.rest().post("/api/v1/bulk", order);
+    Deadline.await("it is deleted", Deadline.TASK, () -> search("id:" + id).isEmpty());
+  }
+
+  @Test
+  void aSignalArrivesWhoseIdempotencyKeyADeletedOneHad() throws Exception {
+    TaskId<Object> id = asleep(strict(c -> c.awaitSignal("1", GO) + c.awaitSignal("2", GO)));
+    TaskId<?> first = tasks.enqueue(GO.to(id, "a").idempotencyKey("monthly"));
+    result(first);
+    delete(first);
+
+    result(tasks.enqueue(GO.to(id, "b").idempotencyKey("monthly")));
+    tasks.enqueue(GO.to(id, "too late"));
+
+    assertThat(result(id)).isEqualTo("ab");
+  }
+
+  @Test
+  void aReceiverDoesNotPassOnTheSignalOfAnotherThatHasTheKeyOfItsOwn() throws Exception {
+    TaskCall<Object> cart = strict(c -> c.awaitSignal("ok", APPROVED).amount());
+    TaskId<Object> one = asleep(cart.unique("one"));
+    TaskId<Object> other = asleep(cart.unique("other"));
+    TaskId<?> first = tasks.enqueue(GO.toOrStart(cart.unique("one"), "a").idempotencyKey("daily"));
+    result(first);
+    delete(first);
+    result(tasks.enqueue(GO.toOrStart(cart.unique("other"), "b").idempotencyKey("daily")));
+    int carriers = search("task:warren.signal").size();
+
+    tasks.signal(one, APPROVED, new Approval("ops", 1));
+    result(one);
+
+    assertThat(search("task:warren.signal")).hasSize(carriers);
+    tasks.cancel(other);
   }
 
   @Test
@@ -600,5 +724,129 @@ abstract class LongTasksContract extends DurableContract {
     TaskId<Object> id = tasks.enqueue(durable(c -> c.apply("all", large).size()));
 
     assertThatThrownBy(() -> result(id)).hasMessageContaining("ResultsTooLarge");
+  }
+
+  // --- values, streams and labels ----------------------------------------------------------------
+
+  record Card(String owner, @Secret String number) {}
+
+  private HttpResponse<Stream<String>> follow(Object id, String lastEvent) throws Exception {
+    return HttpClient.newHttpClient()
+        .send(
+            HttpRequest.newBuilder(
+                    URI.create(
+                        producer.rest().base()
+                            + "/api/v1/tasks/"
+                            + id
+                            + "/streams/said/events?after=0"))
+                .header("Last-Event-ID", lastEvent)
+                .timeout(Deadline.TASK)
+                .build(),
+            HttpResponse.BodyHandlers.ofLines());
+  }
+
+  @Test
+  void readersFollowARunningTaskInJavaAndAsEventsAndLearnOfARetraction() throws Exception {
+    CountDownLatch isRead = new CountDownLatch(1);
+    TaskId<Object> id =
+        tasks.enqueue(
+            plain(
+                    c -> {
+                      c.append(Saga.SAID, "a");
+                      c.append(Saga.SAID, c.attempt() == 1 ? "b" : "B");
+                      isRead.await();
+                      return 1 / (c.attempt() - 1);
+                    })
+                .maxRetries(1));
+    Iterator<StreamEvent<String>> inJava = tasks.follow(id, Saga.SAID, 1).iterator();
+    Iterator<String> lines =
+        follow(id, "1").body().filter(line -> line.matches("[a-z]+:.+")).iterator();
+
+    assertThat(inJava.next()).isEqualTo(new StreamEvent.Chunk<>(2, "b"));
+    assertThat(List.of(lines.next(), lines.next(), lines.next()))
+        .containsExactly("id:2", "event:chunk", "data:{\"offset\":2,\"value\":\"b\"}");
+    isRead.countDown();
+
+    assertThat(inJava)
+        .toIterable()
+        .containsExactly(new StreamEvent.Retraction<>(3, 2, 2), new StreamEvent.Chunk<>(4, "B"));
+    assertThat(lines)
+        .toIterable()
+        .containsExactly(
+            "id:3",
+            "event:retraction",
+            "data:{\"offset\":3,\"from\":2,\"to\":2}",
+            "id:4",
+            "event:chunk",
+            "data:{\"offset\":4,\"value\":\"B\"}",
+            "event:end",
+            "data:{\"offset\":4}");
+    assertThat(get(id, "/streams/said").toString())
+        .isEqualTo(
+            "{\"events\":[{\"offset\":1,\"value\":\"a\"},{\"offset\":4,\"value\":\"B\"}],\"next\":4,\"ended\":true}");
+    assertThat(follow(id, "x").statusCode()).isEqualTo(422);
+    assertThat(follow(UUID.randomUUID(), "0").statusCode()).isEqualTo(404);
+  }
+
+  @Test
+  void restHidesTheSecretsInValuesAndChunksAndJavaGetsThem() throws Exception {
+    TaskValue<Card> card = TaskValue.of("card", Card.class);
+    TaskId<Object> id =
+        tasks.enqueue(
+            durable(
+                c -> {
+                  Card its = c.step("card", Card.class, () -> new Card("Ann", "4111111"));
+                  c.publish(card, its);
+                  c.append(Saga.SAID, "charged " + its.number());
+                  return null;
+                }));
+
+    assertThat(tasks.value(id, card, Deadline.TASK)).hasValue(new Card("Ann", "4111111"));
+    assertThat(tasks.follow(id, Saga.SAID, 0))
+        .containsExactly(new StreamEvent.Chunk<>(1, "charged 4111111"));
+    assertThat(get(id, "/output").toString())
+        .isEqualTo(
+            "{\"values\":[{\"name\":\"card\",\"value\":{\"owner\":\"Ann\",\"number\":\"[secret]\"}}],\"streams\":[{\"name\":\"said\",\"offset\":1}]}");
+    assertThat(get(id, "/streams/said").at("/events/0/value").asString()).isEqualTo("[secret]");
+  }
+
+  @Test
+  void aValueOfTheContextLabelsTheTasksOfEachDoor() throws Exception {
+    String header = "context-mdc-tenant";
+    Map<String, Object> options = Map.of("headers", Map.of("tenant", "t-77"));
+    result(tasks.enqueue(durable(c -> c.apply("child", ADD.with(1, 2))).header(header, "t-77")));
+    result(tasks.enqueue(ADD.with(1, 2).header(header, "t-77").label("tenant", "own")));
+    producer
+        .rest()
+        .post("/api/v1/tasks", Map.of("task", "d.add", "args", List.of(1, 2), "options", options));
+    Rest.Answer group =
+        producer
+            .rest()
+            .post(
+                "/api/v1/groups",
+                "application/json",
+"""
+{"task": "d.sum", "options": {"headers": {"tenant": "t-77"}}, "items": [[1]]}""");
+    assertThat(group.status()).as(group.body()).isEqualTo(202);
+    producer
+        .rest()
+        .put(
+            "/api/v1/schedules/of-t-77",
+            """
+        {"when": [{"cron": "0 0 1 1 *"}], "task": "d.sum", "args": [[1]], "options": {"headers": {"tenant": "t-77"}}}""");
+    Rest.Answer run = producer.rest().post("/api/v1/schedules/of-t-77/run", Map.of());
+    assertThat(run.status()).as(run.body()).isEqualTo(202);
+
+    Deadline.awaitAsserted(
+        "the search finds them",
+        Deadline.TASK,
+        () ->
+            assertThat(
+                    search("label.tenant:t-77")
+                        .valueStream()
+                        .map(task -> task.path("task").asString()))
+                .containsExactlyInAnyOrder("d.run", "d.add", "d.add", "d.sum", "d.sum"));
+    assertThatThrownBy(() -> tasks.enqueue(ADD.with(1, 2).header(header, "x".repeat(201))))
+        .hasMessageContaining("warren.producer.context-labels");
   }
 }

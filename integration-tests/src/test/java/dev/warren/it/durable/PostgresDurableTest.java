@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.Group;
 import dev.warren.TaskCall;
+import dev.warren.TaskId;
 import dev.warren.TaskRef;
 import dev.warren.WarrenException.TaskFailedException;
 import dev.warren.it.kit.CeleryWorker;
@@ -42,6 +43,12 @@ class PostgresDurableTest extends LongTasksContract {
     try (celery) {
       assertThat(tasks.result(tasks.enqueue(parent)).get(Deadline.TASK))
           .isEqualTo("[3, 7] ValueError");
+      TaskId<String> tracked =
+          tasks.enqueue(
+              TaskRef.of("p.sleep", String.class).with("/dev/null", "k", 0).onQueue("python"));
+      result(tracked);
+      assertThat(get(tracked, "").path("worker").asString("")).isEqualTo("python@here");
+      assertThat(get(tracked, "").path("startedAt").isString()).isTrue();
     }
   }
 }

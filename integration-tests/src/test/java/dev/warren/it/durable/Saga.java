@@ -3,6 +3,7 @@ package dev.warren.it.durable;
 import dev.warren.Group;
 import dev.warren.Signal;
 import dev.warren.TaskRef;
+import dev.warren.TaskStream;
 import dev.warren.worker.DoNotRetry;
 import dev.warren.worker.Durable;
 import dev.warren.worker.Isolation;
@@ -28,6 +29,9 @@ class Saga {
   static final Signal<Integer> GO = Signal.of("go", Integer.class);
   private static final TaskRef<String> NOTE = TaskRef.of("saga.note", String.class);
   static final String HALT = "saga.halt";
+  static final String TALK = "saga.talk";
+  static final TaskStream<String> SAID = TaskStream.of("said", String.class);
+  static final int CHUNKS = 6_000;
   static final String LARGE = "saga.large";
 
   /** Every fifth task fails at its end. */
@@ -111,6 +115,17 @@ class Saga {
     }
     c.sleep("nap", Duration.ofMillis(10));
     return length;
+  }
+
+  /** Says more than one message holds. Its first process ends before the task does. */
+  @Task(value = TALK, isolation = Isolation.PROCESS)
+  public void talk(TaskContext c) {
+    for (int i = 0; i < CHUNKS; i++) {
+      c.append(SAID, i + "\"".repeat(i % 1000 == 0 ? 60_000 : 1));
+    }
+    if (c.attempt() == 1) {
+      Runtime.getRuntime().halt(1);
+    }
   }
 
   private static void write(String journal, String line) throws IOException {

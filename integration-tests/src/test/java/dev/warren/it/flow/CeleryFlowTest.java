@@ -84,6 +84,12 @@ class CeleryFlowTest {
   }
 
   @Test
+  void aRevocationEndsATaskThatWaitsInTheStore() {
+    assertThat(results).contains("revoked TaskRevokedError");
+    assertThat(folder.resolve("revoked")).doesNotExist();
+  }
+
+  @Test
   void theCallerLearnsOfAnUnknownLimit() {
     assertThat(results)
         .anyMatch(line -> line.startsWith("unknown") && line.contains("no limit 'nowhere'"));

@@ -317,4 +317,32 @@ class ShopTest {
   private static JsonNode json(HttpResponse<String> answer) {
     return JsonMapper.shared().readTree(answer.body());
   }
+
+  @Test
+  void aCustomerFollowsAnOrderInTheBrowser() throws IOException {
+    try (ShopProcess shop =
+        ShopProcess.start(
+            folder.resolve("alone"),
+            Pattern.compile("warren-console.*"),
+            Map.of("warren.embedded", "true", "spring.datasource.url", "jdbc:h2:mem:shop"))) {
+      shop.awaitReady();
+      try (Browser browser = Browser.on(shop.rest().base())) {
+        browser.visit(shop.rest().base() + "/my/orders.html");
+        browser.fill("username", "admin");
+        browser.fill("password", "admin-dev");
+        browser.click("Sign in");
+        browser.click("Buy tea");
+        browser.awaitText("Waiting for your payment");
+        browser.reload();
+        browser.awaitText("Waiting for your payment");
+        assertThat(browser.count("progress[value='1'][max='3']")).isEqualTo(1);
+        browser.photograph("my-orders");
+
+        browser.click("Pay");
+
+        browser.awaitText("Shipped");
+        assertThat(browser.accessibilityFaults()).isEmpty();
+      }
+    }
+  }
 }

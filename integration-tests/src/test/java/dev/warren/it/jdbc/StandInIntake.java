@@ -4,12 +4,14 @@ import dev.warren.AsyncResult;
 import dev.warren.StoredTasks;
 import dev.warren.TaskCall;
 import dev.warren.TaskId;
+import dev.warren.TaskStatus;
 import dev.warren.client.stored.ForwardingTasks;
 import dev.warren.client.stored.Intake;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -61,5 +63,11 @@ final class StandInIntake extends ForwardingTasks implements Intake {
   @Override
   public <R> AsyncResult<R> result(TaskId<R> id, BooleanSupplier isOnItsWay) {
     return Intake.of(others()).result(id, isOnItsWay);
+  }
+
+  @Override
+  public <R> CompletableFuture<TaskStatus<R>> watch(
+      TaskId<R> id, Consumer<? super TaskStatus<R>> listener, BooleanSupplier isOnItsWay) {
+    throw new UnsupportedOperationException();
   }
 }

@@ -97,6 +97,11 @@ public final class Browser implements AutoCloseable {
     console = String.valueOf(driver.getCurrentUrl());
   }
 
+  /** Opens a page that is no part of the console. */
+  public void visit(String address) {
+    driver.get(address);
+  }
+
   /** Loads the page anew. */
   public void reload() {
     driver.navigate().refresh();

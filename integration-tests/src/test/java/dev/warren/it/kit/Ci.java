@@ -36,8 +36,9 @@ public final class Ci {
   public static final String CAMPAIGN = "campaign";
 
   /**
-   * Proves at greater cost, or with other faults, what a cheaper test of the same run proves.
-   * {@code .ci/run} leaves it out. {@code ./warren test --all} and each nightly run include it.
+   * Proves at greater cost, or with other faults, what a cheaper test of the same run proves; or
+   * takes minutes for a rare fault of direct tasks or of queues of items. {@code .ci/run} leaves it
+   * out. {@code ./warren test --all} and each nightly run include it.
    */
   public static final String NIGHTLY = "nightly";
 

@@ -1,5 +1,6 @@
 package dev.warren.it.model;
 
+import dev.warren.TaskStream;
 import dev.warren.it.model.Program.Line;
 import dev.warren.worker.TaskContext;
 import java.util.List;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Journal {
   static final String CALLER = "caller";
+  static final TaskStream<Long> SAID = TaskStream.of("said", Long.class);
   private static final AtomicLong TICKS = new AtomicLong();
 
   /**
@@ -79,6 +81,10 @@ final class Journal {
     runs.add(run);
     try {
       effect.accept(run.begin);
+      if (call.options().contains(Option.STREAM)) {
+        context.append(SAID, 0L);
+        context.append(SAID, run.begin);
+      }
       if (call.options().contains(Option.HELD)) {
         Objects.requireNonNull(releases.get(number)).join();
         Thread.interrupted(); // as a statement of JDBC, it has not noticed

@@ -11,8 +11,9 @@ import tools.jackson.databind.JsonNode;
  *
  * @param view its last view in the REST API
  * @param calls all that lead to it, oldest first
+ * @param said its stream, read by the id of its newest call
  */
-record Life(JsonNode view, List<Call> calls, List<Run> runs) {
+record Life(JsonNode view, List<Call> calls, List<Run> runs, List<Long> said) {
 
   /** The task that it runs again. */
   @Nullable Life retryOf() {

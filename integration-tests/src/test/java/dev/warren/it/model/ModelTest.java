@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Runs the programs of many seeds side by side. For each rule that they break, it shrinks one
- * program and prints it. CONTRIBUTING.md names the properties.
+ * program and reports it. CONTRIBUTING.md names the properties.
  */
 @Tag(Ci.CAMPAIGN)
 @Timeout(value = 6, unit = TimeUnit.HOURS)
@@ -39,11 +39,11 @@ class ModelTest {
   private static final Duration PATIENCE =
       Duration.ofSeconds(Long.getLong("warren.model.patience", Deadline.HEALED.toSeconds()));
 
-  /** The test has failed by then, so haste can only make the printed program a worse example. */
+  /** The test has failed by then, so haste can only make the reported program a worse example. */
   private static final Duration PATIENCE_TO_SHRINK = Duration.ofSeconds(6);
 
   private static final Duration TIME_TO_SHRINK =
-      Duration.ofSeconds(Long.getLong("warren.model.shrink", 120));
+      Duration.ofSeconds(Long.getLong("warren.model.shrink", Ci.count(20, 120)));
 
   @AutoClose("shutdownNow")
   private final ExecutorService threads = Executors.newFixedThreadPool(Site.PROGRAMS_AT_ONCE);
@@ -79,8 +79,10 @@ class ModelTest {
         }
       }
       Duration timeForEach = TIME_TO_SHRINK.dividedBy(Math.max(1, byRule.size()));
-      byRule.forEach((rule, breaking) -> print(site, rule, breaking, timeForEach));
-      assertThat(byRule.keySet()).as("broken rules; the output has a program for each").isEmpty();
+      StringBuilder report = new StringBuilder();
+      byRule.forEach(
+          (rule, breaking) -> report.append(describe(site, rule, breaking, timeForEach)));
+      assertThat(report).as("broken rules").isEmpty();
       assertThat(judged).as("programs whose outcomes are all known").isGreaterThan(SEEDS / 2);
       if (judged == SEEDS) { // the others may have left a task whose id nobody knows
         Deadline.awaitAsserted(
@@ -99,19 +101,20 @@ class ModelTest {
     return trials.stream().map(CompletableFuture::join).toList();
   }
 
-  private void print(Site site, String rule, List<Trial> breaking, Duration time) {
+  private String describe(Site site, String rule, List<Trial> breaking, Duration time) {
     Trial shortest =
         Collections.min(
             breaking, Comparator.comparingInt(trial -> trial.program.toString().length()));
     Trial shrunk = shrink(site, shortest, rule, Instant.now().plus(time));
-    System.out.printf(
-        "[model] %d programs break \"%s\"; seeds %s%n  seed %d: %s%n%s",
-        breaking.size(),
-        rule,
-        breaking.stream().limit(8).map(trial -> trial.program.seed()).toList(),
-        shrunk.program.seed(),
-        shrunk.broken.get(rule),
-        shrunk.program);
+    return "%d programs break \"%s\"; seeds %s%n  seed %d: %s%n%s%s"
+        .formatted(
+            breaking.size(),
+            rule,
+            breaking.stream().limit(8).map(trial -> trial.program.seed()).toList(),
+            shrunk.program.seed(),
+            shrunk.broken.get(rule),
+            shrunk.program,
+            shrunk.history());
   }
 
   private Trial shrink(Site site, Trial trial, String rule, Instant end) {

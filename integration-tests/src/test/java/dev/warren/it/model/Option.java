@@ -20,6 +20,8 @@ enum Option {
   FLAKY((call, its) -> call),
   /** The first run of a durable task that gets past its wait meets a bug, which holds it. */
   BUG((call, its) -> call),
+  /** Each run appends to a stream what all runs say, and then its own tick. */
+  STREAM((call, its) -> call),
   BLOB((call, its) -> call.kwarg("payload", "x".repeat(2 * Site.BLOB_BYTES))),
   SET((call, its) -> call.kwarg("payload", setInAnyOrder())),
   ORDER((call, its) -> call.key(its.key()).inOrder()),
@@ -43,7 +45,7 @@ enum Option {
   EMPTY_LABEL((call, its) -> call.label("empty", ""));
 
   /** In a workflow, these belong to the member, and all others to the workflow. */
-  static final Set<Option> OF_THE_METHOD = EnumSet.of(HELD, FLAKY, BUG, BLOB, SET);
+  static final Set<Option> OF_THE_METHOD = EnumSet.of(HELD, FLAKY, BUG, STREAM, BLOB, SET);
 
   @SuppressWarnings("ImmutableEnumChecker") // the functions have no state
   private final BiFunction<TaskCall<Long>, Call, TaskCall<Long>> change;
@@ -67,7 +69,8 @@ enum Option {
 
   /** Whether a workflow may refuse these options. If it takes them, it must apply them. */
   static boolean mayNotFitAWorkflow(Set<Option> options) {
-    return !Set.of(HELD, FLAKY, BUG, BLOB, SET, IDEMPOTENT, HEADER, LABEL).containsAll(options);
+    return !Set.of(HELD, FLAKY, BUG, STREAM, BLOB, SET, IDEMPOTENT, HEADER, LABEL)
+        .containsAll(options);
   }
 
   private static Set<String> setInAnyOrder() {

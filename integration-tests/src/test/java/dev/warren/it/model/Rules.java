@@ -21,6 +21,7 @@ final class Rules {
       runsItsOwnCall(life);
       takesOnlyItsDuplicates(life);
       hasItsEffectOnce(life);
+      saysWhatItsLastRunSaid(life);
     }
     for (int i = 0; i < lives.size(); i++) {
       for (Life later : lives.subList(i + 1, lives.size())) {
@@ -102,6 +103,19 @@ final class Rules {
         .filter(call::has)
         .findFirst()
         .orElse(null);
+  }
+
+  /** The member of a workflow has its own stream, and a step that a retry keeps says nothing. */
+  private void saysWhatItsLastRunSaid(Life life) {
+    long result = life.view().path("result").asLong(-1);
+    boolean speaks =
+        life.has(Option.STREAM)
+            && life.first().line.kind() != Kind.WORKFLOW
+            && life.runs().stream().anyMatch(run -> run.begin() == result);
+    if (life.is("SUCCEEDED") && !life.said().equals(speaks ? List.of(0L, result) : List.of())) {
+      trial.broken(
+          "a stream is that of the run that has succeeded", "%s has %s", life, life.said());
+    }
   }
 
   private void hasItsEffectOnce(Life life) {

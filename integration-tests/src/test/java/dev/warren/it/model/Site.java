@@ -1,7 +1,10 @@
 package dev.warren.it.model;
 
+import static org.assertj.core.api.Assertions.assertThatNoException;
+
 import com.zaxxer.hikari.HikariDataSource;
 import dev.warren.StoredTasks;
+import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.EmbeddedProducer;
 import dev.warren.it.kit.ProducerProcess;
 import dev.warren.it.kit.Rest;
@@ -92,6 +95,13 @@ final class Site implements AutoCloseable {
     beans.refresh();
     tasks = beans.getBean(StoredTasks.class);
     worker = beans.getBean(ModelTasks.class);
+    Deadline.awaitAsserted( // a busy broker declares it later than a call waits
+        "the client has its reply queue",
+        Deadline.HEALED,
+        () ->
+            assertThatNoException()
+                .isThrownBy(
+                    () -> tasks.result(tasks.enqueue(ModelTasks.ECHO.with(0))).get(Deadline.TASK)));
   }
 
   boolean isInOutbox(Object id) {

@@ -27,6 +27,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -303,7 +304,12 @@ final class Trial {
             calls,
             journal.runs.stream()
                 .filter(run -> run.task().equals(id.toString()) && run.begin() > oldest.madeAt)
-                .toList());
+                .toList(),
+            patiently(
+                    () ->
+                        site.tasks.read(
+                            calls.get(calls.size() - 1).id(), Journal.SAID, 0, Duration.ZERO))
+                .chunks());
     await("a run", () -> life.runs().stream().allMatch(run -> run.ending().isDone()));
     for (Call call : calls) {
       call.touch();
@@ -311,6 +317,20 @@ final class Trial {
     }
     lives.add(life);
     return life;
+  }
+
+  /** How each task has ended, and the ticks of its runs: a rare fault does not come again. */
+  String history() {
+    return lives.stream()
+        .map(
+            life ->
+                "  %s: %s after %s attempts; runs %s%n"
+                    .formatted(
+                        life,
+                        life.state(),
+                        life.view().path("attempts"),
+                        life.runs().stream().map(run -> run.begin() + ".." + run.end()).toList()))
+        .collect(Collectors.joining());
   }
 
   @SuppressWarnings("AnnotateFormatMethod") // the annotation is not on the class path

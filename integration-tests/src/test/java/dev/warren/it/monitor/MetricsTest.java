@@ -9,6 +9,7 @@ import dev.warren.it.kit.ProjectFiles;
 import dev.warren.it.kit.Rest;
 import dev.warren.it.kit.TaskApi;
 import dev.warren.it.kit.TestBroker;
+import dev.warren.it.kit.TestPostgres;
 import dev.warren.it.kit.TestPrometheus;
 import dev.warren.it.kit.WorkerProcess;
 import dev.warren.it.released.Release;
@@ -74,7 +75,7 @@ class MetricsTest {
         WorkerProcess.on(uri)
             .queue(queue)
             .set("warren.worker.management.port", port)
-            .running(MeteredWorker.class)
+            .runningOnPostgres(MeteredWorker.class, TestPostgres.shared().newDatabase())
             .startReady();
     management = new Rest("http://127.0.0.1:" + port);
     prometheus =

@@ -17,18 +17,27 @@ import dev.warren.TaskId;
 import dev.warren.TaskStatus.State;
 import dev.warren.Warren;
 import dev.warren.WarrenException.OutcomeUnknownException;
+import dev.warren.engine.schedule.ScheduleStore;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.TestPostgres;
+import dev.warren.worker.Stored;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.scheduling.annotation.EnableScheduling;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.transaction.event.TransactionalEventListener;
 
 /** Several instances on one PostgreSQL, of which one at least has its broker in the process. */
 @Timeout(300)
@@ -116,6 +125,36 @@ class OneStoreTest {
       one.jdbc.update("update store.engine_lease set held_until = null");
       assertThat(one.result(queued)).isEqualTo("queued");
       assertThat(one.count("queued", "ran")).isOne();
+    }
+  }
+
+  @EnableScheduling
+  static class Marked {
+    @Autowired DataSource source;
+
+    @Stored
+    @Scheduled(fixedRate = 1, timeUnit = TimeUnit.DAYS)
+    void daily() {
+      on("daily");
+    }
+
+    @Stored
+    @TransactionalEventListener
+    void on(String tag) {
+      new JdbcTemplate(source).update("insert into effect values (?, 'ran')", tag);
+    }
+  }
+
+  @Test
+  void storedMethodsRunOnceForTwoInstancesOnRabbitMq() {
+    String uri = TestBroker.shared().newVirtualHost();
+    try (Instance one = new Instance(database).onRabbit(uri).start(Marked.class);
+        Instance other = new Instance(database).onRabbit(uri).start(Marked.class)) {
+      other.transaction.executeWithoutResult(open -> other.beans.publishEvent("event"));
+
+      one.awaitEffects("event", "ran", 1);
+      one.awaitEffects("daily", "ran", 1);
+      assertThat(one.ofEngine(ScheduleStore.class).runs("marked.daily", null, 10)).hasSize(1);
     }
   }
 

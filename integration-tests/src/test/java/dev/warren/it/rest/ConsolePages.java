@@ -17,6 +17,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -85,6 +86,9 @@ abstract class ConsolePages {
     Map<String, String> strict = Map.of("key", MARKUP, "inOrder", "strict");
     post("tasks", Map.of("task", "demo.fail", "args", List.of(MARKUP), "options", strict));
     String held = post("tasks", Map.of("task", "demo.fail", "options", strict));
+    Map<String, Object> failing = Map.of("task", "demo.fail", "args", List.of(MARKUP));
+    Map<String, Object> stage = Map.of("name", MARKUP, "calls", Collections.nCopies(6, failing));
+    String workflow = post("tasks", Map.of("task", "warren.workflow", "args", List.of(stage)));
     signInWith(Keys.ALL);
     browser.open("limits");
     browser.click("New limit");
@@ -103,6 +107,7 @@ abstract class ConsolePages {
             "tasks/" + observed,
             "tasks/" + failed,
             "tasks/" + held,
+            "tasks/" + workflow,
             "limits",
             "errors",
             "names/demo.fail",

@@ -15,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** What an operator does in the console, in a real browser. */
@@ -126,6 +127,62 @@ class ConsoleTest extends ConsolePages {
   }
 
   @Test
+  void aDurableTaskOpensWithTheTriesErrorsAndValuesOfItsStepsAndEndsWithItsUndo() {
+    String id = post("tasks", Map.of("task", "demo.checkout", "args", List.of(1)));
+    browser.open("tasks?state=SCHEDULED&waiting=signal");
+    browser.awaitText("awaits signal\tdemo.checkout");
+    browser.open("tasks/" + id);
+    browser.awaitText("It waits for the signal approval");
+
+    assertThat(browser.text())
+        .containsSubsequence(
+            "Time line",
+            "charge",
+            "3 tries",
+            "IOException: the payment provider answered 502",
+            "ch_4711",
+            "armed",
+            "Ran for",
+            "with its waits");
+
+    browser.click("Cancel");
+    assertThat(browser.focused()).isEqualTo("Go back");
+    browser.click("Cancel the task");
+    browser.awaitText("\"Refunded\"");
+  }
+
+  @Test
+  void manyChildrenAreOneRowWithTheFailedOneBelowItAndTheListLeavesThemOut() {
+    List<?> calls =
+        IntStream.rangeClosed(118, 137)
+            .mapToObj(parcel -> Map.of("task", "demo.label", "args", List.of(parcel)))
+            .toList();
+    browser.open(
+        "tasks/"
+            + post(
+                "tasks?wait=30s",
+                Map.of("task", "warren.workflow", "args", List.of(Map.of("calls", calls)))));
+
+    browser.awaitText("19 ✓ 1 ✗");
+    assertThat(browser.text()).containsSubsequence("1 ✗", "demo.label #20", "has no postcode");
+    assertThat(browser.count(".time-line tbody tr")).isEqualTo(2);
+    browser.click("demo.label");
+    browser.awaitText("label-118.pdf");
+
+    browser.open("tasks");
+    browser.awaitText("demo.label ×20 workflow");
+    assertThat(browser.text()).doesNotContain("demo.label child");
+    browser.click("Children");
+    browser.awaitText("demo.label child");
+
+    browser.open("names");
+    Deadline.await(
+        "the name has its failure",
+        Deadline.HEALED,
+        () -> browser.count("a.failed[href*='demo.label']") == 1);
+  }
+
+  @Test
   void aHeldTaskOffersItsRepairs() {
     browser.open("tasks/" + post("tasks", Map.of("task", "demo.approval", "args", List.of(1, 2))));
     browser.awaitText("It is held");
@@ -149,6 +206,10 @@ class ConsoleTest extends ConsolePages {
 
     browser.awaitText("Children");
     assertThat(browser.count(".graph rect.good")).isEqualTo(4);
+    assertThat(browser.text())
+        .containsSubsequence("demo.sleep ×2 → demo.sleep", "demo.sleep #2", "demo.sleep(0)")
+        .doesNotContain("warren.workflow", "1[0]", "\"calls\"");
+    assertThat(browser.inject("document.title")).contains("demo.sleep ×2 → demo.sleep");
     assertThat(browser.accessibilityFaults()).isEmpty();
     browser.photograph("workflow");
   }
@@ -371,7 +432,7 @@ class ConsoleTest extends ConsolePages {
 
     browser.press("jxc");
     browser.awaitText("Cancel 1 task?");
-    assertThat(browser.focused()).isEqualTo("Cancel");
+    assertThat(browser.focused()).isEqualTo("Go back");
     browser.press(TAB, ENTER);
     browser.awaitText("1 task cancelled");
 
@@ -423,11 +484,58 @@ class ConsoleTest extends ConsolePages {
     browser.awaitText("Longest backlogs under crm");
     browser.awaitText("tenant-7");
     browser.photograph("limit-paused");
+    browser.show(360, "light");
+    browser.photograph("limit-paused-360");
+    assertThat(
+            browser.inject(
+                "[...document.querySelectorAll('main button')].every(one => one.getBoundingClientRect().right <= innerWidth)"))
+        .contains("true");
+    browser.show(1280, "light");
+    browser.click("tenant-7");
+    browser.awaitText("text.word_count");
+    assertThat(browser.page()).contains("key%3Atenant-7");
+    browser.open("limits");
+    browser.click("Resume");
+    browser.awaitText("go back to any number");
+    browser.press(ESCAPE);
     browser.click("Delete");
     browser.click("Delete it");
 
     browser.open("tasks/" + id);
     browser.awaitText("succeeded");
+  }
+
+  @Test
+  void aTaskThatHasRunAgainRunsOnceMoreOnlyAfterAWarning() {
+    String id = post("tasks", Map.of("task", "text.word_count", "args", List.of("twice")));
+    browser.open("tasks/" + id);
+    browser.awaitText("Run again");
+    post("tasks/" + id + "/retry", Map.of());
+
+    browser.click("Run again");
+    browser.click("Run again");
+    browser.awaitText("It has run again already, as another task");
+    browser.click("Run again");
+
+    browser.awaitText("Retry of");
+  }
+
+  @Test
+  void aCustomerIsErasedFromASearchAndTheOperationSaysWhatIsOutOfReach() {
+    String id =
+        post("tasks", Map.of("task", "text.word_count", "args", List.of("ada@example.com")));
+    browser.open("tasks/" + id);
+    browser.awaitText("succeeded");
+    browser.open("tasks?q=arg:ada@example.com");
+
+    browser.click("Erase all");
+    browser.awaitText("1 will be erased for good");
+    browser.photograph("erase-question");
+    browser.click("Erase them");
+
+    browser.awaitText("Erase: arg:[…]");
+    browser.awaitText("No erasure reaches");
+    browser.photograph("erase-report");
   }
 
   @Test

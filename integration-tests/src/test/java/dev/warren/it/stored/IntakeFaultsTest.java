@@ -21,6 +21,7 @@ import dev.warren.WarrenException.StoreFullException;
 import dev.warren.WarrenException.TaskRefusedException;
 import dev.warren.WarrenSettings;
 import dev.warren.Workflows;
+import dev.warren.client.stored.Intake;
 import dev.warren.it.kit.AmqpProxy;
 import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
@@ -101,7 +102,10 @@ class IntakeFaultsTest {
     assertThatThrownBy(() -> tasks.find(wrong))
         .isInstanceOf(EngineUnavailableException.class)
         .hasMessageContaining("no engine answers");
+    assertThat(Intake.of(tasks).unanswered()).isEqualTo(51);
     producer = engine.startEmbedded();
+    Deadline.await(
+        "the engine has answered", Deadline.TASK, () -> Intake.of(tasks).unanswered() == 0);
 
     assertThatThrownBy(() -> tasks.result(wrong).get(Deadline.TASK))
         .isInstanceOf(TaskRefusedException.class);

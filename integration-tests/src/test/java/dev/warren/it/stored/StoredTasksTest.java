@@ -260,6 +260,7 @@ class StoredTasksTest {
 
   @Test
   void whatAClientChangesIsInTheAudit() {
+    String caller = TestBroker.isInProcess() ? "engine:application" : "broker:client";
     TaskId<Integer> id = tasks.enqueue(COUNT.with(tag).countdown(Duration.ofHours(1)));
     tasks.signal(id, Signal.of("approved", String.class), "not for the audit");
     tasks.cancel(id);
@@ -273,7 +274,7 @@ class StoredTasksTest {
             assertThat(
                     producer
                         .rest()
-                        .get("/api/v1/audit?caller=broker:client")
+                        .get("/api/v1/audit?caller=" + caller)
                         .json()
                         .path("changes")
                         .values())

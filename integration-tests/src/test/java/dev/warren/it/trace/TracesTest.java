@@ -38,6 +38,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.JsonNode;
 
@@ -73,7 +75,7 @@ class TracesTest {
   @BeforeAll
   static void start() {
     spans = new SpanCollector();
-    String uri = TestBroker.shared().uri();
+    String uri = TestBroker.shared().newVirtualHost(); // durable tasks need this store's intake
     ProducerProcess.Spec service = ProducerProcess.on(uri).queue(FIRST);
     spans.settings().forEach(service::set);
     producer = service.start();
@@ -273,6 +275,30 @@ class TracesTest {
     Span process = spans.await(trace, "process " + FIRST);
     assertThat(List.of(request.parent(), send.parent(), process.parent()))
         .containsExactly("b7ad6b7169203331", request.id(), send.id());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"traced.order", "traced.orderInChild"})
+  void stepsHaveSpansAndAChildHangsBelowItsStep(String task) {
+    String trace =
+        producer
+            .rest()
+            .post("/api/v1/tasks", Map.of("task", task))
+            .json()
+            .path("traceId")
+            .asString();
+
+    Span start = spans.await(trace, task + ": start label");
+    Span send = spans.await(1, "the child", span -> span.parent().equals(start.id())).get(0);
+    assertThat(send.attributes()).containsEntry("warren.task", "traced.echo");
+    spans.await(trace, task + ": sleep cool");
+    List<Span> tries = spans.await(2, "tries", span -> span.name().equals(task + ": step charge"));
+    assertThat(tries)
+        .extracting(span -> span.attributes().get("error.type"))
+        .containsExactly("java.lang.IllegalStateException", null);
+    assertThat(spans.await(trace, "inner").parent()).isEqualTo(tries.get(1).id());
+    Span run = spans.await(1, "the run", span -> span.id().equals(tries.get(0).parent())).get(0);
+    assertThat(run.name()).isEqualTo("process " + FIRST);
   }
 
   @Test

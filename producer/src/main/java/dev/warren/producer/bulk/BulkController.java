@@ -1,14 +1,15 @@
 package dev.warren.producer.bulk;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.warren.engine.bulk.BulkForecast;
 import dev.warren.engine.bulk.BulkLoop;
 import dev.warren.engine.bulk.BulkOperation;
 import dev.warren.engine.bulk.BulkOperation.Order;
-import dev.warren.engine.bulk.BulkOperation.Progress;
 import dev.warren.engine.bulk.BulkOperation.State;
 import dev.warren.engine.bulk.BulkOperations;
 import dev.warren.engine.bulk.BulkSearch;
 import dev.warren.engine.db.DatabaseTime;
-import dev.warren.engine.search.TaskQuery.Place;
+import dev.warren.engine.search.TaskFilter;
 import dev.warren.producer.audit.AuditNote;
 import dev.warren.producer.audit.Audited;
 import dev.warren.producer.bulk.BulkRequest.BulkBody;
@@ -36,7 +37,6 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -56,7 +56,6 @@ public final class BulkController {
 
   static final String PATH = "/api/v1/bulk";
 
-  private static final int MOST_OPERATIONS = 100;
   private static final Duration LATER = Duration.ofSeconds(10);
 
   private final BulkOperations operations;
@@ -85,9 +84,14 @@ public final class BulkController {
    *
    * @param sample the newest matches; empty without the scope {@code read}
    * @param token starts the operation
+   * @param forecast present for a retry and an erasure
    */
   public record DryRunView(
-      BulkView.MatchesView matches, List<TaskView> sample, String token, Instant expiresAt) {}
+      BulkView.MatchesView matches,
+      List<TaskView> sample,
+      String token,
+      Instant expiresAt,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable BulkForecast forecast) {}
 
   /**
    * A page.
@@ -100,7 +104,8 @@ public final class BulkController {
   @PostMapping(consumes = MediaType.APPLICATION_JSON_VALUE)
   @Audited("bulk.start")
   @Operation(
-      summary = "Cancel, retry, delete, resume or fail all tasks that match, after a dry run")
+      summary =
+          "Cancel, retry, delete, erase, resume or fail all tasks that match, after a dry run")
   @RequestBody(
       required = true,
       content =
@@ -131,15 +136,18 @@ public final class BulkController {
   }
 
   private DryRunView dryRun(BulkRequest wanted, Instant now, boolean mayRead) {
-    BulkSearch.Result found =
+    TaskFilter filter = BulkRequest.filter(wanted.filter(), now);
+    BulkSearch.Result found = readLimiter.call(() -> search.search(wanted.action(), filter, now));
+    Optional<BulkForecast> forecast =
         readLimiter.call(
-            () -> search.search(wanted.action(), BulkRequest.filter(wanted.filter(), now), now));
+            () -> Optional.ofNullable(operations.forecast(wanted.action(), filter, now)));
     BulkToken token = BulkToken.of(wanted.action(), wanted.filter(), now, found.matches());
     return new DryRunView(
         BulkView.MatchesView.of(found.matches()),
         mayRead ? found.sample().stream().map(TaskView::brief).toList() : List.of(),
         token.text(),
-        token.expiresAt());
+        token.expiresAt(),
+        forecast.orElse(null));
   }
 
   private ResponseEntity<BulkView> start(
@@ -147,7 +155,7 @@ public final class BulkController {
     BulkToken token = BulkToken.read(text, wanted.action(), wanted.filter(), now);
     Principal caller = request.getUserPrincipal();
     BulkOperation operation =
-        new BulkOperation(
+        BulkOperation.begun(
             token.operation(),
             new Order(
                 wanted.action(),
@@ -156,26 +164,24 @@ public final class BulkController {
                 wanted.rate(),
                 caller == null ? "" : caller.getName()),
             token.matches(),
-            State.RUNNING,
-            new Progress(Place.upTo(token.asOf()), now, 0, Map.of()),
-            null,
-            now,
-            null);
+            now);
     Optional<BulkOperation> earlier = readLimiter.call(() -> operations.find(operation.id()));
     if (earlier.isPresent()) { // the caller has not received the first answer
       return accepted(request, earlier.get());
     }
-    if (!readLimiter.call(() -> operations.add(operation, MOST_OPERATIONS))) {
-      throw new ProblemException(
-              Problem.TOO_MANY_OPERATIONS,
-              "%d bulk operations run or wait; stop one, or try again later"
-                  .formatted(MOST_OPERATIONS))
+    if (!readLimiter.call(() -> operations.add(operation, BulkOperation.MOST_RUNNING))) {
+      throw new ProblemException(Problem.TOO_MANY_OPERATIONS, BulkOperation.TOO_MANY)
           .retryAfter(LATER);
     }
     AuditNote.add(
         request,
         "%s, operation %s, filter: %s"
-            .formatted(BulkRequest.name(wanted.action()), operation.id(), wanted.filter()),
+            .formatted(
+                BulkRequest.name(wanted.action()),
+                operation.id(),
+                wanted
+                    .action()
+                    .recorded(wanted.filter(), BulkRequest.filter(wanted.filter(), now))),
         token.matches().value());
     loop.wake();
     return accepted(request, operation);

@@ -1,9 +1,9 @@
 package dev.warren.producer.bulk;
 
+import dev.warren.engine.bulk.BulkOperation;
 import dev.warren.engine.bulk.BulkOperation.Action;
 import dev.warren.engine.request.ErrorDetail;
 import dev.warren.engine.search.TaskFilter;
-import dev.warren.engine.search.TaskFilter.Field;
 import dev.warren.engine.search.TaskFilterReader;
 import dev.warren.producer.security.Scope;
 import dev.warren.producer.web.Parameters;
@@ -31,13 +31,14 @@ import tools.jackson.databind.JsonNode;
 record BulkRequest(Action action, String filter, int rate, @Nullable String token) {
 
   private static final int DEFAULT_RATE = 100;
-  private static final int HIGHEST_RATE = 1000;
+  private static final int HIGHEST_RATE = BulkOperation.HIGHEST_RATE;
 
   record BulkBody(
       @NotNull
-          @Pattern(regexp = "cancel|retry|delete|resume|fail|abandon")
-          @ErrorDetail("must be one of cancel, retry, delete, resume, fail, abandon")
-          @Schema(allowableValues = {"cancel", "retry", "delete", "resume", "fail", "abandon"})
+          @Pattern(regexp = "cancel|retry|delete|resume|fail|abandon|erase")
+          @ErrorDetail("must be one of cancel, retry, delete, resume, fail, abandon, erase")
+          @Schema(
+              allowableValues = {"cancel", "retry", "delete", "resume", "fail", "abandon", "erase"})
           String action,
       @Schema(description = "a search for tasks, such as state:failed task:mail.*")
           @Nullable String filter,
@@ -82,10 +83,7 @@ record BulkRequest(Action action, String filter, int rate, @Nullable String toke
 
   /** A forgotten filter must not change all tasks. */
   private static void requireIntent(Action action, TaskFilter filter, boolean isAll) {
-    boolean hasState =
-        filter.conditions().stream()
-            .anyMatch(condition -> condition.field() == Field.STATE && !condition.isNegated());
-    if (action != Action.CANCEL && !action.isRepair() && !hasState) {
+    if (action.lacksState(filter)) {
       throw Parameters.invalid("filter", "must name a state, such as state:failed");
     }
     if (filter.conditions().isEmpty() && !isAll) {

@@ -5,7 +5,9 @@ import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.warren.engine.bulk.BulkOperation;
 import dev.warren.engine.bulk.BulkOperation.Matches;
+import dev.warren.engine.bulk.Leftover;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -36,8 +38,15 @@ public record BulkView(
     }
   }
 
-  /** How many tasks are changed, and how many are skipped for which reason. */
-  public record HandledView(long done, Map<String, Long> skipped) {}
+  /**
+   * How many tasks are changed, and how many are skipped for which reason.
+   *
+   * @param report of an erasure: what it has left, why, and what to do
+   */
+  public record HandledView(
+      long done,
+      Map<String, Long> skipped,
+      @JsonInclude(Include.NON_NULL) @Nullable List<String> report) {}
 
   static BulkView of(BulkOperation operation) {
     BulkOperation.Order order = operation.order();
@@ -47,7 +56,12 @@ public record BulkView(
         new OrderView(
             BulkRequest.name(order.action()), order.filter(), order.rate(), order.caller()),
         MatchesView.of(operation.matches()),
-        new HandledView(operation.progress().done(), operation.progress().skipped()),
+        new HandledView(
+            operation.progress().done(),
+            operation.progress().skipped(),
+            order.action() == BulkOperation.Action.ERASE
+                ? Leftover.report(operation.progress().skipped())
+                : null),
         operation.error(),
         operation.startedAt(),
         operation.endedAt());

@@ -9,6 +9,8 @@ import dev.warren.producer.audit.AuditNote;
 import dev.warren.producer.audit.Audited;
 import dev.warren.producer.deadletter.ChangedCall.CallBody;
 import dev.warren.producer.deadletter.FoundLettersView.FoundLetterView;
+import dev.warren.producer.deadletter.StoredLetters.Fate;
+import dev.warren.producer.deadletter.StoredLetters.Verdict;
 import dev.warren.producer.queue.QueueController;
 import dev.warren.producer.security.Scope;
 import dev.warren.producer.web.ObjectBody;
@@ -20,6 +22,7 @@ import dev.warren.producer.web.RequiredScope;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.deadletter.DeadLetter;
 import dev.warren.rabbit.deadletter.DeadLetters;
+import dev.warren.wire.WireFormat;
 import dev.warren.wire.codec.WireMessage;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
@@ -33,6 +36,7 @@ import java.security.Principal;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -67,9 +71,15 @@ public final class DeadLetterController {
   private final ObjectBody body;
   private final ChangedCall changedCall;
   private final KnownSecrets secrets;
+  private final StoredLetters stored;
 
   DeadLetterController(
-      Broker broker, ObjectBody body, ChangedCall changedCall, KnownSecrets secrets) {
+      Broker broker,
+      ObjectBody body,
+      ChangedCall changedCall,
+      KnownSecrets secrets,
+      StoredLetters stored) {
+    this.stored = stored;
     this.broker = broker;
     this.body = body;
     this.changedCall = changedCall;
@@ -83,13 +93,23 @@ public final class DeadLetterController {
   /**
    * The effect of a call.
    *
-   * @param requeued how many messages are now in {@code <queue>.due}
-   * @param dropped how many messages were removed
+   * @param requeued how many messages are now in {@code <queue>.due}, or run as the retries of
+   *     their stored tasks
+   * @param dropped how many messages were removed; by a requeue, because their tasks had run again
+   *     already
    * @param left how many dead letters remain
+   * @param skipped how many messages a requeue has left, by the reasons of a bulk retry
    */
   @JsonInclude(Include.NON_NULL)
   public record DoneView(
-      @Nullable Integer requeued, @Nullable Integer dropped, @Nullable Long left) {}
+      @Nullable Integer requeued,
+      @Nullable Integer dropped,
+      @Nullable Long left,
+      @Nullable Map<String, Integer> skipped) {
+    DoneView(@Nullable Integer requeued, @Nullable Integer dropped, @Nullable Long left) {
+      this(requeued, dropped, left, null);
+    }
+  }
 
   /** The oldest messages of all queues that match, without removing them. */
   @GetMapping
@@ -198,18 +218,26 @@ public final class DeadLetterController {
     if (!change.isEmpty() && !Scope.ADMIN.isGranted()) {
       RequiredScope.require(Scope.SUBMIT); // another call is another task
     }
-    WireMessage changed =
-        change.isEmpty()
-            ? null
-            : changedCall.of(
-                find(queue, key, Integer.MAX_VALUE).message(), change, secrets.calls());
-    if (!isKey(key) || !change(request, queue, () -> deadLetters.requeue(queue, key, changed))) {
+    WireMessage letter = find(queue, key, change.isEmpty() ? 0 : Integer.MAX_VALUE).message();
+    WireMessage changed = change.isEmpty() ? null : changedCall.of(letter, change, secrets.calls());
+    Verdict verdict = AuditNote.during(request, () -> stored.retry(letter, changed));
+    if (verdict.fate() == Fate.SKIPPED || (verdict.fate() == Fate.OUTDATED && changed != null)) {
+      throw new ProblemException(
+              Problem.CANNOT_RUN_AGAIN,
+              "this message is of stored task %s, which does not run again from here (%s); look at that task, and drop the message"
+                  .formatted(WireFormat.taskId(letter), verdict.reason()))
+          .with("reason", verdict.reason());
+    }
+    if (verdict.fate() != Fate.PUBLISH) {
+      change(request, queue, () -> deadLetters.drop(queue, key));
+    } else if (!change(request, queue, () -> deadLetters.requeue(queue, key, changed))) {
       throw missing(key);
     }
     if (changed != null) {
       AuditNote.add(request, "with other " + String.join(", ", change.propertyNames()));
     }
-    return ResponseEntity.ok(new DoneView(1, null, null));
+    return ResponseEntity.ok(
+        verdict.fate() == Fate.OUTDATED ? new DoneView(0, 1, null) : new DoneView(1, null, null));
   }
 
   /** Removes a message for good. */
@@ -240,15 +268,25 @@ public final class DeadLetterController {
       HttpServletRequest request) {
     int most = limit == null ? MANY : limit;
     LetterFilter filter = new LetterFilter(reason, task);
+    StoredLetters.Many many = new StoredLetters.Many(stored);
     DeadLetters.Moved moved =
-        change(request, queue, () -> deadLetters.requeueAll(queue, most, filter));
+        change(
+            request,
+            queue,
+            () -> deadLetters.requeueAll(queue, most, filter.and(many::take), many::needsCopy));
+    int requeued = Math.max(0, moved.messages() - many.outdated);
     AuditNote.add(request, filter.toString(), moved.messages());
     if (moved.failure() != null) {
       throw ProblemAdvice.problem(moved.failure())
-          .with("requeued", moved.messages())
+          .with("requeued", requeued)
           .with("left", moved.left());
     }
-    return ResponseEntity.ok(new DoneView(moved.messages(), null, moved.left()));
+    return ResponseEntity.ok(
+        new DoneView(
+            requeued,
+            many.outdated == 0 ? null : many.outdated,
+            moved.left(),
+            many.skipped.isEmpty() ? null : many.skipped));
   }
 
   /** Removes the oldest messages that match for good. */

@@ -146,7 +146,7 @@ final class LimitController {
         readLimiter.call(() -> reads.longest(under, "true".equals(stopped), MOST_KEYS)));
   }
 
-  private static ProblemException unknown() {
+  static ProblemException unknown() {
     return new ProblemException(
         Problem.LIMIT_NOT_FOUND, "no limit has this name; GET /api/v1/limits lists them");
   }

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param admitted tasks that hold a permit: they run, or wait for a slot
  * @param waiting tasks under this limit that are due and not admitted
  * @param closedUntil present while the limit waits for its next token, or a task has closed it
+ * @param beforePause has the {@code concurrent} that a 0 has replaced; empty if there was no bound
  */
 @JsonInclude(Include.NON_NULL)
 record LimitView(
@@ -22,7 +23,8 @@ record LimitView(
     @Nullable RuleView perKey,
     int admitted,
     long waiting,
-    @Nullable Instant closedUntil) {
+    @Nullable Instant closedUntil,
+    @Nullable RuleView beforePause) {
 
   /** The total of a limit, or its part for each key. */
   @JsonInclude(Include.NON_NULL)
@@ -35,12 +37,14 @@ record LimitView(
 
   static LimitView of(String name, FlowReads.Use use) {
     Limit.Rule perKey = use.limit().perKey();
+    Limit.Rule beforePause = use.limit().beforePause();
     return new LimitView(
         name,
         RuleView.of(use.limit().total()),
         perKey.equals(Limit.Rule.NONE) ? null : RuleView.of(perKey),
         use.admitted(),
         use.waiting(),
-        use.closedUntil());
+        use.closedUntil(),
+        beforePause == null ? null : RuleView.of(beforePause));
   }
 }

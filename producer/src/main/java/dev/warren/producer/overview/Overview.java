@@ -1,166 +1,107 @@
 package dev.warren.producer.overview;
 
 import dev.warren.QueueStatus;
+import dev.warren.engine.db.Periodic;
 import dev.warren.engine.db.StoreUnavailableException;
-import dev.warren.engine.durable.Repairs;
-import dev.warren.engine.flow.FlowReads;
 import dev.warren.engine.history.TaskSeries;
 import dev.warren.engine.load.Backlog;
 import dev.warren.engine.load.RefreshedValue;
 import dev.warren.engine.load.Work;
-import dev.warren.engine.schedule.ScheduleStore;
-import dev.warren.engine.schedule.WorkerDeclarations;
+import dev.warren.engine.problem.Census;
+import dev.warren.engine.problem.ProblemList;
+import dev.warren.engine.problem.Situation;
+import dev.warren.engine.problem.Situation.QueueSituation;
 import dev.warren.engine.worker.KnownWorker;
 import dev.warren.producer.overview.OverviewView.ProblemView;
 import dev.warren.producer.overview.OverviewView.TilesView;
-import dev.warren.producer.overview.Situation.QueueSituation;
-import dev.warren.rabbit.connection.Threads;
+import dev.warren.producer.overview.OverviewView.TurnsView;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Sums up what the producer knows of queues and workers. It looks for problems all the time, so
- * that it knows since when they exist. Thread-safe.
- */
+/** Sums up what the engine knows of queues, workers and problems. Thread-safe. */
 final class Overview implements AutoCloseable {
 
-  private static final int PERIOD_SECONDS = 5;
-  private static final int REPORT_SECONDS = 10;
-  private static final int MOST_SCHEDULES = 20;
-  private static final int MOST_KEYS = 20;
+  private static final Duration REPORTS = Duration.ofSeconds(10);
   private static final Duration HOUR = Duration.ofHours(1);
+  private static final double MILLIS = 1_000;
 
-  private final SituationReader situations;
+  private final ProblemList problems;
   private final Producers producers;
-  private final TaskSeries series;
-  private final ScheduleStore schedules;
-  private final WorkerDeclarations declarations;
-  private final FlowReads flow;
-  private final Repairs repairs;
+  private final Clock clock;
   private final boolean isEmbedded;
-  private final ProblemWatch problems = new ProblemWatch();
-  private final ScheduledExecutorService thread = Threads.scheduler("warren-overview");
-  private final RefreshedValue<OverviewView> latest =
-      new RefreshedValue<>(
-          this::read,
-          late -> new StoreUnavailableException("the database did not answer in time", late, true));
+  private final Periodic thread = new Periodic("warren-overview");
+  private final RefreshedValue<Long> failures;
 
   Overview(
-      SituationReader situations,
+      ProblemList problems,
       Producers producers,
       TaskSeries series,
-      ScheduleStore schedules,
-      WorkerDeclarations declarations,
-      FlowReads flow,
-      Repairs repairs,
+      Clock clock,
       boolean isEmbedded) {
-    this.isEmbedded = isEmbedded;
-    this.repairs = repairs;
-    this.flow = flow;
-    this.situations = situations;
+    this.problems = problems;
     this.producers = producers;
-    this.series = series;
-    this.schedules = schedules;
-    this.declarations = declarations;
+    this.clock = clock;
+    this.isEmbedded = isEmbedded;
+    this.failures =
+        new RefreshedValue<>(
+            () -> series.failures(clock.instant().minus(HOUR)),
+            late ->
+                new StoreUnavailableException("the database did not answer in time", late, true));
   }
 
   void start() {
-    thread.scheduleWithFixedDelay(producers::report, 0, REPORT_SECONDS, TimeUnit.SECONDS);
-    thread.scheduleWithFixedDelay(
-        () -> problems.observe(situations.read()),
-        PERIOD_SECONDS,
-        PERIOD_SECONDS,
-        TimeUnit.SECONDS);
+    thread.now(producers::report).every(REPORTS, producers::report);
   }
 
   /**
-   * The overview, at most 2 s old. Blocks for less than 2 s.
+   * The overview. Blocks for less than 2 s.
    *
    * @throws StoreUnavailableException if the database does not answer
    */
   OverviewView get() {
-    return latest.get();
+    long failed = failures.get();
+    ProblemList.Report report = problems.report();
+    return new OverviewView(
+        tiles(report.situation(), failed),
+        report.problems().stream().map(ProblemView::of).toList(),
+        turns(report.situation().store().census()),
+        isEmbedded);
   }
 
   @Override
   public void close() {
-    thread.shutdown(); // an interrupt in the middle of a write would close H2's file
-    latest.close();
+    thread.close();
+    failures.close();
   }
 
-  private OverviewView read() {
-    Situation situation = situations.read();
-    problems.observe(situation);
-    Instant hourAgo = situation.now().minus(HOUR);
-    List<ProblemView> all = new ArrayList<>(problems.latest());
-    declarations
-        .faults()
-        .forEach(
-            (id, fault) ->
-                all.add(
-                    new ProblemView(
-                        "schedule-broken", "schedule", id, fault.detail(), fault.since())));
-    schedules
-        .missed(hourAgo, MOST_SCHEDULES)
-        .forEach(
-            (schedule, since) ->
-                all.add(
-                    new ProblemView(
-                        "schedule-missed", "schedule", schedule, "It missed a tick", since)));
-    for (FlowReads.KeyBacklog key : flow.longest(null, true, MOST_KEYS)) {
-      String detail =
-          "It has stopped at a failed task; %d tasks of queue %s wait"
-              .formatted(key.waiting(), key.queue());
-      all.add(
-          new ProblemView(
-              "key-stopped", "key", key.key(), detail, Objects.requireNonNull(key.stoppedAt())));
+  private List<TurnsView> turns(@Nullable Census census) {
+    List<TurnsView> views = new ArrayList<>();
+    if (census != null) {
+      census
+          .turns()
+          .forEach(
+              (queue, its) -> {
+                Instant oldest = Objects.requireNonNull(its.oldest());
+                double age = Duration.between(oldest, clock.instant()).toMillis() / MILLIS;
+                views.add(new TurnsView(queue, its.tasks(), age));
+              });
     }
-    repairs.needed(situation.now()).stream()
-        .limit(MOST_KEYS)
-        .map(Overview::problem)
-        .forEach(all::add);
-    return new OverviewView(tiles(situation, series.failures(hourAgo)), all, isEmbedded);
-  }
-
-  private static ProblemView problem(Repairs.Needed needed) {
-    if (!needed.isUndo()) {
-      return new ProblemView(
-          "tasks-held",
-          "held",
-          needed.task(),
-          "%d of its tasks wait for a repair".formatted(needed.count()),
-          needed.since());
-    }
-    return needed.hasFailed()
-        ? new ProblemView(
-            "undo-failed",
-            "undo",
-            null,
-            "%d undos have failed; run them again".formatted(needed.count()),
-            needed.since())
-        : new ProblemView(
-            "undo-late",
-            "undo",
-            null,
-            "%d undos wait for a child or a transaction that does not end"
-                .formatted(needed.count()),
-            needed.since());
+    return views;
   }
 
   private static TilesView tiles(Situation is, long failed) {
-    List<KnownWorker> live = is.workers().stream().filter(KnownWorker::isLive).toList();
+    List<KnownWorker> live = is.workers().all().stream().filter(KnownWorker::isLive).toList();
     int busy = live.stream().mapToInt(one -> one.event().active()).sum();
     int slots =
         live.stream().mapToInt(one -> one.event().slots() == null ? 0 : one.event().slots()).sum();
-    Backlog outbox = is.outbox();
+    Backlog outbox = is.store().outbox();
     Long inQueues = sum(is, status -> status.size() + status.due());
     return new TilesView(
         busy,

@@ -6,13 +6,12 @@ import dev.warren.engine.db.DatabaseTime;
 import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.rabbit.connection.HostName;
 import java.time.Clock;
-import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reports this producer to the others, and knows all that run. Thread-safe. */
+/** Reports this producer to the others. */
 final class Producers {
 
   private static final Logger log = LoggerFactory.getLogger(Producers.class);
@@ -20,7 +19,6 @@ final class Producers {
   private final ProducerInstances store;
   private final Clock clock;
   private @Nullable ProducerInstance self; // used by the reporting thread only
-  private volatile List<ProducerInstance> latest = List.of(); // written by the reporting thread
 
   Producers(ProducerInstances store, Clock clock) {
     this.store = store;
@@ -32,7 +30,7 @@ final class Producers {
     try {
       ProducerInstance me = self == null ? describe() : self;
       self = me;
-      latest = store.report(me, clock.instant());
+      store.report(me, clock.instant());
     } catch (StoreUnavailableException e) {
       log.debug("Database unavailable; this producer reports itself later", e);
     } catch (RuntimeException e) {
@@ -47,10 +45,5 @@ final class Producers {
         version == null ? "dev" : version,
         HostName.get(),
         DatabaseTime.micros(clock.instant()));
-  }
-
-  /** The producers that ran lately, the oldest first. Never blocks. */
-  List<ProducerInstance> latest() {
-    return latest;
   }
 }

@@ -50,6 +50,8 @@ public final class AccessRules {
           new Rule(HttpMethod.POST, API + "/errors/*/*", Scope.OPERATE),
           new Rule(HttpMethod.PUT, API + "/limits/*", Scope.OPERATE),
           new Rule(HttpMethod.DELETE, API + "/limits/*", Scope.OPERATE),
+          new Rule(HttpMethod.PUT, API + "/limits/*/keys", Scope.OPERATE),
+          new Rule(HttpMethod.DELETE, API + "/limits/*/keys", Scope.OPERATE),
           new Rule(HttpMethod.POST, API + "/tasks/*/skip", Scope.OPERATE),
           new Rule(HttpMethod.POST, API + "/tasks/*/resume", Scope.OPERATE),
           new Rule(HttpMethod.POST, API + "/tasks/*/fail", Scope.OPERATE, Scope.CANCEL),

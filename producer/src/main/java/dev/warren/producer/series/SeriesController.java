@@ -9,6 +9,8 @@ import dev.warren.producer.web.Parameters;
 import dev.warren.producer.web.ReadLimiter;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
+import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.Min;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -58,7 +60,12 @@ public final class SeriesController {
           @Nullable String to,
       @Parameter(description = "a search with the fields queue, task, worker and state")
           @RequestParam(required = false)
-          @Nullable String q) {
+          @Nullable String q,
+      @Parameter(description = "how many series at most; the rest is 'others'. Default: 7")
+          @RequestParam(required = false)
+          @Min(1)
+          @Max(Parameters.LARGEST_PAGE)
+          @Nullable Integer limit) {
     Instant now = clock.instant();
     return series(
         one("metric", Metric.values(), metric, Metric.THROUGHPUT),
@@ -68,7 +75,8 @@ public final class SeriesController {
             step,
             from == null ? null : begin(from, now),
             to == null ? null : Parameters.timestamp("to", to),
-            now));
+            now),
+        limit == null ? SeriesView.USUAL : limit);
   }
 
   /** An age does not depend on the caller's clock. */
@@ -77,7 +85,8 @@ public final class SeriesController {
     return age == null ? Parameters.timestamp("from", from) : now.minus(age);
   }
 
-  private SeriesView series(Metric metric, Dimension by, SeriesSearch search, SeriesRange range) {
+  private SeriesView series(
+      Metric metric, Dimension by, SeriesSearch search, SeriesRange range, int limit) {
     SeriesQuery query =
         new SeriesQuery(
             metric,
@@ -87,7 +96,8 @@ public final class SeriesController {
             range.from(),
             range.to(),
             range.step());
-    return SeriesView.of(query, readLimiter.call(() -> series.read(query)), search.ignored());
+    return SeriesView.of(
+        query, readLimiter.call(() -> series.read(query)), search.ignored(), limit);
   }
 
   private static <E extends Enum<E>> E one(

@@ -34,7 +34,7 @@ public record SeriesView(
     @Nullable LineView others,
     List<String> ignored) {
 
-  private static final int MOST = 7;
+  static final int USUAL = 7;
   private static final int PERCENT = 95;
   private static final double PRECISION = 10_000;
 
@@ -53,7 +53,7 @@ public record SeriesView(
       @ArraySchema(schema = @Schema(types = {"number", "null"})) List<@Nullable Number> values,
       @JsonInclude(Include.NON_NULL) @Nullable Double p95) {}
 
-  static SeriesView of(SeriesQuery query, List<Point> points, List<String> ignored) {
+  static SeriesView of(SeriesQuery query, List<Point> points, List<String> ignored, int most) {
     Map<String, Line> lines = new HashMap<>();
     for (Point point : points) {
       lines.computeIfAbsent(point.name(), name -> new Line(name, query.points())).add(point);
@@ -61,14 +61,14 @@ public record SeriesView(
     List<Line> sorted = new ArrayList<>(lines.values());
     sorted.sort((one, other) -> Line.compare(one, other));
     Line others = new Line("others", query.points());
-    sorted.stream().skip(MOST).forEach(others::add);
+    sorted.stream().skip(most).forEach(others::add);
     return new SeriesView(
         query.metric().toString(),
         query.by().toString(),
         Instant.ofEpochSecond(query.from()),
         query.step(),
-        sorted.stream().limit(MOST).map(line -> line.view(query.metric())).toList(),
-        sorted.size() > MOST ? others.view(query.metric()) : null,
+        sorted.stream().limit(most).map(line -> line.view(query.metric())).toList(),
+        sorted.size() > most ? others.view(query.metric()) : null,
         ignored);
   }
 

@@ -82,12 +82,8 @@ final class RetryController {
       byte[] bytes = ObjectBody.isEmpty(request) ? new byte[0] : body.read(request, memory);
       JsonNode change = bytes.length == 0 ? NullNode.getInstance() : StrictJson.read(bytes);
       Idempotency idempotency = IdempotencyKey.of(request, change.isNull() ? new byte[0] : bytes);
-      StoredTask earlier = finished(task);
       boolean isFromStep = change.has("from");
-      String openUndo = isFromStep ? null : repairs.openUndo(earlier);
-      if (openUndo != null) {
-        throw new ProblemException(Problem.NOT_TERMINAL, openUndo).with("state", earlier.state());
-      }
+      StoredTask earlier = finished(task, isFromStep);
       NewTask changed = change.isNull() || isFromStep ? null : reader.read(earlier, change);
       CompletableFuture<Submitted> submitted =
           isFromStep
@@ -104,19 +100,17 @@ final class RetryController {
     }
   }
 
-  private StoredTask finished(UUID id) {
+  private StoredTask finished(UUID id, boolean isFromStep) {
     StoredTask earlier = tasks.known(id).orElseThrow(() -> notStored(observed.find(id)));
-    if (earlier.part() != null) {
-      throw new ProblemException(
-              Problem.PART_OF_GROUP, "a part of a group cannot run again by itself; post its items")
-          .with("group", earlier.part().group());
+    Repairs.Obstacle obstacle = repairs.againstRetry(earlier, isFromStep);
+    if (obstacle == null) {
+      return earlier;
     }
-    if (!earlier.state().isFinished()) {
-      throw new ProblemException(
-              Problem.NOT_TERMINAL, "only a task that has finished can be run again")
-          .with("state", earlier.state());
-    }
-    return earlier;
+    throw earlier.part() != null
+        ? new ProblemException(Problem.PART_OF_GROUP, obstacle.detail())
+            .with("group", earlier.part().group())
+        : new ProblemException(Problem.NOT_TERMINAL, obstacle.detail())
+            .with("state", earlier.state());
   }
 
   private CompletableFuture<Submitted> again(

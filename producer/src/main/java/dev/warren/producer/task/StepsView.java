@@ -10,6 +10,7 @@ import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskState;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.codec.Secrets;
+import dev.warren.wire.step.FailedTries;
 import dev.warren.wire.step.PlanFormat;
 import dev.warren.wire.step.StepRecord;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -17,6 +18,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -68,6 +70,7 @@ public record StepsView(
    *     runs, and {@code UNUSED} if it never will
    * @param value present if the step has one, except for an undo and with {@code values=false}
    * @param child the task of a child; only its id once it is pruned
+   * @param failedTries present if tries of the step have thrown, for the last 20 such steps
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record StepView(
@@ -77,13 +80,33 @@ public record StepsView(
       @JsonRawValue @Schema(implementation = Object.class) @Nullable String value,
       TaskView.@Nullable ErrorView error,
       @Nullable ChildView child,
-      Instant startedAt,
-      @Nullable Instant endedAt) {}
+      @Nullable TriesView failedTries,
+      @JsonUnwrapped SpanView span) {}
+
+  /** When a step began and ended; these are members of the step. */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  public record SpanView(Instant startedAt, @Nullable Instant endedAt) {}
+
+  /**
+   * The tries of a step that have thrown.
+   *
+   * @param since when the first of them began
+   * @param error of the last of them
+   */
+  public record TriesView(int count, Instant since, TaskView.ErrorView error) {
+    static @Nullable TriesView of(@Nullable FailedTries tries) {
+      return tries == null
+          ? null
+          : new TriesView(
+              tries.count(), tries.since(), Objects.requireNonNull(brief(tries.error())));
+    }
+  }
 
   /**
    * The task of a child.
    *
    * @param hasSteps whether it is durable itself
+   * @param error of its latest attempt, while it is unfinished
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record ChildView(
@@ -91,7 +114,10 @@ public record StepsView(
       @Nullable String task,
       @Nullable String queue,
       @Nullable TaskState state,
-      boolean hasSteps) {}
+      boolean hasSteps,
+      @Nullable Integer attempts,
+      TaskView.@Nullable WaitView waitingFor,
+      TaskView.@Nullable ErrorView error) {}
 
   /** Takes the outline of a task that has finished, and an empty one of any other. */
   static StepsView of(
@@ -148,16 +174,15 @@ public record StepsView(
     } else {
       state = all == null || all.endedAt() == null ? "ARMED" : state(task, all);
     }
-    TaskError error = run == null ? null : run.error();
     return new StepView(
         call.name(),
         "undo",
         state,
         null,
-        error == null ? null : new TaskView.ErrorView(error.type(), error.message(), null),
+        run == null ? null : brief(run.error()),
         null,
-        call.startedAt(),
-        call.endedAt());
+        null,
+        new SpanView(call.startedAt(), call.endedAt()));
   }
 
   private static StepView of(StoredTask task, StepRecord step, Map<UUID, StoredTask> children) {
@@ -170,10 +195,14 @@ public record StepsView(
             : step.kind().name().toLowerCase(Locale.ROOT),
         state(task, step),
         value == null || value.isEmpty() ? null : Secrets.hideIfThere(value),
-        error == null ? null : new TaskView.ErrorView(error.type(), error.message(), null),
+        brief(error),
         step.child() == null ? null : child(step.child(), children.get(step.child())),
-        step.startedAt(),
-        step.endedAt());
+        TriesView.of(task.steps().durable().story().of(step.name())),
+        new SpanView(step.startedAt(), step.endedAt()));
+  }
+
+  private static TaskView.@Nullable ErrorView brief(@Nullable TaskError error) {
+    return error == null ? null : new TaskView.ErrorView(error.type(), error.message(), null);
   }
 
   private static String state(StoredTask task, StepRecord step) {
@@ -185,7 +214,15 @@ public record StepsView(
 
   private static ChildView child(UUID id, @Nullable StoredTask child) {
     return child == null
-        ? new ChildView(id, null, null, null, false)
-        : new ChildView(id, child.task(), child.queue(), child.state(), child.steps().isDurable());
+        ? new ChildView(id, null, null, null, false, null, null, null)
+        : new ChildView(
+            id,
+            child.task(),
+            child.queue(),
+            child.state(),
+            child.steps().isDurable(),
+            child.attempts(),
+            TaskView.WaitView.of(child.waitsFor()),
+            child.state().isFinished() ? null : brief(child.error()));
   }
 }

@@ -14,6 +14,7 @@ import dev.warren.engine.task.TaskOptions;
 import dev.warren.engine.task.TaskOrigin;
 import dev.warren.engine.task.TaskState;
 import dev.warren.wire.TaskError;
+import dev.warren.wire.TaskIds;
 import dev.warren.wire.TraceHeaders;
 import dev.warren.wire.codec.Secrets;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -21,6 +22,7 @@ import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -76,13 +78,32 @@ public record TaskView(
    *
    * @param dueAt present if the task waits for a timestamp
    * @param waitingFor present while a durable task waits; its state is SCHEDULED then
+   * @param calledAt the time in its id, by its caller's clock; present if the store got the call
+   *     more than a second later
+   * @param firstStartedAt present if a durable task has had several runs; {@code startedAt} is of
+   *     the last one
    */
   public record TimesView(
       Instant submittedAt,
       @JsonInclude(Include.NON_NULL) @Nullable Instant dueAt,
       @Nullable Instant startedAt,
       @Nullable Instant finishedAt,
-      @JsonInclude(Include.NON_NULL) @Nullable WaitView waitingFor) {}
+      @JsonInclude(Include.NON_NULL) @Nullable WaitView waitingFor,
+      @JsonInclude(Include.NON_NULL) @Nullable Instant calledAt,
+      @JsonInclude(Include.NON_NULL) @Nullable Instant firstStartedAt) {
+
+    static TimesView of(StoredTask task) {
+      Instant called = task.id().version() == 7 ? TaskIds.createdAt(task.id().toString()) : null;
+      return new TimesView(
+          task.submittedAt(),
+          task.dueAt(),
+          task.startedAt(),
+          task.finishedAt(),
+          WaitView.of(task.waitsFor()),
+          called != null && called.plusSeconds(1).isBefore(task.submittedAt()) ? called : null,
+          task.steps().durable().story().firstStartedAt());
+    }
+  }
 
   /**
    * What a durable task waits for.
@@ -127,6 +148,7 @@ public record TaskView(
    * @param scheduledFor the tick of the schedule
    * @param traceId present if the task belongs to a trace
    * @param parent the task that waits for this one
+   * @param stages of a workflow or an undo that has begun: what its first stages call, in words
    */
   @JsonInclude(Include.NON_NULL)
   public record OriginView(
@@ -134,8 +156,11 @@ public record TaskView(
       @Nullable String schedule,
       @Nullable Instant scheduledFor,
       @Nullable String traceId,
-      @Nullable UUID parent) {
-    static OriginView of(TaskOrigin origin, StepState.@Nullable ParentStep parent) {
+      @Nullable UUID parent,
+      @Nullable List<String> stages) {
+    static OriginView of(TaskOrigin origin, StepState steps) {
+      StepState.ParentStep parent = steps.parent();
+      List<String> stages = steps.durable().story().stages();
       ScheduledTick scheduled = origin.scheduled();
       String trace = origin.traceParent();
       return new OriginView(
@@ -143,7 +168,8 @@ public record TaskView(
           scheduled == null ? null : scheduled.schedule(),
           scheduled == null ? null : scheduled.tick(),
           trace == null ? null : TraceHeaders.traceId(trace),
-          parent == null ? null : parent.task());
+          parent == null ? null : parent.task(),
+          stages.isEmpty() ? null : stages);
     }
   }
 
@@ -289,13 +315,8 @@ public record TaskView(
         task.attempts(),
         task.retries(),
         task.worker(),
-        new TimesView(
-            task.submittedAt(),
-            task.dueAt(),
-            task.startedAt(),
-            task.finishedAt(),
-            WaitView.of(task.waitsFor())),
-        OriginView.of(task.options().origin(), task.steps().parent()),
+        TimesView.of(task),
+        OriginView.of(task.options().origin(), task.steps()),
         PartView.of(task.part()));
   }
 }

@@ -3,11 +3,9 @@ package dev.warren.producer.web;
 import dev.warren.engine.result.WatchListener;
 import java.io.IOException;
 import java.util.concurrent.Executor;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.http.MediaType;
 import org.springframework.web.servlet.mvc.method.annotation.SseEmitter;
 
 /**
@@ -29,8 +27,7 @@ final class EventStream<V> implements WatchListener<V> {
 
   private final SseEmitter emitter;
   private final Executor writers;
-  private final String event;
-  private final Function<V, ?> view;
+  private final EventStreams.Writer<V> events;
   private @Nullable V next;
   private boolean beat;
   private boolean last;
@@ -38,14 +35,12 @@ final class EventStream<V> implements WatchListener<V> {
 
   /**
    * @param writers runs writes, which may block
-   * @param event the name of the events
-   * @param view the data of an event
+   * @param events writes what a change means
    */
-  EventStream(SseEmitter emitter, Executor writers, String event, Function<V, ?> view) {
+  EventStream(SseEmitter emitter, Executor writers, EventStreams.Writer<V> events) {
     this.emitter = emitter;
     this.writers = writers;
-    this.event = event;
-    this.view = view;
+    this.events = events;
   }
 
   @Override
@@ -80,10 +75,7 @@ final class EventStream<V> implements WatchListener<V> {
     try {
       for (Write<V> write = take(); write != null; write = take()) {
         if (write.value() != null) {
-          emitter.send(
-              SseEmitter.event()
-                  .name(event)
-                  .data(view.apply(write.value()), MediaType.APPLICATION_JSON));
+          events.write(write.value(), emitter);
         } else if (write.beat()) {
           emitter.send(SseEmitter.event().comment(""));
         }

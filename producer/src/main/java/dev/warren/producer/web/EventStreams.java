@@ -3,6 +3,7 @@ package dev.warren.producer.web;
 import dev.warren.engine.ProducerProperties;
 import dev.warren.engine.result.Watch;
 import dev.warren.rabbit.connection.Threads;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.UUID;
 import java.util.concurrent.Executor;
@@ -15,6 +16,7 @@ import org.springframework.beans.factory.DisposableBean;
 import org.springframework.boot.thread.Threading;
 import org.springframework.core.env.Environment;
 import org.springframework.core.task.VirtualThreadTaskExecutor;
+import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.stereotype.Component;
 import org.springframework.web.servlet.mvc.method.annotation.SseEmitter;
@@ -56,8 +58,26 @@ public final class EventStreams implements DisposableBean {
    */
   public <V> SseEmitter open(
       Watch<V> watch, UUID id, Function<UUID, V> find, String event, Function<V, ?> view) {
+    return open(
+        watch,
+        id,
+        find,
+        (value, to) ->
+            to.send(
+                SseEmitter.event()
+                    .name(event)
+                    .data(view.apply(value), MediaType.APPLICATION_JSON)));
+  }
+
+  /** Writes the events for a state of a value. It gets one call at a time, and may block. */
+  public interface Writer<V> {
+    void write(V value, SseEmitter to) throws IOException;
+  }
+
+  /** As above, with any events for a state. */
+  public <V> SseEmitter open(Watch<V> watch, UUID id, Function<UUID, V> find, Writer<V> events) {
     SseEmitter emitter = new SseEmitter(NO_TIMEOUT);
-    EventStream<V> stream = new EventStream<>(emitter, writers, event, view);
+    EventStream<V> stream = new EventStream<>(emitter, writers, events);
     Watch<V>.Registration registration = watch.register(id, null, stream);
     try {
       registration.offer(find.apply(id));

@@ -28,6 +28,9 @@ final class TomcatCustomizer implements WebServerFactoryCustomizer<TomcatServlet
             host.setErrorReportValveClass(ProblemReportValve.class.getName());
           }
         });
+    // For the names of signals. The firewall refuses %2F in every other place.
+    factory.addConnectorCustomizers(
+        connector -> connector.setEncodedSolidusHandling("passthrough"));
     // No operation reads a form, and Tomcat would wait for its body.
     factory.addConnectorCustomizers(connector -> connector.setParseBodyMethods(""));
     // A client that sends "Expect: 100-continue" learns of a size limit before it sends the body.

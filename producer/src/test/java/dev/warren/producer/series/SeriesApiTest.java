@@ -48,6 +48,9 @@ class SeriesApiTest {
         .isEqualTo(9);
     assertThat(answer.path("ignored").toString()).isEqualTo("[\"error\",\"submitted\"]");
 
+    assertThat(http.get("/api/v1/series?by=task&q=queue:busy&limit=9").json().path("series"))
+        .hasSize(9);
+
     JsonNode run = http.get("/api/v1/series?metric=run&by=queue&q=queue:busy").json();
     assertThat(run.at("/series/0/values").valueStream().filter(JsonNode::isNumber))
         .singleElement()

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import org.springframework.http.MediaType;
 import org.springframework.web.servlet.mvc.method.annotation.SseEmitter;
 
 /** When a stream writes; the test runs the writes itself. */
@@ -21,7 +22,14 @@ class EventStreamTest {
   private final List<String> written = new ArrayList<>();
   private boolean clientIsGone;
   private final EventStream<StoredTask> stream =
-      new EventStream<>(emitter(), writes::add, "task", TaskView::of);
+      new EventStream<>(
+          emitter(),
+          writes::add,
+          (task, to) ->
+              to.send(
+                  SseEmitter.event()
+                      .name("task")
+                      .data(TaskView.of(task), MediaType.APPLICATION_JSON)));
   private final StoredTask task = Tasks.queued();
 
   @Test

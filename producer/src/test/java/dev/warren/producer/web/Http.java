@@ -17,7 +17,8 @@ import tools.jackson.databind.json.JsonMapper;
 /** Speaks HTTP to a running producer: as a client does, and as no client should. */
 public final class Http {
 
-  private static final Duration TIMEOUT = Duration.ofSeconds(20);
+  private static final Duration TIMEOUT =
+      Duration.ofMinutes(1); // the first OpenAPI document is slow
   private static final JsonMapper JSON = JsonMapper.shared();
 
   private final HttpClient client = HttpClient.newHttpClient();

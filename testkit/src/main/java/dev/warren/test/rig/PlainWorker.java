@@ -7,9 +7,7 @@ import dev.warren.wire.WireFormat;
 import dev.warren.worker.Isolation;
 import dev.warren.worker.WorkerProperties;
 import dev.warren.worker.execute.IsolationRouter;
-import dev.warren.worker.execute.RetryPolicy;
 import dev.warren.worker.execute.TaskRegistry;
-import dev.warren.worker.execute.TaskRules;
 import dev.warren.worker.execute.ThreadExecutor;
 import dev.warren.worker.runtime.WorkerRuntime;
 import dev.warren.worker.telemetry.WorkerTelemetry;
@@ -26,17 +24,14 @@ final class PlainWorker {
   static WorkerRuntime of(Broker broker, WireFormat wire, TaskRegistry tasks, List<String> queues) {
     WorkerProperties properties =
         WorkerProperties.defaults().withConcurrency(Rig.SLOTS).withQueues(queues);
-    TaskRules rules = new TaskRules(Isolation.THREAD, null, null, RetryPolicy.NONE, null);
+
     return new WorkerRuntime(
         broker,
         wire,
         tasks,
         properties,
         Threads.named("warren-test-slot"),
-        timer -> {
-          ThreadExecutor threads = new ThreadExecutor(tasks, timer);
-          return new IsolationRouter(tasks, rules, threads, () -> threads);
-        },
+        timer -> IsolationRouter.only(tasks, Isolation.THREAD, new ThreadExecutor(tasks, timer)),
         WorkerTelemetry.NONE,
         WarrenTelemetry.NONE);
   }

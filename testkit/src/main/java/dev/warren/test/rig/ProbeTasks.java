@@ -1,17 +1,31 @@
 package dev.warren.test.rig;
 
 import dev.warren.AsyncResult;
+import dev.warren.BulkResult;
+import dev.warren.Page;
+import dev.warren.Schedules;
 import dev.warren.Signal;
 import dev.warren.StoredTasks;
+import dev.warren.StreamPage;
 import dev.warren.TaskCall;
+import dev.warren.TaskCount;
 import dev.warren.TaskId;
+import dev.warren.TaskQuery;
+import dev.warren.TaskStatus;
+import dev.warren.TaskStream;
+import dev.warren.TaskValue;
 import dev.warren.client.stored.ForwardingTasks;
 import dev.warren.client.stored.Intake;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /** The stored tasks of a {@link ProbeWarren}. Thread-safe. */
 final class ProbeTasks extends ForwardingTasks implements Intake {
@@ -39,7 +53,9 @@ final class ProbeTasks extends ForwardingTasks implements Intake {
 
   private <R> TaskCall<R> seen(TaskCall<R> given, boolean isTransactional) {
     TaskCall<R> call = warren.interceptors().apply(given);
-    warren.record(call, isTransactional);
+    if (!call.task().name().equals(Schedules.TASK)) {
+      warren.record(call, isTransactional);
+    }
     return call;
   }
 
@@ -113,6 +129,62 @@ final class ProbeTasks extends ForwardingTasks implements Intake {
   }
 
   @Override
+  public <R> CompletableFuture<TaskStatus<R>> watch(
+      TaskId<R> id, Consumer<? super TaskStatus<R>> listener, BooleanSupplier isOnItsWay) {
+    return intake.watch(id, listener, isOnItsWay);
+  }
+
+  @Override
+  public Page<TaskStatus<?>> search(TaskQuery query) {
+    return settled(() -> super.search(query));
+  }
+
+  @Override
+  public TaskCount count(TaskQuery query) {
+    return settled(() -> super.count(query));
+  }
+
+  @Override
+  public BulkResult cancelAll(TaskQuery query) {
+    return changing(() -> super.cancelAll(query));
+  }
+
+  @Override
+  public BulkResult retryAll(TaskQuery query) {
+    return changing(() -> super.retryAll(query));
+  }
+
+  @Override
+  public BulkResult deleteAll(TaskQuery query) {
+    return changing(() -> super.deleteAll(query));
+  }
+
+  @Override
+  public BulkResult resumeAll(TaskQuery query) {
+    return changing(() -> super.resumeAll(query));
+  }
+
+  @Override
+  public void resumeQueue(String queue) {
+    super.resumeQueue(queue);
+    rig.submitted();
+  }
+
+  /** A test sees what its transactions have committed, so that it does not depend on chance. */
+  private <T> T settled(Supplier<T> question) {
+    if (!rig.drain.isInside()) {
+      rig.drain.settle();
+    }
+    return question.get();
+  }
+
+  private BulkResult changing(Supplier<BulkResult> change) {
+    BulkResult result = settled(change);
+    rig.submitted();
+    return result;
+  }
+
+  @Override
   public boolean cancel(TaskId<?> id) {
     boolean wasUnfinished = super.cancel(id);
     rig.submitted();
@@ -133,6 +205,20 @@ final class ProbeTasks extends ForwardingTasks implements Intake {
   }
 
   @Override
+  public <T> Optional<T> value(TaskId<?> id, TaskValue<T> value, Duration wait) {
+    return awaited(id, wait, () -> super.value(id, value, Duration.ZERO), Optional::isPresent);
+  }
+
+  @Override
+  public <T> StreamPage<T> read(TaskId<?> id, TaskStream<T> stream, long after, Duration wait) {
+    return awaited(
+        id,
+        wait,
+        () -> super.read(id, stream, after, Duration.ZERO),
+        page -> page.isLast() || !page.events().isEmpty());
+  }
+
+  @Override
   public boolean resume(TaskId<?> id) {
     boolean wasHeld = super.resume(id);
     rig.submitted();
@@ -144,5 +230,21 @@ final class ProbeTasks extends ForwardingTasks implements Intake {
     boolean wasHeld = super.fail(id, undo);
     rig.submitted();
     return wasHeld;
+  }
+
+  /** A reader that waits runs what is due, because nothing else would. */
+  private <T> T awaited(TaskId<?> id, Duration wait, Supplier<T> read, Predicate<T> isThere) {
+    T found = read.get();
+    if (isThere.test(found) || wait.isZero() || wait.isNegative()) {
+      return found;
+    }
+    rig.drain.until(() -> isThere.test(read.get()));
+    found = read.get();
+    if (!isThere.test(found) && wait.equals(ChronoUnit.FOREVER.getDuration())) {
+      throw new AssertionError(
+          "task %s says no more, and nothing is due: it waits for a signal or a later time (advance the probe)"
+              .formatted(id));
+    }
+    return found;
   }
 }

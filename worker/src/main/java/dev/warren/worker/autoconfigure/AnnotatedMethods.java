@@ -46,7 +46,7 @@ final class AnnotatedMethods {
    * Whether a bean is Spring's own. Searching the methods of all these beans would slow down the
    * start of a child noticeably.
    */
-  private static boolean isSprings(Class<?> type) {
+  static boolean isSprings(Class<?> type) {
     return type.getName().startsWith("org.springframework.")
         && !AnnotatedElementUtils.isAnnotated(type, Component.class);
   }

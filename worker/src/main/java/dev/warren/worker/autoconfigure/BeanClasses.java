@@ -5,6 +5,7 @@ import dev.warren.rabbit.connection.OncePerMinute;
 import dev.warren.worker.Durable;
 import dev.warren.worker.PoolInitializer;
 import dev.warren.worker.Schedule;
+import dev.warren.worker.Stored;
 import dev.warren.worker.Task;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -25,12 +26,14 @@ import org.springframework.beans.factory.FactoryBean;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.annotation.AnnotatedBeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.config.EmbeddedValueResolver;
 import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.ClassPathScanningCandidateComponentProvider;
 import org.springframework.core.ResolvableType;
 import org.springframework.util.ClassUtils;
+import org.springframework.util.StringValueResolver;
 
 /**
  * The classes of an application's beans, behind their proxies. A bean that does not exist yet shows
@@ -42,7 +45,7 @@ final class BeanClasses {
   private static final String REVEALED = BeanClasses.class.getName();
   private static final String SPRING = "org.springframework.";
   private static final List<String> ANNOTATIONS =
-      Stream.of(Task.class, Durable.class, Schedule.class, PoolInitializer.class)
+      Stream.of(Task.class, Durable.class, Stored.class, Schedule.class, PoolInitializer.class)
           .map(Class::getName)
           .toList();
 
@@ -86,6 +89,11 @@ final class BeanClasses {
   }
 
   private record Way(String name, int proxies) {}
+
+  /** Resolves placeholders and expressions, as Spring does in its own annotations. */
+  StringValueResolver placeholders() {
+    return new EmbeddedValueResolver(beans);
+  }
 
   /** The bean if it exists, or if its factory does; else null. */
   private @Nullable Object instance(String name) {
@@ -178,8 +186,10 @@ final class BeanClasses {
         name -> {
           Class<?> declared = of(name);
           return declared == null
-              || withTasks.stream()
-                  .noneMatch(type -> type != declared && declared.isAssignableFrom(type));
+              || (StoredMethod.of(declared)
+                      .isEmpty() // else the real class gives the tasks their names
+                  && withTasks.stream()
+                      .noneMatch(type -> type != declared && declared.isAssignableFrom(type)));
         });
     reveal(lazy);
   }

@@ -1,6 +1,7 @@
 package dev.warren.worker.autoconfigure;
 
 import dev.warren.WarrenException.ConfigurationException;
+import dev.warren.worker.Task;
 import dev.warren.worker.TaskContext;
 import dev.warren.worker.execute.BeanMethod;
 import dev.warren.worker.execute.ReplacementAdvice;
@@ -26,6 +27,7 @@ import org.springframework.aop.support.DefaultPointcutAdvisor;
 import org.springframework.aop.target.SingletonTargetSource;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.scheduling.annotation.Async;
+import org.springframework.transaction.interceptor.TransactionInterceptor;
 import org.springframework.util.ClassUtils;
 
 /**
@@ -43,10 +45,12 @@ final class ProxiedMethods {
 
   private final Method method;
   private final Class<?> targetClass;
+  private final boolean isStored;
 
   private ProxiedMethods(Method method, Class<?> targetClass) {
     this.method = method;
     this.targetClass = targetClass;
+    this.isStored = StoredMethod.isMarked(method);
   }
 
   /**
@@ -58,7 +62,9 @@ final class ProxiedMethods {
   static BeanMethod of(Object bean, Method method, Type declared) {
     Class<?> targetClass = ClassUtils.getUserClass(AopProxyUtils.ultimateTargetClass(bean));
     ProxiedMethods way = new ProxiedMethods(method, targetClass);
-    if (!Modifier.isPublic(method.getModifiers()) || Modifier.isStatic(method.getModifiers())) {
+    if (!way.isStored
+        && (!Modifier.isPublic(method.getModifiers())
+            || Modifier.isStatic(method.getModifiers()))) {
       return new BeanMethod(bean, method, method, targetClass, declared); // no proxy takes part
     }
     Object receiver = way.receiver(bean);
@@ -69,7 +75,7 @@ final class ProxiedMethods {
               ? "its bean's proxy has only the methods of its interfaces; add it to one of them"
               : "it is final, so its bean's proxy cannot pass the call on; remove final");
     }
-    return new BeanMethod(receiver, method, invocable, targetClass, declared);
+    return new BeanMethod(receiver, method, invocable, targetClass, declared, way.isStored);
   }
 
   private Object receiver(Object bean) {
@@ -82,14 +88,19 @@ final class ProxiedMethods {
     if (target == null && isAsync() && applying.stream().noneMatch(ProxiedMethods::isAsync)) {
       throw refused("it is @Async in a scoped bean, so its outcome would be lost; remove @Async");
     }
+    if (target == null && isStored && applying.stream().noneMatch(ProxiedMethods::isStoring)) {
+      throw refused(
+          "it is @Stored in a scoped bean, so each run would store it again; move it to a singleton");
+    }
     boolean isFit =
         invocable(bean) != null
             && inner == target
-            && applying.stream().noneMatch(one -> isAsync(one) || undoesReplacement(one));
+            && applying.stream()
+                .noneMatch(one -> handsOver(one) || undoesReplacement(one) || yieldsToOnce(one));
     if (isFit) {
       return bean;
     }
-    if (inner != null && applying.stream().allMatch(ProxiedMethods::isAsync)) {
+    if (inner != null && applying.stream().allMatch(ProxiedMethods::handsOver)) {
       return inner;
     }
     return copy(bean, proxy, inner);
@@ -105,11 +116,13 @@ final class ProxiedMethods {
     copy.setProxyTargetClass(!hasMethod && !Modifier.isFinal(targetClass.getModifiers()));
     List<Advisor> advisors = new ArrayList<>();
     for (Advisor advisor : proxy.getAdvisors()) {
-      if (undoesReplacement(advisor) && applies(advisor)) {
+      if (yieldsToOnce(advisor)) {
+        advisors.add(new DefaultPointcutAdvisor(except((MethodInterceptor) advisor.getAdvice())));
+      } else if (undoesReplacement(advisor) && applies(advisor)) {
         advisors.add(new DefaultPointcutAdvisor(only(ReplacementAdvice.OUTSIDE)));
         advisors.add(advisor);
         advisors.add(new DefaultPointcutAdvisor(only(ReplacementAdvice.INSIDE)));
-      } else if (!isAsync(advisor) || !applies(advisor)) {
+      } else if (!handsOver(advisor) || !applies(advisor)) {
         advisors.add(advisor);
       }
     }
@@ -120,6 +133,10 @@ final class ProxiedMethods {
   /** Limits advice to this method: a task may call others through its exposed proxy. */
   private MethodInterceptor only(MethodInterceptor advice) {
     return call -> isThis(call.getMethod()) ? advice.invoke(call) : call.proceed();
+  }
+
+  private MethodInterceptor except(MethodInterceptor advice) {
+    return call -> isThis(call.getMethod()) ? call.proceed() : advice.invoke(call);
   }
 
   private boolean isThis(Method called) {
@@ -157,6 +174,21 @@ final class ProxiedMethods {
 
   private static boolean isAsync(Advisor advisor) {
     return advisor.getAdvice() instanceof AsyncExecutionInterceptor;
+  }
+
+  private static boolean isStoring(Advisor advisor) {
+    return advisor.getAdvice() instanceof StoringAdvice;
+  }
+
+  /** Whether advice lets another thread or a worker make the call. */
+  private static boolean handsOver(Advisor advisor) {
+    return isAsync(advisor) || isStoring(advisor);
+  }
+
+  /** Spring wants REQUIRES_NEW on a listener. With once, the task's transaction is that new one. */
+  private boolean yieldsToOnce(Advisor advisor) {
+    Task rules = isStored ? AnnotatedElementUtils.findMergedAnnotation(method, Task.class) : null;
+    return rules != null && rules.once() && advisor.getAdvice() instanceof TransactionInterceptor;
   }
 
   private boolean undoesReplacement(Advisor advisor) {

@@ -23,11 +23,15 @@ import org.springframework.core.env.Environment;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Finds and checks the {@link Schedule}s of an application's tasks. Creates no bean. */
+/**
+ * Finds and checks the {@link Schedule}s of an application's tasks, and the {@code @Scheduled} of
+ * its stored methods. Creates no bean.
+ */
 final class ScheduleBeans {
 
   private final ListableBeanFactory beans;
   private final ScheduleFields fields;
+  private final ScheduledFields scheduled;
   private final BuildTime build;
   private final JsonMapper json;
 
@@ -35,6 +39,7 @@ final class ScheduleBeans {
       ListableBeanFactory beans, Environment environment, BuildTime build, JsonMapper json) {
     this.beans = beans;
     this.fields = new ScheduleFields(environment, json);
+    this.scheduled = new ScheduledFields(new BeanClasses(beans).placeholders());
     this.build = build;
     this.json = json;
   }
@@ -60,10 +65,37 @@ final class ScheduleBeans {
             }
             type[0] = method.getDeclaringClass();
           }
+          if (StoredMethod.isMarked(method) && addScheduled(task, found)) {
+            type[0] = method.getDeclaringClass();
+          }
         });
     return type[0] == null
         ? DeclaredSchedules.NONE
         : new DeclaredSchedules(build.of(type[0]), hash(found), found);
+  }
+
+  /** Adds the schedules of Spring's own annotation, and returns whether there are any. */
+  private boolean addScheduled(DeclaredTask task, Map<String, Declared> found) {
+    try {
+      Map<String, Declared> its = scheduled.of(task);
+      its.forEach(
+          (id, declared) -> {
+            if (!ScheduleId.isValid(id) || found.put(id, declared) != null) {
+              throw new IllegalArgumentException(
+                  "its schedule cannot have the id '%s', which is taken or invalid; give @Stored another name"
+                      .formatted(id));
+            }
+          });
+      return !its.isEmpty();
+    } catch (IllegalArgumentException e) {
+      throw new ConfigurationException(
+          "@Scheduled on %s.%s: %s"
+              .formatted(
+                  task.method().getDeclaringClass().getSimpleName(),
+                  task.method().getName(),
+                  e.getMessage()),
+          e);
+    }
   }
 
   private void requireTasks() {

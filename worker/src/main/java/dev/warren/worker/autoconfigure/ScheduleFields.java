@@ -135,7 +135,7 @@ final class ScheduleFields {
     }
   }
 
-  private static void check(String name, String text, Consumer<String> check) {
+  static void check(String name, String text, Consumer<String> check) {
     try {
       check.accept(text);
     } catch (IllegalArgumentException | DateTimeException e) {

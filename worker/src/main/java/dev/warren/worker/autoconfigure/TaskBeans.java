@@ -16,8 +16,10 @@ import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
@@ -81,6 +83,7 @@ final class TaskBeans {
               + " @Task(\"name\"), or set warren.worker.enabled=false",
           null);
     }
+    registry.eraseIn(() -> beans.getBeanProvider(OnceTransactions.class).getIfAvailable());
     registry.intercept(
         beans.getBeanProvider(ContextCarrier.class).orderedStream().toList(),
         beans.getBeanProvider(TaskInterceptor.class).orderedStream().toList());
@@ -89,13 +92,18 @@ final class TaskBeans {
   /** Finds the tasks in the order of the beans. */
   static void forEach(ListableBeanFactory beans, BiConsumer<String, DeclaredTask> found) {
     AnnotatedMethods.forEachClass(
-        beans,
-        (name, type) ->
-            DeclaredTask.of(
-                    type,
-                    AnnotatedMethods.of(type, Task.class),
-                    AnnotatedMethods.of(type, Durable.class))
-                .forEach(task -> found.accept(name, task)));
+        beans, (name, type) -> of(type).values().forEach(task -> found.accept(name, task)));
+  }
+
+  /** The tasks of a bean's class, by their methods. */
+  static Map<Method, DeclaredTask> of(Class<?> type) {
+    Map<Method, DeclaredTask> tasks = new LinkedHashMap<>();
+    DeclaredTask.of(
+            type, AnnotatedMethods.of(type, Task.class), AnnotatedMethods.of(type, Durable.class))
+        .forEach(task -> tasks.put(task.method(), task));
+    StoredMethod.of(type)
+        .forEach(stored -> tasks.compute(stored.method(), (method, known) -> stored.task(known)));
+    return tasks;
   }
 
   /**

@@ -11,9 +11,21 @@ import java.lang.reflect.Type;
  * @param invocable the method of the receiver that leads to it
  * @param beanClass the class of the bean behind its proxies
  * @param declared the type that the bean is declared with, for type arguments that its class lacks
+ * @param isStored whether it has {@code @Stored}, and so need not be public, and may return a
+ *     future
  */
 public record BeanMethod(
-    Object receiver, Method written, Method invocable, Class<?> beanClass, Type declared) {
+    Object receiver,
+    Method written,
+    Method invocable,
+    Class<?> beanClass,
+    Type declared,
+    boolean isStored) {
+
+  public BeanMethod(
+      Object receiver, Method written, Method invocable, Class<?> beanClass, Type declared) {
+    this(receiver, written, invocable, beanClass, declared, false);
+  }
 
   /** A method that only a child calls. Its worker needs the rules, and creates no object. */
   public static BeanMethod inChild(Class<?> type, Method method) {

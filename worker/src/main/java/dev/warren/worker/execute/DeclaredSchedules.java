@@ -2,6 +2,7 @@ package dev.warren.worker.execute;
 
 import java.time.Instant;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The schedules that the code of a worker declares. Producers see build and hash in each heartbeat,
@@ -22,8 +23,18 @@ public record DeclaredSchedules(Instant build, String hash, Map<String, Declared
    * @param definition its fields, as in the REST API
    * @param override whether callers must not replace it
    * @param off whether the code switches it off
+   * @param initialDelay from the first declaration of an interval to its first tick, or null
    */
-  public record Declared(Map<String, Object> definition, boolean override, boolean off) {}
+  public record Declared(
+      Map<String, Object> definition,
+      boolean override,
+      boolean off,
+      @Nullable String initialDelay) {
+
+    public Declared(Map<String, Object> definition, boolean override, boolean off) {
+      this(definition, override, off, null);
+    }
+  }
 
   /** What heartbeats contain. */
   public Map<String, String> summary() {

@@ -38,7 +38,7 @@ import tools.jackson.databind.type.TypeFactory;
  *
  * @param names its name, and then its aliases
  * @param annotation its rules; null if it has none
- * @param api its method in an interface, or null
+ * @param api the method that callers call, of an interface or with {@code @Stored}; or null
  * @param durable null if it lacks that annotation
  */
 public record DeclaredTask(

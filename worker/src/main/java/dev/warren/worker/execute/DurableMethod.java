@@ -23,15 +23,18 @@ record DurableMethod(TaskHandler method, DurableRules rules, Supplier<OnceTransa
           "task %s is durable, so it must be a stored task of its own: submit it with StoredTasks.enqueue or POST /api/v1/tasks, and not to a pool or as an item"
               .formatted(context.name()));
     }
-    StepJournal journal = new StepJournal(line, UUID.fromString(context.id()), rules);
-    RunningSteps steps = new RunningSteps(running, journal, rules, line.wire(), once);
+    StepJournal journal =
+        new StepJournal(line, UUID.fromString(context.id()), rules, running::latestProgress);
+    RunningSteps steps = new RunningSteps(running, journal, rules, line, once);
     running.hasSteps(steps, journal);
     Object value = null;
     Throwable thrown = null;
     SendGuard.set(steps::sends);
     try {
       journal.load();
+      running.output().hasSteps(journal.scope(), journal::isMuted);
       value = method.call(args, kwargs, context);
+      steps.returned();
     } catch (Throwable e) {
       thrown = e;
     } finally {

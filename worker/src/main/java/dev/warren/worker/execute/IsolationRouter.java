@@ -48,6 +48,12 @@ public final class IsolationRouter implements TaskExecutor {
     }
   }
 
+  /** Returns a router that gives each task to one executor, whatever the task asks for. */
+  public static IsolationRouter only(TaskRegistry registry, Isolation kind, TaskExecutor executor) {
+    TaskRules rules = new TaskRules(kind, null, null, RetryPolicy.NONE, null);
+    return new IsolationRouter(registry, rules, executor, () -> executor);
+  }
+
   private synchronized TaskExecutor processExecutor() {
     TaskExecutor made = processes;
     if (made == null) {

@@ -39,6 +39,7 @@ record OnceTask(
     Callable<byte[]> work =
         () -> {
           byte[] result = written(args, kwargs, context, scope);
+          running.output().succeeded(); // a refusal must come before the commit
           if (line != null && line.ask(Verb.COMMIT).verdict() != Verdict.GO_ON) {
             throw RunningTask.givenUp();
           }

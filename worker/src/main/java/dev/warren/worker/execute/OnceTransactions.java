@@ -1,6 +1,8 @@
 package dev.warren.worker.execute;
 
 import java.lang.reflect.Method;
+import java.sql.SQLException;
+import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.function.Predicate;
 
@@ -13,6 +15,9 @@ public interface OnceTransactions {
    * @throws dev.warren.WarrenException.ConfigurationException if the method cannot run in them
    */
   OfTask of(String name, Class<?> type, Method method);
+
+  /** Deletes the markers with these ids, and their results. */
+  void forget(List<String> ids) throws SQLException;
 
   /** Runs one task. Thread-safe. */
   interface OfTask {

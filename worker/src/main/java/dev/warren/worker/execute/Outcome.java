@@ -10,6 +10,7 @@ import dev.warren.wire.TurnNote;
 import dev.warren.wire.celery.Signature;
 import dev.warren.wire.step.EndNote;
 import dev.warren.worker.RetryLater;
+import dev.warren.worker.Snooze;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -65,7 +66,8 @@ public record Outcome(
     }
     RetryPolicy rules = budget == null ? own : own.withCallers(budget.most());
     boolean isNewItem = value instanceof List<?> before && !before.isEmpty();
-    int retries = budget == null ? task.retries() : isNewItem ? 0 : budget.used();
+    int retries =
+        budget == null ? task.retries() - RetryBudget.snoozes(task) : isNewItem ? 0 : budget.used();
     Duration wait = rules.before(isTimeLimitExceeded() ? new TimeoutException() : thrown, retries);
     Object note = budget == null || value != null ? null : closing(thrown);
     Object partial = note == null ? value : note;
@@ -88,7 +90,20 @@ public record Outcome(
 
   /** This failure as one after which a step backs off. */
   Outcome after(Duration wait, @Nullable Throwable thrown) {
-    return new Outcome(Kind.RETRY, closing(thrown), error, wait, log);
+    return thrown instanceof Snooze snooze
+        ? snoozed(snooze)
+        : new Outcome(Kind.RETRY, closing(thrown), error, wait, log);
+  }
+
+  /** This failure as one that uses up no retry. */
+  Outcome snoozed(Snooze snooze) {
+    TaskError why = new TaskError(TaskError.SNOOZE, String.valueOf(snooze.getMessage()), null);
+    return new Outcome(
+        Kind.RETRY,
+        EndNote.SNOOZED.beside(closing(snooze.later())),
+        why,
+        snooze.later().after(),
+        log);
   }
 
   /** The outcome for a task with {@code @Durable}, which fails only on purpose. */
@@ -225,6 +240,13 @@ public record Outcome(
         Kind.NOT_STARTED,
         null,
         new TaskError("WorkerLostError", bounded(String.valueOf(why)), null));
+  }
+
+  /** Children do not start, and no other worker can take the task. */
+  public static Outcome noChildStarts(String why) {
+    String remedy = "mend the start of child processes, or run the task in a thread: ";
+    return new Outcome(
+        Kind.FAILED, null, new TaskError("ChildDoesNotStart", remedy + bounded(why), null));
   }
 
   /** This failure, with the exception that Python callers get. */

@@ -2,6 +2,7 @@ package dev.warren.worker.execute;
 
 import dev.warren.WarrenException.ConfigurationException;
 import dev.warren.worker.Durable;
+import dev.warren.worker.Stored;
 import dev.warren.worker.Task;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
@@ -26,6 +27,12 @@ public final class PlainTasks {
    */
   public static List<DeclaredTask> register(Object object, TaskRegistry registry) {
     Class<?> type = object.getClass();
+    if (!annotated(type, Stored.class).isEmpty()) {
+      throw new ConfigurationException(
+          "%s has a method with @Stored, which needs a Spring application; in a test, use @WarrenTest"
+              .formatted(type.getName()),
+          null);
+    }
     List<DeclaredTask> tasks = of(type);
     if (tasks.isEmpty()) {
       throw new ConfigurationException(

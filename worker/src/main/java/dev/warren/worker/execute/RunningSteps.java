@@ -11,7 +11,7 @@ import dev.warren.client.result.PendingResult;
 import dev.warren.client.stored.EntryWriter;
 import dev.warren.client.stored.ReportedStatus;
 import dev.warren.schedule.DurationText;
-import dev.warren.schedule.Hash;
+import dev.warren.telemetry.WarrenTelemetry;
 import dev.warren.wire.Payloads;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.WireFormat;
@@ -24,6 +24,7 @@ import dev.warren.wire.step.StepValues;
 import dev.warren.worker.DoNotRetry;
 import dev.warren.worker.Race;
 import dev.warren.worker.Retry;
+import dev.warren.worker.Snooze;
 import dev.warren.worker.StepTimeoutException;
 import dev.warren.worker.Steps;
 import dev.warren.worker.Subtask;
@@ -43,6 +44,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -74,6 +76,7 @@ final class RunningSteps implements Steps {
   private final StepJournal journal;
   private final DurableRules rules;
   private final WireFormat wire;
+  private final WarrenTelemetry telemetry;
   private final StepValues values;
   private final SecretTexts secrets = SecretTexts.ofThisThread(); // the task's thread creates this
   private final Supplier<OnceTransactions.OfTask> once;
@@ -82,13 +85,14 @@ final class RunningSteps implements Steps {
       RunningTask running,
       StepJournal journal,
       DurableRules rules,
-      WireFormat wire,
+      StepLine line,
       Supplier<OnceTransactions.OfTask> once) {
     this.running = running;
     this.task = UUID.fromString(running.id());
     this.journal = journal;
     this.rules = rules;
-    this.wire = wire;
+    this.wire = line.wire();
+    this.telemetry = line.telemetry();
     this.values = new StepValues(wire);
     this.once = once;
   }
@@ -100,7 +104,31 @@ final class RunningSteps implements Steps {
           "step '%s' is inside a transaction, which could roll back after the step is recorded; open transactions inside steps, or use stepOnce alone"
               .formatted(name));
     }
-    return journal.begin(name, kind);
+    return pass(name, kind);
+  }
+
+  /** A later run says nothing before a recorded step, so the store must have all of it first. */
+  private Begun pass(String name, Kind kind) {
+    stored(TaskOutput::succeeded);
+    Begun begun = journal.begin(name, kind);
+    running.output().passes(begun.name());
+    return begun;
+  }
+
+  /** Sends values and chunks. Unwinds the run if the store has given it up. */
+  private void stored(Consumer<TaskOutput> sending) {
+    try {
+      sending.accept(running.output());
+    } catch (WarrenException e) {
+      requireUnreleased();
+      throw e;
+    }
+  }
+
+  private void requireUnreleased() {
+    if (running.output().isReleased()) {
+      throw journal.release();
+    }
   }
 
   private void requireOutside() {
@@ -111,6 +139,11 @@ final class RunningSteps implements Steps {
               .formatted(step.name));
     }
     journal.swallowed();
+  }
+
+  /** The task's method has returned. */
+  void returned() {
+    stored(TaskOutput::succeeded);
   }
 
   /** The task's thread is about to send something. */
@@ -167,7 +200,8 @@ final class RunningSteps implements Steps {
       throw journal.refusal(
           "a task keeps its queue and its options, so continueAs takes the plain call of a method");
     }
-    throw journal.continueAs(entry(task, "the call of continueAs", call));
+    stored(TaskOutput::succeeded);
+    throw journal.continueAs(entry(task, "the call of continueAs", call, null));
   }
 
   // --- code --------------------------------------------------------------------------------------
@@ -267,9 +301,17 @@ final class RunningSteps implements Steps {
     Instant startedAt = wire.clock().now();
     for (int tries = journal.tried(name).tries() + 1; ; tries++) {
       Exception thrown;
+      TaskError error;
+      WarrenTelemetry.Attempt span = span("step", name);
       StepTimer timer = new StepTimer(retry.timeLimit());
+      running.output().enter(name);
       try {
-        Callable<String> value = () -> written(name, code.call());
+        Callable<String> value =
+            () -> {
+              String result = written(name, code.call());
+              running.output().succeeded();
+              return result;
+            };
         return journal.next(
             name, Kind.STEP, isOnce ? inTransaction(name, tries, value) : value.call(), startedAt);
       } catch (Exception e) {
@@ -281,14 +323,24 @@ final class RunningSteps implements Steps {
                             name, DurationText.of(Objects.requireNonNull(retry.timeLimit()))),
                     e)
                 : e;
+        error =
+            new TaskError(
+                thrown.getClass().getName(), ThrownError.of(thrown, secrets).message(), null);
+        span.ended("failed", error.type(), error.message());
       } finally {
         timer.end(running);
+        running.output().leave();
+        span.close();
       }
+      requireUnreleased();
       journal.requireOwned();
       String marker = journal.tried(name).marker();
-      TaskError error =
-          new TaskError(
-              thrown.getClass().getName(), ThrownError.of(thrown, secrets).message(), null);
+
+      if (thrown instanceof Snooze snooze) {
+        throw journal.backOff(
+            name, new FailedStep(tries - 1, marker, null), error, thrown, snooze.later().after());
+      }
+      journal.threw(name, error, startedAt);
       Duration wait = running.isAskedToEnd() ? null : rules.before(retry, thrown, tries);
       if (wait != null && wait.compareTo(IN_THE_SLOT) >= 0) {
         throw journal.backOff(name, new FailedStep(tries, marker, null), error, thrown, wait);
@@ -299,6 +351,10 @@ final class RunningSteps implements Steps {
         throw unchecked(thrown);
       }
     }
+  }
+
+  private WarrenTelemetry.Attempt span(String what, String name) {
+    return telemetry.step(running.name(), what, name);
   }
 
   private String inTransaction(String name, int tries, Callable<String> code) throws Exception {
@@ -393,28 +449,32 @@ final class RunningSteps implements Steps {
       throw new IllegalStateException(
           "only the code of a step has an idempotency key, on the step's thread");
     }
-    return Hash.uuid(journal.scope(), "step\n" + step.firstName).toString();
+    return StepRecord.idempotencyKey(journal.scope(), step.firstName).toString();
   }
 
   @Override
   public void undoWith(String name, TaskCall<?> call) {
     Inside step = INSIDE.get();
     if (step == null
-        ? journal.begin(name, Kind.UNDO).recorded() == null
+        ? pass(name, Kind.UNDO).recorded() == null
         : journal.beginUndoInside(name, step.isOnce)) {
-      journal.record(List.of(journal.next(name, Kind.UNDO, entry(name, call), wire.clock().now())));
+      journal.record(
+          List.of(journal.next(name, Kind.UNDO, entry(name, call, null), wire.clock().now())));
     }
   }
 
-  private String entry(String name, TaskCall<?> call) {
+  /**
+   * @param span the parent of the call's spans; null for that of this task
+   */
+  private String entry(String name, TaskCall<?> call, @Nullable String span) {
     return entry(
-        StepRecord.childId(journal.scope(), name), "the call of step '" + name + "'", call);
+        StepRecord.childId(journal.scope(), name), "the call of step '" + name + "'", call, span);
   }
 
-  private String entry(UUID id, String what, TaskCall<?> call) {
+  private String entry(UUID id, String what, TaskCall<?> call, @Nullable String span) {
     try {
       return StepValues.small(
-          what, new EntryWriter(wire, journal.queue()).writeChild(id, call).bytes());
+          what, new EntryWriter(wire, journal.queue()).writeChild(id, call, span).bytes());
     } catch (EncodingException e) {
       throw Payloads.mayPass(e) ? e : journal.refusal(String.valueOf(e.getMessage()));
     }
@@ -579,6 +639,7 @@ final class RunningSteps implements Steps {
     if (step != null && step.endedAt() != null) {
       return step;
     }
+    span(kind == Kind.SLEEP ? "sleep" : "await", name).close();
     return journal.suspend(
         step == null ? journal.next(begun.name(), kind, places, wire.clock().now()) : step,
         condition.get());
@@ -615,7 +676,7 @@ final class RunningSteps implements Steps {
       if (step == null) {
         step =
             journal.next(
-                begun.name(), Kind.CHILD, entry(begun.name(), calls.get(i)), wire.clock().now());
+                begun.name(), Kind.CHILD, started(begun.name(), calls.get(i)), wire.clock().now());
         fresh.add(step);
       }
       children.add(
@@ -626,12 +687,24 @@ final class RunningSteps implements Steps {
     return Collections.unmodifiableList(children);
   }
 
+  /** The entry of a child, whose spans hang below one with its step's name. */
+  private String started(String name, TaskCall<?> call) {
+    WarrenTelemetry.Attempt span = span("start", name);
+    try {
+      return entry(name, call, telemetry.traceParent());
+    } finally {
+      span.close();
+    }
+  }
+
   @Override
   public void awaitAll(Collection<? extends Subtask<?>> children) {
     requireOutside();
     journal.requireLive();
     BitSet open = open(children);
     if (!open.isEmpty()) {
+      stored(TaskOutput::flush);
+      span("await", "children").close();
       journal.suspend(null, Condition.ofChildren(open, open.cardinality()));
     }
   }

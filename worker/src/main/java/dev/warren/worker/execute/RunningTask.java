@@ -5,6 +5,8 @@ import dev.warren.Group;
 import dev.warren.Progress;
 import dev.warren.Signal;
 import dev.warren.TaskCall;
+import dev.warren.TaskStream;
+import dev.warren.TaskValue;
 import dev.warren.client.submit.Messages;
 import dev.warren.wire.CallClock;
 import dev.warren.wire.ChunkMessage;
@@ -48,6 +50,8 @@ final class RunningTask implements TaskContext {
   private final Consumer<Progress> reports;
   private final BooleanSupplier askedToEnd;
   private final boolean isPart;
+  private final TaskOutput output;
+  private volatile @Nullable Progress progress; // written by any thread of the task
   private volatile Steps steps = NO_STEPS; // set before a durable method is called
   private volatile @Nullable StepJournal journal; // as steps
   private volatile Predicate<Boolean> counts = isLast -> true; // set before the task is called
@@ -70,6 +74,7 @@ final class RunningTask implements TaskContext {
       boolean isPart) {
     this.askedToEnd = askedToEnd;
     this.isPart = isPart;
+    this.output = new TaskOutput(task.id(), isPart ? null : StepLine.current());
     this.task = task;
     this.deadline = deadline;
     this.reports = reports;
@@ -283,9 +288,36 @@ final class RunningTask implements TaskContext {
 
   @Override
   public void progress(long current, long total) {
-    if (thread != null) {
-      reports.accept(new Progress(current, total));
+    StepJournal its = journal;
+    if (thread != null && (its == null || output.mayBeInAStep() || !its.isMuted())) {
+      Progress latest = new Progress(current, total);
+      progress = latest;
+      reports.accept(latest);
     }
+  }
+
+  /** What this run has reported last; null if nothing. */
+  @Nullable Progress latestProgress() {
+    return progress;
+  }
+
+  @Override
+  public <T> void publish(TaskValue<T> name, T value) {
+    output.publish(name, value);
+  }
+
+  @Override
+  public <T> void append(TaskStream<T> stream, T chunk) {
+    output.append(stream, chunk);
+  }
+
+  @Override
+  public <T> Consumer<T> appender(TaskStream<T> stream) {
+    return output.appender(stream);
+  }
+
+  TaskOutput output() {
+    return output;
   }
 
   @Override

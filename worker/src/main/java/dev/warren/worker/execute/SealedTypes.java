@@ -72,7 +72,7 @@ final class SealedTypes {
   }
 
   /** An annotation of a property may say how to read it, or that it is not read. */
-  private static boolean isPlain(SettableBeanProperty property) {
+  static boolean isPlain(SettableBeanProperty property) {
     return !property.isIgnorable()
         && Stream.of(JsonTypeInfo.class, JsonDeserialize.class, JsonIgnore.class)
             .allMatch(annotation -> property.getAnnotation(annotation) == null);

@@ -158,7 +158,7 @@ final class SecretParameters {
   }
 
   /** The properties with their names in JSON; none if Jackson does not write the type as a bean. */
-  private static List<BeanPropertyWriter> properties(JsonMapper mapper, JavaType type) {
+  static List<BeanPropertyWriter> properties(JsonMapper mapper, JavaType type) {
     List<BeanPropertyWriter> all = new ArrayList<>();
     JsonObjectFormatVisitor collector =
         new JsonObjectFormatVisitor.Base(null) {

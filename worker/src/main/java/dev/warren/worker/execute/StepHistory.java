@@ -186,6 +186,11 @@ final class StepHistory {
         && (step.kind() != Kind.ATTEMPT || FailedStep.of(step).marker() != null);
   }
 
+  /** Whether there is a {@link #missed} step. */
+  boolean hasMissed() {
+    return unasked.values().stream().anyMatch(this::isBinding);
+  }
+
   /** Whether an earlier run has come further than this one is now. */
   boolean isBehind() {
     return unasked.values().stream().anyMatch(step -> isBinding(step) || step.number() > reached);

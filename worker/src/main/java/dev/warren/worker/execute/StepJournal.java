@@ -1,5 +1,6 @@
 package dev.warren.worker.execute;
 
+import dev.warren.Progress;
 import dev.warren.WarrenException.EncodingException;
 import dev.warren.rabbit.connection.OncePerMinute;
 import dev.warren.schedule.Hash;
@@ -8,6 +9,7 @@ import dev.warren.wire.TaskError;
 import dev.warren.wire.codec.Causes;
 import dev.warren.wire.step.EndNote;
 import dev.warren.wire.step.FailedStep;
+import dev.warren.wire.step.FailedTries;
 import dev.warren.wire.step.StepAnswer;
 import dev.warren.wire.step.StepAnswer.Verdict;
 import dev.warren.wire.step.StepRecord;
@@ -29,6 +31,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -93,6 +96,7 @@ final class StepJournal {
   private final StepLine line;
   private final UUID task;
   private final DurableRules rules;
+  private final Supplier<@Nullable Progress> progress;
   private final Thread own = Thread.currentThread(); // the task's thread creates this
 
   // all guarded by this
@@ -101,6 +105,7 @@ final class StepJournal {
   private final IdentityHashMap<Throwable, Failure> failures = new IdentityHashMap<>();
   private final Set<String> loose = new HashSet<>(); // not yet sent, as is the next
   private final Set<String> warnings = new LinkedHashSet<>();
+  private final Map<String, FailedTries> failedTries = new LinkedHashMap<>(); // not yet sent
   private String queue = "";
   private UUID scope;
   private int running;
@@ -110,13 +115,15 @@ final class StepJournal {
   private boolean isUnwinding;
   private boolean isReleased;
   private @Nullable CallSite waitedAt;
+  private @Nullable Progress sentProgress;
 
   // How the run ends, if the task's own rules for retries do not say that.
   private @Nullable Throwable cause;
   private @Nullable EndNote note;
   private @Nullable Duration backOff;
 
-  StepJournal(StepLine line, UUID task, DurableRules rules) {
+  StepJournal(StepLine line, UUID task, DurableRules rules, Supplier<@Nullable Progress> progress) {
+    this.progress = progress;
     this.line = line;
     this.task = task;
     this.scope = task;
@@ -181,6 +188,14 @@ final class StepJournal {
     return hasAdvanced;
   }
 
+  /**
+   * Whether code outside steps only repeats what an earlier run has said, or runs because this one
+   * unwinds.
+   */
+  synchronized boolean isMuted() {
+    return isUnwinding || history.hasMissed();
+  }
+
   // --- ending the run ----------------------------------------------------------------------------
 
   /** Throws if the run must not go on. */
@@ -202,7 +217,8 @@ final class StepJournal {
     return new Unwinding();
   }
 
-  private Unwinding release() {
+  /** Ends a run that may record nothing more. */
+  synchronized Unwinding release() {
     isReleased = true;
     return unwind();
   }
@@ -550,6 +566,16 @@ final class StepJournal {
 
   // --- failures ----------------------------------------------------------------------------------
 
+  /** Notes a try that has thrown, for the task's page. */
+  synchronized void threw(String name, TaskError error, Instant startedAt) {
+    Instant now = line.wire().clock().now();
+    failedTries.merge(
+        name,
+        FailedTries.one(name, startedAt, now, error),
+        (known, last) ->
+            new FailedTries(name, known.count() + 1, known.since(), now, last.error()));
+  }
+
   /** Notes that the last try of a step has thrown. */
   synchronized void failed(
       Begun step, FailedStep tried, TaskError error, Instant startedAt, Exception thrown) {
@@ -742,6 +768,13 @@ final class StepJournal {
             : loose.stream()
                 .filter(name -> sent.contains(name) || history.get(name) != null)
                 .toList();
+    List<FailedTries> tries =
+        failedTries.values().stream().filter(one -> sent.contains(one.step())).toList();
+    Progress latest = progress.get();
+    Progress news =
+        verb == Verb.PAGE || verb == Verb.SLICE || Objects.equals(latest, sentProgress)
+            ? null
+            : latest;
     StepRequest request =
         new StepRequest(
             verb,
@@ -751,9 +784,10 @@ final class StepJournal {
             names,
             steps,
             condition,
-            marked.isEmpty() && warnings.isEmpty()
+            marked.isEmpty() && warnings.isEmpty() && news == null && tries.isEmpty()
                 ? null
-                : new StepRequest.Remarks(marked, List.copyOf(warnings)));
+                : new StepRequest.Remarks(marked, List.copyOf(warnings), news, tries),
+            null);
     StepAnswer answer = line.ask(request);
     if (answer.verdict() == Verdict.CANCELLED) {
       isCancelled = true;
@@ -762,6 +796,8 @@ final class StepJournal {
     }
     hasAdvanced |= request.advances();
     warnings.clear();
+    failedTries.keySet().removeAll(sent);
+    sentProgress = news == null ? sentProgress : news;
     // A failed step is replaced by its next try, which needs the mark again.
     Set<String> failed =
         steps.stream()

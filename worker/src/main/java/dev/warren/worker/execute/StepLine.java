@@ -1,8 +1,10 @@
 package dev.warren.worker.execute;
 
+import dev.warren.telemetry.WarrenTelemetry;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.step.StepAnswer;
 import dev.warren.wire.step.StepRequest;
+import dev.warren.wire.step.Writing;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
@@ -21,6 +23,14 @@ public interface StepLine {
     return ask(new StepRequest(verb, any, any, null, List.of(), List.of(), null));
   }
 
+  /** Stores values and chunks. */
+  default StepAnswer write(Writing writing) {
+    UUID any = new UUID(0, 0);
+    return ask(
+        new StepRequest(
+            StepRequest.Verb.WRITE, any, any, null, List.of(), List.of(), null, null, writing));
+  }
+
   /** Reads a large value in its slices. */
   static String sliced(String name, Function<List<String>, StepAnswer> slices) {
     StringBuilder value = new StringBuilder();
@@ -35,7 +45,12 @@ public interface StepLine {
   /** The format of values and calls. */
   WireFormat wire();
 
-  /** The line of the task that this thread is about to run; null if that is not claimed. */
+  /** Records the spans of steps. */
+  default WarrenTelemetry telemetry() {
+    return WarrenTelemetry.NONE;
+  }
+
+  /** The line of the task that this thread is about to run; null if no store knows its runs. */
   static @Nullable StepLine current() {
     return CurrentLine.LINE.get();
   }

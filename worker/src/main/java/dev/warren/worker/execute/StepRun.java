@@ -1,5 +1,6 @@
 package dev.warren.worker.execute;
 
+import dev.warren.telemetry.WarrenTelemetry;
 import dev.warren.wire.RetryBudget;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.TaskMessage;
@@ -17,13 +18,15 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * One run of a claimed task, as its worker sees it. Thread-safe.
  *
  * <ul>
- *   <li>D1: the task's code runs only after the store has granted the claim.
+ *   <li>D1: the task's code runs only after the store has granted the claim. A task that needs none
+ *       claims before it stores its first value or chunk.
  *   <li>D2: once the store has released the run, or has not answered, nothing more is asked. That
  *       decides the outcome, whatever the code then returns or throws.
  * </ul>
@@ -32,12 +35,14 @@ public final class StepRun implements StepLine {
   private final UUID task;
   private final UUID run = UUID.randomUUID();
   private final WireFormat wire;
+  private final WarrenTelemetry telemetry;
   private final Function<StepRequest, StepAnswer> store;
   private final Runnable progressed;
   private final AtomicReference<@Nullable StepAnswer> last = new AtomicReference<>(); // D2
   private volatile StepAnswer claimed = StepAnswer.of(Verdict.RELEASED);
   private volatile boolean isCancelled;
   private volatile boolean hasAdvanced;
+  private @Nullable Supplier<RunClaim> lateClaim; // guarded by this; null once it is sent
 
   /**
    * Creates a run that has not claimed.
@@ -46,9 +51,14 @@ public final class StepRun implements StepLine {
    * @param progressed runs after each new step
    */
   public StepRun(
-      UUID task, WireFormat wire, Function<StepRequest, StepAnswer> store, Runnable progressed) {
+      UUID task,
+      WireFormat wire,
+      WarrenTelemetry telemetry,
+      Function<StepRequest, StepAnswer> store,
+      Runnable progressed) {
     this.task = task;
     this.wire = wire;
+    this.telemetry = telemetry;
     this.store = store;
     this.progressed = progressed;
   }
@@ -57,6 +67,21 @@ public final class StepRun implements StepLine {
   public @Nullable Outcome claim(RunClaim claim) {
     claimed = send(new StepRequest(Verb.CLAIM, task, run, claim, List.of(), List.of(), null));
     return claimed.verdict() == Verdict.GO_ON ? null : ended(Outcome.revoked());
+  }
+
+  /** Lets the run begin without a claim. Returns this. */
+  public synchronized StepRun claimingLater(Supplier<RunClaim> claim) {
+    lateClaim = claim;
+    return this;
+  }
+
+  private synchronized void claimNow() {
+    Supplier<RunClaim> claim = lateClaim;
+    lateClaim = null;
+    if (claim != null && last.get() == null) {
+      claimed =
+          send(new StepRequest(Verb.CLAIM, task, run, claim.get(), List.of(), List.of(), null));
+    }
   }
 
   /** What the store has said to a claim that it has granted. */
@@ -76,6 +101,7 @@ public final class StepRun implements StepLine {
 
   @Override
   public StepAnswer ask(StepRequest request) {
+    claimNow();
     if (request.verb() == Verb.PAGE && request.names().isEmpty()) {
       return claimed;
     }
@@ -93,7 +119,8 @@ public final class StepRun implements StepLine {
                 request.names(),
                 request.steps(),
                 request.condition(),
-                request.remarks()));
+                request.remarks(),
+                request.writing()));
     if (answer.verdict() == Verdict.GO_ON && request.advances()) {
       hasAdvanced = true;
       progressed.run();
@@ -115,6 +142,11 @@ public final class StepRun implements StepLine {
   /** Whether this run has recorded a new step. */
   boolean hasAdvanced() {
     return hasAdvanced;
+  }
+
+  @Override
+  public WarrenTelemetry telemetry() {
+    return telemetry;
   }
 
   @Override

@@ -16,10 +16,12 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Flow;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
@@ -58,6 +60,7 @@ final class TaskMethod implements TaskHandler {
   private final @Nullable Slot otherKeywords;
   private final int[] places; // of each slot, among the parameters
   private final boolean varargs;
+  private final boolean isStored;
   private final SecretPlaces secrets;
 
   /**
@@ -80,11 +83,12 @@ final class TaskMethod implements TaskHandler {
     this.mapper = mapper;
     this.plain = new PlainValues(mapper);
     this.varargs = method.isVarArgs();
+    this.isStored = of.isStored();
     TypeBindings variables = variables(of);
-    if (isPromise(resolve(method.getGenericReturnType(), variables).getRawClass())) {
+    if (!isStored && isPromise(resolve(method.getGenericReturnType(), variables).getRawClass())) {
       throw new ConfigurationException(this + " cannot be a task: " + NO_PROMISE, null);
     }
-    if (!Modifier.isPublic(method.getModifiers())) {
+    if (!isStored && !Modifier.isPublic(method.getModifiers())) {
       throw new ConfigurationException(this + " cannot be a task: it must be public", null);
     }
     this.kotlin = KotlinFunction.of(invocable);
@@ -220,9 +224,23 @@ final class TaskMethod implements TaskHandler {
     }
     Object value = KotlinResult.unwrap(kotlin == null ? invoke(values) : kotlin.call(bean, values));
     if (value instanceof Future || value instanceof CompletionStage) {
+      if (isStored) {
+        return awaited(
+            value instanceof Future<?> future
+                ? future
+                : ((CompletionStage<?>) value).toCompletableFuture());
+      }
       throw new IllegalStateException(this + " cannot be a task: " + NO_PROMISE);
     }
     return value;
+  }
+
+  private static @Nullable Object awaited(Future<?> future) throws Throwable {
+    try {
+      return future.get();
+    } catch (ExecutionException e) {
+      throw Objects.requireNonNullElse(e.getCause(), e);
+    }
   }
 
   private @Nullable Object invoke(@Nullable Object[] values) throws Throwable {

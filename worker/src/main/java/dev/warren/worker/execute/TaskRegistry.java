@@ -98,6 +98,7 @@ public final class TaskRegistry {
     handlers.put(MapTask.MAP, new MapTask(this, false));
     handlers.put(MapTask.STARMAP, new MapTask(this, true));
     handlers.put(AccumulateTask.NAME, new AccumulateTask());
+    handlers.put(PlanFormat.ERASE, new EraseTask(payloads, () -> null));
   }
 
   /** As below, without rules. */
@@ -155,6 +156,11 @@ public final class TaskRegistry {
     onceNames.add(name);
     handlers.computeIfPresent(
         name, (task, method) -> new OnceTask(method, transactions, wire, typed.contains(name)));
+  }
+
+  /** Lets an erasure reach the results of {@code once}. */
+  public void eraseIn(Supplier<@Nullable OnceTransactions> transactions) {
+    handlers.put(PlanFormat.ERASE, new EraseTask(payloads, transactions));
   }
 
   /** Whether the task of this name takes effect once. */

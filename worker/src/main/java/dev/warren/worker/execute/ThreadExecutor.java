@@ -8,6 +8,7 @@ import dev.warren.wire.WireFormat;
 import dev.warren.wire.celery.Signature;
 import dev.warren.wire.celery.Step;
 import dev.warren.wire.codec.Causes;
+import dev.warren.worker.Snooze;
 import dev.warren.worker.current.CurrentTask;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -115,6 +116,7 @@ public final class ThreadExecutor implements TaskExecutor {
     CurrentTask.set(context);
     try {
       Object value = registry.call(task.task(), args(task), kwargs(task), context);
+      context.output().succeeded();
       Duration exceeded = limits.hard();
       return exceeded == null
           ? Outcome.succeeded(forCaller(task, value))
@@ -138,6 +140,8 @@ public final class ThreadExecutor implements TaskExecutor {
     } finally {
       limits.end();
       context.end();
+      Thread.interrupted(); // what a cancelled task has said is worth more than one try
+      context.output().close();
       SecretTexts.endRun();
       CurrentTask.set(null);
       before.restore();
@@ -156,6 +160,12 @@ public final class ThreadExecutor implements TaskExecutor {
           steps == null || ended.kind() != Outcome.Kind.FAILED || ended.isTimeLimitExceeded()
               ? null
               : steps.outcome(ended);
+      if (decided == null
+          && thrown instanceof Snooze snooze
+          && ended.kind() == Outcome.Kind.FAILED
+          && !ended.isTimeLimitExceeded()) {
+        return ended.snoozed(snooze);
+      }
       return decided != null
           ? decided
           : ended.retried(

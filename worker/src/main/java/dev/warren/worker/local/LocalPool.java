@@ -14,10 +14,8 @@ import dev.warren.worker.Isolation;
 import dev.warren.worker.WorkerProperties;
 import dev.warren.worker.WorkerProperties.ChildProperties;
 import dev.warren.worker.execute.IsolationRouter;
-import dev.warren.worker.execute.RetryPolicy;
 import dev.warren.worker.execute.TaskExecutor;
 import dev.warren.worker.execute.TaskRegistry;
-import dev.warren.worker.execute.TaskRules;
 import dev.warren.worker.process.ChildSettings;
 import dev.warren.worker.process.PlainChild;
 import dev.warren.worker.process.ProcessExecutor;
@@ -46,9 +44,6 @@ import org.jspecify.annotations.Nullable;
  * </ul>
  */
 final class LocalPool implements OwnProcesses {
-
-  /** The number of failed starts in a row after which the pool is broken. */
-  private static final int MOST_FAILURES = 3;
 
   private static final AtomicInteger POOLS = new AtomicInteger();
 
@@ -132,14 +127,6 @@ final class LocalPool implements OwnProcesses {
     return gone.await(nanos, TimeUnit.NANOSECONDS);
   }
 
-  private void startFailed(String why, int inARow) {
-    if (inARow >= MOST_FAILURES) {
-      String reason =
-          "%d processes in a row did not start; of the last one: %s".formatted(inARow, why);
-      Threads.later(supervisor, 0, () -> giveUp(reason));
-    }
-  }
-
   // --- on the supervisor's thread ----------------------------------------------------------------
 
   private void start() {
@@ -178,9 +165,8 @@ final class LocalPool implements OwnProcesses {
             PlainChild.inheritedVariables(),
             pool.broker().settings().maxMessageBytes());
     ProcessExecutor children = new ProcessExecutor(registry, pool.wire(), settings, () -> orders);
-    children.onFailedStart(this::startFailed);
-    TaskRules rules = new TaskRules(Isolation.PROCESS, null, null, RetryPolicy.NONE, null);
-    return new IsolationRouter(registry, rules, children, () -> children);
+    children.whenNoneStarts(why -> Threads.later(supervisor, 0, () -> giveUp(why)));
+    return IsolationRouter.only(registry, Isolation.PROCESS, children);
   }
 
   private void giveUp(String why) {

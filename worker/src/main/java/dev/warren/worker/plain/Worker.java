@@ -91,14 +91,11 @@ public final class Worker implements AutoCloseable {
       throw new IllegalArgumentException(
           "this Warren is not local; for a worker on RabbitMQ, use Worker.builder(uri)");
     }
-    Builder builder = builder(broker).settings(owner.broker().settings());
+    Builder builder =
+        new Builder(settings -> new Broker(broker, settings, NAME))
+            .settings(owner.broker().settings());
     builder.owner = owner;
     return builder;
-  }
-
-  /** Begins a worker for a broker in this process. For Warren's own modules. */
-  public static Builder builder(InProcessBroker broker) {
-    return new Builder(settings -> new Broker(broker, settings, NAME));
   }
 
   /** Whether the worker takes tasks now. */

@@ -90,7 +90,8 @@ public final class ChildTasks {
       outcome =
           isDurable
               ? StepLine.during(
-                  new StepFrames(line, wire), () -> executor.run(task, () -> false, reports))
+                  new StepFrames(line, wire, telemetry),
+                  () -> executor.run(task, () -> false, reports))
               : executor.run(task, () -> false, reports);
     } finally {
       trace.close();

@@ -19,7 +19,7 @@ record Frame(Type type, byte[] content) {
     ORDERS,
     /** To the child: run a task. */
     RUN,
-    /** To the child: run a durable task, whose claim is granted. */
+    /** To the child: run a stored task, which may ask its store. */
     RESUME,
     /** To the child: answer with PONG, to show that the JVM is responsive. */
     PING,
@@ -43,7 +43,7 @@ record Frame(Type type, byte[] content) {
     LINES,
     /** From the child: the answer to PING. */
     PONG,
-    /** From the child: a request of its durable task to the store, as JSON. */
+    /** From the child: a request of its task to the store, as JSON. */
     STEP,
     /** To the child: the store's answer to STEP. */
     STEPPED

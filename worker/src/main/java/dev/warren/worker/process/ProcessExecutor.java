@@ -2,6 +2,7 @@ package dev.warren.worker.process;
 
 import dev.warren.Progress;
 import dev.warren.WarrenException.EncodingException;
+import dev.warren.process.OwnProcesses;
 import dev.warren.process.ProcessOrders;
 import dev.warren.rabbit.connection.Deadline;
 import dev.warren.rabbit.connection.Nanos;
@@ -19,7 +20,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
@@ -28,7 +28,6 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.ObjIntConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -45,7 +44,7 @@ import org.slf4j.LoggerFactory;
 public final class ProcessExecutor implements TaskExecutor {
 
   private static final Logger log = LoggerFactory.getLogger(ProcessExecutor.class);
-  private static final int MOST_FAILED_STARTS = 3;
+
   private static final Duration REAP = Duration.ofSeconds(5);
   private static final Duration COMMIT_POLL = Duration.ofMillis(10);
 
@@ -60,7 +59,7 @@ public final class ProcessExecutor implements TaskExecutor {
   private final ChildLauncher launcher;
   private final ChildPool pool;
   private final Map<Thread, Run> runs = new ConcurrentHashMap<>(); // by the slot's thread
-  private volatile ObjIntConsumer<String> onFailedStart = (why, inARow) -> {};
+  private volatile Consumer<String> whenNoneStarts = why -> {};
   private volatile boolean isAlone;
 
   private record Run(Child child, ChildAttempt attempt) {
@@ -95,9 +94,9 @@ public final class ProcessExecutor implements TaskExecutor {
         TimeUnit.MILLISECONDS);
   }
 
-  /** Sets who hears that a task got no child: why, and how many starts have failed in a row. */
-  public void onFailedStart(ObjIntConsumer<String> listener) {
-    onFailedStart = listener;
+  /** Sets who hears why a task got no child, once too many starts have failed in a row. */
+  public void whenNoneStarts(Consumer<String> listener) {
+    whenNoneStarts = listener;
   }
 
   /**
@@ -179,18 +178,7 @@ public final class ProcessExecutor implements TaskExecutor {
     } catch (InterruptedException e) {
       return revoked.getAsBoolean() ? Outcome.revoked() : Outcome.abandoned();
     } catch (ChildStartException e) {
-      onFailedStart.accept(String.valueOf(e.getMessage()), pool.failedInARow());
-      return isAlone && pool.failedInARow() >= MOST_FAILED_STARTS
-          ? new Outcome(
-              Outcome.Kind.FAILED,
-              null,
-              new TaskError(
-                  "ChildDoesNotStart",
-                  "mend the start of child processes, or run the task in a thread: "
-                      + Objects.requireNonNull(Outcome.notStarted(e.getMessage()).error())
-                          .message(),
-                  null))
-          : Outcome.notStarted(e.getMessage());
+      return withoutChild(String.valueOf(e.getMessage()));
     }
     try {
       return run(child, task, run, revoked, reports);
@@ -224,6 +212,16 @@ public final class ProcessExecutor implements TaskExecutor {
       runs.remove(Thread.currentThread());
       limit.end();
     }
+  }
+
+  private Outcome withoutChild(String why) {
+    int inARow = pool.failedInARow();
+    if (inARow < OwnProcesses.MOST_FAILED_STARTS) {
+      return Outcome.notStarted(why);
+    }
+    whenNoneStarts.accept(
+        "%d processes in a row did not start; of the last one: %s".formatted(inARow, why));
+    return isAlone ? Outcome.noChildStarts(why) : Outcome.notStarted(why);
   }
 
   /** Kills the child, unless its task has just ended. */

@@ -1,5 +1,6 @@
 package dev.warren.worker.process;
 
+import dev.warren.telemetry.WarrenTelemetry;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.step.StepAnswer;
 import dev.warren.wire.step.StepRequest;
@@ -8,7 +9,8 @@ import dev.warren.worker.execute.StepLine;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Relays the requests of a durable task in a child to its worker, which asks the store. */
-record StepFrames(ParentConnection parent, WireFormat wire) implements StepLine {
+record StepFrames(ParentConnection parent, WireFormat wire, WarrenTelemetry telemetry)
+    implements StepLine {
   private static final JsonMapper JSON = JsonMapper.shared();
 
   /** In the child. The journal of a run asks one thing at a time. */

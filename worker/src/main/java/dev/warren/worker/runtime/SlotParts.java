@@ -54,6 +54,7 @@ record SlotParts(
             registry,
             new StepClient(context.broker(), context.wire(), context.timer()),
             context.wire(),
+            context.telemetry(),
             settle.settlement(),
             context.properties(),
             context.clock());

@@ -46,7 +46,12 @@ final class Replacement {
           headers.has(RetryBudget.HEADER) || headers.has(RetryBudget.EARLIER_ATTEMPTS);
       // The store knows no single step, and ignores the reply of an attempt that is over.
       headers.remove(
-          List.of(RetryBudget.HEADER, RetryBudget.EARLIER_ATTEMPTS, ItemPlace.HEADER, Life.HEADER));
+          List.of(
+              RetryBudget.HEADER,
+              RetryBudget.EARLIER_ATTEMPTS,
+              RetryBudget.SNOOZES,
+              ItemPlace.HEADER,
+              Life.HEADER));
       if (isCounted && i == tree.size() - 1) {
         headers.put(RetryBudget.EARLIER_ATTEMPTS, task.attempt() - 1);
       }

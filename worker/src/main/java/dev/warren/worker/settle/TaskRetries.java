@@ -5,6 +5,7 @@ import dev.warren.wire.TaskMessage;
 import dev.warren.wire.TaskStatus;
 import dev.warren.wire.TraceHeaders;
 import dev.warren.wire.codec.Timestamps;
+import dev.warren.wire.step.EndNote;
 import dev.warren.worker.event.TaskEvents;
 import dev.warren.worker.execute.Outcome;
 import dev.warren.worker.execute.RetryPolicy;
@@ -61,14 +62,17 @@ final class TaskRetries {
     Duration wait = outcome.retryAfter() == null ? Duration.ZERO : outcome.retryAfter();
     Instant eta = clock.instant().plus(wait);
     String error = FailureLog.line(outcome.error());
+    boolean snoozes = EndNote.in(outcome.value()) == EndNote.SNOOZED;
+    String verb = snoozes ? "snoozes" : "failed";
     if (RetryBudget.of(task.headers()) != null) {
       if (outcome.isHeld()) {
         log.warn("task {} {} is held until it is repaired: {}", task.task(), task.id(), error);
       } else {
         log.info(
-            "task {} {} failed, and the store sends it again at {}: {}",
+            "task {} {} {}, and the store sends it again at {}: {}",
             task.task(),
             task.id(),
+            verb,
             eta,
             error);
       }
@@ -81,6 +85,9 @@ final class TaskRetries {
     Map<String, Object> headers = new LinkedHashMap<>();
     headers.put("retries", task.retries() + 1);
     headers.put("eta", Timestamps.forCelery(eta));
+    if (snoozes) {
+      headers.put(RetryBudget.SNOOZES, RetryBudget.snoozes(task) + 1);
+    }
     if (!delivery.canBeCopied(headers)) {
       log.warn(
           "task {} {} cannot run again: {}", task.task(), task.id(), DeadLetterPublisher.NO_ROOM);
@@ -92,7 +99,7 @@ final class TaskRetries {
     if (!delivery.canBeCopied(headers)) {
       headers.keySet().removeAll(List.of(ERRORS, TraceHeaders.PREVIOUS));
     }
-    log.info("task {} {} failed, and runs again at {}: {}", task.task(), task.id(), eta, error);
+    log.info("task {} {} {}, and runs again at {}: {}", task.task(), task.id(), verb, eta, error);
     events.ended(delivery.queue(), task, outcome, startedAt);
     TaskReport report = TaskReport.of(TaskStatus.RETRY, outcome, startedAt).dueAt(eta);
     delivery.willComeAgain();

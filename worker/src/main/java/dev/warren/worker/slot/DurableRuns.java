@@ -2,6 +2,7 @@ package dev.warren.worker.slot;
 
 import dev.warren.WarrenSettings;
 import dev.warren.client.stored.StepClient;
+import dev.warren.telemetry.WarrenTelemetry;
 import dev.warren.wire.IntakeFormat.Operation;
 import dev.warren.wire.TaskIds;
 import dev.warren.wire.TaskMessage;
@@ -19,6 +20,7 @@ import dev.warren.worker.execute.TaskRegistry;
 import dev.warren.worker.settle.Delivery;
 import dev.warren.worker.settle.Settlement;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
@@ -33,6 +35,7 @@ public final class DurableRuns implements AutoCloseable {
   private final TaskRegistry registry;
   private final StepClient engine;
   private final WireFormat wire;
+  private final WarrenTelemetry telemetry;
   private final Settlement settlement;
   private final WorkerProperties properties;
   private final Clock clock;
@@ -41,12 +44,14 @@ public final class DurableRuns implements AutoCloseable {
       TaskRegistry registry,
       StepClient engine,
       WireFormat wire,
+      WarrenTelemetry telemetry,
       Settlement settlement,
       WorkerProperties properties,
       Clock clock) {
     this.registry = registry;
     this.engine = engine;
     this.wire = wire;
+    this.telemetry = telemetry;
     this.settlement = settlement;
     this.properties = properties;
     this.clock = clock;
@@ -61,8 +66,46 @@ public final class DurableRuns implements AutoCloseable {
     return (registry.isDurable(task.task())
             || headers.containsKey(Ticket.CLAIM)
             || (registry.isOnce(task.task()) && Life.of(headers) != null))
-        && String.valueOf(task.replyTo()).startsWith(WireFormat.STORE_REPLIES)
+        && isStored(task);
+  }
+
+  private static boolean isStored(TaskMessage task) {
+    return String.valueOf(task.replyTo()).startsWith(WireFormat.STORE_REPLIES)
         && TaskIds.parse(task.id()) != null;
+  }
+
+  /**
+   * The run of a task that need not claim, for its values and streams; null if it can have none.
+   */
+  @Nullable StepRun unclaimed(Delivery delivery, TaskMessage task) {
+    if (Life.of(task.headers()) == null || !isStored(task)) {
+      return null;
+    }
+    Instant begin = clock.instant();
+    int losses = delivery.countLost();
+    return run(delivery, task, losses).claimingLater(() -> claim(delivery, task, losses, begin));
+  }
+
+  private StepRun run(Delivery delivery, TaskMessage task, int losses) {
+    String intake = intake(delivery.message().headers());
+    return new StepRun(
+        UUID.fromString(task.id()),
+        wire,
+        telemetry,
+        request -> ask(intake, task, request),
+        () -> delivery.forgive(losses));
+  }
+
+  private RunClaim claim(Delivery delivery, TaskMessage task, int losses, Instant begin) {
+    return new RunClaim(
+        delivery.claims(),
+        losses,
+        task.task(),
+        properties.name(),
+        begin,
+        Objects.requireNonNullElse(Life.of(task.headers()), Life.NONE),
+        registry.isDurable(task.task()) ? null : task.attempt(),
+        registry.codeOf(task.task()));
   }
 
   /** The message as it runs: only the store knows how often a durable task has waited. */
@@ -77,6 +120,10 @@ public final class DurableRuns implements AutoCloseable {
             intake,
             registry.holdsFailures(task.task()) ? Operation.STRICT_STEP : Operation.STEP,
             request);
+    if (answer.verdict() == Verdict.UNFIT && request.verb() == StepRequest.Verb.WRITE) {
+      return StepAnswer.of(
+          Verdict.GO_ON, String.valueOf(answer.detail())); // the task's code gets the reason
+    }
     return answer.verdict() == Verdict.UNFIT && !registry.isDurable(task.task())
         ? StepAnswer.of(Verdict.SILENT, String.valueOf(answer.detail()))
         : answer;
@@ -92,24 +139,8 @@ public final class DurableRuns implements AutoCloseable {
   /** Blocks for the store. Returns null if the task does not run; its delivery is settled then. */
   @Nullable StepRun claim(Delivery delivery, TaskMessage task) {
     int losses = delivery.countLost();
-    String intake = intake(delivery.message().headers());
-    StepRun run =
-        new StepRun(
-            UUID.fromString(task.id()),
-            wire,
-            request -> ask(intake, task, request),
-            () -> delivery.forgive(losses));
-    Outcome refused =
-        run.claim(
-            new RunClaim(
-                delivery.claims(),
-                losses,
-                task.task(),
-                properties.name(),
-                clock.instant(),
-                Objects.requireNonNullElse(Life.of(task.headers()), Life.NONE),
-                registry.isDurable(task.task()) ? null : task.attempt(),
-                registry.codeOf(task.task())));
+    StepRun run = run(delivery, task, losses);
+    Outcome refused = run.claim(claim(delivery, task, losses, clock.instant()));
     if (refused != null) {
       settlement.settle(delivery, task, refused, null);
       return null;

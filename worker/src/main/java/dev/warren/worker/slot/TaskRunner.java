@@ -168,7 +168,7 @@ public final class TaskRunner {
     TaskLogContext.put(task, delivery.queue());
     // A claim would tell the store that a task runs which this worker only puts off.
     if (!durable.mustClaim(delivery, task) || !executor.knows(task)) {
-      begin(delivery, task, null);
+      begin(delivery, task, executor.knows(task) ? durable.unclaimed(delivery, task) : null);
       return;
     }
     StepRun steps = durable.claim(delivery, task);

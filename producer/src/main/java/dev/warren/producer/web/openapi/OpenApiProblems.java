@@ -118,9 +118,10 @@ final class OpenApiProblems {
               Problem.ARGUMENTS_REMOVED),
           new Rule(".*/(queues|dead-letters|task-names|why).*", Problem.BROKER_UNAVAILABLE),
           new Rule("GET .*/arguments", Problem.ARGUMENTS_REMOVED),
+          new Rule("GET .*/tasks/.*/(output|streams/.*)", Problem.OUTPUT_REMOVED),
           new Rule(".*/(queues|dead-letters)/.*", Problem.QUEUE_NOT_FOUND),
           new Rule(".*/workers/.*", Problem.WORKER_NOT_FOUND),
-          new Rule(".*/(pause|resume|load)", Problem.DB_UNAVAILABLE),
+          new Rule(".*/(pause|resume|load|overview|versions)", Problem.DB_UNAVAILABLE),
           new Rule(
               "POST .*/commands",
               Problem.COMMAND_REFUSED,
@@ -130,6 +131,7 @@ final class OpenApiProblems {
           new Rule(".*/quarantine.*", Problem.QUARANTINE_BUSY),
           new Rule(".*/\\{key}.*", Problem.MESSAGE_NOT_FOUND),
           new Rule("POST .*/requeue", Problem.BROKER_BLOCKED),
+          new Rule("POST .*/\\{key}/requeue", Problem.CANNOT_RUN_AGAIN, Problem.DB_UNAVAILABLE),
           new Rule("(POST|PUT|DELETE) .*", Problem.READ_ONLY),
           new Rule(".*/bulk/.*", Problem.OPERATION_NOT_FOUND),
           new Rule(

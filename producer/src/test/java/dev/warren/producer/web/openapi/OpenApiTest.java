@@ -405,4 +405,41 @@ class OpenApiTest {
     return Arrays.stream(detail.substring("is not known; known are ".length()).split(", "))
         .collect(Collectors.toCollection(TreeSet::new));
   }
+
+  @Test
+  void eachOperationHasAJavaCallOrAReason() throws Exception {
+    Pattern code = Pattern.compile("`([^`]+)`");
+    List<String> listed = new ArrayList<>();
+    for (String line : Files.readAllLines(Path.of("../docs/reference/java-and-rest.md"))) {
+      if (line.startsWith("| `")) {
+        String[] cells = line.split("\\|", -1);
+        code.matcher(cells[1]).results().forEach(found -> listed.add(found.group(1)));
+        if (!cells[2].startsWith(" none: ")) {
+          List<String> calls =
+              code.matcher(cells[2]).results().map(found -> found.group(1)).toList();
+          assertThat(calls).as(line).isNotEmpty();
+          for (String call : calls) {
+            String[] parts = call.split("\\.", -1);
+            assertThat(Class.forName("dev.warren." + parts[0]).getMethods())
+                .as(call)
+                .anyMatch(one -> one.getName().equals(parts[1]));
+          }
+        }
+      }
+    }
+
+    assertThat(
+            operations().stream()
+                .map(operation -> operation.toString().replace(" /api/v1", " "))
+                .map(
+                    one ->
+                        listed.stream()
+                            .filter(
+                                row ->
+                                    row.endsWith("…") && one.contains(" " + row.replace("…", "")))
+                            .findAny()
+                            .orElse(one))
+                .distinct())
+        .containsExactlyInAnyOrderElementsOf(listed);
+  }
 }

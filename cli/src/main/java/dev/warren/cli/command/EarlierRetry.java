@@ -1,0 +1,37 @@
+package dev.warren.cli.command;
+
+import dev.warren.cli.api.Api;
+import dev.warren.cli.exit.CliException;
+import dev.warren.cli.exit.ExitCode;
+import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+
+/** Finds out whether a task has run again already. */
+final class EarlierRetry {
+  private EarlierRetry() {}
+
+  /**
+   * Says how a task has run again; empty if it has not, or if the caller may not know.
+   *
+   * @param task the task's path
+   */
+  static Optional<String> of(Api api, String task) {
+    try {
+      JsonNode retry = api.get(task + "/related").json().at("/retries/0");
+      if (!retry.isMissingNode()) {
+        return Optional.of(
+            "It has run again already, as task %s, which is %s."
+                .formatted(retry.path("id").asString(), retry.path("state").asString()));
+      }
+      String id = task.substring(task.indexOf('/') + 1);
+      return api.get("tasks?q=is:retried%20id:" + id).json().path("tasks").isEmpty()
+          ? Optional.empty()
+          : Optional.of("It has run again already, alone or with its parent.");
+    } catch (CliException e) {
+      if (e.exitCode() == ExitCode.UNAVAILABLE) {
+        throw e;
+      }
+      return Optional.empty(); // the retry itself says what is wrong, if anything is
+    }
+  }
+}

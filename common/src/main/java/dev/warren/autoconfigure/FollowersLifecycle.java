@@ -1,0 +1,44 @@
+package dev.warren.autoconfigure;
+
+import dev.warren.client.RabbitWarren;
+import dev.warren.client.stored.Intake;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.context.SmartLifecycle;
+
+/**
+ * Ends watches and the readers of streams between the worker's drain and the web server's. They
+ * serve requests that may last for days, so the server would wait for as long as it may. In one
+ * process, no other instance runs tasks meanwhile.
+ */
+final class FollowersLifecycle implements SmartLifecycle {
+  private final ConfigurableListableBeanFactory beans;
+  private volatile boolean isRunning;
+
+  FollowersLifecycle(ConfigurableListableBeanFactory beans) {
+    this.beans = beans;
+  }
+
+  @Override
+  public void start() {
+    isRunning = true;
+  }
+
+  @Override
+  public void stop() {
+    isRunning = false;
+    if (beans.getSingleton("warren") instanceof RabbitWarren warren) { // it is lazy
+      Intake.of(warren.stored()).endFollowers();
+    }
+  }
+
+  @Override
+  public boolean isRunning() {
+    return isRunning;
+  }
+
+  /** A worker has the default phase, and the graceful shutdown of a web server 1024 less. */
+  @Override
+  public int getPhase() {
+    return DEFAULT_PHASE - 512;
+  }
+}

@@ -1,0 +1,78 @@
+package dev.warren.rabbit;
+
+import dev.warren.WarrenException.EngineUnavailableException;
+import dev.warren.wire.codec.WireMessage;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** The engine in a client's own application, if it has one. Thread-safe. */
+public final class OwnEngine {
+
+  /** Takes requests without the broker. */
+  public interface Door {
+    /** Never blocks. The answers come on the engine's threads, which must not be blocked. */
+    void ask(WireMessage request, Consumer<WireMessage> answers);
+  }
+
+  private final boolean isOnlyOne;
+  private volatile @Nullable Runnable starter; // set once
+  private volatile @Nullable Door door; // written by the thread that starts or stops the engine
+  private volatile boolean hasStopped;
+
+  /**
+   * @param isOnlyOne whether no other engine can reach the broker
+   */
+  OwnEngine(boolean isOnlyOne) {
+    this.isOnlyOne = isOnlyOne;
+  }
+
+  /** Announces the engine, with what starts it if a caller needs it before its turn. */
+  public void expect(Runnable start) {
+    starter = start;
+  }
+
+  /** Whether the application has an engine, which may not run. */
+  public boolean exists() {
+    return starter != null;
+  }
+
+  /** Notes that the engine runs. */
+  public void started(Door opened) {
+    door = opened;
+    hasStopped = false;
+  }
+
+  /** Notes that the engine stops. */
+  public void stopped() {
+    hasStopped = true;
+    door = null;
+  }
+
+  /** Returns null unless the engine runs. */
+  public @Nullable Door door() {
+    return door;
+  }
+
+  /**
+   * Call it before a message to any engine, on the caller's thread.
+   *
+   * @throws EngineUnavailableException if none can come any more
+   */
+  public void needsAny() {
+    if (isOnlyOne) {
+      needsThis();
+    }
+  }
+
+  /** As {@link #needsAny}, for a message that no other engine may get. */
+  public void needsThis() {
+    Runnable start = starter;
+    if (hasStopped) {
+      throw new EngineUnavailableException(
+          "the engine has stopped with its application, and nothing was done; a transaction can still enqueue for the next start");
+    }
+    if (start != null && door == null) {
+      start.run();
+    }
+  }
+}

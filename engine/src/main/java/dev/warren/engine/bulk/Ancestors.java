@@ -1,0 +1,80 @@
+package dev.warren.engine.bulk;
+
+import dev.warren.engine.db.Database;
+import dev.warren.engine.task.Identity;
+import dev.warren.engine.task.StepState;
+import dev.warren.engine.task.StoredTask;
+import dev.warren.engine.task.TaskRows;
+import dev.warren.engine.task.TaskState;
+import dev.warren.wire.step.PlanFormat;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** What the tasks above a task mean for a bulk operation on it. For one batch; not thread-safe. */
+final class Ancestors {
+  private final Database database;
+  private final Map<UUID, Optional<StoredTask>> known = new HashMap<>();
+
+  Ancestors(Database database) {
+    this.database = database;
+  }
+
+  @Nullable StoredTask parentOf(StoredTask task) {
+    StepState.ParentStep parent = task.steps().parent();
+    return parent == null
+        ? null
+        : known
+            .computeIfAbsent(
+                parent.task(),
+                id ->
+                    database
+                        .sql("select " + TaskRows.BRIEF + " from task where id = ?")
+                        .param(id)
+                        .query(TaskRows::task)
+                        .optional())
+            .orElse(null);
+  }
+
+  /** The retry of a task does not repeat its undo. */
+  private @Nullable StoredTask above(StoredTask task) {
+    return isUndo(task) ? null : parentOf(task);
+  }
+
+  private static boolean isUndo(StoredTask task) {
+    return task.task().equals(PlanFormat.UNDO);
+  }
+
+  /** Whether a task is an undo, or works for one. */
+  boolean undoes(StoredTask task) {
+    for (StoredTask one = task; one != null; one = parentOf(one)) {
+      if (isUndo(one)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /**
+   * Whether a task above this one runs it again, so that its own retry would double its effect.
+   *
+   * @param isRetriedNow whether the same operation applies to a task
+   */
+  boolean repeat(StoredTask task, Predicate<StoredTask> isRetriedNow) {
+    for (StoredTask one = above(task); one != null; one = above(one)) {
+      if (one.isHeld()
+          || !new Identity(database).retries(List.of(one.id())).isEmpty()
+          || isRetriedNow.test(one)) {
+        return true;
+      }
+      if (one.state() == TaskState.SUCCEEDED) {
+        return false; // it has gone on without this task
+      }
+    }
+    return false;
+  }
+}

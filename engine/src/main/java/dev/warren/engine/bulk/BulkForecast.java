@@ -1,0 +1,105 @@
+package dev.warren.engine.bulk;
+
+import dev.warren.engine.bulk.BulkOperation.Action;
+import dev.warren.engine.search.FoundTasks;
+import dev.warren.engine.search.TaskFilter;
+import dev.warren.engine.search.TaskQuery.Place;
+import dev.warren.engine.task.StoredTask;
+import dev.warren.rabbit.connection.Deadline;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * What an operation would do.
+ *
+ * @param outcomes how many tasks would have each outcome, or would be skipped for each reason
+ * @param exact false if only the newest matches are counted
+ * @param text the same for people
+ */
+public record BulkForecast(Map<String, Long> outcomes, boolean exact, String text) {
+  static final String RESUMED = "resumed";
+  static final String ANEW = "anew";
+
+  private static final String ERASED = "erased";
+  private static final int AT_ONCE = 100;
+  private static final Duration LONGEST = Duration.ofSeconds(2);
+
+  static BulkForecast ofRetry(BulkBatches batches, TaskFilter filter, Instant now) {
+    BulkForecast counted =
+        count(batches, Action.RETRY, filter, now, tasks -> batches.foreseeRetry(tasks, filter));
+    Map<String, Long> skipped = new TreeMap<>(counted.outcomes);
+    skipped.keySet().removeAll(Set.of(RESUMED, ANEW));
+    return counted.saying(
+        "%d will resume behind recorded steps, and %d will begin anew and repeat all effects.%s"
+            .formatted(
+                counted.of(RESUMED),
+                counted.of(ANEW),
+                skipped.isEmpty()
+                    ? ""
+                    : skipped.entrySet().stream()
+                        .map(one -> one.getValue() + " " + one.getKey())
+                        .collect(Collectors.joining(", ", " Skipped: ", "."))));
+  }
+
+  static BulkForecast ofErasure(
+      BulkBatches batches, Families families, TaskFilter filter, Instant now) {
+    BulkForecast counted =
+        count(
+            batches,
+            Action.ERASE,
+            filter,
+            now,
+            tasks ->
+                tasks.stream()
+                    .map(families::of)
+                    .flatMap(
+                        family ->
+                            family.isUnfinished()
+                                ? Stream.of(Leftover.UNFINISHED.reason())
+                                : family.tasks().stream().map(task -> ERASED))
+                    .toList());
+    Set<String> masked = Mentions.of(filter).values();
+    return counted.saying(
+        "With their relatives, %d will be erased for good, and %d will stay because work is unfinished.%s"
+            .formatted(
+                counted.of(ERASED),
+                counted.of(Leftover.UNFINISHED.reason()),
+                masked.isEmpty()
+                    ? ""
+                    : " The audit and the errors will no longer show: "
+                        + String.join(", ", masked)));
+  }
+
+  private static BulkForecast count(
+      BulkBatches batches,
+      Action action,
+      TaskFilter filter,
+      Instant now,
+      Function<List<StoredTask>, List<String>> foresee) {
+    Map<String, Long> outcomes = new TreeMap<>();
+    Deadline end = Deadline.in(LONGEST);
+    Place next = Place.upTo(now);
+    do {
+      FoundTasks found = batches.find(action, filter, next, AT_ONCE);
+      foresee.apply(found.tasks()).forEach(outcome -> outcomes.merge(outcome, 1L, Long::sum));
+      next = found.next();
+    } while (next != null && !end.hasPassed());
+    return new BulkForecast(outcomes, next == null, "");
+  }
+
+  private long of(String outcome) {
+    return outcomes.getOrDefault(outcome, 0L);
+  }
+
+  private BulkForecast saying(String words) {
+    return new BulkForecast(
+        outcomes, exact, (exact ? "" : "Of the newest matches alone, ") + words);
+  }
+}

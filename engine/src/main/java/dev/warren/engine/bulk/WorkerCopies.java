@@ -1,0 +1,168 @@
+package dev.warren.engine.bulk;
+
+import dev.warren.engine.bulk.BulkBatches.Effect;
+import dev.warren.engine.db.Database;
+import dev.warren.engine.db.DatabaseTime;
+import dev.warren.engine.task.Flow;
+import dev.warren.engine.task.NewRow;
+import dev.warren.engine.task.StoreIds;
+import dev.warren.engine.task.StoredTask;
+import dev.warren.engine.task.TaskOptions;
+import dev.warren.engine.task.TaskOrigin;
+import dev.warren.engine.task.TaskRows;
+import dev.warren.wire.codec.BlobName;
+import dev.warren.wire.step.PlanFormat;
+import dev.warren.wire.step.StepRecord;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * What only workers can delete of erased tasks: blobs, and results of {@code once}. Stored tasks
+ * {@link PlanFormat#ERASE} tell them, so that neither a crash nor an absent worker loses the order.
+ * Thread-safe.
+ */
+record WorkerCopies(Database database) {
+  private static final String LABEL = "warren.erasure";
+  private static final int IDS_OF_A_TASK = 2_000;
+  private static final int RETRIES = 5;
+
+  private static final String TEXTS =
+      Stream.of(
+              "task_id, args || kwargs from task_content where task_id",
+              "id, concat(result, on_failure) from task where id",
+              "task_id, step_value from task_step where task_id",
+              "task_id, concat(signal_value, declined_value) from task_signal where task_id",
+              "task_id, output_value from task_output where task_id",
+              "task_id, chunk from task_chunk where task_id")
+          .collect(
+              Collectors.joining(
+                  " = any(:ids) union all select ",
+                  "select * from (select ",
+                  " = any(:ids)) as texts (id, content) where content like :blob"));
+
+  /** Returns the orders for tasks that still have their rows, and counts the blobs that stay. */
+  List<NewRow> orders(List<StoredTask> tasks, Instant now, Effect effect) {
+    List<UUID> ids = BulkBatches.ids(tasks);
+    Set<UUID> owners = new HashSet<>(ids);
+    owners.addAll(Families.groups(tasks));
+    owners.addAll(
+        database
+            .sql("select id from task_alias where task_id = any(:ids)", ids)
+            .query(UUID.class)
+            .list());
+    Set<UUID> withBlobs = new HashSet<>();
+    Set<BlobName> blobs = new HashSet<>();
+    database
+        .sql(TEXTS, ids)
+        .param("blob", "%" + BlobName.PREFIX + "%")
+        .query(
+            row -> {
+              withBlobs.add(TaskRows.uuid(row, "id"));
+              blobs.addAll(BlobName.mentionedIn(TaskRows.text(row, "content")));
+            });
+    List<StoredTask> ofWorkers =
+        tasks.stream().filter(task -> !PlanFormat.is(task.task())).toList();
+    // A workflow has no worker, and its blobs are where those of its members are.
+    boolean isInPlan =
+        tasks.stream()
+            .anyMatch(task -> PlanFormat.is(task.task()) && withBlobs.contains(task.id()));
+    effect.skip(
+        Leftover.BLOB.reason(),
+        blobs.stream()
+            .filter(blob -> ofWorkers.isEmpty() || !owners.contains(blob.storedTask()))
+            .count());
+
+    List<NewRow> orders = new ArrayList<>();
+    ofWorkers.stream()
+        .collect(Collectors.groupingBy(StoredTask::queue))
+        .forEach(
+            (queue, its) -> {
+              if (isInPlan || its.stream().anyMatch(task -> withBlobs.contains(task.id()))) {
+                Erasure.slices(List.copyOf(owners), IDS_OF_A_TASK)
+                    .forEach(some -> orders.add(order(queue, some, List.of(), now)));
+              }
+              Erasure.slices(markers(its), IDS_OF_A_TASK)
+                  .forEach(some -> orders.add(order(queue, List.of(), some, now)));
+            });
+    return orders;
+  }
+
+  /**
+   * The store does not know which tasks have {@code once}. All of those claim their runs, or are
+   * parts.
+   */
+  private List<UUID> markers(List<StoredTask> tasks) {
+    List<UUID> markers = new ArrayList<>();
+    Map<UUID, UUID> scopes = new HashMap<>();
+    for (StoredTask task : tasks) {
+      if (task.steps().isDurable()) {
+        scopes.put(task.id(), task.scope());
+      } else if (task.steps().isClaimed() || task.part() != null) {
+        markers.add(task.id());
+      }
+    }
+    database
+        .sql(
+            "select task_id, name from task_step where task_id = any(:ids) and kind in ('STEP', 'ATTEMPT')",
+            scopes.keySet())
+        .query(
+            row -> {
+              markers.add(
+                  StepRecord.idempotencyKey(
+                      TaskRows.present(scopes.get(TaskRows.uuid(row, "task_id"))),
+                      TaskRows.text(row, "name")));
+            });
+    return markers;
+  }
+
+  private static NewRow order(String queue, List<UUID> owners, List<UUID> markers, Instant now) {
+    TaskOptions options =
+        new TaskOptions(
+            null,
+            null,
+            null,
+            null,
+            null,
+            RETRIES,
+            new TreeMap<>(Map.of(LABEL, "true")),
+            null,
+            null,
+            Flow.NONE,
+            TaskOptions.More.NONE,
+            TaskOrigin.CALL);
+    return NewRow.due(
+        StoredTask.submitted(
+            StoreIds.next(now.toEpochMilli()),
+            PlanFormat.ERASE,
+            queue,
+            options,
+            DatabaseTime.micros(now),
+            null),
+        JsonMapper.shared().writeValueAsString(List.of(owners, markers)),
+        "{}");
+  }
+
+  /** The orders of any erasure that workers have not carried out. */
+  List<StoredTask> open() {
+    return database.read(
+        () ->
+            database
+                .sql(
+                    "select "
+                        + TaskRows.BRIEF
+                        + " from task where id in (select task_id from task_label where name = ?) and state <> 'SUCCEEDED' and retried_as is null")
+                .param(LABEL)
+                .query(TaskRows::task)
+                .list());
+  }
+}

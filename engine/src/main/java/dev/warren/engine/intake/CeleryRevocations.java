@@ -1,0 +1,61 @@
+package dev.warren.engine.intake;
+
+import dev.warren.engine.result.Cancellations;
+import dev.warren.engine.search.QueryStore;
+import dev.warren.engine.task.TaskState;
+import dev.warren.wire.WireFormat;
+import dev.warren.wire.celery.ControlRequest;
+import java.util.List;
+import java.util.concurrent.ExecutorService;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Cancels the stored tasks that a Celery client revokes. Workers hear that too, but a task that
+ * waits in the store is with none of them. Thread-safe.
+ */
+record CeleryRevocations(
+    QueryStore store,
+    Cancellations cancellations,
+    IntakeBarrier barrier,
+    RequestAudit audit,
+    ExecutorService blockingExecutor) {
+  private static final Logger log = LoggerFactory.getLogger(CeleryRevocations.class);
+
+  /** Never blocks. The revoked task may still be in the intake. */
+  void heard(ControlRequest command) {
+    boolean isTerminate = command.method().equals("terminate");
+    boolean isForAll = command.destination().isEmpty() && command.pattern() == null;
+    if (isForAll && (isTerminate || command.method().equals("revoke"))) {
+      List<String> ids = WireFormat.strings(command.arguments().get("task_id"));
+      boolean interrupts =
+          isTerminate
+              || (command.arguments().get("terminate") instanceof JsonNode flag
+                  && flag.asBoolean(false));
+      var unused =
+          barrier
+              .passed()
+              .thenRunAsync(() -> ids.forEach(id -> cancel(id, interrupts)), blockingExecutor)
+              .exceptionally(
+                  failure -> {
+                    log.warn(
+                        "Failed to cancel {} tasks that Celery has revoked; only the workers know of it: {}",
+                        ids.size(),
+                        failure.toString());
+                    return null;
+                  });
+    }
+  }
+
+  private void cancel(String id, boolean interrupts) {
+    store
+        .find(OfferReader.storable(id))
+        .filter(
+            task -> !task.state().isFinished() && (interrupts || task.state() != TaskState.STARTED))
+        .flatMap(task -> cancellations.cancel(task.id()))
+        .filter(done -> done.ended() || done.requested())
+        .ifPresent(
+            done -> audit.changed(null, "task.cancel", done.task().id(), "revoked by Celery"));
+  }
+}

@@ -1,0 +1,130 @@
+package dev.warren.engine.problem;
+
+import dev.warren.engine.durable.Repairs;
+import dev.warren.engine.flow.FlowReads;
+import dev.warren.engine.history.TaskSeries;
+import dev.warren.engine.schedule.ScheduleStore;
+import dev.warren.engine.schedule.StoredSchedule;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the problems that only the database knows. It reads no task but those that need a repair.
+ * Blocks, and throws {@link dev.warren.engine.db.StoreUnavailableException}.
+ */
+record StoredProblems(FlowReads flow, Repairs repairs, ScheduleStore schedules, TaskSeries series) {
+
+  private static final Duration MISSED_WITHIN = Duration.ofHours(1);
+  private static final Duration LATE = Duration.ofMinutes(1);
+  private static final Duration FAILED_WITHIN = Duration.ofMinutes(5);
+  private static final int FEWEST_FAILURES = 20;
+  private static final double FAILED_SHARE = 0.05;
+
+  /**
+   * One reading.
+   *
+   * @param stoppedKeys also those beyond the list
+   */
+  record Reading(List<FoundProblem> problems, long stoppedKeys) {}
+
+  Reading read(Instant now) {
+    List<FoundProblem> found = new ArrayList<>();
+    List<FlowReads.KeyBacklog> stopped = flow.longest(null, true, ProblemList.MOST_OF_A_CAUSE);
+    stopped.forEach(key -> found.add(stopped(key)));
+    flow.paused(now, ProblemList.MOST_OF_A_CAUSE).forEach(limit -> found.add(paused(limit, now)));
+    repairs.needed(now).forEach(needed -> found.add(repair(needed)));
+    found.addAll(failures(series.ends(now.minus(FAILED_WITHIN)), now));
+    addSchedules(found, now);
+    return new Reading(
+        found, stopped.size() < ProblemList.MOST_OF_A_CAUSE ? stopped.size() : flow.stoppedKeys());
+  }
+
+  private static FoundProblem stopped(FlowReads.KeyBacklog key) {
+    String detail =
+        "It has stopped at failed task %s; %d tasks of queue %s wait"
+            .formatted(key.stoppedBy(), key.waiting(), key.queue());
+    return new FoundProblem(
+        Cause.KEY_STOPPED,
+        key.key(),
+        key.waiting() + 1,
+        detail,
+        Objects.requireNonNull(key.stoppedAt()));
+  }
+
+  private static FoundProblem paused(FlowReads.Paused paused, Instant now) {
+    long tasks = paused.waiting();
+    return paused.key() == null
+        ? new FoundProblem(
+            Cause.LIMIT_PAUSED,
+            paused.limit(),
+            tasks,
+            "It is paused, and %d tasks wait behind it".formatted(tasks),
+            now)
+        : new FoundProblem(
+            Cause.KEY_PAUSED,
+            paused.key(),
+            tasks,
+            "Limit %s is 0 for it, and %d tasks wait".formatted(paused.limit(), tasks),
+            now);
+  }
+
+  private static FoundProblem repair(Repairs.Needed needed) {
+    long tasks = needed.count();
+    if (!needed.isUndo()) {
+      String detail = "%d of its tasks wait for a repair".formatted(tasks);
+      return new FoundProblem(Cause.TASKS_HELD, needed.task(), tasks, detail, needed.since());
+    }
+    Cause cause = needed.hasFailed() ? Cause.UNDO_FAILED : Cause.UNDO_LATE;
+    String what =
+        needed.hasFailed() ? "have failed" : "wait for a child or a transaction that does not end";
+    return new FoundProblem(cause, null, tasks, tasks + " undos " + what, needed.since());
+  }
+
+  /** By name; or over all names, if none stands out. */
+  static List<FoundProblem> failures(List<TaskSeries.Ends> ends, Instant now) {
+    List<FoundProblem> found = new ArrayList<>();
+    ends.forEach(one -> addFailing(found, one.task(), one.failed(), one.succeeded(), now));
+    if (found.isEmpty()) {
+      addFailing(
+          found,
+          null,
+          ends.stream().mapToLong(TaskSeries.Ends::failed).sum(),
+          ends.stream().mapToLong(TaskSeries.Ends::succeeded).sum(),
+          now);
+    }
+    return found;
+  }
+
+  private static void addFailing(
+      List<FoundProblem> found, @Nullable String task, long failed, long succeeded, Instant now) {
+    if (failed >= FEWEST_FAILURES && failed > FAILED_SHARE * (failed + succeeded)) {
+      String detail =
+          "%d of %d tasks have failed in the last %d minutes"
+              .formatted(failed, failed + succeeded, FAILED_WITHIN.toMinutes());
+      Cause cause = task == null ? Cause.MANY_FAILING : Cause.TASKS_FAILING;
+      found.add(new FoundProblem(cause, task, failed, detail, now));
+    }
+  }
+
+  private void addSchedules(List<FoundProblem> found, Instant now) {
+    int most = ProblemList.MOST_OF_A_CAUSE;
+    schedules
+        .missed(now.minus(MISSED_WITHIN), most)
+        .forEach(
+            (id, since) ->
+                found.add(
+                    new FoundProblem(Cause.SCHEDULE_MISSED, id, 1, "It missed a tick", since)));
+    for (StoredSchedule late : schedules.late(now.minus(LATE), most)) {
+      Instant due = Objects.requireNonNull(late.progress().nextAt());
+      found.add(new FoundProblem(Cause.SCHEDULE_LATE, late.id(), 1, "Its tick has not fired", due));
+    }
+    for (StoredSchedule paused : schedules.list(null, StoredSchedule.Status.PAUSED, null, most)) {
+      String detail = "It is paused" + (paused.note() == null ? "" : ": " + paused.note());
+      found.add(new FoundProblem(Cause.SCHEDULE_PAUSED, paused.id(), 1, detail, now));
+    }
+  }
+}

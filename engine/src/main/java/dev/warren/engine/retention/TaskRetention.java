@@ -1,0 +1,136 @@
+package dev.warren.engine.retention;
+
+import dev.warren.engine.TaskProperties;
+import dev.warren.engine.TaskProperties.RetentionRule;
+import dev.warren.engine.db.Database;
+import dev.warren.engine.db.SqlValues;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.UUID;
+
+/**
+ * How long finished tasks stay, by their name and outcome. It deletes those that go before the
+ * longest time; {@link Retention} deletes the rest. Thread-safe.
+ *
+ * <p>Each shorter time has a cursor that walks through the finished tasks, so a turn reads only
+ * those that have reached its age since the last one.
+ */
+public final class TaskRetention {
+  private static final int SLICE = 20_000;
+
+  /** A task that has finished within this time may not be committed yet. */
+  private static final Duration UNSETTLED = Duration.ofMinutes(1);
+
+  /** The cursors begin anew, for tasks that were locked when they passed. */
+  private static final Duration WALK_AGAIN = Duration.ofHours(1);
+
+  private final Database database;
+  private final Retention store;
+  private final Duration general;
+  private final List<RetentionRule> rules = new ArrayList<>();
+  private final NavigableSet<Duration> times = new TreeSet<>();
+  private final Map<Duration, Instant> cursors = new HashMap<>(); // guarded by this, as is the next
+  private Instant walksSince = Instant.EPOCH;
+
+  /**
+   * Creates the rules.
+   *
+   * @param general the time of groups, and of tasks without a rule
+   */
+  public TaskRetention(
+      Database database, Retention store, Duration general, List<RetentionRule> byName) {
+    this.database = database;
+    this.store = store;
+    this.general = general;
+    rules.addAll(byName);
+    rules.add(new RetentionRule(TaskProperties.ALL_NAMES, TaskProperties.ANY_OUTCOME, general));
+    rules.sort(Comparator.comparingInt(TaskRetention::vagueness));
+    rules.forEach(rule -> times.add(rule.time()));
+  }
+
+  /** A name counts more than an outcome. */
+  private static int vagueness(RetentionRule rule) {
+    return (rule.name().equals(TaskProperties.ALL_NAMES) ? 2 : 0)
+        + (rule.outcome().equals(TaskProperties.ANY_OUTCOME) ? 1 : 0);
+  }
+
+  Duration shortest() {
+    return times.first();
+  }
+
+  /** Lets the next turns read all finished tasks. */
+  synchronized void walkAgain() {
+    cursors.clear();
+  }
+
+  /** Deletes some tasks and groups that are old, and returns whether more may be left. */
+  synchronized boolean prune(Instant now, Instant openBefore, int limit) {
+    if (now.isAfter(walksSince.plus(WALK_AGAIN))) {
+      walksSince = now;
+      walkAgain();
+    }
+    boolean hasMore =
+        store.prune(now.minus(times.last()), now.minus(general), openBefore, limit) == limit;
+    for (Duration time : times.headSet(times.last())) {
+      hasMore |= walk(time, now, limit);
+    }
+    return hasMore;
+  }
+
+  private boolean walk(Duration time, Instant now, int limit) {
+    Instant from = cursors.getOrDefault(time, Instant.EPOCH);
+    Instant end = now.minus(time);
+    Optional<Instant> sliceEnd =
+        database.read(
+            () ->
+                database
+                    .sql(
+                        "select finished_at from task where finished_at > ? and finished_at < ? order by finished_at limit 1 offset "
+                            + SLICE)
+                    .params(SqlValues.time(from), SqlValues.time(end))
+                    .query(OffsetDateTime.class)
+                    .optional()
+                    .map(OffsetDateTime::toInstant));
+    Instant to = sliceEnd.orElse(end);
+    if (database.write(() -> store.remove(lockOld(time, from, to, limit))) == limit) {
+      return true;
+    }
+    cursors.put(time, sliceEnd.orElse(Collections.min(List.of(end, now.minus(UNSETTLED)))));
+    return sliceEnd.isPresent();
+  }
+
+  private List<UUID> lockOld(Duration time, Instant from, Instant to, int limit) {
+    List<Object> values = new ArrayList<>(List.of(SqlValues.time(from), SqlValues.time(to)));
+    StringBuilder cases = new StringBuilder();
+    for (RetentionRule rule : rules) {
+      cases.append(" when true");
+      if (!rule.name().equals(TaskProperties.ALL_NAMES)) {
+        cases.append(" and task = ?");
+        values.add(rule.name());
+      }
+      if (!rule.outcome().equals(TaskProperties.ANY_OUTCOME)) {
+        cases.append(" and state = ?");
+        values.add(rule.outcome().toUpperCase(Locale.ROOT));
+      }
+      cases.append(" then ").append(rule.time().compareTo(time) <= 0);
+    }
+    return database
+        .sql(
+            "select id from task where finished_at > ? and finished_at <= ? and group_id is null and case%s end order by finished_at limit %d for update skip locked"
+                .formatted(cases, limit))
+        .params(values)
+        .query(UUID.class)
+        .list();
+  }
+}

@@ -1,0 +1,65 @@
+package dev.warren.engine.task;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.warren.wire.step.FailedTries;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a durable task or a workflow keeps only for those who look at it. No rule depends on it, so
+ * an engine of an earlier release may drop it.
+ *
+ * @param firstStartedAt when its first run began; null until a second one has begun
+ * @param tries of the steps that have failed last
+ * @param stages what each stage of a plan calls, in words
+ */
+@JsonInclude(JsonInclude.Include.NON_EMPTY)
+public record TaskStory(
+    @Nullable Instant firstStartedAt, List<FailedTries> tries, List<String> stages) {
+  static final TaskStory NONE = new TaskStory(null, List.of(), List.of());
+
+  // Each read of the task's row includes this record.
+  private static final int MOST_STEPS = 20;
+
+  public TaskStory {
+    tries = Objects.requireNonNullElse(tries, List.of());
+    stages = Objects.requireNonNullElse(stages, List.of());
+  }
+
+  /** A run begins after one that began at this time, if that is not null. */
+  public TaskStory after(@Nullable Instant run) {
+    return firstStartedAt == null ? new TaskStory(run, tries, stages) : this;
+  }
+
+  /** More tries have failed. */
+  public TaskStory failed(List<FailedTries> more) {
+    Map<String, FailedTries> byStep = new LinkedHashMap<>();
+    tries.forEach(known -> byStep.put(known.step(), known));
+    for (FailedTries later : more) {
+      FailedTries known = byStep.remove(later.step());
+      byStep.put(later.step(), known == null ? later : known.and(later));
+    }
+    return new TaskStory(
+        firstStartedAt,
+        byStep.values().stream().skip(Math.max(0, byStep.size() - MOST_STEPS)).toList(),
+        stages);
+  }
+
+  /** Returns the failed tries of a step; null if none are known. */
+  public @Nullable FailedTries of(String step) {
+    return tries.stream().filter(one -> one.step().equals(step)).findFirst().orElse(null);
+  }
+
+  public TaskStory planned(List<String> calls) {
+    return new TaskStory(firstStartedAt, tries, calls);
+  }
+
+  /** The steps of the next round have the same names. */
+  TaskStory continued() {
+    return new TaskStory(firstStartedAt, List.of(), stages);
+  }
+}

@@ -1,0 +1,76 @@
+package dev.warren.worker.autoconfigure;
+
+import dev.warren.autoconfigure.TransactionalTasks;
+import dev.warren.rabbit.connection.OncePerMinute;
+import java.lang.reflect.Method;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.aop.support.AopUtils;
+import org.springframework.context.ApplicationEvent;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.event.ApplicationListenerMethodAdapter;
+import org.springframework.context.event.EventListenerFactory;
+import org.springframework.core.Ordered;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.transaction.event.TransactionalEventListener;
+import org.springframework.transaction.reactive.TransactionContext;
+
+/**
+ * Calls stored listeners while their event is published, so that their tasks are part of the
+ * publisher's transaction. Spring still matches types and conditions, and the bean's proxy stores
+ * the task.
+ */
+final class StoredListeners implements EventListenerFactory, Ordered {
+
+  private static final Logger log = LoggerFactory.getLogger(StoredListeners.class);
+
+  @Override
+  public int getOrder() {
+    return HIGHEST_PRECEDENCE;
+  }
+
+  @Override
+  public boolean supportsMethod(Method method) {
+    return StoredMethod.isMarked(method);
+  }
+
+  @Override
+  public ApplicationListener<?> createApplicationListener(
+      String bean, Class<?> type, Method method) {
+    return new Listener(bean, type, method);
+  }
+
+  private static final class Listener extends ApplicationListenerMethodAdapter {
+    private final boolean needsTransaction;
+    private final OncePerMinute logLimit = new OncePerMinute();
+
+    Listener(String bean, Class<?> type, Method method) {
+      super(bean, type, method);
+      TransactionalEventListener annotation =
+          AnnotatedElementUtils.findMergedAnnotation(
+              AopUtils.getMostSpecificMethod(method, type), TransactionalEventListener.class);
+      this.needsTransaction = annotation != null && !annotation.fallbackExecution();
+    }
+
+    /** A multicaster's executor would take the call out of the publisher's transaction. */
+    @Override
+    public boolean supportsAsyncExecution() {
+      return false;
+    }
+
+    @Override
+    public void onApplicationEvent(ApplicationEvent event) {
+      // The event of a reactive transaction goes on, so that its publisher learns of the refusal.
+      if (!needsTransaction
+          || TransactionalTasks.isInTransaction()
+          || event.getSource() instanceof TransactionContext) {
+        processEvent(event);
+      } else if (shouldHandle(event) && logLimit.tryAcquire("")) {
+        log.warn(
+            "{} gets no task for an event that was published outside a transaction. Publish in one,"
+                + " or set fallbackExecution = true",
+            getListenerId());
+      }
+    }
+  }
+}

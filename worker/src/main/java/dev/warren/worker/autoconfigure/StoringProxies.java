@@ -1,0 +1,146 @@
+package dev.warren.worker.autoconfigure;
+
+import dev.warren.StoredTasks;
+import dev.warren.autoconfigure.EmbeddedSettings;
+import dev.warren.autoconfigure.TransactionOutbox;
+import dev.warren.wire.WireFormat;
+import dev.warren.worker.execute.DeclaredTask;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Supplier;
+import org.springframework.aop.Advisor;
+import org.springframework.aop.framework.Advised;
+import org.springframework.aop.framework.AopInfrastructureBean;
+import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.aop.framework.ProxyFactory;
+import org.springframework.aop.support.AopUtils;
+import org.springframework.aop.support.StaticMethodMatcherPointcutAdvisor;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.core.env.Environment;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.function.SingletonSupplier;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Puts a {@link StoringAdvice} in front of each stored method, and checks them all at the start. It
+ * has no order, so it comes after Spring's own post-processors, and its advice is the outermost.
+ */
+final class StoringProxies implements BeanPostProcessor, SmartInitializingSingleton {
+
+  private final ConfigurableListableBeanFactory beans;
+  private final Environment environment;
+  private final Supplier<StoredTasks> tasks;
+  private final Supplier<JsonMapper> json;
+  private final Map<Class<?>, List<StoringAdvice>> byClass = new ConcurrentHashMap<>();
+  private final Map<String, List<StoringAdvice>> byBean = new ConcurrentSkipListMap<>();
+
+  StoringProxies(ConfigurableListableBeanFactory beans, Environment environment) {
+    this.beans = beans;
+    this.environment = environment;
+    this.tasks = SingletonSupplier.of(() -> beans.getBean(StoredTasks.class))::obtain;
+    this.json = SingletonSupplier.of(() -> beans.getBean(WireFormat.class).mapper())::obtain;
+  }
+
+  private List<StoringAdvice> adviceOf(Class<?> type) {
+    return AnnotatedMethods.isSprings(type)
+        ? List.of()
+        : byClass.computeIfAbsent(type, this::create);
+  }
+
+  private List<StoringAdvice> create(Class<?> type) {
+    List<StoredMethod> methods = StoredMethod.of(type);
+    Map<Method, DeclaredTask> declared = methods.isEmpty() ? Map.of() : TaskBeans.of(type);
+    return methods.stream()
+        .map(
+            stored ->
+                new StoringAdvice(
+                    stored, Objects.requireNonNull(declared.get(stored.method())), tasks, json))
+        .toList();
+  }
+
+  @Override
+  public Object postProcessAfterInitialization(Object bean, String name) {
+    if (bean instanceof AopInfrastructureBean) {
+      return bean; // such as the proxy of a scoped bean, whose target comes here too
+    }
+    Class<?> type = ClassUtils.getUserClass(AopProxyUtils.ultimateTargetClass(bean));
+    List<StoringAdvice> all = adviceOf(type);
+    if (all.isEmpty()) {
+      return bean;
+    }
+    byBean.put(name, all);
+    if (bean instanceof Advised proxy && !proxy.isFrozen()) {
+      all.forEach(advice -> proxy.addAdvisor(0, advisor(advice)));
+      return bean;
+    }
+    if (Modifier.isFinal(type.getModifiers()) && !AopUtils.isJdkDynamicProxy(bean)) {
+      throw all.get(0)
+          .method()
+          .refused("its class is final, so it can have no proxy; remove final");
+    }
+    ProxyFactory proxy = new ProxyFactory(bean);
+    proxy.setProxyTargetClass(!AopUtils.isJdkDynamicProxy(bean));
+    all.forEach(advice -> proxy.addAdvisor(advisor(advice)));
+    return proxy.getProxy(type.getClassLoader());
+  }
+
+  /** One for each method, so that the worker can leave it out for that method alone. */
+  private static Advisor advisor(StoringAdvice advice) {
+    StoredMethod stored = advice.method();
+    return new StaticMethodMatcherPointcutAdvisor(advice) {
+      private static final long serialVersionUID = 1L;
+
+      @Override
+      public boolean matches(Method method, Class<?> targetClass) {
+        return AopUtils.getMostSpecificMethod(method, stored.owner()).equals(stored.method());
+      }
+    };
+  }
+
+  /** Also in an application without a worker: it must not store what no worker can run. */
+  @Override
+  public void afterSingletonsInstantiated() {
+    if (EmbeddedSettings.isChild(environment)) {
+      return; // its worker has checked
+    }
+    for (String name : beans.getBeanDefinitionNames()) {
+      Class<?> lazy = beans.containsSingleton(name) ? null : beans.getType(name, false);
+      if (lazy != null) {
+        byBean.putIfAbsent(name, adviceOf(ClassUtils.getUserClass(lazy)));
+      }
+    }
+    Map<String, String> owners = new HashMap<>();
+    byBean.forEach((bean, all) -> all.forEach(advice -> check(bean, advice, owners)));
+    byClass
+        .values()
+        .forEach(all -> SelfCalls.warn(all.stream().map(StoringAdvice::method).toList()));
+  }
+
+  private void check(String bean, StoringAdvice advice, Map<String, String> owners) {
+    StoredMethod stored = advice.method();
+    for (String name : advice.names()) {
+      String other = owners.put(name, "%s of bean '%s'".formatted(stored, bean));
+      if (other != null) {
+        throw stored.refused(
+            "%s is named '%s' too; give one of them another name, as in @Stored(\"name\")"
+                .formatted(other, name));
+      }
+    }
+    advice.requireJson();
+    LocalScheduling.requireAlone(stored, beans);
+    if (stored.transactionalListener() != null
+        && beans.getBeanNamesForType(TransactionOutbox.class, true, false).length == 0) {
+      throw stored.refused(
+          "its events need an outbox; add the dependency dev.warren:warren-jdbc-spring-boot-starter,"
+              + " and configure a data source");
+    }
+  }
+}
