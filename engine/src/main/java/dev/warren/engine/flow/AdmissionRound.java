@@ -136,6 +136,9 @@ public final class AdmissionRound {
           LaneRows lanes = new LaneRows(database);
           TurnChanges changes = new TurnChanges(database, lanes, gates, now);
           changes.countPermits();
+          if (!changes.freed().isEmpty()) { // a task that has just ended may close its limit
+            requests = TurnRequests.withClosings(database, requests, MOST_REQUESTS);
+          }
           changes.take(requests);
           lanes.wake(now);
           boolean hasDue = changes.write();

@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.support.SqlArrayValue;
 
@@ -22,6 +23,9 @@ public final class TurnRequests {
 
   private static final String INSERT =
       "insert into turn_request (task_id, kind, due_at, closing) values (?, ?, ?, ?)";
+
+  /** When a request to close a limit is due: before all others. */
+  private static final Instant FIRST = Instant.EPOCH.minusSeconds(1);
 
   public enum Kind {
     /** The parked task wants to run, from its {@code due_at} on. */
@@ -40,6 +44,11 @@ public final class TurnRequests {
 
     public static Request of(UUID task, Kind kind, @Nullable Instant dueAt) {
       return new Request(0, task, kind, dueAt == null ? Instant.EPOCH : dueAt, null);
+    }
+
+    /** Asks to close what the note of a task names. */
+    public static Request closing(UUID task, String note) {
+      return new Request(0, task, Kind.REVIEW, FIRST, note);
     }
   }
 
@@ -86,6 +95,13 @@ public final class TurnRequests {
                     TaskRows.present(TaskRows.timestamp(row, "due_at")),
                     row.getString("closing")))
         .list();
+  }
+
+  /** The requests, and those to close a limit that have been committed since they were read. */
+  static List<Request> withClosings(Database database, List<Request> requests, int most) {
+    return Stream.concat(due(database, FIRST, most).stream(), requests.stream())
+        .distinct()
+        .toList();
   }
 
   public static void delete(Database database, List<Request> requests) {

@@ -148,14 +148,11 @@ public final class ResultUpdates {
     List<StoredTask> inTurn = changed.stream().filter(StoredTask::takesTurns).toList();
     for (StoredTask task : inTurn) {
       String closing = batch.closings.get(task.id());
-      if (task.dueAt() != null || closing != null) {
-        requests.add(
-            new Request(
-                0,
-                task.id(),
-                task.dueAt() == null ? Kind.REVIEW : Kind.TURN,
-                Instant.EPOCH,
-                closing));
+      if (closing != null) {
+        requests.add(Request.closing(task.id(), closing));
+      }
+      if (task.dueAt() != null) {
+        requests.add(Request.of(task.id(), Kind.TURN, null));
       }
     }
     database.batch(

@@ -400,6 +400,18 @@ public abstract class AdmissionContract extends FlowFixture {
   }
 
   @Test
+  void aTaskClosesItsLimitBeforeItsPermitIsUsedAgainHoweverManyTasksAreNew() {
+    limit("crm", "{'concurrent':1}");
+    submit(2, "'limits':'crm'");
+    UUID first = admit().get(0);
+    submit(1_001, "'limits':'crm'");
+
+    fail(first, null, new TurnNote(null, "crm", false, MINUTE.toMillis()));
+
+    assertThat(admit()).isEmpty();
+  }
+
+  @Test
   void aTaskThatAWorkerReturnsGetsItsDeclaredLimitsAndLosesNoAttempt() {
     limit("crm", "{'concurrent':1}");
     List<UUID> both = List.of(submit(""), submit(""));
