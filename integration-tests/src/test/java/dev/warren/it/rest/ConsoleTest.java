@@ -545,7 +545,7 @@ class ConsoleTest extends ConsolePages {
     String next =
         post("tasks", Map.of("task", "text.word_count", "args", List.of("a"), "options", strict));
     browser.open("");
-    browser.awaitText("Key account-9: It has stopped at a failed task");
+    browser.awaitText("Key account-9: It has stopped at failed task");
 
     browser.open("tasks/" + next);
     browser.click("a failed task");

@@ -98,7 +98,7 @@ final class OpenApiProblems {
               Problem.ALREADY_TERMINAL,
               Problem.PART_OF_GROUP,
               Problem.TOO_MANY_SIGNALS),
-          new Rule("(GET|DELETE) .*/limits/.*", Problem.LIMIT_NOT_FOUND),
+          new Rule("(GET|DELETE) .*/limits/.*|PUT .*/limits/.*/keys", Problem.LIMIT_NOT_FOUND),
           new Rule("PUT .*/limits/.*", Problem.INVALID_LIMIT),
           new Rule("POST .*/skip", Problem.NOT_STOPPED),
           new Rule("POST .*/tasks/.*/(resume|fail)", Problem.NOT_HELD),
