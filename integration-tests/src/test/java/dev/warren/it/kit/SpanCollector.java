@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
@@ -31,6 +32,7 @@ public final class SpanCollector implements AutoCloseable {
    *
    * @param kind OpenTelemetry's number: 2 for a server, 4 for a producer, 5 for a consumer
    * @param links the ids of linked spans
+   * @param began in nanoseconds since 1970
    */
   public record Span(
       String trace,
@@ -39,7 +41,8 @@ public final class SpanCollector implements AutoCloseable {
       String name,
       long kind,
       List<String> links,
-      Map<String, String> attributes) {
+      Map<String, String> attributes,
+      long began) {
 
     private static Span of(Protobuf span) {
       Map<String, String> attributes = new HashMap<>();
@@ -53,7 +56,8 @@ public final class SpanCollector implements AutoCloseable {
           span.text(5),
           span.number(6),
           span.messages(13).stream().map(link -> hex(link, 2)).toList(),
-          attributes);
+          attributes,
+          span.number(7));
     }
 
     private static String hex(Protobuf message, int field) {
@@ -101,13 +105,14 @@ public final class SpanCollector implements AutoCloseable {
         "1");
   }
 
-  /** Waits for so many spans. */
+  /** Waits for so many spans, and sorts them by their start: they arrive in any order. */
   public List<Span> await(int count, String what, Predicate<Span> condition) {
     return Deadline.awaitValue(
         count + " spans: " + what,
         Deadline.TASK,
         () -> {
-          List<Span> found = spans.stream().filter(condition).toList();
+          List<Span> found =
+              spans.stream().filter(condition).sorted(Comparator.comparing(Span::began)).toList();
           return found.size() >= count ? found : null;
         });
   }
