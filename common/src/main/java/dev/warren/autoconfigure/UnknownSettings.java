@@ -41,13 +41,15 @@ class UnknownSettings implements SmartInitializingSingleton {
           ROOT.append("console"));
 
   /**
-   * Names that never count as unknown: settings that are read individually, settings for tests, and
-   * the variables that Kubernetes creates for a service named {@code warren-…}.
+   * Names that never count as unknown: settings that are read individually, settings for tests, the
+   * variables of the command line, and those that Kubernetes creates for a service named {@code
+   * warren-…}.
    */
   private static final Pattern OTHERS =
       Pattern.compile(
           "warren\\.(producer\\.data|worker\\.(enabled|role|management\\.address)|fail-at|limits\\..*"
               + "|pool\\.process\\.starting|(test|fuzz|crash)\\..*"
+              + "|url|token|profile|data\\.dir|broker(\\.management)?"
               + "|(.*\\.)?(service\\.(host|port)|port)([.\\[].*)?)");
 
   private static final String CHILD = "warren.worker.role";

@@ -59,6 +59,9 @@ class UnknownSettingsTest {
         "warren.producer.max-waiters=5", // of another process with the same configuration
         "warren.producer.service.port=8080", // made by Kubernetes
         "warren.port[5672].tcp.addr=10.0.0.1",
+        "warren.url=http://localhost:8080", // variables of the command line
+        "warren.token=wrn_x",
+        "warren.data.dir=/var/warren",
         "warren=/opt/warren", // an environment variable of the user's own
         "other.setting=5",
       })
