@@ -111,7 +111,7 @@ export const short = (seconds) => duration(seconds && Math.round(seconds)).split
 /** JSON text for people; numbers keep all their digits. */
 export const json = (value) => JSON.stringify(value, null, 2) ?? "";
 export const brief = (value, length = 120) => {
-  const text = JSON.stringify(value) ?? "";
+  const text = JSON.stringify(value, (name, part) => (part?.__warren_codecs__ ? "[encoded]" : part)) ?? "";
   return text.length > length ? `${text.slice(0, length)}…` : text;
 };
 

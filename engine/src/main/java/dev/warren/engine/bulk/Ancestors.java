@@ -49,6 +49,12 @@ final class Ancestors {
     return task.task().equals(PlanFormat.UNDO);
   }
 
+  /** Whether the task above this one has failed, so that its retry would run this one again. */
+  boolean haveFailed(StoredTask task) {
+    StoredTask parent = above(task);
+    return parent != null && parent.state() == TaskState.FAILED;
+  }
+
   /** Whether a task is an undo, or works for one. */
   boolean undoes(StoredTask task) {
     for (StoredTask one = task; one != null; one = parentOf(one)) {

@@ -265,6 +265,12 @@ final class BulkBatches {
         outcomes.add(Objects.requireNonNullElse(obstacle, WITHOUT_ARGUMENTS));
       } else {
         outcomes.add(repairs.keepsSteps(task) ? BulkForecast.RESUMED : BulkForecast.ANEW);
+        if (task.state() == TaskState.REVOKED) {
+          outcomes.add(BulkForecast.CANCELLED);
+        }
+        if (ancestors.haveFailed(task)) {
+          outcomes.add(BulkForecast.WITHOUT_PARENT);
+        }
       }
     }
     return outcomes;

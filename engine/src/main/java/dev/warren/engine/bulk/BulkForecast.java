@@ -27,6 +27,12 @@ public record BulkForecast(Map<String, Long> outcomes, boolean exact, String tex
   static final String RESUMED = "resumed";
   static final String ANEW = "anew";
 
+  /** Counts beside the outcome, for a child whose parent has failed and is not retried. */
+  static final String WITHOUT_PARENT = "without-parent";
+
+  /** Counts beside the outcome, for a cancelled task, which may have been due much later. */
+  static final String CANCELLED = "cancelled";
+
   private static final String ERASED = "erased";
   private static final int AT_ONCE = 100;
   private static final Duration LONGEST = Duration.ofSeconds(2);
@@ -35,9 +41,12 @@ public record BulkForecast(Map<String, Long> outcomes, boolean exact, String tex
     BulkForecast counted =
         count(batches, Action.RETRY, filter, now, tasks -> batches.foreseeRetry(tasks, filter));
     Map<String, Long> skipped = new TreeMap<>(counted.outcomes);
-    skipped.keySet().removeAll(Set.of(RESUMED, ANEW));
+    skipped
+        .keySet()
+        .removeAll(
+            Set.of(RESUMED, ANEW, WITHOUT_PARENT, CANCELLED, Leftover.UNSEARCHABLE.reason()));
     return counted.saying(
-        "%d will resume behind recorded steps, and %d will begin anew and repeat all effects.%s"
+        "%d will resume behind recorded steps, and %d will begin anew and repeat all effects.%s%s%s"
             .formatted(
                 counted.of(RESUMED),
                 counted.of(ANEW),
@@ -45,7 +54,13 @@ public record BulkForecast(Map<String, Long> outcomes, boolean exact, String tex
                     ? ""
                     : skipped.entrySet().stream()
                         .map(one -> one.getValue() + " " + one.getKey())
-                        .collect(Collectors.joining(", ", " Skipped: ", "."))));
+                        .collect(Collectors.joining(", ", " Skipped: ", ".")),
+                counted.ifAny(
+                    CANCELLED,
+                    " Cancelled tasks: %d. They start now, also if they were due later."),
+                counted.ifAny(
+                    WITHOUT_PARENT,
+                    " Children of failed tasks: %d. Their parents stay failed, and a retry of those would run them once more. Retry the parents instead.")));
   }
 
   static BulkForecast ofErasure(
@@ -67,10 +82,13 @@ public record BulkForecast(Map<String, Long> outcomes, boolean exact, String tex
                     .toList());
     Set<String> masked = Mentions.of(filter).values();
     return counted.saying(
-        "With their relatives, %d will be erased for good, and %d will stay because work is unfinished.%s"
+        "With their relatives, %d will be erased for good, and %d will stay because work is unfinished.%s%s"
             .formatted(
                 counted.of(ERASED),
                 counted.of(Leftover.UNFINISHED.reason()),
+                counted.ifAny(
+                    Leftover.UNSEARCHABLE.reason(),
+                    " %d more might match, but will stay: no search sees their secret, encrypted or large arguments."),
                 masked.isEmpty()
                     ? ""
                     : " The audit and the errors will no longer show: "
@@ -89,6 +107,9 @@ public record BulkForecast(Map<String, Long> outcomes, boolean exact, String tex
     do {
       FoundTasks found = batches.find(action, filter, next, AT_ONCE);
       foresee.apply(found.tasks()).forEach(outcome -> outcomes.merge(outcome, 1L, Long::sum));
+      if (found.unsearchable() > 0) {
+        outcomes.merge(Leftover.UNSEARCHABLE.reason(), (long) found.unsearchable(), Long::sum);
+      }
       next = found.next();
     } while (next != null && !end.hasPassed());
     return new BulkForecast(outcomes, next == null, "");
@@ -96,6 +117,10 @@ public record BulkForecast(Map<String, Long> outcomes, boolean exact, String tex
 
   private long of(String outcome) {
     return outcomes.getOrDefault(outcome, 0L);
+  }
+
+  private String ifAny(String outcome, String words) {
+    return of(outcome) == 0 ? "" : words.replace("%d", String.valueOf(of(outcome)));
   }
 
   private BulkForecast saying(String words) {

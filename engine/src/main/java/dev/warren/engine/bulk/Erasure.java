@@ -84,6 +84,7 @@ final class Erasure {
             Action.ERASE, filter, operation.progress().next(), Math.min(MOST_MATCHES, rate));
     Families families = new Families(database, operations.batches(), filter);
     Effect effect = new Effect();
+    effect.skip(Leftover.UNSEARCHABLE.reason(), found.unsearchable());
     List<StoredTask> tasks = new ArrayList<>();
     Set<UUID> parents = new HashSet<>();
     Place next = Objects.requireNonNullElse(found.next(), END);
@@ -167,11 +168,13 @@ final class Erasure {
         null,
         now,
         now,
-        () ->
-            database
-                .sql("update bulk_operation set task_filter = ? where id = ?")
-                .params(mentions.masked(operation.order().filter()), operation.id())
-                .update());
+        () -> {
+          new ErrorGroups(database).forgetOpenWithoutTasks();
+          database
+              .sql("update bulk_operation set task_filter = ? where id = ?")
+              .params(mentions.masked(operation.order().filter()), operation.id())
+              .update();
+        });
   }
 
   /** Another engine may have handled the same batch meanwhile. */

@@ -9,6 +9,8 @@ import java.util.stream.Stream;
 public enum Leftover {
   UNFINISHED(
       "tasks that have not finished, or whose relatives or group have not. Cancel them, wait for their undo, and erase again"),
+  UNSEARCHABLE(
+      "tasks that might match, because no search sees their secret, encrypted or large arguments. Search by a label or a key instead"),
   BROKER_UNAVAILABLE(
       "tasks whose dead letters could not be read, because the broker is unavailable or another call reads them. Erase again"),
   PARENT(

@@ -162,6 +162,22 @@ public final class ErrorGroups {
         .update();
   }
 
+  /**
+   * Deletes the open groups that no task has any more. A held task that is cancelled loses its
+   * error, so no erasure finds that group by the task. Within a transaction.
+   */
+  public void forgetOpenWithoutTasks() {
+    database
+        .sql(
+            """
+            delete from error_group where status = 'OPEN'
+              and not exists (select 1 from task where error_fingerprint = fingerprint)
+              and fingerprint not in (
+                select distinct error_fingerprint from observed_task where error_fingerprint is not null)
+            """)
+        .update();
+  }
+
   // --- reading -----------------------------------------------------------------------------------
 
   /**

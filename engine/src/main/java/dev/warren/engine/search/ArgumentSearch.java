@@ -5,10 +5,14 @@ import dev.warren.engine.db.SqlValues;
 import dev.warren.engine.search.TaskFilter.Argument;
 import dev.warren.engine.search.TaskFilter.Condition;
 import dev.warren.engine.search.TaskFilter.Field;
+import dev.warren.engine.search.TaskQuery.Place;
 import dev.warren.engine.task.Content;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskRows;
 import dev.warren.wire.SecretCalls;
+import dev.warren.wire.codec.Envelope;
+import dev.warren.wire.codec.Secrets;
+import dev.warren.wire.step.PlanFormat;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -52,13 +56,16 @@ final class ArgumentSearch {
   }
 
   /** Returns the first tasks whose arguments match, in the same order. */
-  List<StoredTask> matching(List<StoredTask> tasks, int limit) {
+  FoundTasks matching(FoundTasks all, int limit) {
+    List<StoredTask> tasks = all.tasks();
     List<StoredTask> matching = new ArrayList<>();
+    int unsearchable = 0;
     // A search for a secret would tell it, digit by digit.
     SecretCalls secrets = KnownSecrets.read(database);
-    for (int from = 0; from < tasks.size() && matching.size() < limit; from += MOST_AT_ONCE) {
+    for (int from = 0; from < tasks.size(); from += MOST_AT_ONCE) {
       List<StoredTask> some = tasks.subList(from, Math.min(tasks.size(), from + MOST_AT_ONCE));
       Set<UUID> found = new HashSet<>();
+      Set<UUID> hidden = new HashSet<>();
       Map<UUID, StoredTask> byId = new HashMap<>();
       some.forEach(task -> byId.put(task.id(), task));
       database
@@ -69,13 +76,30 @@ final class ArgumentSearch {
                 StoredTask task = Objects.requireNonNull(byId.get(TaskRows.uuid(row, "task_id")));
                 Content content =
                     new Content(TaskRows.text(row, "args"), TaskRows.text(row, "kwargs"));
-                if (matches(KnownSecrets.hide(secrets, task, content))) {
+                Content visible = KnownSecrets.hide(secrets, task, content);
+                if (matches(visible)) {
                   found.add(task.id());
+                } else if (isOwnCall(task) && (hides(visible.args()) || hides(visible.kwargs()))) {
+                  hidden.add(task.id());
                 }
               });
-      some.stream().filter(task -> found.contains(task.id())).forEach(matching::add);
+      for (StoredTask task : some) {
+        unsearchable += hidden.contains(task.id()) ? 1 : 0;
+        if (found.contains(task.id()) && matching.add(task) && matching.size() == limit) {
+          return new FoundTasks(matching, Place.of(task), unsearchable);
+        }
+      }
     }
-    return matching.size() <= limit ? matching : matching.subList(0, limit);
+    return new FoundTasks(matching, all.next(), unsearchable);
+  }
+
+  /** Neither a child, nor the order to delete blobs. */
+  private static boolean isOwnCall(StoredTask task) {
+    return task.steps().parent() == null && !task.task().equals(PlanFormat.ERASE);
+  }
+
+  private static boolean hides(String json) {
+    return json.contains(Envelope.MARK) || json.contains(Secrets.HIDDEN);
   }
 
   private boolean matches(Content content) {

@@ -5,6 +5,8 @@ import dev.warren.engine.db.SqlValues;
 import dev.warren.engine.task.Content;
 import dev.warren.engine.task.TaskRows;
 import dev.warren.wire.SecretCalls;
+import dev.warren.wire.celery.PythonText;
+import dev.warren.wire.codec.Envelope;
 import dev.warren.wire.codec.Secrets;
 import dev.warren.wire.codec.ShortText;
 import java.sql.ResultSet;
@@ -14,6 +16,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.regex.Pattern;
 import tools.jackson.core.JacksonException;
 
 /**
@@ -36,6 +39,10 @@ public final class BriefArguments {
       union all select c.id, c.task, false, false, true, %1$s from observed_task c where c.id = any(:ids)
       """
           .formatted(BEGINNING);
+
+  /** Also one that is cut off. */
+  private static final Pattern ENVELOPE =
+      Pattern.compile("\\{\"" + Envelope.MARK + "\".*?(\"data\":\"[^\"]*\"}|$)");
 
   private final Database database;
 
@@ -80,6 +87,8 @@ public final class BriefArguments {
 
   private static String text(Content content) {
     boolean hasKeywords = !content.kwargs().isEmpty() && !content.kwargs().equals("{}");
-    return hasKeywords ? (content.args() + " " + content.kwargs()).stripLeading() : content.args();
+    String all =
+        hasKeywords ? (content.args() + " " + content.kwargs()).stripLeading() : content.args();
+    return ENVELOPE.matcher(all).replaceAll(PythonText.ENCODED);
   }
 }

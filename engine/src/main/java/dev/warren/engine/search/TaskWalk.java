@@ -82,11 +82,8 @@ public final class TaskWalk {
             .query(mapper)
             .list();
     Place next = found.size() == most ? Place.of(found.get(most - 1)) : end;
-    if (needsArguments) {
-      found = new ArgumentSearch(database, filter).matching(found, limit);
-      next = found.size() == limit ? Place.of(found.get(limit - 1)) : next;
-    }
-    return new FoundTasks(found, next);
+    FoundTasks all = new FoundTasks(found, next);
+    return needsArguments ? new ArgumentSearch(database, filter).matching(all, limit) : all;
   }
 
   /** The place up to which no state has more rows than a step may read; null if none has. */

@@ -12,6 +12,7 @@ import dev.warren.engine.bulk.BulkOperation.Progress;
 import dev.warren.engine.bulk.BulkOperation.State;
 import dev.warren.engine.durable.Repairs;
 import dev.warren.engine.schema.StoreFixture;
+import dev.warren.engine.search.BriefArguments;
 import dev.warren.engine.search.TaskFilter;
 import dev.warren.engine.search.TaskFilterReader;
 import dev.warren.engine.search.TaskQuery;
@@ -241,6 +242,68 @@ public abstract class BulkContract {
 
     assertThat(done.progress().skipped()).containsEntry("broker-unavailable", 1L);
     assertThat(found("")).isEqualTo(failed);
+  }
+
+  @Test
+  void anErasureByArgumentsReportsTheTasksWhoseArgumentsNoSearchSees() {
+    List<UUID> encrypted = add(3, TaskState.SUCCEEDED, "order");
+    UUID other = add(TaskState.SUCCEEDED, "report", null);
+    jdbc.update(
+        "update task_content set args = ?",
+        "[{\"__warren_codecs__\":[{\"name\":\"aes-gcm\"}],\"data\":\"AA\"},7]");
+    add(1, TaskState.SUCCEEDED, "order");
+    jdbc.update("update task set queue = 'gone'");
+    String search = "task:order arg:12345678901234567890";
+
+    assertThat(forecast(Action.ERASE, search)).contains("1 will be erased", "3 more might match");
+    assertThat(finish(start(Action.ERASE, search)).progress().skipped())
+        .containsEntry("unsearchable", 3L);
+    assertThat(found("task:order")).containsExactlyInAnyOrderElementsOf(encrypted);
+    assertThat(new BriefArguments(tasks.database).of(List.of(other)))
+        .containsValue("[[encoded],7]");
+  }
+
+  @Test
+  void anErasureForgetsTheErrorThatACancelledTaskNoLongerHas() {
+    add(TaskState.REVOKED, "order", null);
+    jdbc.update("update task set queue = 'gone'");
+    for (String status : List.of("OPEN", "IGNORED")) {
+      jdbc.update(
+          "insert into error_group (fingerprint, error_type, error_message, frames, status, first_seen, last_seen)"
+              + " values (?, 'E', 'ada is unknown', '', ?, current_timestamp, current_timestamp)",
+          status,
+          status);
+    }
+
+    finish(start(Action.ERASE, "task:order"));
+
+    assertThat(jdbc.queryForList("select status from error_group", String.class))
+        .containsExactly("IGNORED");
+  }
+
+  @Test
+  void theRetryOfACancelledTaskSaysThatItDoesNotWait() {
+    add(TaskState.REVOKED, "order", null);
+
+    assertThat(forecast(Action.RETRY, "state:revoked")).contains("start now, also if");
+  }
+
+  @Test
+  void theRetryOfAChildAloneWarnsThatItsFailedParentWouldRunItAgain() {
+    UUID parent = add(TaskState.FAILED, "order", null);
+    UUID child = add(TaskState.FAILED, "mail.send", null);
+    jdbc.update("update task set parent_id = ?, parent_step = 's' where id = ?", parent, child);
+
+    assertThat(forecast(Action.RETRY, "state:failed task:mail.send"))
+        .contains("1 will begin anew", "Retry the parents instead");
+    assertThat(forecast(Action.RETRY, "state:failed")).doesNotContain("Retry the parents");
+  }
+
+  private String forecast(Action action, String search) {
+    return operations
+        .forecast(
+            action, new TaskFilterReader("filter", clock.instant()).read(search), clock.instant())
+        .text();
   }
 
   @Test
