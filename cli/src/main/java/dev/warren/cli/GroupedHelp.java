@@ -3,6 +3,7 @@ package dev.warren.cli;
 import java.util.Map;
 import picocli.CommandLine.Help;
 import picocli.CommandLine.IHelpSectionRenderer;
+import picocli.CommandLine.Model.UsageMessageSpec;
 
 /** Lists the commands of {@code warren --help} by what they are for. */
 final class GroupedHelp implements IHelpSectionRenderer {
@@ -25,10 +26,14 @@ final class GroupedHelp implements IHelpSectionRenderer {
               if (HEADINGS.containsKey(name)) {
                 text.append(help.createHeading("%n" + HEADINGS.get(name) + "%n"));
               }
-              text.append(
-                  "  %-12s %s%n"
-                      .formatted(name, command.commandSpec().usageMessage().description()[0]));
+              text.append("  %-12s %s%n".formatted(name, summary(command)));
             });
     return text.toString();
+  }
+
+  /** Picocli's own commands have their summary in a header. */
+  private static String summary(Help command) {
+    UsageMessageSpec usage = command.commandSpec().usageMessage();
+    return usage.header().length > 0 ? usage.header()[0] : usage.description()[0];
   }
 }

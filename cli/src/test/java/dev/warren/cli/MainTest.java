@@ -36,6 +36,7 @@ class MainTest {
     assertThat(errorOf("docter")).contains("Did you mean warren doctor?");
     assertThat(errorOf("task", "cancle", "1")).contains("Did you mean warren task cancel?");
     assertThat(errorOf("task", "list", "--serach", "x")).contains("warren task list --search?");
+    assertThat(errorOf("task", "lsit")).contains("Did you mean warren task list?");
     assertThat(errorOf("frobnicate")).doesNotContain("Did you mean");
   }
 
@@ -50,7 +51,7 @@ class MainTest {
             "Find a problem:",
             "  doctor ",
             "Set up:")
-        .doesNotContain("warm-up");
+        .doesNotContain("warm-up", "%n");
   }
 
   @Test

@@ -6,7 +6,7 @@ import dev.warren.cli.exit.ExitCode;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 
-/** Finds out whether a task has run again already. */
+/** Finds out whether the retry of a task would repeat an effect. */
 final class EarlierRetry {
   private EarlierRetry() {}
 
@@ -31,6 +31,21 @@ final class EarlierRetry {
       if (e.exitCode() == ExitCode.UNAVAILABLE) {
         throw e;
       }
+      return Optional.empty(); // the retry itself says what is wrong, if anything is
+    }
+  }
+
+  /** Warns if the task's parent has failed, because a retry of that would run it again, too. */
+  static Optional<String> withParent(Api api, String task) {
+    try {
+      String parent = api.get(task).json().path("parent").asString("");
+      return parent.isEmpty()
+              || !api.get("tasks/" + parent).json().path("state").asString("").equals("FAILED")
+          ? Optional.empty()
+          : Optional.of(
+              "Its parent %s stays failed, and a retry of that would run it again. Retry the parent instead."
+                  .formatted(ShortId.of(parent)));
+    } catch (CliException e) {
       return Optional.empty(); // the retry itself says what is wrong, if anything is
     }
   }

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -95,6 +96,9 @@ public final class TaskCommands {
       add(query, "q", search);
       add(query, "source", source == null ? null : source.toLowerCase(Locale.ROOT));
       List<Column> columns = new ArrayList<>(COLUMNS);
+      if (output().isForPeople() && query.contains("state=FAILED")) {
+        columns.addAll(Column.of("error"));
+      }
       if (arguments) {
         add(query, "args", "true");
         columns.addAll(Column.of("argsBrief"));
@@ -194,7 +198,17 @@ public final class TaskCommands {
                         : "is not taken yet"));
       }
       if (first.json().has("retryKeeps")) {
-        note("a retry keeps these steps, and repeats all others: " + kept);
+        Set<JsonNode> names = Set.copyOf(kept);
+        List<String> repeated =
+            steps.stream()
+                .map(step -> step.path("name"))
+                .filter(name -> !names.contains(name))
+                .map(JsonNode::asString)
+                .toList();
+        note(
+            kept.size() <= repeated.size()
+                ? "a retry keeps these steps, and repeats all others: " + kept
+                : "a retry keeps %d steps, and repeats these: %s".formatted(kept.size(), repeated));
       }
       return ExitCode.DONE;
     }
@@ -267,6 +281,7 @@ public final class TaskCommands {
           this,
           task -> {
             EarlierRetry.of(api(), task)
+                .or(() -> EarlierRetry.withParent(api(), task))
                 .ifPresent(fact -> confirmation.askOrWarn(this, fact, "Run it once more?"));
             return api().submit(task + "/retry", Body.json(body), Duration.ZERO);
           });

@@ -31,7 +31,12 @@ final class TaskInspection {
     }
     String state = task.path("state").asString("");
     switch (task.at("/waitingFor/reason").asString(state)) {
-      case "FAILED", "EXPIRED", "REVOKED" -> steps.put("retry", "runs it again");
+      case "FAILED", "EXPIRED", "REVOKED" -> {
+        if (task.has("firstStartedAt") || task.has("stages")) {
+          steps.put("steps", "shows its steps and children");
+        }
+        steps.put("retry", "runs it again");
+      }
       case "repair" -> {
         steps.put("resume", "lets it go on, once the cause is mended");
         steps.put("fail", "gives it up, and undoes its steps");
@@ -54,8 +59,12 @@ final class TaskInspection {
 
     @Override
     public Integer call() {
-      Answer task = api().get(ShortId.path(api(), id));
+      String path = ShortId.path(api(), id);
+      Answer task = api().get(path);
       write(task, "id");
+      if (output().isForPeople() && task.json().has("finishedAt")) {
+        EarlierRetry.of(api(), path).ifPresent(this::note);
+      }
       List<String> next = nextSteps(task.json());
       if (output().isForPeople() && !next.isEmpty()) {
         spec.commandLine().getErr().println("\nNext:\n" + String.join("\n", next));

@@ -1,5 +1,7 @@
 package dev.warren.cli.output;
 
+import dev.warren.wire.celery.PythonText;
+import dev.warren.wire.codec.Envelope;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -33,9 +35,15 @@ public record Column(String title, boolean isTime) {
     return name.replaceAll("[A-Z]", " $0").toUpperCase(Locale.ROOT);
   }
 
-  /** As {@link #text}, but an error is its type and the first line of its message. */
+  /**
+   * As {@link #text}, but an error is its type and the first line of its message, and a step's
+   * encoded value is one word.
+   */
   String forPeople(JsonNode row) {
     JsonNode value = value(row);
+    if (value.has(Envelope.MARK) && title.equals("value")) {
+      return PythonText.ENCODED;
+    }
     return title.equals("error") && value.has("type") && value.has("message")
         ? value.path("type").asString("")
             + ": "
