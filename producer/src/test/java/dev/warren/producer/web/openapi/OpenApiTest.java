@@ -170,7 +170,8 @@ class OpenApiTest {
       }
       boolean isOfOne =
           (operation.path.contains("{") && !operation.method.equals("PUT"))
-              || operation.path.endsWith("/signals");
+              || operation.path.endsWith("/signals")
+              || operation.path.endsWith("/limits/{name}/keys"); // the limit has to exist
       assertThat(responses.has("404")).as("404 of %s", operation).isEqualTo(isOfOne);
     }
   }
