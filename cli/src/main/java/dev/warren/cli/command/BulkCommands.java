@@ -78,6 +78,7 @@ public final class BulkCommands {
       if (dryRun && wait != null) {
         throw new CliException(ExitCode.USAGE, "give either --dry-run or --wait");
       }
+      search = ShortId.inSearch(api(), search);
       Answer trial = send("dryRun", "true");
       if (dryRun) {
         write(trial, "token");
@@ -87,11 +88,12 @@ public final class BulkCommands {
       String forecast = trial.json().at("/forecast/text").asString("");
       confirmation.require(
           this,
-          "%s %s%d tasks?%s"
+          "%s %s%d %s?%s"
               .formatted(
                   spec.name(),
                   matches.path("exact").asBoolean(true) ? "" : "more than ",
                   matches.path("value").asLong(0),
+                  matches.path("value").asLong(0) == 1 ? "task" : "tasks",
                   forecast.isEmpty() ? "" : " " + forecast));
       Answer operation = send("token", trial.json().path("token").toString());
       if (wait != null) {

@@ -3,6 +3,7 @@ package dev.warren.cli.command;
 import dev.warren.cli.api.Api;
 import dev.warren.cli.exit.CliException;
 import dev.warren.cli.exit.ExitCode;
+import dev.warren.wire.step.PlanFormat;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 
@@ -38,8 +39,10 @@ final class EarlierRetry {
   /** Warns if the task's parent has failed, because a retry of that would run it again, too. */
   static Optional<String> withParent(Api api, String task) {
     try {
-      String parent = api.get(task).json().path("parent").asString("");
+      JsonNode found = api.get(task).json();
+      String parent = found.path("parent").asString("");
       return parent.isEmpty()
+              || found.path("task").asString("").equals(PlanFormat.UNDO) // no retry repeats it
               || !api.get("tasks/" + parent).json().path("state").asString("").equals("FAILED")
           ? Optional.empty()
           : Optional.of(

@@ -30,7 +30,8 @@ import tools.jackson.databind.JsonNode;
       LimitCommands.Pause.class,
       LimitCommands.Resume.class,
       LimitCommands.Delete.class,
-      LimitCommands.ListKeys.class
+      LimitCommands.ListKeys.class,
+      KeyLimitCommand.class
     })
 public final class LimitCommands {
 
@@ -58,6 +59,52 @@ public final class LimitCommands {
       Map<String, String> fields = JsonText.fields(limit.text());
       fields.keySet().retainAll(Set.of("concurrent", "rate", "burst", "perKey"));
       return fields;
+    }
+  }
+
+  /** The options that change a limit, or a key's own one. */
+  static final class Numbers {
+    private static final String NONE = "none";
+
+    @Option(names = "--concurrent", paramLabel = "N", description = "Tasks at a time; 0 pauses")
+    private @Nullable String concurrent;
+
+    @Option(names = "--rate", paramLabel = "RATE", description = "Starts in a time: 100/s, 5/m")
+    private @Nullable String rate;
+
+    @Option(
+        names = "--burst",
+        paramLabel = "N",
+        description = "Starts at once. Default: those of one second")
+    private @Nullable String burst;
+
+    boolean areGiven() {
+      return concurrent != null || rate != null || burst != null;
+    }
+
+    void change(Map<String, String> rule) {
+      change(rule, concurrent, rate, burst);
+    }
+
+    private static void change(
+        Map<String, String> rule,
+        @Nullable String concurrent,
+        @Nullable String rate,
+        @Nullable String burst) {
+      if (NONE.equals(rate)) {
+        rule.remove("burst"); // it needs a rate
+      }
+      change(rule, "concurrent", concurrent);
+      change(rule, "rate", rate);
+      change(rule, "burst", burst);
+    }
+
+    private static void change(Map<String, String> rule, String field, @Nullable String value) {
+      if (NONE.equals(value)) {
+        rule.remove(field);
+      } else if (value != null) {
+        rule.put(field, JsonText.valueOf(value));
+      }
     }
   }
 
@@ -95,19 +142,7 @@ public final class LimitCommands {
         "  warren limit set crm --concurrent 50 --rate 100/s --key-concurrent 2"
       })
   static final class Change extends OfOne {
-    private static final String NONE = "none";
-
-    @Option(names = "--concurrent", paramLabel = "N", description = "Tasks at a time; 0 pauses")
-    private @Nullable String concurrent;
-
-    @Option(names = "--rate", paramLabel = "RATE", description = "Starts in a time: 100/s, 5/m")
-    private @Nullable String rate;
-
-    @Option(
-        names = "--burst",
-        paramLabel = "N",
-        description = "Starts at once. Default: those of one second")
-    private @Nullable String burst;
+    @Mixin private Numbers total;
 
     @Option(names = "--key-concurrent", paramLabel = "N", description = "--concurrent for each key")
     private @Nullable String keyConcurrent;
@@ -123,8 +158,8 @@ public final class LimitCommands {
       Map<String, String> present = present();
       Map<String, String> limit = present == null ? new LinkedHashMap<>() : present;
       Map<String, String> perKey = JsonText.fields(limit.getOrDefault("perKey", "{}"));
-      change(limit, concurrent, rate, burst);
-      change(perKey, keyConcurrent, keyRate, keyBurst);
+      total.change(limit);
+      Numbers.change(perKey, keyConcurrent, keyRate, keyBurst);
       limit.put("perKey", JsonText.object(perKey));
       Answer answer = api().send("PUT", path(), Body.json(JsonText.object(limit)));
       if (present == null) {
@@ -164,27 +199,6 @@ public final class LimitCommands {
           throw e;
         }
         return null;
-      }
-    }
-
-    private static void change(
-        Map<String, String> rule,
-        @Nullable String concurrent,
-        @Nullable String rate,
-        @Nullable String burst) {
-      if (NONE.equals(rate)) {
-        rule.remove("burst"); // it needs a rate
-      }
-      change(rule, "concurrent", concurrent);
-      change(rule, "rate", rate);
-      change(rule, "burst", burst);
-    }
-
-    private static void change(Map<String, String> rule, String field, @Nullable String value) {
-      if (NONE.equals(value)) {
-        rule.remove(field);
-      } else if (value != null) {
-        rule.put(field, JsonText.valueOf(value));
       }
     }
   }

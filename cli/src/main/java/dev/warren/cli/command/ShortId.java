@@ -10,6 +10,8 @@ import java.util.regex.Pattern;
 final class ShortId {
   private static final Pattern SHAPE = Pattern.compile("[0-9a-fA-F]{12}");
 
+  private static final Pattern PARENT = Pattern.compile("(?<=\\bparent:)" + SHAPE + "(?!\\S)");
+
   private ShortId() {}
 
   static String of(String id) {
@@ -47,5 +49,10 @@ final class ShortId {
   /** The path of a task in the API. */
   static String path(Api api, String given) {
     return "tasks/" + Api.encoded(resolve(api, given));
+  }
+
+  /** Returns a search in which each parent has its whole id. */
+  static String inSearch(Api api, String search) {
+    return PARENT.matcher(search).replaceAll(found -> resolve(api, found.group()));
   }
 }

@@ -93,7 +93,7 @@ public final class TaskCommands {
       add(query, "task", task);
       add(query, "queue", queue);
       add(query, "group", group);
-      add(query, "q", search);
+      add(query, "q", search == null ? null : ShortId.inSearch(api(), search));
       add(query, "source", source == null ? null : source.toLowerCase(Locale.ROOT));
       List<Column> columns = new ArrayList<>(COLUMNS);
       if (output().isForPeople() && query.contains("state=FAILED")) {

@@ -5,6 +5,9 @@ import dev.warren.wire.codec.Envelope;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -14,6 +17,12 @@ import tools.jackson.databind.JsonNode;
  * @param isTime whether the values are timestamps, which people see relative to now
  */
 public record Column(String title, boolean isTime) {
+
+  /**
+   * Warren's own lists and maps, which people see without JSON's marks. Users' values keep them.
+   */
+  private static final Set<String> PLAIN =
+      Set.of("beforePause", "limits", "perKey", "runnableBy", "skipped");
 
   /**
    * Returns columns for the fields of these names. Names that end with {@code At} are timestamps.
@@ -44,6 +53,16 @@ public record Column(String title, boolean isTime) {
     if (value.has(Envelope.MARK) && title.equals("value")) {
       return PythonText.ENCODED;
     }
+    if (title.equals("matches") && value.has("exact")) {
+      return (value.path("exact").asBoolean(true) ? "" : "more than ") + value.path("value");
+    }
+    if (PLAIN.contains(title) && value.isContainer()) {
+      Stream<String> parts =
+          value.isArray()
+              ? value.valueStream().map(Column::plain)
+              : value.propertyStream().map(one -> one.getKey() + " " + plain(one.getValue()));
+      return parts.collect(Collectors.joining(", "));
+    }
     return title.equals("error") && value.has("type") && value.has("message")
         ? value.path("type").asString("")
             + ": "
@@ -65,6 +84,10 @@ public record Column(String title, boolean isTime) {
     if (value.isMissingNode() || value.isNull()) {
       return "";
     }
+    return plain(value);
+  }
+
+  private static String plain(JsonNode value) {
     return value.isValueNode() ? value.asString() : value.toString();
   }
 }

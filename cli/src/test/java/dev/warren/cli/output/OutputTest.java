@@ -59,6 +59,20 @@ class OutputTest {
         .containsExactly("MAX LENGTH", "SUBMITTED", "SLOTS", "BUSY", "PAUSED SINCE");
   }
 
+  @Test
+  void peopleSeeWarrensOwnListsAsWordsAndUsersValuesAsJson() {
+    JsonNode row =
+        JsonText.parse(
+            """
+            {"matches": {"value": 18, "exact": false}, "skipped": {"undo": 2, "retried": 1},
+             "limits": ["crm", "mail"], "result": ["a"]}
+            """);
+
+    assertThat(Column.of("matches", "skipped", "limits", "result"))
+        .map(column -> column.forPeople(row))
+        .containsExactly("more than 18", "undo 2, retried 1", "crm, mail", "[\"a\"]");
+  }
+
   private void write(Format format, Terminal terminal) {
     JsonNode row = JsonText.parse(ROW);
     new Output(new PrintWriter(text, true), format, terminal)

@@ -47,7 +47,7 @@ import tools.jackson.databind.node.ObjectNode;
  * the clock or several members. With a key, it encrypts the arguments. Thread-safe.
  */
 @Component
-public final class TaskReader {
+public final class TaskReader implements Destinations {
 
   private static final String OWN = ChordMessage.TASK;
 
@@ -137,6 +137,19 @@ public final class TaskReader {
         && path[1].equals("options")
         && body.at(isLabel ? "/options/labels" : "/options") instanceof ObjectNode holder
         && holder.remove(path[isLabel ? 3 : 2]) != null;
+  }
+
+  @Override
+  public @Nullable String unknown(String queue, List<String> limits) {
+    if (!queue.equals(Signal.QUEUE) && !queues.accepts(queue)) {
+      return "there is no queue '%s'; start a worker for it, or retry with another queue"
+          .formatted(queue);
+    }
+    return limits.stream()
+        .filter(limit -> !flows.hasLimit(limit))
+        .findFirst()
+        .map(FlowRules::unknown)
+        .orElse(null);
   }
 
   /** As {@link Payloads#cipher}. */

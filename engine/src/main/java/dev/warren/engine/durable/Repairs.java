@@ -1,6 +1,7 @@
 package dev.warren.engine.durable;
 
 import dev.warren.Schedules;
+import dev.warren.engine.accept.Destinations;
 import dev.warren.engine.db.Database;
 import dev.warren.engine.db.DatabaseTime;
 import dev.warren.engine.db.SqlValues;
@@ -38,6 +39,7 @@ public final class Repairs {
   private final Database database;
   private final StepStore store;
   private final ResultUpdates results;
+  private final Destinations destinations;
 
   /**
    * Why a task cannot run again.
@@ -46,6 +48,7 @@ public final class Repairs {
    */
   public record Obstacle(String reason, String detail) {
     public static final String PART = "part-of-group";
+    public static final String REFUSED = "refused";
   }
 
   private record Undo(String state, @Nullable UUID retriedAs) {}
@@ -64,7 +67,9 @@ public final class Repairs {
     }
   }
 
-  public Repairs(Database database, StepStore store, ResultUpdates results) {
+  public Repairs(
+      Database database, StepStore store, ResultUpdates results, Destinations destinations) {
+    this.destinations = destinations;
     this.database = database;
     this.store = store;
     this.results = results;
@@ -159,6 +164,13 @@ public final class Repairs {
       return new Obstacle(
           "schedule-change",
           "this is a refused change of a schedule, which may be outdated; let the application make it again");
+    }
+    String unknown =
+        task.wasRefused()
+            ? destinations.unknown(task.queue(), task.options().flow().limits())
+            : null;
+    if (unknown != null) {
+      return new Obstacle(Obstacle.REFUSED, "the call would be refused again: " + unknown);
     }
     String openUndo = isFromStep ? null : openUndo(task);
     return openUndo == null ? null : new Obstacle("not-undone", openUndo);

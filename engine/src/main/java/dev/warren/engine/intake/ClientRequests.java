@@ -71,6 +71,7 @@ final class ClientRequests implements OwnEngine.Door {
   record Parts(
       QueryStore store,
       IntakeRows rows,
+      OfferRules rules,
       Cancellations cancellations,
       TaskCapacity capacity,
       StatusReports reports,
@@ -368,6 +369,7 @@ final class ClientRequests implements OwnEngine.Door {
   }
 
   private Object retry(Recipient by, StoredTask task, UUID as) {
+    parts.rules.discover(task.queue(), new HashSet<>());
     Repairs.Obstacle obstacle = repairs.againstRetry(task, false);
     if (obstacle != null) {
       throw new IllegalArgumentException(obstacle.detail());

@@ -26,7 +26,7 @@ public enum Cause {
   TASKS_FAILING(Level.FAIL, "task", "Read their errors", "task list --state failed --task %s"),
   MANY_FAILING(Level.FAIL, "task", "Read their errors", "task list --state failed"),
   LIMIT_PAUSED(Level.FAIL, "limit", "Resume or raise it", "limit resume %s"),
-  KEY_PAUSED(Level.FAIL, "key", "Raise or delete the key's own limit", "limit keys"),
+  KEY_PAUSED(Level.FAIL, "key", "Raise or delete the key's own limit", "limit key %l %s"),
   KEY_STOPPED(Level.FAIL, "key", "Retry or skip that task", "limit keys --stopped"),
   TASKS_HELD(
       Level.FAIL,
@@ -109,7 +109,10 @@ public enum Cause {
     return remedy;
   }
 
-  /** The arguments of the command line that help, with {@code %s} for the name; or empty. */
+  /**
+   * The arguments of the command line that help, with {@code %s} for the name and {@code %l} for
+   * its limit; or empty.
+   */
   String command() {
     return command;
   }

@@ -1,5 +1,8 @@
 package dev.warren.engine.problem;
 
+import static dev.warren.engine.problem.FoundProblem.counted;
+import static dev.warren.engine.problem.FoundProblem.waiting;
+
 import dev.warren.QueueStatus;
 import dev.warren.engine.console.ProducerInstance;
 import dev.warren.engine.load.Backlog;
@@ -111,7 +114,9 @@ final class ProblemWatch {
       if (intake == null || intake.ready() == 0) {
         return;
       }
-      String detail = "%d messages with new tasks wait in the intake".formatted(intake.ready());
+      String detail =
+          counted(intake.ready(), "message with new tasks waits", "messages with new tasks wait")
+              + " in the intake";
       if (intake.consumers() == 0) {
         detail += ", and no engine takes them";
         lasting(Cause.INTAKE_UNREAD, null, intake.ready(), detail, NO_WORKER);
@@ -123,7 +128,8 @@ final class ProblemWatch {
     private void outbox(@Nullable Backlog outbox) {
       Instant oldest = outbox == null ? null : outbox.oldest();
       if (outbox != null && oldest != null && oldest.isBefore(is.now().minus(OUTBOX_LAG))) {
-        String detail = "%d tasks are due and not published yet".formatted(outbox.due());
+        String detail =
+            counted(outbox.due(), "task is", "tasks are") + " due and not published yet";
         found.add(new FoundProblem(Cause.OUTBOX_LAG, null, outbox.due(), detail, oldest));
       }
     }
@@ -147,7 +153,11 @@ final class ProblemWatch {
       } else {
         long waiting = status.size() + status.due();
         if (pause == null && waiting > 0 && status.consumers() == 0 && lacksWorker(name)) {
-          String detail = "%d tasks wait, and no worker takes them".formatted(waiting);
+          String detail =
+              counted(
+                  waiting,
+                  "task waits, and no worker takes it",
+                  "tasks wait, and no worker takes them");
           lasting(Cause.NO_WORKER, name, waiting, detail, NO_WORKER);
         }
         if (status.isFull() || staysFull(name, status)) {
@@ -223,7 +233,7 @@ final class ProblemWatch {
     private void turns(String queue, Census.@Nullable Turns turns) {
       Instant oldest = turns == null ? null : turns.oldest();
       if (turns != null && oldest != null && oldest.isBefore(is.now().minus(LONG_WAIT))) {
-        String detail = "%d tasks wait behind a limit or a key".formatted(turns.tasks());
+        String detail = waiting(turns.tasks()) + " behind a limit or a key";
         found.add(new FoundProblem(Cause.LONG_TURN, queue, turns.tasks(), detail, oldest));
       }
     }
@@ -236,7 +246,8 @@ final class ProblemWatch {
         boolean isUnserved = queue.pause() == null && status != null && status.consumers() == 0;
         if (isUnserved && !stillThere.containsKey(key(Cause.NO_WORKER, name))) {
           long tasks = waiting.values().stream().mapToLong(Long::longValue).sum();
-          String detail = "%d tasks are unfinished, and it has no worker".formatted(tasks);
+          String detail =
+              counted(tasks, "task is", "tasks are") + " unfinished, and it has no worker";
           lasting(Cause.QUEUE_UNSERVED, name, tasks, detail, NO_WORKER);
         }
         return;
@@ -251,8 +262,9 @@ final class ProblemWatch {
             if (workers.stream()
                 .noneMatch(one -> known.getOrDefault(one, Set.of()).contains(task))) {
               String detail =
-                  "%d tasks sleep or wait, and no worker of queue %s has this name"
-                      .formatted(tasks, name);
+                  "%s, and no worker of queue %s has this name"
+                      .formatted(
+                          counted(tasks, "task sleeps or waits", "tasks sleep or wait"), name);
               present(Cause.TASK_UNKNOWN, task, tasks, detail);
             }
           });
@@ -340,9 +352,7 @@ final class ProblemWatch {
       Instant since = began.getOrDefault(key, problem.since());
       stillThere.put(key, since);
       if (atLeast.isZero() || !since.plus(atLeast).isAfter(is.now())) {
-        found.add(
-            new FoundProblem(
-                problem.cause(), problem.name(), problem.count(), problem.detail(), since));
+        found.add(problem.since(since));
       }
     }
 

@@ -1,5 +1,8 @@
 package dev.warren.engine.problem;
 
+import static dev.warren.engine.problem.FoundProblem.counted;
+import static dev.warren.engine.problem.FoundProblem.waiting;
+
 import dev.warren.engine.durable.Repairs;
 import dev.warren.engine.flow.FlowReads;
 import dev.warren.engine.history.TaskSeries;
@@ -45,8 +48,8 @@ record StoredProblems(FlowReads flow, Repairs repairs, ScheduleStore schedules, 
 
   private static FoundProblem stopped(FlowReads.KeyBacklog key) {
     String detail =
-        "It has stopped at failed task %s; %d tasks of queue %s wait"
-            .formatted(key.stoppedBy(), key.waiting(), key.queue());
+        "It has stopped at failed task %s; %s in queue %s"
+            .formatted(key.stoppedBy(), waiting(key.waiting()), key.queue());
     return new FoundProblem(
         Cause.KEY_STOPPED,
         key.key(),
@@ -62,26 +65,30 @@ record StoredProblems(FlowReads flow, Repairs repairs, ScheduleStore schedules, 
             Cause.LIMIT_PAUSED,
             paused.limit(),
             tasks,
-            "It is paused, and %d tasks wait behind it".formatted(tasks),
+            "It is paused, and %s behind it".formatted(waiting(tasks)),
             now)
         : new FoundProblem(
             Cause.KEY_PAUSED,
             paused.key(),
             tasks,
-            "Limit %s is 0 for it, and %d tasks wait".formatted(paused.limit(), tasks),
-            now);
+            "Limit %s is 0 for it, and %s".formatted(paused.limit(), waiting(tasks)),
+            now,
+            paused.limit());
   }
 
   private static FoundProblem repair(Repairs.Needed needed) {
     long tasks = needed.count();
     if (!needed.isUndo()) {
-      String detail = "%d of its tasks wait for a repair".formatted(tasks);
+      String detail = counted(tasks, "of its tasks waits", "of its tasks wait") + " for a repair";
       return new FoundProblem(Cause.TASKS_HELD, needed.task(), tasks, detail, needed.since());
     }
     Cause cause = needed.hasFailed() ? Cause.UNDO_FAILED : Cause.UNDO_LATE;
     String what =
-        needed.hasFailed() ? "have failed" : "wait for a child or a transaction that does not end";
-    return new FoundProblem(cause, null, tasks, tasks + " undos " + what, needed.since());
+        needed.hasFailed()
+            ? counted(tasks, "undo has failed", "undos have failed")
+            : counted(tasks, "undo waits", "undos wait")
+                + " for a child or a transaction that does not end";
+    return new FoundProblem(cause, null, tasks, what, needed.since());
   }
 
   /** By name; or over all names, if none stands out. */

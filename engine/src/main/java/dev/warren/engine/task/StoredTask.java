@@ -2,6 +2,7 @@ package dev.warren.engine.task;
 
 import dev.warren.Progress;
 import dev.warren.schedule.Hash;
+import dev.warren.wire.IntakeFormat;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.step.Life;
 import java.time.Duration;
@@ -95,6 +96,11 @@ public record StoredTask(
   /** Whether it waits for a repair. */
   public boolean isHeld() {
     return StepState.Wait.REPAIR.equals(waitsFor());
+  }
+
+  /** Whether the engine has refused this call. A task that ran may fail with the same type. */
+  public boolean wasRefused() {
+    return error != null && IntakeFormat.REFUSED.equals(error.type()) && worker == null;
   }
 
   /** Whether a message with a life, or a reply to it, is about this task. */

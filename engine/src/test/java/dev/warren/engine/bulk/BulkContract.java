@@ -80,7 +80,7 @@ public abstract class BulkContract {
             tasks.inserts,
             tasks.cancels,
             tasks.retention,
-            new Repairs(tasks.database, tasks.steps, tasks.results));
+            new Repairs(tasks.database, tasks.steps, tasks.results, (queue, limits) -> null));
     loop = loop();
   }
 

@@ -308,7 +308,7 @@ class GivenInputTest {
         .contains("ARGUMENTS", id)
         .hasLineCount(2);
     assertThat(run("bulk cancel --search task:searched.*").err())
-        .contains("cancel 1 tasks? Confirm with --yes");
+        .contains("cancel 1 task? Confirm with --yes");
     Result operation = run("bulk cancel --search task:searched.* --yes --wait");
 
     assertThat(operation.json().path("done").asInt()).isEqualTo(1);

@@ -114,15 +114,18 @@ class OnCallTest {
   }
 
   @Test
-  void aKeyWhoseOwnLimitIsZeroIsNamed() {
+  void aKeyWhoseOwnLimitIsZeroRunsWhenThatIsDeleted() {
     ok("limit set mail --key-concurrent 1");
-    producer.rest().put("/api/v1/limits/mail/keys?key=acme", "{\"concurrent\":0}");
+    ok("limit key mail acme --rate 5/s");
+    ok("limit key mail acme --concurrent 0");
     String id = submit("text.word_count a --limits mail --key acme");
 
-    String advice = awaitFailure("key acme: Limit mail is 0 for it, and 1 tasks wait");
-    assertThat(ok(advice + " -o id").lines()).contains("acme");
+    String advice = awaitFailure("key acme: Limit mail is 0 for it, and 1 task waits");
+    assertThat(ok(advice).out()).contains("\"concurrent\":0", "\"rate\":\"5/s\"");
+    assertThat(ok("limit key mail -o id").lines()).containsExactly("acme");
 
-    ok("limit delete mail --yes");
+    ok(advice + " --delete");
+    assertThat(run(advice).err()).contains("has no numbers of its own");
     ok("task wait --for 60s " + id);
     awaitNo("key acme");
   }
@@ -144,7 +147,7 @@ class OnCallTest {
     String known = submit("text.word_count a --in 1h");
     String gone = submit("order.legacy --in 1h");
 
-    String advice = awaitFailure("task order.legacy: 1 tasks sleep or wait, and no worker");
+    String advice = awaitFailure("task order.legacy: 1 task sleeps or waits, and no worker");
     assertThat(run("doctor").out()).doesNotContain("text.word_count");
     assertThat(ok(advice + " -o id").lines()).containsExactly(gone);
 

@@ -49,6 +49,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 /** A task from Java is the same stored task as one over REST. */
@@ -197,6 +198,29 @@ class StoredTasksTest {
       assertThat(tasks.result(again).get(Deadline.TASK)).isEqualTo(1);
       assertThat(tasks.find(again).orElseThrow().labels()).containsEntry("customer", tag);
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"queue", "limit"})
+  void noRetryRunsARefusedCallWhileItsQueueOrLimitIsUnknown(String kind) {
+    TaskCall<Integer> call = COUNT.with(tag).withId(tag);
+    assertThatThrownBy(
+            () -> tasks.enqueue(kind.equals("queue") ? call.onQueue("typo") : call.limits("typo")))
+        .isInstanceOf(TaskRefusedException.class);
+    String reason = "there is no " + kind + " 'typo'";
+    String retry = "/api/v1/tasks/" + tag + "/retry";
+
+    assertThatThrownBy(() -> tasks.retry(TaskId.of(tag))).hasMessageContaining(reason);
+    assertThat(producer.rest().post(retry, "application/json", "").body()).contains(reason);
+    assertThat(producer.rest().post(retry, "application/json", "{\"kwargs\":{}}").status())
+        .isEqualTo(422);
+    String bulk = "{\"action\":\"retry\",\"filter\":\"state:failed id:%s\",\"dryRun\":true}";
+    assertThat(producer.rest().post("/api/v1/bulk", "application/json", bulk.formatted(tag)).body())
+        .contains("Skipped: 1 refused");
+    assertThat(StoredWork.runs(tag)).isZero();
+
+    String mended = "{\"queue\":\"tasks\",\"options\":{}}";
+    assertThat(producer.rest().post(retry, "application/json", mended).status()).isEqualTo(202);
   }
 
   @Test

@@ -124,6 +124,12 @@ final class RetryBodyReader {
             ? withUnseen(task.options(), earlier, change.path("options"))
             : Resubmission.options(earlier)
                 .withFlow(earlier.options().flow().undebounced().with(new Turn(key, List.of())));
+    String unknown =
+        earlier.wasRefused() ? reader.unknown(task.queue(), options.flow().limits()) : null;
+    if (unknown != null) {
+      errors.add("/options", "must be given anew, because " + unknown);
+      errors.raise();
+    }
     return reader.withOptions(
         earlier.steps().isDurable() ? asBefore(task, earlier) : task, options);
   }

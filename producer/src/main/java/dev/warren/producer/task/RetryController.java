@@ -83,7 +83,7 @@ final class RetryController {
       JsonNode change = bytes.length == 0 ? NullNode.getInstance() : StrictJson.read(bytes);
       Idempotency idempotency = IdempotencyKey.of(request, change.isNull() ? new byte[0] : bytes);
       boolean isFromStep = change.has("from");
-      StoredTask earlier = finished(task, isFromStep);
+      StoredTask earlier = finished(task, isFromStep, !change.isNull() && !isFromStep);
       NewTask changed = change.isNull() || isFromStep ? null : reader.read(earlier, change);
       CompletableFuture<Submitted> submitted =
           isFromStep
@@ -100,11 +100,18 @@ final class RetryController {
     }
   }
 
-  private StoredTask finished(UUID id, boolean isFromStep) {
+  /** A changed call is judged as it is then, when it is read. */
+  private StoredTask finished(UUID id, boolean isFromStep, boolean isChanged) {
     StoredTask earlier = tasks.known(id).orElseThrow(() -> notStored(observed.find(id)));
     Repairs.Obstacle obstacle = repairs.againstRetry(earlier, isFromStep);
     if (obstacle == null) {
       return earlier;
+    }
+    if (obstacle.reason().equals(Repairs.Obstacle.REFUSED)) {
+      if (isChanged) {
+        return earlier;
+      }
+      throw new ProblemException(Problem.INVALID_TASK, obstacle.detail());
     }
     throw earlier.part() != null
         ? new ProblemException(Problem.PART_OF_GROUP, obstacle.detail())

@@ -8,6 +8,7 @@ import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskState;
 import dev.warren.producer.why.Facts.WorkerFacts;
 import dev.warren.rabbit.Broker;
+import dev.warren.wire.step.PlanFormat;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -45,6 +46,7 @@ final class Reasons {
           .with("finishedAt", task.finishedAt());
     } else if (task.waitsFor() != null && (task.dueAt() == null || isDelayed())) {
       waiting(task.waitsFor());
+      unknownName();
     } else if (task.state() == TaskState.STARTED) {
       running();
     } else {
@@ -182,14 +184,17 @@ final class Reasons {
 
   private void workers() {
     QueueStatus queue = facts.broker().queue();
-    WorkerFacts workers = facts.workers();
     boolean isPaused = facts.pause() != null;
-    if (queue != null && queue.consumers() == 0 && !isPaused && workers.busy() < 1) {
+    if (queue != null && queue.consumers() == 0 && !isPaused && facts.workers().busy() < 1) {
       add("no-consumer", "no worker listens on queue '%s'".formatted(task.queue()));
     }
-    if (!workers.isKnown()) {
+    unknownName();
+  }
+
+  private void unknownName() {
+    if (!facts.workers().isKnown() && !PlanFormat.is(task.task())) {
       add("task-unknown", "no worker of the queue knows a task '%s'".formatted(task.task()))
-          .with("workersAsked", workers.asked());
+          .with("workersAsked", facts.workers().asked());
     }
   }
 

@@ -7,6 +7,7 @@ import dev.warren.engine.load.TaskPlace;
 import dev.warren.engine.queue.QueuePause;
 import dev.warren.engine.task.StepState;
 import dev.warren.engine.task.StoredTask;
+import dev.warren.engine.task.TaskBuilder;
 import dev.warren.engine.task.TaskOptions;
 import dev.warren.engine.task.TaskState;
 import dev.warren.producer.why.Facts.BrokerFacts;
@@ -83,6 +84,8 @@ class ReasonsTest {
     StoredTask queued = task(TaskState.QUEUED, null);
     TaskPlace silent = new TaskPlace(true, NOW.minusSeconds(60), 0, 0);
     QueuePause pause = new QueuePause("tasks", true, "why", "me", AGO, null, 1, true);
+    TaskBuilder sleeper = new TaskBuilder(task(TaskState.SCHEDULED, LATER));
+    sleeper.steps = StepState.NONE.next(new StepState.Wait("nap", null, null, 0, null));
     return Stream.of(
         row("finished", facts(task(TaskState.FAILED, null), null, EMPTY, IDLE)),
         row("running", facts(task(TaskState.STARTED, null), PUBLISHED, EMPTY, IDLE)),
@@ -98,6 +101,8 @@ class ReasonsTest {
             "no-consumer position",
             facts(queued, PUBLISHED, broker(Broker.State.UP, queue(3, 0)), IDLE)),
         row("task-unknown put-off", facts(queued, PUBLISHED, EMPTY, workers(false, null, 0))),
+        row("sleeping", facts(sleeper.done(), null, EMPTY, IDLE)),
+        row("sleeping task-unknown", facts(sleeper.done(), null, EMPTY, workers(false, null, 0))),
         row("position", facts(queued, PUBLISHED, broker(Broker.State.UP, queue(3, 4)), IDLE)),
         row(
             "position busy",
