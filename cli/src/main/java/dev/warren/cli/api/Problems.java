@@ -28,8 +28,17 @@ final class Problems {
   private static String explanation(int status, String body) {
     try {
       JsonNode problem = JsonText.parse(body);
+      if (status == 404 && !problem.has("title")) {
+        return "the server answered with HTTP status 404; does an engine with its console run at --url?";
+      }
       String title = problem.path("title").asString("HTTP status " + status);
-      String detail = problem.path("detail").asString("");
+      String detail =
+          problem
+              .path("detail")
+              .asString("")
+              .replace("GET /api/v1/limits ", "warren limit list ")
+              .replace("GET /api/v1/keys?stopped=true ", "warren limit keys --stopped ")
+              .replace("PUT /api/v1/limits/", "warren limit set ");
       String text = detail.isEmpty() ? title : title + ": " + detail;
       return status == 401 ? text + ". Set WARREN_TOKEN to an API key" : text;
     } catch (JacksonException e) {

@@ -17,6 +17,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code warren bulk}: cancels, retries or deletes all tasks that match a search. */
 @Command(
@@ -190,7 +191,11 @@ public final class BulkCommands {
 
   private static int await(ApiCommand command, String id, Duration limit) {
     Answer operation = new Awaiter(command, limit).forOperation(id);
-    command.write(operation, "id");
+    if (command.output().isForPeople() && operation.json() instanceof ObjectNode fields) {
+      command.output().object(fields.deepCopy().without("report"), operation.text(), "id");
+    } else {
+      command.write(operation, "id");
+    }
     JsonNode report = operation.json().path("report");
     report.forEach(line -> command.note(line.asString()));
     int exitCode = Awaiter.exitCode(operation.json());

@@ -54,10 +54,6 @@ final class KeyLimitCommand extends ApiCommand {
       return ExitCode.DONE;
     }
     String ofKey = path + "?key=" + Api.encoded(key);
-    if (delete) {
-      api().send("DELETE", ofKey);
-      return ExitCode.DONE;
-    }
     Optional<JsonNode> own =
         all(path).stream().filter(one -> one.path("key").asString("").equals(key)).findAny();
     if (numbers.areGiven()) {
@@ -66,6 +62,8 @@ final class KeyLimitCommand extends ApiCommand {
       rule.remove("key");
       numbers.change(rule);
       write(api().send("PUT", ofKey, Body.json(JsonText.object(rule))), "key");
+    } else if (own.isPresent() && delete) {
+      api().send("DELETE", ofKey);
     } else if (own.isPresent()) {
       output().object(own.get(), own.get().toString(), "key");
       note("Change them with --concurrent or --rate, or take them away with --delete.");

@@ -3,12 +3,14 @@ package dev.warren.cli.command;
 import dev.warren.cli.api.Answer;
 import dev.warren.cli.api.Api;
 import dev.warren.cli.api.Body;
+import dev.warren.cli.exit.CliException;
 import dev.warren.cli.exit.ExitCode;
 import dev.warren.cli.output.Column;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -17,6 +19,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code warren task}: submits, shows, waits for, cancels and retries tasks. */
 @Command(
@@ -273,10 +276,18 @@ public final class TaskCommands {
         description = "Of a durable task: run this step and all later ones again")
     private @Nullable String from;
 
+    @Option(names = "--queue", paramLabel = "QUEUE", description = "Run it in another queue")
+    private @Nullable String queue;
+
     @Override
     public Integer call() {
-      String body =
-          from == null ? "" : JsonNodeFactory.instance.objectNode().put("from", from).toString();
+      if (from != null && queue != null) {
+        throw new CliException(ExitCode.USAGE, "give either --from or --queue");
+      }
+      ObjectNode change = JsonNodeFactory.instance.objectNode();
+      Optional.ofNullable(from).ifPresent(step -> change.put("from", step));
+      Optional.ofNullable(queue).ifPresent(name -> change.put("queue", name));
+      String body = change.isEmpty() ? "" : change.toString();
       return ids.each(
           this,
           task -> {
@@ -317,7 +328,13 @@ public final class TaskCommands {
 
     @Override
     public Integer call() {
-      return ids.each(this, task -> api().send("POST", task + "/skip"));
+      return ids.each(
+          this,
+          task -> {
+            Answer skipped = api().send("POST", task + "/skip");
+            note("The task stays failed, and its key goes on.");
+            return skipped;
+          });
     }
   }
 }

@@ -53,6 +53,9 @@ public record Column(String title, boolean isTime) {
     if (value.has(Envelope.MARK) && title.equals("value")) {
       return PythonText.ENCODED;
     }
+    if (title.equals("report") && value.isArray()) {
+      return value.valueStream().map(Column::plain).collect(Collectors.joining(" "));
+    }
     if (title.equals("matches") && value.has("exact")) {
       return (value.path("exact").asBoolean(true) ? "" : "more than ") + value.path("value");
     }

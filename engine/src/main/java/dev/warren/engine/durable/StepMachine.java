@@ -21,6 +21,7 @@ import dev.warren.wire.IntakeFormat;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.TraceHeaders;
 import dev.warren.wire.celery.CustomHeaders;
+import dev.warren.wire.step.ChildTry;
 import dev.warren.wire.step.FailedTries;
 import dev.warren.wire.step.Life;
 import dev.warren.wire.step.PlanFormat;
@@ -491,6 +492,10 @@ public final class StepMachine {
           !PlanFormat.is(row.task().task())
               && (!PlanFormat.is(parent.task()) || parent.steps().parent() != null);
       tables.add(StepEnds.childOf(parent.id(), call.name(), labelledLike(parent, row), claims));
+      ChildTry child = ChildTry.of(call.name());
+      if (child.number() > 1) { // so that no requeue or retry runs the failed one as well
+        tables.retried(StepRecord.childId(parent.scope(), child.previous().name()), id);
+      }
       step = new StepRecord(call.name(), call.number(), Kind.CHILD, null, null, id, now, null);
     } catch (IllegalArgumentException e) {
       TaskError why = new TaskError(IntakeFormat.REFUSED, String.valueOf(e.getMessage()), null);

@@ -470,6 +470,14 @@ final class StepRows implements StepTables {
   }
 
   @Override
+  public void retried(UUID earlier, UUID later) {
+    database
+        .sql("update task set retried_as = ? where id = ? and retried_as is null")
+        .params(later, earlier)
+        .update();
+  }
+
+  @Override
   public void removeFailed(UUID task, String name) {
     flushSteps();
     database

@@ -95,6 +95,9 @@ public interface StepTables {
   /** Removes a step if it is code that has failed, or an undo call. */
   void removeFailed(UUID task, String name);
 
+  /** Notes that another task runs the call of a finished one again. */
+  void retried(UUID earlier, UUID later);
+
   /** Gives a task these steps of another. */
   void copy(UUID from, UUID to, Collection<String> names);
 

@@ -14,7 +14,7 @@ public enum Cause {
   QUEUE_IN_REVIEW(
       Level.FAIL,
       "queue",
-      "Cancel the tasks that must not run again, then resume it",
+      "Cancel the tasks that must not run again, then resume the queue",
       "task list --search state:unfinished --queue %s"),
   WORKERS_ABSENT(Level.FAIL, "worker", "Start a worker"),
   NO_WORKER(Level.FAIL, "queue", "Start a worker with this queue in warren.worker.queue"),

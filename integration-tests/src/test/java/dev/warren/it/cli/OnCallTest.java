@@ -125,7 +125,8 @@ class OnCallTest {
     assertThat(ok("limit key mail -o id").lines()).containsExactly("acme");
 
     ok(advice + " --delete");
-    assertThat(run(advice).err()).contains("has no numbers of its own");
+    assertThat(run(advice + " --delete").err()).contains("has no numbers of its own");
+    assertThat(run("limit pause mial").err()).contains("warren limit list");
     ok("task wait --for 60s " + id);
     awaitNo("key acme");
   }
@@ -152,6 +153,7 @@ class OnCallTest {
     assertThat(ok(advice + " -o id").lines()).containsExactly(gone);
 
     ok("task cancel " + gone + " " + known);
+    assertThat(run("task retry --queue typo " + gone).err()).contains("/queue must be one of");
     awaitNo("order.legacy");
   }
 

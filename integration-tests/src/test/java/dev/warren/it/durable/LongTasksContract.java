@@ -21,6 +21,7 @@ import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.EmbeddedWorker;
 import dev.warren.it.kit.Rest;
 import dev.warren.it.kit.WorkerProcess;
+import dev.warren.wire.step.StepRecord;
 import dev.warren.worker.DoNotRetry;
 import dev.warren.worker.Durable;
 import dev.warren.worker.Race;
@@ -238,6 +239,11 @@ abstract class LongTasksContract extends DurableContract {
     assertThat(post(id, "/resume", "").status()).isEqualTo(200);
 
     assertThat(result(id)).isEqualTo("well");
+    TaskId<?> failed = TaskId.of(StepRecord.childId(id.uuid(), "child").toString());
+    TaskId<?> again = tasks.find(failed).orElseThrow().retriedAs();
+    assertThat(tasks.find(again).orElseThrow().result())
+        .as("so no requeue runs it")
+        .isEqualTo("well");
   }
 
   @Test

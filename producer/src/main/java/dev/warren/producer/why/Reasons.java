@@ -145,7 +145,10 @@ final class Reasons {
   private void paused() {
     QueuePause pause = facts.pause();
     if (pause != null) {
-      add("paused", "queue '%s' is paused".formatted(task.queue()))
+      add(
+              "paused",
+              "queue '%s' is %s"
+                  .formatted(task.queue(), pause.isForReview() ? "held for review" : "paused"))
           .with("since", pause.since())
           .with("until", pause.until())
           .with("by", pause.by())

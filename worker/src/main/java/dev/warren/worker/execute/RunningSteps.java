@@ -15,6 +15,7 @@ import dev.warren.telemetry.WarrenTelemetry;
 import dev.warren.wire.Payloads;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.WireFormat;
+import dev.warren.wire.step.ChildTry;
 import dev.warren.wire.step.FailedStep;
 import dev.warren.wire.step.PlanFormat;
 import dev.warren.wire.step.StepRecord;
@@ -744,7 +745,7 @@ final class RunningSteps implements Steps {
     }
     String winner = read(choice, wire.mapper().constructType(String.class));
     return children.stream()
-        .filter(child -> StepHistory.isTryOf(winner, recordedAs(child)))
+        .filter(child -> ChildTry.of(winner).step().equals(ChildTry.of(recordedAs(child)).step()))
         .findFirst()
         .orElseThrow(
             () ->

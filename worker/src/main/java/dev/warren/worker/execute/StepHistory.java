@@ -1,5 +1,6 @@
 package dev.warren.worker.execute;
 
+import dev.warren.wire.step.ChildTry;
 import dev.warren.wire.step.FailedStep;
 import dev.warren.wire.step.StepRecord;
 import dev.warren.wire.step.StepRecord.Kind;
@@ -13,15 +14,10 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The recorded steps of a task, and which of them this run has asked for. Not thread-safe. */
 final class StepHistory {
-  /** The name of a child that is started again, because its failure has held the task. */
-  private static final Pattern LATER_TRY = Pattern.compile("(?s)(.*) \\(try ([0-9]{1,9})\\)");
-
   private final Map<String, StepRecord> known = new HashMap<>();
   private final Set<String> loose = new HashSet<>();
   private final Set<String> asked = new LinkedHashSet<>();
@@ -42,9 +38,9 @@ final class StepHistory {
     for (StepRecord step : steps) {
       know(step);
       unasked.put(step.name(), step);
-      Matcher later = LATER_TRY.matcher(step.name());
-      if (later.matches()) {
-        childTries.merge(later.group(1), Integer.parseInt(later.group(2)), Math::max);
+      ChildTry child = ChildTry.of(step.name());
+      if (child.number() > 1) {
+        childTries.merge(child.step(), child.number(), Math::max);
       }
     }
   }
@@ -125,29 +121,9 @@ final class StepHistory {
             .orElse(name);
     int tries = kind == Kind.CHILD ? childTries.getOrDefault(its, 1) : 1;
     for (int i = 1; i < tries; i++) {
-      unasked.remove(ofTry(its, i));
+      unasked.remove(new ChildTry(its, i).name());
     }
-    return ofTry(its, tries);
-  }
-
-  private static String ofTry(String name, int number) {
-    return number == 1 ? name : name + " (try " + number + ")";
-  }
-
-  /** The name under which a failed child is started again. */
-  static String nextTry(String recorded) {
-    Matcher later = LATER_TRY.matcher(recorded);
-    return later.matches()
-        ? ofTry(later.group(1), Integer.parseInt(later.group(2)) + 1)
-        : ofTry(recorded, 2);
-  }
-
-  /** Whether two recorded names are those of one child. */
-  static boolean isTryOf(String one, String other) {
-    return LATER_TRY
-        .matcher(one)
-        .replaceFirst("$1")
-        .equals(LATER_TRY.matcher(other).replaceFirst("$1"));
+    return new ChildTry(its, tries).name();
   }
 
   /** Notes that the run asks for a step. Returns false if it has done so before. */

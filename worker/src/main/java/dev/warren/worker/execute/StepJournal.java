@@ -7,6 +7,7 @@ import dev.warren.schedule.Hash;
 import dev.warren.wire.Payloads;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.codec.Causes;
+import dev.warren.wire.step.ChildTry;
 import dev.warren.wire.step.EndNote;
 import dev.warren.wire.step.FailedStep;
 import dev.warren.wire.step.FailedTries;
@@ -731,11 +732,11 @@ final class StepJournal {
                 step.error() != null
                     && !step.error().type().equals(StepRecord.TOO_LARGE)
                     && !rules.isFinal(step))
-        .filter(step -> StepRecord.isName(StepHistory.nextTry(step.name())))
+        .filter(step -> StepRecord.isName(ChildTry.of(step.name()).next().name()))
         .map(
             step ->
                 new StepRecord(
-                    StepHistory.nextTry(step.name()),
+                    ChildTry.of(step.name()).next().name(),
                     history.nextNumber(),
                     Kind.ATTEMPT,
                     null,
