@@ -21,6 +21,7 @@ import dev.warren.WarrenException.EngineUnavailableException;
 import dev.warren.WarrenException.NoSuchTaskException;
 import dev.warren.WarrenException.OutcomeUnknownException;
 import dev.warren.WarrenException.TaskRefusedException;
+import dev.warren.client.stored.IntakeSender.Origin;
 import dev.warren.client.submit.ClientContext;
 import dev.warren.client.submit.SendGuard;
 import dev.warren.wire.ClientAction;
@@ -82,12 +83,12 @@ public final class RabbitStoredTasks implements StoredTasks, Intake, AutoCloseab
 
   @Override
   public CompletableFuture<Void> send(Entry entry) {
-    return evenIfRefused(entry, send(entry, false));
+    return evenIfRefused(entry, send(entry, Origin.TRANSACTION));
   }
 
   @Override
   public CompletableFuture<Void> commit(Entry entry) {
-    return evenIfRefused(entry, send(entry, true));
+    return evenIfRefused(entry, send(entry, Origin.OUTBOX));
   }
 
   @Override
@@ -99,14 +100,14 @@ public final class RabbitStoredTasks implements StoredTasks, Intake, AutoCloseab
    * The application's own engine gets the change of a schedule from within, so it needs no
    * permission.
    */
-  private CompletableFuture<Void> send(Entry entry, boolean needsCommit) {
+  private CompletableFuture<Void> send(Entry entry, Origin origin) {
     return entry.changesSchedule() && line.hasSharedEngine()
         ? line.askWithin(
                 Operation.TAKE,
                 Map.of(
                     "id", entry.id(), "entry", new String(entry.bytes(), StandardCharsets.UTF_8)))
             .thenAccept(answer -> {})
-        : sender.send(entry, needsCommit);
+        : sender.send(entry, origin);
   }
 
   private static CompletableFuture<Void> evenIfRefused(Entry entry, CompletableFuture<Void> sent) {
@@ -146,7 +147,7 @@ public final class RabbitStoredTasks implements StoredTasks, Intake, AutoCloseab
         }
         ids.add(TaskId.of(entry.id().toString(), call.task()));
         if (!goesAnotherWay.test(entry)) {
-          open.add(send(entry, false));
+          open.add(send(entry, Origin.CALLER));
         }
         if (open.size() == WINDOW) {
           EngineLine.await(open.remove());
