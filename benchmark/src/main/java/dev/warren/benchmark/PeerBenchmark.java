@@ -134,7 +134,10 @@ final class PeerBenchmark {
         warmUp.dividedBy(3));
   }
 
-  /** Starts the application without a broker, and with one. */
+  /**
+   * Starts the application without a broker, and with one. Without one, each run waits for its
+   * claim.
+   */
   private List<Program> warren(String way, int slots) throws IOException {
     List<Program> both = new ArrayList<>();
     for (boolean usesBroker : List.of(false, true)) {
@@ -143,10 +146,14 @@ final class PeerBenchmark {
       command.addAll(List.of("-cp", arguments.text("libraries", ""), Benchmark.class.getName()));
       command.addAll(List.of(LoadClient.ROLE, StoredLoad.WARREN));
       Map.of(
-              "postgres", arguments.text("postgres", ""),
-              "store", store,
-              "slots", slots,
-              "embedded", !usesBroker)
+              "postgres",
+              arguments.text("postgres", ""),
+              "store",
+              store,
+              "slots",
+              usesBroker ? slots : callers,
+              "embedded",
+              !usesBroker)
           .forEach((name, value) -> command.add("--" + name + "=" + value));
       RemoteClient client = new RemoteClient(folder.resolve(store + ".log"), command);
       String title = usesBroker ? "Warren on RabbitMQ" : "Warren without a broker";
