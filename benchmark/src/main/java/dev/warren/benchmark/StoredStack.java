@@ -136,7 +136,7 @@ final class StoredStack implements AutoCloseable {
         way,
         List.of(
             database(arguments),
-            broker(arguments),
+            new SideRounds.Role("broker", Stream.ofNullable(arguments.brokerProcess()).toList()),
             SideRounds.Role.of("engine", engines),
             SideRounds.Role.of("worker", Stream.ofNullable(worker).toList())));
   }
@@ -146,11 +146,7 @@ final class StoredStack implements AutoCloseable {
     return new SideRounds(title, client, way, List.of(database(arguments)));
   }
 
-  static SideRounds.Role broker(Arguments arguments) {
-    return new SideRounds.Role("broker", Stream.ofNullable(arguments.brokerProcess()).toList());
-  }
-
-  static SideRounds.Role database(Arguments arguments) {
+  private static SideRounds.Role database(Arguments arguments) {
     return new SideRounds.Role(
         "database", Stream.ofNullable(arguments.process("postgres-pid")).toList());
   }

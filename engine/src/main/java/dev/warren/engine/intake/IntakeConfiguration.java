@@ -31,7 +31,6 @@ import org.springframework.context.annotation.Import;
   ClientWatches.class,
   LimitActions.class,
   OutputRequests.class,
-  OwnDoor.class,
   RequestAudit.class,
   RequestThreads.class,
   ScheduleActions.class,

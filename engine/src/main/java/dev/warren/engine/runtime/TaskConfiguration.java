@@ -29,7 +29,6 @@ import dev.warren.engine.durable.PlanSender;
 import dev.warren.engine.durable.RepairLoop;
 import dev.warren.engine.durable.Repairs;
 import dev.warren.engine.history.TaskCounts;
-import dev.warren.engine.result.OtherEngines;
 import dev.warren.engine.result.ReplyRecorder;
 import dev.warren.engine.result.ResultConsumer;
 import dev.warren.engine.result.ResultQueue;
@@ -88,7 +87,6 @@ import org.springframework.context.annotation.Import;
   PublishedMarker.class,
   DurableTasks.class,
   ResultQueue.class,
-  OtherEngines.class,
   StoredCancellations.class,
   HandedOutTasks.class,
   StoreKeeps.class
@@ -368,17 +366,13 @@ class TaskConfiguration {
       WireFormat wire,
       ResultQueue queue,
       ReplyRecorder results,
-      OtherEngines others,
       Function<ReplyBatches, LostTaskDetector> lostTasks,
       ProducerProperties properties) {
     QueueType type = properties.resultQueueTypeBeside(broker.settings().queues().values());
     boolean isDefault = properties.resultQueueType() == null;
     return new ResultConsumer(
         queue,
-        name -> {
-          others.join(name);
-          return new ReplyBatches(broker, wire, name, type, isDefault, results);
-        },
+        name -> new ReplyBatches(broker, wire, name, type, isDefault, results),
         lostTasks,
         broker.inProcess() != null);
   }
