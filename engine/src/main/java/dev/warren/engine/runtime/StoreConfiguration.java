@@ -2,7 +2,6 @@ package dev.warren.engine.runtime;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.warren.engine.accept.TaskInserts;
-import dev.warren.engine.bulk.BulkOperations;
 import dev.warren.engine.console.ConsoleSessions;
 import dev.warren.engine.console.ProducerInstances;
 import dev.warren.engine.db.Database;
@@ -10,7 +9,6 @@ import dev.warren.engine.db.DatabaseClock;
 import dev.warren.engine.db.H2Compaction;
 import dev.warren.engine.db.StoreHealth;
 import dev.warren.engine.dispatch.OutboxClaims;
-import dev.warren.engine.durable.Repairs;
 import dev.warren.engine.durable.StepStore;
 import dev.warren.engine.durable.UnfinishedTasks;
 import dev.warren.engine.flow.AdmissionRound;
@@ -62,7 +60,6 @@ import org.springframework.jdbc.core.JdbcTemplate;
   Backlogs.class,
   BlobOwners.class,
   BriefArguments.class,
-  BulkOperations.class,
   CancelStatements.class,
   ConsoleSessions.class,
   ErrorGroups.class,
@@ -81,7 +78,6 @@ import org.springframework.jdbc.core.JdbcTemplate;
   QueueNames.class,
   Recipients.class,
   RelatedTasks.class,
-  Repairs.class,
   ResultUpdates.class,
   Retention.class,
   ScheduleStore.class,

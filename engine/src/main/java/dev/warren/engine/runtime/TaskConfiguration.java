@@ -12,6 +12,7 @@ import dev.warren.engine.accept.CallerTrace;
 import dev.warren.engine.accept.FirstPublish;
 import dev.warren.engine.accept.StoredSubmissions;
 import dev.warren.engine.accept.TaskInserts;
+import dev.warren.engine.bulk.BulkOperations;
 import dev.warren.engine.db.Database;
 import dev.warren.engine.db.OldRows;
 import dev.warren.engine.dispatch.EngineLease;
@@ -86,6 +87,8 @@ import org.springframework.context.annotation.Import;
 @Import({
   PublishedMarker.class,
   DurableTasks.class,
+  Repairs.class,
+  BulkOperations.class,
   ResultQueue.class,
   StoredCancellations.class,
   HandedOutTasks.class,
