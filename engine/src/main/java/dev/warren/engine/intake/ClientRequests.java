@@ -71,7 +71,6 @@ final class ClientRequests implements OwnEngine.Door {
   record Parts(
       QueryStore store,
       IntakeRows rows,
-      OfferRules rules,
       Cancellations cancellations,
       TaskCapacity capacity,
       StatusReports reports,
@@ -96,6 +95,7 @@ final class ClientRequests implements OwnEngine.Door {
       ClientActions actions,
       OutputRequests outputs,
       IntakeWriter writer,
+      OfferRules rules,
       RequestThreads threads) {}
 
   /** What the requests about durable tasks act on. */
@@ -369,7 +369,7 @@ final class ClientRequests implements OwnEngine.Door {
   }
 
   private Object retry(Recipient by, StoredTask task, UUID as) {
-    parts.rules.discover(task.queue(), new HashSet<>());
+    helpers.rules.discover(task.queue(), new HashSet<>());
     Repairs.Obstacle obstacle = repairs.againstRetry(task, false);
     if (obstacle != null) {
       throw new IllegalArgumentException(obstacle.detail());
