@@ -369,7 +369,9 @@ final class ClientRequests implements OwnEngine.Door {
   }
 
   private Object retry(Recipient by, StoredTask task, UUID as) {
-    helpers.rules.discover(task.queue(), new HashSet<>());
+    if (task.wasRefused()) { // its queue may have got a worker a moment ago
+      helpers.rules.discover(task.queue(), new HashSet<>());
+    }
     Repairs.Obstacle obstacle = repairs.againstRetry(task, false);
     if (obstacle != null) {
       throw new IllegalArgumentException(obstacle.detail());
