@@ -4,6 +4,7 @@ import dev.warren.WarrenException;
 import dev.warren.WarrenException.BrokerUnavailableException;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.ControlPublisher;
+import dev.warren.rabbit.connection.ChannelErrors;
 import dev.warren.rabbit.connection.Topology;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.celery.ControlRequest;
@@ -16,7 +17,9 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -106,29 +109,38 @@ public final class ControlSender implements AutoCloseable {
   private void publishRevoked(List<String> batch, int attempt) {
     // The stream first, for workers that are not connected now. A worker that connects meanwhile
     // listens for commands before it reads the stream, so it finds the ids in one of the two.
-    if (broker.settings().streams()) {
-      publisher
-          .publish(
-              "",
-              Topology.REVOCATIONS,
-              () -> {
-                declareRevocations();
-                return wire.writeControl(revocation(filled(batch)));
-              })
-          .whenComplete(
-              (done, failure) -> {
-                if (failure != null) {
-                  log.debug("Failed to write revocations to their stream", failure);
-                }
-              });
-    }
-    publisher
-        .publish(Topology.CONTROL_EXCHANGE, "", () -> wire.writeControl(revocation(filled(batch))))
-        .whenComplete(
-            (done, failure) -> {
-              if (failure != null) {
-                again(filled(batch), attempt, failure);
+    CompletableFuture<Void> kept =
+        broker.settings().streams() ? keep(batch) : CompletableFuture.completedFuture(null);
+    CompletableFuture<Void> told =
+        publisher.publish(
+            Topology.CONTROL_EXCHANGE, "", () -> wire.writeControl(revocation(filled(batch))));
+    var unused =
+        CompletableFuture.allOf(kept, told)
+            .whenComplete(
+                (done, failure) -> {
+                  if (failure != null) {
+                    again(filled(batch), attempt, Objects.requireNonNull(failure.getCause()));
+                  }
+                });
+  }
+
+  /** Writes ids to the stream. Fails only if another attempt may succeed. */
+  private CompletableFuture<Void> keep(List<String> batch) {
+    return publisher
+        .publish(
+            "",
+            Topology.REVOCATIONS,
+            () -> {
+              declareRevocations();
+              return wire.writeControl(revocation(filled(batch)));
+            })
+        .exceptionally(
+            failure -> {
+              if (!(failure instanceof Exception e && ChannelErrors.isRefused(e))) {
+                throw new CompletionException(failure);
               }
+              log.debug("This user may not write to the stream of revocations", failure);
+              return null;
             });
   }
 

@@ -2,8 +2,10 @@ package dev.warren.it;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
+import com.rabbitmq.client.GetResponse;
 import dev.warren.AsyncResult;
 import dev.warren.TaskRef;
 import dev.warren.Warren;
@@ -17,8 +19,10 @@ import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.WorkerProcess;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -29,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 class CancelAheadTest {
 
   private static final TaskRef<String> WORK = TaskRef.of(Journal.TASK, String.class);
+  private static final String REVOKED = "warren.revoked";
 
   private final String queue = TestBroker.uniqueName("cancel");
 
@@ -49,11 +54,10 @@ class CancelAheadTest {
     broker.stop();
     away.cancel();
     broker.start();
-    Deadline.awaitValue(
+    Deadline.awaitAsserted( // the stream comes back later than its broker
         "the broker was told",
         Deadline.HEALED,
-        () ->
-            broker.ctl("list_queues", "name", "messages").contains("warren.revoked\t2") ? 1 : null);
+        () -> assertThatNoException().isThrownBy(() -> awaitRevoked(early.id(), away.id())));
 
     AsyncResult<String> last = submit(journal, "last");
     try (EmbeddedWorker worker =
@@ -62,6 +66,43 @@ class CancelAheadTest {
       assertThat(worker.isAlive()).isTrue();
     }
     assertThat(journal.begun()).containsExactly("last");
+  }
+
+  private void awaitRevoked(String... ids) {
+    try (PlainAmqp amqp = PlainAmqp.to(broker.uri())) {
+      List<String> told = amqp.stream(REVOKED);
+      Deadline.awaitAsserted(
+          "the stream has them",
+          Deadline.TASK,
+          () -> assertThat(String.join("", told)).contains(ids));
+    }
+  }
+
+  @Test
+  void aRevocationThatOnlyTheConnectedWorkersHaveGotIsSentAgain() {
+    try (PlainAmqp amqp = PlainAmqp.to(broker.uri())) {
+      amqp.declare(REVOKED, Map.of("x-max-length", 1, "x-overflow", "reject-publish"));
+      Journal journal = Journal.in(folder);
+      cancelled(submit(journal, "takes the only place"));
+      Deadline.await("the queue is full", Deadline.TASK, () -> amqp.count(REVOKED) == 1);
+      String commands = amqp.listen("celery.pidbox");
+
+      String id = cancelled(submit(journal, "refused"));
+      Deadline.await(
+          "workers are told", Deadline.TASK, () -> text(amqp.take(commands)).contains(id));
+
+      Deadline.await("it is kept", Deadline.TASK, () -> text(amqp.take(REVOKED)).contains(id));
+    }
+  }
+
+  private static String cancelled(AsyncResult<String> task) {
+    task.acceptance().join();
+    task.cancel();
+    return task.id();
+  }
+
+  private static String text(@Nullable GetResponse message) {
+    return message == null ? "" : new String(message.getBody(), UTF_8);
   }
 
   /** The stream of revocations is bounded: the message of a delayed task tells its own, too. */
@@ -95,7 +136,7 @@ class CancelAheadTest {
         Deadline.await("it is sent on", Deadline.TASK, () -> amqp.count(other + ".due") == 1);
         assertThat(mover.isAlive()).isTrue();
       }
-      amqp.delete("warren.revoked");
+      amqp.delete(REVOKED);
 
       try (EmbeddedWorker worker =
           WorkerProcess.on(broker.uri())

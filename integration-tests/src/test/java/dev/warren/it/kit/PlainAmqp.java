@@ -1,5 +1,7 @@
 package dev.warren.it.kit;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.rabbitmq.client.AMQP.BasicProperties;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
@@ -14,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
@@ -141,6 +144,29 @@ public final class PlainAmqp implements AutoCloseable {
   /** Messages that wait in a queue. */
   public long count(String queue) {
     return call(() -> channel.messageCount(queue));
+  }
+
+  /** The bodies of a stream from its beginning. The list grows until this client is closed. */
+  public List<String> stream(String queue) {
+    List<String> bodies = new CopyOnWriteArrayList<>();
+    return call(
+        () -> {
+          channel.basicQos(1000);
+          channel.basicConsume(
+              queue,
+              false,
+              Map.of("x-stream-offset", "first"),
+              (tag, message) -> bodies.add(new String(message.getBody(), UTF_8)),
+              tag -> {});
+          return bodies;
+        });
+  }
+
+  /** Declares a queue that gets a copy of all that a fanout exchange gets; returns its name. */
+  public String listen(String exchange) {
+    String queue = replyQueue();
+    run(() -> channel.queueBind(queue, exchange, ""));
+    return queue;
   }
 
   /** Adds a consumer that holds what it gets, until this client is closed. */
