@@ -120,7 +120,11 @@ public final class TaskConditions {
     String column = column(condition.field());
     String any =
         condition.values().stream()
-            .map(value -> sql(column, inColumn(condition.field(), value)))
+            .map(
+                value ->
+                    condition.field() == Field.ID
+                        ? ofId(value)
+                        : sql(column, inColumn(condition.field(), value)))
             .collect(Collectors.joining(" or "));
     if (condition.field() == Field.LABEL) {
       // not IN: under NOT, PostgreSQL would read a long list of ids anew for each task
@@ -134,11 +138,27 @@ public final class TaskConditions {
         : " and (" + any + ")";
   }
 
+  /** The id of a duplicate finds the task that it leads to, as in every other operation. */
+  private String ofId(Value value) {
+    if (value instanceof TaskFilter.Id id) {
+      return "id = " + own(id);
+    }
+    return sql("id", value)
+        + " or exists (select 1 from (select cast(id as varchar) as alias, task_id from task_alias) a where task_id = id and "
+        + sql("alias", value)
+        + ")";
+  }
+
+  private String own(TaskFilter.Id id) {
+    return "coalesce((select a.task_id from task_alias a where a.id = %1$s), %1$s)"
+        .formatted(parameter(id.id()));
+  }
+
   /** Only the steps of a parent have an index that leads to its children. */
   private String ofParent(Value value) {
     return value instanceof TaskFilter.Id parent
         ? "id in (select child_id from task_step where child_id is not null and task_id = "
-            + parameter(parent.id())
+            + own(parent)
             + ")"
         : "parent_id is null";
   }
