@@ -18,7 +18,7 @@ import tools.jackson.databind.type.TypeFactory;
  * <p>Each member is a stored task of its own. A member that fails for good fails the workflow, once
  * the members beside it have ended. A retry of the workflow keeps the members that have succeeded.
  * All calls together must fit one message. The time limits, retries, priority and limits of the
- * workflow's call hold for each member that has none of its own.
+ * workflow's call hold for each member that has none of its own. With limits, so does its key.
  */
 public final class Workflows {
   /** The name of these tasks. */

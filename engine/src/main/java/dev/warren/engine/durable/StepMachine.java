@@ -593,8 +593,12 @@ public final class StepMachine {
     options
         .put("softTimeLimit", IntakeFormat.seconds(workflow.softTimeLimit()))
         .put("timeLimit", IntakeFormat.seconds(workflow.timeLimit()));
-    if (!workflow.flow().limits().isEmpty()) {
-      workflow.flow().limits().forEach(options.putArray("limits")::add);
+    Flow flow = workflow.flow();
+    if (!flow.limits().isEmpty()) {
+      flow.limits().forEach(options.putArray("limits")::add);
+      if (!flow.key().isEmpty()) { // a limit counts by key
+        options.put("key", flow.key()).put("weight", flow.weight());
+      }
     }
     return options.removeNulls();
   }

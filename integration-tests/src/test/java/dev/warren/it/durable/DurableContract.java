@@ -4,6 +4,7 @@ import static dev.warren.it.durable.DurableWork.ADD;
 import static dev.warren.it.durable.DurableWork.SUM;
 import static dev.warren.it.durable.DurableWork.durable;
 import static dev.warren.it.durable.DurableWork.plain;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -29,6 +30,7 @@ import dev.warren.wire.TaskIds;
 import dev.warren.worker.DoNotRetry;
 import dev.warren.worker.Subtask;
 import java.io.IOException;
+import java.net.URLEncoder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -609,6 +611,44 @@ abstract class DurableContract {
     assertThat(steps(id)).contains("second WAITING");
     tasks.signal(id, Signal.of("last", String.class), "!");
     assertThat(result(id)).isEqualTo("3!");
+  }
+
+  @Test
+  void aSearchByTheIdOfADuplicateFindsItsTaskAndItsChildren() throws Exception {
+    TaskCall<Object> call =
+        durable(c -> c.apply("child", ADD.with(1, 2)) + c.awaitSignal("go", GO)).unique("found");
+    TaskId<Object> first = tasks.enqueue(call);
+    String second = tasks.enqueue(call).toString();
+    awaitWaiting(first, "signal");
+
+    assertThat(second).isNotEqualTo(first.toString());
+    assertThat(found("id:" + second)).containsExactly(first.toString());
+    assertThat(found("id:*" + second.substring(24))).containsExactly(first.toString());
+    assertThat(found("-id:" + second)).doesNotContain(first.toString());
+    assertThat(found("parent:" + second)).hasSize(1).isEqualTo(found("parent:" + first));
+    tasks.cancel(first);
+  }
+
+  private List<String> found(String search) {
+    return producer
+        .rest()
+        .get("/api/v1/tasks?q=" + URLEncoder.encode(search, UTF_8))
+        .json()
+        .path("tasks")
+        .valueStream()
+        .map(task -> task.path("id").asString())
+        .toList();
+  }
+
+  @Test
+  void aMemberCountsForTheKeyOfTheWorkflowWhoseLimitsItTakes() throws Exception {
+    Group<Object> members = Group.of(plain(c -> c.id()), plain(c -> c.id()).key("own"));
+
+    List<Object> ids = result(tasks.enqueue(Workflows.call(members).key("acme").limits("one")));
+
+    assertThat(ids)
+        .map(id -> get(id, "").at("/options/key").asString(""))
+        .containsExactly("acme", "own");
   }
 
   @Test
