@@ -87,6 +87,7 @@ public final class Benchmark {
       case "throughput" -> new ThroughputBenchmark(arguments).run();
       case "flow" -> FlowBenchmark.run(arguments);
       case "stored" -> new StoredBenchmark(arguments).run();
+      case "peers" -> new PeerBenchmark(arguments).run();
       case "steering" -> new SteeringBenchmark(arguments).run();
       case "durable" -> new DurableBenchmark(arguments).run();
       case "items" -> new ItemsBenchmark(arguments).run();

@@ -7,10 +7,15 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.LongStream;
 
 /** Threads that each make one call after the other. */
 final class Callers {
+
+  private static final int PACED_THREADS = 64;
 
   private Callers() {}
 
@@ -30,6 +35,35 @@ final class Callers {
           }
           return nanos.build();
         };
+    return inThreads(callers, caller);
+  }
+
+  /**
+   * Makes calls at a fixed rate. Returns the nanoseconds of each from when it was due, so that a
+   * stall counts for every call that it delays.
+   */
+  static long[] paced(int perSecond, Duration time, Callable<Long> call)
+      throws InterruptedException, ExecutionException {
+    long began = System.nanoTime();
+    long gap = TimeUnit.SECONDS.toNanos(1) / perSecond;
+    AtomicLong next = new AtomicLong();
+    return inThreads(
+        PACED_THREADS,
+        () -> {
+          LongStream.Builder nanos = LongStream.builder();
+          for (long due = next.addAndGet(gap); due < time.toNanos(); due = next.addAndGet(gap)) {
+            while (System.nanoTime() - began < due) {
+              LockSupport.parkNanos(began + due - System.nanoTime());
+            }
+            call.call();
+            nanos.add(System.nanoTime() - began - due);
+          }
+          return nanos.build();
+        });
+  }
+
+  private static long[] inThreads(int callers, Callable<LongStream> caller)
+      throws InterruptedException, ExecutionException {
     ExecutorService threads = Executors.newFixedThreadPool(callers);
     try {
       LongStream all = LongStream.empty();

@@ -43,6 +43,7 @@ final class LoadClient {
       case StoredLoad.WARREN, StoredLoad.DB_SCHEDULER -> new StoredLoad(kind, arguments);
       case DurableLoad.WARREN -> new DurableLoad(arguments);
       case DurableLoad.DBOS_SIDE -> new DbosLoad(arguments);
+      case DbosQueueLoad.KIND -> new DbosQueueLoad(arguments);
       case "raw" -> new CallLoad(new RawRelay.Client(broker, RawRelay.Pace.ONE_BY_ONE));
       case "tuned" -> new CallLoad(new RawRelay.Client(broker, RawRelay.Pace.TUNED));
       case "warren-plain" -> new CallLoad(new WarrenCaller(broker, false));

@@ -15,7 +15,7 @@ import java.util.function.Function;
  *
  * <p>Arguments beside those of {@link Benchmark}: {@code callers} (32), {@code batch} (100000),
  * {@code heap} (1000000 tasks), and {@code parts}: some of {@code
- * calls,batch,transaction,rest,one,start,heap,engines,before}.
+ * calls,batch,transaction,rest,one,start,heap,engines,results,before}.
  */
 final class StoredBenchmark {
 
@@ -78,6 +78,7 @@ final class StoredBenchmark {
                   1);
           case StoredLoad.HEAP -> heap(client);
           case "engines" -> twoEngines(warren);
+          case "results" -> threeEngines(warren);
           case "before" -> besideEarlier(warren);
           default -> throw new IllegalArgumentException("no part: " + part);
         }
@@ -135,6 +136,22 @@ final class StoredBenchmark {
           "engines on one database, " + callers + " callers",
           List.of(one.side("one engine", StoredLoad.CALLS), side),
           callers);
+    }
+  }
+
+  /** Two in three results are recorded by another engine than the one at which the caller waits. */
+  private void threeEngines(StoredStack one) throws Exception {
+    try (StoredStack three = new StoredStack(arguments, folder, "three")) {
+      for (int i = 0; i < 3; i++) {
+        three.addEngine(Map.of());
+      }
+      three.addWorker(SLOTS);
+      three.addClient(StoredLoad.WARREN);
+      List<SideRounds> sides =
+          List.of(one.side("one engine", StoredLoad.ONE), three.side("three", StoredLoad.ONE));
+      sides.get(0).warmUp(1, warmUp.dividedBy(2));
+      sides.get(1).warmUp(1, warmUp.multipliedBy(2));
+      measure("one at a time; p50 is from the call to its result", sides, 1);
     }
   }
 

@@ -28,6 +28,15 @@ final class StoredLoad implements Load {
   static final String REST = "rest";
   static final String ONE = "one";
   static final String ONE_OVER_REST = "one-rest";
+  static final String STEPS = DurableLoad.STEPS;
+
+  /** As {@link #ONE}, but the size of its round is the number of calls that arrive in a second. */
+  static final String PACED = "paced";
+
+  /** The best tunings of {@link DbSchedulerOneJvm} that {@link PeerBenchmark} finds. */
+  static final String FOR_RATE = "20-50-20-poll";
+
+  static final String FOR_LATENCY = "20-50-20-wake";
 
   /** The size of its round is the number of tasks a second. */
   static final String STEADY = "steady";
@@ -39,6 +48,9 @@ final class StoredLoad implements Load {
 
   /** A job system. */
   interface Jobs extends AutoCloseable {
+
+    /** Prepares a round; its time does not count. */
+    default void beginRound() {}
 
     void submit();
 
@@ -69,17 +81,22 @@ final class StoredLoad implements Load {
     tables.create("create table if not exists orders (id bigserial primary key, note text)");
     transactions = new TransactionTemplate(new JdbcTransactionManager(tables.database()));
     jdbc = new JdbcTemplate(tables.database());
-    jobs = kind.equals(WARREN) ? new WarrenJobs(arguments, tables) : new DbSchedulerOneJvm(tables);
+    jobs =
+        kind.equals(WARREN)
+            ? new WarrenJobs(arguments, tables)
+            : new DbSchedulerOneJvm(tables, arguments.text("tuning", FOR_RATE));
   }
 
   @Override
   public RemoteClient.Round round(String way, int size, Duration time) throws Exception {
+    jobs.beginRound();
     long began = System.nanoTime();
     long[] nanos = new long[0];
     switch (way) {
       case CALLS -> nanos = Callers.run(size, time, this::submitAlone);
       case TRANSACTION -> nanos = Callers.run(size, time, this::submitInATransaction);
       case BATCH, HEAP -> jobs.submitAll(size);
+      case PACED -> nanos = Callers.paced(size, time, () -> jobs.call(ONE, transactions));
       case STEADY -> submitSteadily(size, time);
       default -> nanos = Callers.run(size, time, () -> jobs.call(way, transactions));
     }

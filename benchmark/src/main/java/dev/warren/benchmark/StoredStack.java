@@ -136,7 +136,7 @@ final class StoredStack implements AutoCloseable {
         way,
         List.of(
             database(arguments),
-            new SideRounds.Role("broker", Stream.ofNullable(arguments.brokerProcess()).toList()),
+            broker(arguments),
             SideRounds.Role.of("engine", engines),
             SideRounds.Role.of("worker", Stream.ofNullable(worker).toList())));
   }
@@ -146,7 +146,11 @@ final class StoredStack implements AutoCloseable {
     return new SideRounds(title, client, way, List.of(database(arguments)));
   }
 
-  private static SideRounds.Role database(Arguments arguments) {
+  static SideRounds.Role broker(Arguments arguments) {
+    return new SideRounds.Role("broker", Stream.ofNullable(arguments.brokerProcess()).toList());
+  }
+
+  static SideRounds.Role database(Arguments arguments) {
     return new SideRounds.Role(
         "database", Stream.ofNullable(arguments.process("postgres-pid")).toList());
   }

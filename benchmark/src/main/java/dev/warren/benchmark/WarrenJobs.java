@@ -18,7 +18,10 @@ import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Warren's stored tasks, with an outbox in the caller's database. */
+/**
+ * Warren's stored tasks, with an outbox in the caller's database. With the argument {@code slots},
+ * the caller's application is also the worker and the engine.
+ */
 final class WarrenJobs implements StoredLoad.Jobs {
 
   private static final TaskCall<Integer> CALL = NothingWorker.IGNORE.with(WarrenCaller.ARGUMENT);
@@ -41,8 +44,9 @@ final class WarrenJobs implements StoredLoad.Jobs {
     store = arguments.text("store", "");
     rest = URI.create(arguments.text("address", "") + "/api/v1/tasks");
     System.setProperty("http.maxConnections", "1000"); // that are kept alive
+    boolean isWhole = arguments.text("slots") != null;
     application =
-        new SpringApplicationBuilder(Application.class)
+        new SpringApplicationBuilder(isWhole ? NothingWorker.class : Application.class)
             .initializers(
                 context ->
                     context.getBeanFactory().registerSingleton("dataSource", tables.database()))
@@ -52,10 +56,30 @@ final class WarrenJobs implements StoredLoad.Jobs {
                 "spring.main.web-application-type=none",
                 "spring.main.banner-mode=off",
                 "logging.level.root=warn",
-                "warren.worker.enabled=false",
                 "warren.jdbc.create-tables=true")
+            .properties(isWhole ? whole(arguments) : Map.of("warren.worker.enabled", false))
             .run();
     tasks = application.getBean(StoredTasks.class);
+  }
+
+  private static Map<String, Object> whole(Arguments arguments) {
+    return Map.of(
+        "spring.config.name",
+        "none",
+        "spring.flyway.enabled",
+        false,
+        "warren.embedded",
+        arguments.text("embedded", "false"),
+        "warren.console.enabled",
+        false,
+        "warren.engine.datasource.url",
+        arguments.text("postgres", ""),
+        "warren.engine.schema",
+        arguments.text("store", ""),
+        "warren.producer.max-tasks",
+        5_000_000,
+        "warren.worker.concurrency",
+        arguments.number("slots", 1));
   }
 
   @Override
@@ -80,6 +104,8 @@ final class WarrenJobs implements StoredLoad.Jobs {
       case StoredLoad.REST -> post(rest, "QUEUED");
       case StoredLoad.ONE_OVER_REST -> post(URI.create(rest + "?wait=10s"), "SUCCEEDED");
       case StoredLoad.ONE -> tasks.result(tasks.enqueue(CALL)).get(Duration.ofMinutes(1));
+      case StoredLoad.STEPS ->
+          tasks.result(tasks.enqueue(NothingWorker.THREE_STEPS.with(1))).get(Duration.ofMinutes(1));
       default -> {
         return start(transactions);
       }

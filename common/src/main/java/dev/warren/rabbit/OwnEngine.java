@@ -1,7 +1,10 @@
 package dev.warren.rabbit;
 
 import dev.warren.WarrenException.EngineUnavailableException;
+import dev.warren.rabbit.connection.Deadline;
 import dev.warren.wire.codec.WireMessage;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -12,12 +15,22 @@ public final class OwnEngine {
   public interface Door {
     /** Never blocks. The answers come on the engine's threads, which must not be blocked. */
     void ask(WireMessage request, Consumer<WireMessage> answers);
+
+    /**
+     * As {@link #ask}, for a message with new tasks. It overtakes those that wait in the intake.
+     *
+     * @return fails if no answer will come; the tasks may be stored or not
+     */
+    CompletableFuture<?> offer(WireMessage entries, Consumer<WireMessage> answers);
   }
+
+  private static final Duration REST = Duration.ofSeconds(30);
 
   private final boolean isOnlyOne;
   private volatile @Nullable Runnable starter; // set once
   private volatile @Nullable Door door; // written by the thread that starts or stops the engine
   private volatile boolean hasStopped;
+  private volatile Deadline rests = Deadline.in(Duration.ZERO); // written by any caller
 
   /**
    * @param isOnlyOne whether no other engine can reach the broker
@@ -74,5 +87,15 @@ public final class OwnEngine {
     if (start != null && door == null) {
       start.run();
     }
+  }
+
+  /** As {@link #door}, for work that any engine can do: null for a while after {@link #failed}. */
+  public @Nullable Door shortcut() {
+    return rests.hasPassed() ? door : null;
+  }
+
+  /** Notes that the engine has not done such work, perhaps because it alone lacks the database. */
+  public void failed() {
+    rests = Deadline.in(REST);
   }
 }

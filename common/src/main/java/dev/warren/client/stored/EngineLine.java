@@ -53,6 +53,10 @@ final class EngineLine implements ReplyListener.Handler, SharedRequests.Line, Au
 
   private final Broker broker;
   private final WireFormat wire;
+
+  /** The engine has limited the result in an answer, but not what is around it. */
+  private final WireFormat answers;
+
   private final Supplier<ScheduledExecutorService> timer;
   private final String replyPrefix;
   private final String intake;
@@ -61,7 +65,7 @@ final class EngineLine implements ReplyListener.Handler, SharedRequests.Line, Au
   private final Set<CompletableFuture<?>> open = ConcurrentHashMap.newKeySet();
   private final AtomicLong numbers = new AtomicLong();
   private final SharedRequests requests;
-  private final boolean prefersOwnEngine;
+  private final boolean isOfClient;
   private volatile Consumer<JsonNode> late = answer -> {};
   private @Nullable ReplyListener replies; // guarded by this
   private boolean isClosed; // guarded by this
@@ -84,10 +88,11 @@ final class EngineLine implements ReplyListener.Handler, SharedRequests.Line, Au
       String intake) {
     this.broker = broker;
     this.wire = wire;
+    this.answers = wire.ofAnySize();
     this.timer = timer;
     this.replyPrefix = replyPrefix;
     this.intake = intake;
-    this.prefersOwnEngine = replyPrefix.equals(ReplyListener.OF_CLIENTS);
+    this.isOfClient = replyPrefix.equals(ReplyListener.OF_CLIENTS);
     this.sender = new TaskSender(broker, wire);
     this.requests = new SharedRequests(this);
   }
@@ -98,8 +103,7 @@ final class EngineLine implements ReplyListener.Handler, SharedRequests.Line, Au
       throw closed();
     }
     if (replies == null) {
-      // The engine has limited the result in an answer, but not what is around it.
-      replies = new ReplyListener(broker, wire.ofAnySize(), QueueType.CLASSIC, replyPrefix, this);
+      replies = new ReplyListener(broker, answers, QueueType.CLASSIC, replyPrefix, this);
     }
     return replies;
   }
@@ -165,15 +169,36 @@ final class EngineLine implements ReplyListener.Handler, SharedRequests.Line, Au
   }
 
   private boolean askedOwnEngine(Operation operation, Map<String, ?> members, String id) {
-    OwnEngine.Door door = prefersOwnEngine ? broker.ownEngine().door() : null;
+    OwnEngine.Door door =
+        isOfClient
+            ? broker.ownEngine().door()
+            : operation == Operation.STEP || operation == Operation.STRICT_STEP ? shortcut() : null;
     if (door != null) {
-      door.ask(
-          wire.intake().request(operation, members, id, ""),
-          answer ->
-              Optional.ofNullable(wire.ofAnySize().readReply(answer).value())
-                  .ifPresent(this::onReply));
+      door.ask(wire.intake().request(operation, members, id, ""), this::onOwnReply);
     }
     return door != null;
+  }
+
+  private OwnEngine.@Nullable Door shortcut() {
+    return intake.equals(broker.settings().intake()) ? broker.ownEngine().shortcut() : null;
+  }
+
+  /**
+   * Hands new tasks to the application's own engine. Returns null if they have to take the broker.
+   * Otherwise as {@link OwnEngine.Door#offer}.
+   */
+  @Nullable CompletableFuture<?> offer(WireMessage entries) {
+    OwnEngine.Door door = shortcut();
+    return door == null ? null : door.offer(entries, this::onOwnReply);
+  }
+
+  /** Leaves new tasks and steps to the broker for a while, where any engine can take them. */
+  void avoidOwnEngine() {
+    broker.ownEngine().failed();
+  }
+
+  private void onOwnReply(WireMessage answer) {
+    Optional.ofNullable(answers.readReply(answer).value()).ifPresent(this::onReply);
   }
 
   /** Sends a request whose answers go to a listener. Fails the future if it cannot be sent. */

@@ -23,6 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -46,6 +47,9 @@ import tools.jackson.databind.node.MissingNode;
  *       have to be sent again.
  *   <li><b>I5</b> For an entry from an outbox only an engine's answer counts, because the broker
  *       may lose its data. In one process that holds for every entry.
+ *   <li><b>I6</b> The application's own engine gets the transient messages without the broker. Such
+ *       a message overtakes the intake, so it has no ordered entry. Nor has it one of a
+ *       transaction, because other engines look for those behind a mark in the intake.
  * </ol>
  */
 final class IntakeSender {
@@ -60,10 +64,20 @@ final class IntakeSender {
 
   private static final Logger log = LoggerFactory.getLogger(IntakeSender.class);
 
+  /** Where an entry comes from. */
+  enum Origin {
+    /** A call outside a transaction. */
+    CALLER,
+    /** A transaction that has just committed. */
+    TRANSACTION,
+    OUTBOX
+  }
+
   private record Waiting(
       Intake.Entry entry,
       boolean isOrdered,
       boolean needsCommit,
+      boolean mayOvertake,
       Deadline deadline,
       CompletableFuture<Void> sent) {}
 
@@ -133,12 +147,14 @@ final class IntakeSender {
   }
 
   /** Never blocks. The future fails with a {@link TaskRefusedException} if the engine refuses. */
-  CompletableFuture<Void> send(Intake.Entry entry, boolean needsCommit) {
+  CompletableFuture<Void> send(Intake.Entry entry, Origin origin) {
+    boolean isOrdered = !entry.series().isEmpty();
     Waiting one =
         new Waiting(
             entry,
-            !entry.series().isEmpty(),
-            needsCommit || line.isInProcess(),
+            isOrdered,
+            origin == Origin.OUTBOX || line.isInProcess(),
+            origin == Origin.CALLER && !isOrdered && !entry.changesSchedule(),
             Deadline.in(settings.publishTimeout()),
             new CompletableFuture<>());
     synchronized (this) {
@@ -203,13 +219,17 @@ final class IntakeSender {
           isPersistent
               ? () -> answer.complete(MissingNode.getInstance())
               : () -> sendToDisk(message, deadline, answer);
-      line.publish(
-          settings.intake(),
-          message,
-          isPersistent,
-          deadline.left(),
-          answer,
-          () -> confirmed(answer, unanswered));
+      if (isPersistent
+          || !batch.stream().allMatch(Waiting::mayOvertake)
+          || !offered(message, answer, unanswered)) {
+        line.publish(
+            settings.intake(),
+            message,
+            isPersistent,
+            deadline.left(),
+            answer,
+            () -> confirmed(answer, unanswered));
+      }
       var unused =
           answer.whenComplete(
               (value, failure) -> {
@@ -234,6 +254,33 @@ final class IntakeSender {
       ended(batch);
       batch.forEach(one -> one.sent.completeExceptionally(e));
     }
+  }
+
+  /** Returns false if the application has no engine to take the message (I6). */
+  private boolean offered(
+      WireMessage message, CompletableFuture<JsonNode> answer, Runnable unanswered) {
+    CompletableFuture<?> offer = line.offer(message);
+    if (offer == null) {
+      return false;
+    }
+    AtomicBoolean isOpen = new AtomicBoolean(true);
+    Runnable giveUp =
+        () -> {
+          if (isOpen.getAndSet(false)) {
+            line.avoidOwnEngine();
+            fallSilent();
+            unanswered.run();
+          }
+        };
+    line.after(PATIENCE, answer, giveUp);
+    var unused =
+        offer.whenComplete(
+            (done, failure) -> {
+              if (failure != null) {
+                line.after(Duration.ZERO, answer, giveUp); // not on the engine's thread
+              }
+            });
+    return true;
   }
 
   private WarrenException uncommitted() {

@@ -21,6 +21,7 @@ import dev.warren.WarrenException.EngineUnavailableException;
 import dev.warren.WarrenException.NoSuchTaskException;
 import dev.warren.WarrenException.OutcomeUnknownException;
 import dev.warren.WarrenException.TaskRefusedException;
+import dev.warren.client.stored.IntakeSender.Origin;
 import dev.warren.client.submit.ClientContext;
 import dev.warren.client.submit.SendGuard;
 import dev.warren.wire.ClientAction;
@@ -39,6 +40,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -60,6 +62,7 @@ public final class RabbitStoredTasks implements StoredTasks, Intake, AutoCloseab
   private final IntakeSender sender;
   private final AwaitedResults results;
   private final Management management;
+  private final AtomicReferenceArray<UUID> justSent = new AtomicReferenceArray<>(1024); // by hash
   private final AtomicLong ends = new AtomicLong(); // of all followers
 
   /** Touches the broker only when it is first used. */
@@ -82,12 +85,21 @@ public final class RabbitStoredTasks implements StoredTasks, Intake, AutoCloseab
 
   @Override
   public CompletableFuture<Void> send(Entry entry) {
-    return evenIfRefused(entry, send(entry, false));
+    return evenIfRefused(entry, send(entry, Origin.TRANSACTION));
   }
 
   @Override
   public CompletableFuture<Void> commit(Entry entry) {
-    return evenIfRefused(entry, send(entry, true));
+    return evenIfRefused(entry, send(entry, Origin.OUTBOX));
+  }
+
+  @Override
+  public boolean hasJustSent(UUID id) {
+    return id.equals(justSent.get(place(id)));
+  }
+
+  private int place(UUID id) {
+    return Math.floorMod(id.hashCode(), justSent.length());
   }
 
   @Override
@@ -99,14 +111,14 @@ public final class RabbitStoredTasks implements StoredTasks, Intake, AutoCloseab
    * The application's own engine gets the change of a schedule from within, so it needs no
    * permission.
    */
-  private CompletableFuture<Void> send(Entry entry, boolean needsCommit) {
+  private CompletableFuture<Void> send(Entry entry, Origin origin) {
     return entry.changesSchedule() && line.hasSharedEngine()
         ? line.askWithin(
                 Operation.TAKE,
                 Map.of(
                     "id", entry.id(), "entry", new String(entry.bytes(), StandardCharsets.UTF_8)))
             .thenAccept(answer -> {})
-        : sender.send(entry, needsCommit);
+        : sender.send(entry, origin);
   }
 
   private static CompletableFuture<Void> evenIfRefused(Entry entry, CompletableFuture<Void> sent) {
@@ -146,7 +158,10 @@ public final class RabbitStoredTasks implements StoredTasks, Intake, AutoCloseab
         }
         ids.add(TaskId.of(entry.id().toString(), call.task()));
         if (!goesAnotherWay.test(entry)) {
-          open.add(send(entry, false));
+          open.add(send(entry, Origin.CALLER));
+          if (call.id() == null && call.idempotencyKey() == null) {
+            justSent.set(place(entry.id()), entry.id());
+          }
         }
         if (open.size() == WINDOW) {
           EngineLine.await(open.remove());

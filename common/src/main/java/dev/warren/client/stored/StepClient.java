@@ -87,6 +87,7 @@ public final class StepClient implements AutoCloseable {
               StepAnswer.Verdict.UNFIT,
               "the engine refuses them; upgrade all engines of the store");
         }
+        its.avoidOwnEngine();
         if (end.hasPassed() || !pause(pauses.next())) {
           return silent(Objects.requireNonNullElse(e.getCause(), e));
         }

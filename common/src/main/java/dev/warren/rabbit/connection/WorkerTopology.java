@@ -14,6 +14,9 @@ public final class WorkerTopology {
   /** The topic exchange for events, with Celery's name and arguments. */
   public static final String EVENTS_EXCHANGE = "celeryev";
 
+  /** Begins the names of the queues in which engines hear from each other. */
+  public static final String ENDS_OF_TASKS = "warren.workers.ends.";
+
   /** The stream of pauses, for workers that were not connected. */
   public static final String PAUSES = "warren.paused";
 
@@ -27,6 +30,7 @@ public final class WorkerTopology {
           500_000L);
 
   private static final int MOST_EVENTS = 100_000;
+  private static final int MOST_ENDS = 1000;
   private static final Duration EVENT_TTL = Duration.ofSeconds(30);
 
   /** Outlasts an outage of the database: without its last event, a finished task seems to run. */
@@ -82,6 +86,21 @@ public final class WorkerTopology {
     channel.queueDeclare(
         queue, false, true, true, Map.of("x-queue-type", "classic", "x-max-length", MOST_EVENTS));
     channel.queueBind(queue, Topology.CONTROL_EXCHANGE, "");
+    return queue;
+  }
+
+  /**
+   * Declares a queue of this connection, through which the other engines of a store reach this one.
+   *
+   * @param exchange leads to all of them, and is deleted with the last
+   * @return its name
+   */
+  public static String declareEndsOfTasks(Channel channel, String exchange) throws IOException {
+    channel.exchangeDeclare(exchange, "fanout", false, true, Map.of());
+    String queue = ENDS_OF_TASKS + UUID.randomUUID();
+    channel.queueDeclare(
+        queue, false, true, true, Map.of("x-queue-type", "classic", "x-max-length", MOST_ENDS));
+    channel.queueBind(queue, exchange, "");
     return queue;
   }
 

@@ -52,10 +52,10 @@ public final class AdmissionRound {
 
   /**
    * Most rows of these tables are dead. Only a plain index scan marks their entries, so that the
-   * next one skips them.
+   * next one skips them. Planning a statement anew would take longer than running it.
    */
   private static final String PLAIN_INDEX_SCANS =
-      "set_config('enable_bitmapscan', 'off', true), set_config('enable_seqscan', 'off', true), set_config('jit', 'off', true)";
+      "set_config('enable_bitmapscan', 'off', true), set_config('enable_seqscan', 'off', true), set_config('jit', 'off', true), set_config('plan_cache_mode', 'force_generic_plan', true)";
 
   private static final Duration NEVER = Duration.ofDays(1);
 

@@ -18,7 +18,6 @@ import dev.warren.engine.task.NewRow;
 import dev.warren.engine.task.NotAcceptedException;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskCapacity;
-import dev.warren.rabbit.OwnEngine;
 import dev.warren.rabbit.connection.Deadline;
 import dev.warren.rabbit.connection.IntakeTopology;
 import dev.warren.wire.CoalescedReplies;
@@ -38,12 +37,10 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ExecutorService;
-import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
@@ -58,7 +55,7 @@ import tools.jackson.databind.util.RawValue;
  * elsewhere: a question about an unknown id, which first waits for the {@link IntakeBarrier}, one
  * about blobs, a rehearsal, a search, and all that the engine's own application asks.
  */
-final class ClientRequests implements OwnEngine.Door {
+final class ClientRequests {
 
   static final String UNAVAILABLE = "Unavailable";
 
@@ -153,16 +150,10 @@ final class ClientRequests implements OwnEngine.Door {
     }
   }
 
-  @Override
-  public void ask(WireMessage request, Consumer<WireMessage> within) {
+  /** Answers a request of the engine's own application on another thread. Never blocks. */
+  void answerApart(Request request) {
     Deadline wanted = Deadline.in(IntakeTopology.REQUEST_TIMEOUT);
-    Recipient from = new Recipient("", String.valueOf(request.correlationId()), within);
-    helpers.threads.run(
-        from,
-        () ->
-            answer(
-                new Request(from, Objects.requireNonNull(wire.intake().body(request).value())),
-                wanted));
+    helpers.threads.run(request.from, () -> answer(request, wanted));
   }
 
   private void answer(Request request, Deadline wanted) {

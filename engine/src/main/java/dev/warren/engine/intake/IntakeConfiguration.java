@@ -31,6 +31,7 @@ import org.springframework.context.annotation.Import;
   ClientWatches.class,
   LimitActions.class,
   OutputRequests.class,
+  OwnDoor.class,
   RequestAudit.class,
   RequestThreads.class,
   ScheduleActions.class,

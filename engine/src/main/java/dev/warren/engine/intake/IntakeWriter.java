@@ -36,7 +36,7 @@ import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Stores the calls from the intake, publishes them, and answers. One thread; blocks.
+ * Stores the calls from the intake, publishes them, and answers. Thread-safe; blocks.
  *
  * <ol>
  *   <li><b>I1</b> A message is answered and acknowledged after the commit of its tasks. If it comes

@@ -48,7 +48,7 @@ final class OfferReader {
       if (mark != null) {
         return List.of(Offer.mark(mark));
       }
-      return IntakeFormat.entries(message).stream().map(entry -> entry(entry, sender)).toList();
+      return entries(message, sender);
     }
     UUID id = storable(WireFormat.taskId(message));
     Recipient recipient =
@@ -70,6 +70,11 @@ final class OfferReader {
                   Map.of());
       return List.of(new Offer(id, kept, null, recipient, String.valueOf(e.getMessage())));
     }
+  }
+
+  /** The calls in a message of a Warren client. */
+  static List<Offer> entries(WireMessage message, @Nullable Recipient sender) {
+    return IntakeFormat.entries(message).stream().map(entry -> entry(entry, sender)).toList();
   }
 
   private static Offer entry(byte[] entry, @Nullable Recipient sender) {

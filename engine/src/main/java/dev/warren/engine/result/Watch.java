@@ -6,8 +6,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
@@ -23,8 +25,9 @@ import org.springframework.context.SmartLifecycle;
 
 /**
  * Notifies watchers of the changes of tasks, or of groups. A watcher holds no thread. Changes that
- * this producer records arrive at once ({@link #changed}). The periodic {@link #poll} finds those
- * that another producer records: one query serves all watchers.
+ * this producer records arrive at once ({@link #changed}). Another producer reports the ends that
+ * it records ({@link #endedElsewhere}). The periodic {@link #poll} finds all else: one query serves
+ * all watchers.
  *
  * <ol>
  *   <li><b>I1</b> At most {@code max} watchers are registered, beside the followers.
@@ -59,6 +62,8 @@ public abstract class Watch<V> implements SmartLifecycle {
   private final Map<UUID, List<Registration>> registrations = new HashMap<>();
   private int count;
   private int followers;
+  private final Set<UUID> ended = new HashSet<>(); // elsewhere, and not read yet
+  private volatile Runnable awaited = () -> {}; // set once
   private @Nullable ScheduledExecutorService timeouts; // null while stopped; never blocks
   private @Nullable ScheduledExecutorService polls; // null while stopped; blocks for the database
 
@@ -131,6 +136,7 @@ public abstract class Watch<V> implements SmartLifecycle {
     }
     registrations.computeIfAbsent(registration.id, key -> new ArrayList<>(1)).add(registration);
     counted(registration, 1);
+    awaited.run();
     return true;
   }
 
@@ -139,6 +145,47 @@ public abstract class Watch<V> implements SmartLifecycle {
       followers += change;
     } else {
       count += change;
+    }
+  }
+
+  /** Sets what runs again and again while there are watchers. It must not block. */
+  void whileAwaited(Runnable action) {
+    awaited = action;
+  }
+
+  /**
+   * Reads soon those of some values that have watchers, and delivers them if they are finished.
+   * Never blocks.
+   *
+   * @param ids none for all
+   */
+  synchronized void endedElsewhere(List<UUID> ids) {
+    boolean isPlanned = !ended.isEmpty();
+    (ids.isEmpty() ? registrations.keySet() : ids)
+        .stream().filter(registrations::containsKey).forEach(ended::add);
+    if (polls == null) {
+      ended.clear();
+    } else if (!isPlanned && !ended.isEmpty()) {
+      polls.execute(this::readEnded);
+    }
+  }
+
+  private void readEnded() {
+    List<UUID> ids;
+    synchronized (this) {
+      ids = List.copyOf(ended);
+      ended.clear();
+    }
+    try {
+      read(
+          ids,
+          value -> {
+            if (isFinished(value)) {
+              changed(value);
+            }
+          });
+    } catch (StoreUnavailableException e) {
+      log.debug("Failed to read watched {}; the next poll does", name, e);
     }
   }
 
@@ -156,6 +203,7 @@ public abstract class Watch<V> implements SmartLifecycle {
     if (pending.isEmpty()) {
       return;
     }
+    awaited.run();
     read(
         List.copyOf(pending.keySet()),
         value ->

@@ -30,6 +30,7 @@ import dev.warren.engine.durable.PlanSender;
 import dev.warren.engine.durable.RepairLoop;
 import dev.warren.engine.durable.Repairs;
 import dev.warren.engine.history.TaskCounts;
+import dev.warren.engine.result.OtherEngines;
 import dev.warren.engine.result.ReplyRecorder;
 import dev.warren.engine.result.ResultConsumer;
 import dev.warren.engine.result.ResultQueue;
@@ -90,6 +91,7 @@ import org.springframework.context.annotation.Import;
   Repairs.class,
   BulkOperations.class,
   ResultQueue.class,
+  OtherEngines.class,
   StoredCancellations.class,
   HandedOutTasks.class,
   StoreKeeps.class
@@ -369,13 +371,17 @@ class TaskConfiguration {
       WireFormat wire,
       ResultQueue queue,
       ReplyRecorder results,
+      OtherEngines others,
       Function<ReplyBatches, LostTaskDetector> lostTasks,
       ProducerProperties properties) {
     QueueType type = properties.resultQueueTypeBeside(broker.settings().queues().values());
     boolean isDefault = properties.resultQueueType() == null;
     return new ResultConsumer(
         queue,
-        name -> new ReplyBatches(broker, wire, name, type, isDefault, results),
+        name -> {
+          others.join(name);
+          return new ReplyBatches(broker, wire, name, type, isDefault, results);
+        },
         lostTasks,
         broker.inProcess() != null);
   }

@@ -17,6 +17,7 @@ public final class AfterCommit {
   private volatile Consumer<List<StoredTask>> workers = tasks -> {};
   private volatile ObjLongConsumer<UUID> readers = (task, changes) -> {};
   private volatile Consumer<UUID> outputEnds = task -> {};
+  private volatile Consumer<List<UUID>> engines = tasks -> {};
   private volatile Runnable relay = () -> {};
   private volatile Consumer<Boolean> admission = onlyStarts -> {};
   private volatile IntConsumer capacity = tasks -> {};
@@ -27,10 +28,10 @@ public final class AfterCommit {
     Database.afterCommit(
         () -> {
           tasks.forEach(waiters);
-          tasks.stream()
-              .filter(task -> task.state().isFinished())
-              .map(StoredTask::id)
-              .forEach(outputEnds);
+          List<UUID> ended =
+              tasks.stream().filter(task -> task.state().isFinished()).map(StoredTask::id).toList();
+          ended.forEach(outputEnds);
+          engines.accept(ended);
         });
   }
 
@@ -72,6 +73,10 @@ public final class AfterCommit {
 
   public void onChanged(Consumer<StoredTask> receiver) {
     waiters = receiver;
+  }
+
+  public void onEnded(Consumer<List<UUID>> receiver) {
+    engines = receiver;
   }
 
   public void onOutput(ObjLongConsumer<UUID> written, Consumer<UUID> ended) {

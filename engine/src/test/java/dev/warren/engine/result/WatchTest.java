@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.warren.engine.db.StoreUnavailableException;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
@@ -31,6 +32,8 @@ class WatchTest {
   private final Map<UUID, Value> stored = new ConcurrentHashMap<>();
   private volatile Runnable duringThePoll = () -> {};
   private final BlockingQueue<String> calls = new LinkedBlockingQueue<>();
+  private final BlockingQueue<List<UUID>> reads = new LinkedBlockingQueue<>();
+
   private final Watch<Value> watch =
       new Watch<>("test", 2) {
         @Override
@@ -51,6 +54,7 @@ class WatchTest {
         @Override
         void read(Collection<UUID> ids, Consumer<Value> found) {
           var values = ids.stream().map(stored::get).filter(Objects::nonNull).toList();
+          reads.add(List.copyOf(ids));
           duringThePoll.run();
           values.forEach(found);
         }
@@ -81,6 +85,22 @@ class WatchTest {
 
     assertThat(calls).filteredOn(call -> call.startsWith("a")).containsExactly("a 1", "a 2", "a !");
     assertThat(calls).filteredOn(call -> call.startsWith("b")).containsExactly("b 1", "b 2", "b !");
+  }
+
+  @Test
+  void anEndThatAnotherEngineReportsIsReadAloneIfItHasAWatcher() throws Exception {
+    watch.register(new UUID(0, 2), LONG, watcher(value -> {}));
+    register("a");
+    stored.put(ID, value("end"));
+
+    watch.endedElsewhere(List.of(ID, new UUID(0, 3)));
+
+    assertThat(calls.take()).isEqualTo("a !");
+    List<UUID> read;
+    do {
+      read = reads.take();
+    } while (read.contains(new UUID(0, 2))); // a poll
+    assertThat(read).containsExactly(ID);
   }
 
   @Test

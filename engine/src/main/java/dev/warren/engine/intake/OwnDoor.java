@@ -1,0 +1,98 @@
+package dev.warren.engine.intake;
+
+import dev.warren.engine.db.GroupCommit;
+import dev.warren.engine.intake.ClientRequests.Request;
+import dev.warren.rabbit.OwnEngine;
+import dev.warren.rabbit.connection.Threads;
+import dev.warren.wire.WireFormat;
+import dev.warren.wire.codec.WireMessage;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.Consumer;
+import org.jspecify.annotations.NullMarked;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Takes the new tasks, steps and requests of the engine's own application, without the broker. They
+ * go to the same code as those from the broker. Thread-safe; never blocks.
+ */
+@NullMarked
+final class OwnDoor implements OwnEngine.Door, AutoCloseable {
+  private static final int MOST_MESSAGES = 2;
+  private static final int MOST_STEPS = 200;
+
+  private final ClientRequests requests;
+  private final Answers answers;
+  private final WireFormat wire;
+  private final GroupCommit<List<Offer>, Boolean> offers;
+  private final GroupCommit<Request, Boolean> steps;
+
+  /**
+   * A client's code may follow an answer, and must not run on a thread that records results. The
+   * answers to new tasks and to steps only wake their callers.
+   */
+  private final ScheduledExecutorService toClient = Threads.scheduler("warren-answers");
+
+  OwnDoor(IntakeWriter writer, ClientRequests requests, Answers answers, WireFormat wire) {
+    this.requests = requests;
+    this.answers = answers;
+    this.wire = wire.ofAnySize();
+    this.offers =
+        together(
+            "warren-own-intake",
+            MOST_MESSAGES,
+            all -> writer.write(all.stream().flatMap(List::stream).toList()));
+    this.steps = together("warren-own-steps", MOST_STEPS, requests::answer);
+  }
+
+  private static <T> GroupCommit<T, Boolean> together(
+      String name, int most, Consumer<List<T>> work) {
+    return new GroupCommit<>(
+        name,
+        most,
+        all -> {
+          work.accept(all);
+          return Collections.nCopies(all.size(), true);
+        });
+  }
+
+  @Override
+  public void ask(WireMessage message, Consumer<WireMessage> within) {
+    JsonNode body = Objects.requireNonNull(wire.intake().body(message).value());
+    Request request = new Request(sender(message, within), body);
+    if (!StepRequests.is(request)) {
+      Consumer<WireMessage> apart =
+          answer -> Threads.later(toClient, 0, () -> within.accept(answer));
+      requests.answerApart(new Request(sender(message, apart), body));
+      return;
+    }
+    var unused =
+        steps
+            .add(request)
+            .whenComplete(
+                (done, failure) -> {
+                  if (failure != null) {
+                    answers.fail(request.from(), ClientRequests.UNAVAILABLE, failure.toString());
+                  }
+                });
+  }
+
+  @Override
+  public CompletableFuture<?> offer(WireMessage entries, Consumer<WireMessage> within) {
+    return offers.add(OfferReader.entries(entries, sender(entries, within)));
+  }
+
+  private static Recipient sender(WireMessage message, Consumer<WireMessage> within) {
+    return new Recipient("", String.valueOf(message.correlationId()), within);
+  }
+
+  @Override
+  public void close() {
+    offers.close();
+    steps.close();
+    toClient.shutdown();
+  }
+}
