@@ -80,6 +80,19 @@ public final class TurnRequests {
         (to, one) -> to.id(one.task).text(one.kind.name()).timestamp(one.dueAt).text(one.closing));
   }
 
+  /**
+   * Moves the timer of a task that is due earlier now. A timer that is too early sets itself anew.
+   */
+  static void bringForward(Database database, UUID task, Instant from, Instant to) {
+    database
+        .sql(
+            "update turn_request set due_at = :to where due_at > :to and due_at <= :from and task_id = :task and kind = 'TURN'")
+        .param("to", SqlValues.time(to))
+        .param("from", SqlValues.time(from))
+        .param("task", task)
+        .update();
+  }
+
   /** The first requests that are due. */
   public static List<Request> due(Database database, Instant now, int most) {
     return database

@@ -107,7 +107,7 @@ public final class UniqueKeys {
                   winner,
                   (id, row) ->
                       new NewRow(
-                          row.task().with(newest.task().options()),
+                          joined(row.task(), newest),
                           newest.args(),
                           newest.kwargs(),
                           row.publishAt(),
@@ -250,15 +250,24 @@ public final class UniqueKeys {
   }
 
   private boolean joins(StoredTask task, NewRow call) {
-    Instant now = call.task().submittedAt();
-    Flow.Debounce debounce = Objects.requireNonNull(call.task().options().flow().debounce());
-    if (hasExpired(task, now) || !lockUnadmitted(task)) {
+    if (hasExpired(task, call.task().submittedAt()) || !lockUnadmitted(task)) {
       return false;
     }
-    TaskBuilder moved = new TaskBuilder(task.with(call.task().options()));
-    moved.dueAt = debounce.dueAfterCall(task.dueAt(), task.submittedAt(), now);
-    TaskRows.replaceCall(database, NewRow.due(moved.done(), call.args(), call.kwargs()));
+    StoredTask moved = joined(task, call);
+    TaskRows.replaceCall(database, NewRow.due(moved, call.args(), call.kwargs()));
+    if (task.dueAt() != null && moved.dueAt() != null && moved.dueAt().isBefore(task.dueAt())) {
+      TurnRequests.bringForward(database, task.id(), task.dueAt(), moved.dueAt());
+    }
     return true;
+  }
+
+  /** A series after one more call. */
+  private static StoredTask joined(StoredTask series, NewRow call) {
+    Flow.Debounce debounce = Objects.requireNonNull(call.task().options().flow().debounce());
+    TaskBuilder moved = new TaskBuilder(series.with(call.task().options()));
+    moved.dueAt =
+        debounce.dueAfterCall(series.dueAt(), series.submittedAt(), call.task().submittedAt());
+    return moved.done();
   }
 
   /** The lock keeps the admission behind this call. */

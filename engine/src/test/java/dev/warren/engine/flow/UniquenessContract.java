@@ -253,6 +253,25 @@ public abstract class UniquenessContract extends FlowFixture {
         .containsExactly("b");
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aShorterQuietTimeMakesTheSeriesRunEarlier(boolean inOneTransaction) {
+    NewRow first = call("t", "[1]", "'debounce':{'key':'d','quiet':60}");
+    NewRow newest = call("t", "[2]", SERIES);
+    if (inOneTransaction) {
+      store.add(List.of(first, newest));
+    } else {
+      submit(first);
+      assertThat(admit()).isEmpty();
+      submit(newest);
+    }
+
+    clock.tick(Duration.ofSeconds(2));
+
+    assertThat(claim()).extracting(Claim::args).containsExactly("[2]");
+    assertThat(rows("turn_request")).as("no timer is left to end a later wait").isZero();
+  }
+
   @Test
   void callsWithAnotherKeyAreAnotherSeries() {
     assertThat(submit(SERIES + ",'key':'a'")).isNotEqualTo(submit(SERIES + ",'key':'b'"));
