@@ -201,7 +201,8 @@ public interface StoredTasks {
   boolean cancel(TaskId<?> id);
 
   /**
-   * Stores the call of a finished task again, and returns the id of the new task.
+   * Stores the call of a finished task again, and returns the id of the new task. Each call does
+   * so, even for a task that has run again already; {@link #retryAll} leaves those out.
    *
    * @throws WarrenException.NoSuchTaskException if no task has this id
    * @throws WarrenException.TaskRefusedException if it has not finished, or its arguments are gone
