@@ -36,7 +36,7 @@ public final class PlanFormat {
 
   /**
    * A worker's task that deletes what erased tasks have left with it. Its arguments are the ids
-   * that own blobs, and those of {@code once} markers.
+   * that may own blobs, those of {@code once} markers, and whether there surely are blobs.
    */
   public static final String ERASE = "warren.erase";
 

@@ -55,11 +55,12 @@ record WorkerCopies(Database database) {
     List<UUID> ids = BulkBatches.ids(tasks);
     Set<UUID> owners = new HashSet<>(ids);
     owners.addAll(Families.groups(tasks));
-    owners.addAll(
+    List<UUID> duplicates = // no row tells whether they had blobs
         database
             .sql("select id from task_alias where task_id = any(:ids)", ids)
             .query(UUID.class)
-            .list());
+            .list();
+    owners.addAll(duplicates);
     Set<UUID> withBlobs = new HashSet<>();
     Set<BlobName> blobs = new HashSet<>();
     database
@@ -87,12 +88,14 @@ record WorkerCopies(Database database) {
         .collect(Collectors.groupingBy(StoredTask::queue))
         .forEach(
             (queue, its) -> {
-              if (isInPlan || its.stream().anyMatch(task -> withBlobs.contains(task.id()))) {
+              boolean hasBlobs =
+                  isInPlan || its.stream().anyMatch(task -> withBlobs.contains(task.id()));
+              if (hasBlobs || !duplicates.isEmpty()) {
                 Erasure.slices(List.copyOf(owners), IDS_OF_A_TASK)
-                    .forEach(some -> orders.add(order(queue, some, List.of(), now)));
+                    .forEach(some -> orders.add(order(queue, some, List.of(), hasBlobs, now)));
               }
               Erasure.slices(markers(its), IDS_OF_A_TASK)
-                  .forEach(some -> orders.add(order(queue, List.of(), some, now)));
+                  .forEach(some -> orders.add(order(queue, List.of(), some, false, now)));
             });
     return orders;
   }
@@ -125,7 +128,8 @@ record WorkerCopies(Database database) {
     return markers;
   }
 
-  private static NewRow order(String queue, List<UUID> owners, List<UUID> markers, Instant now) {
+  private static NewRow order(
+      String queue, List<UUID> owners, List<UUID> markers, boolean hasBlobs, Instant now) {
     TaskOptions options =
         new TaskOptions(
             null,
@@ -148,7 +152,7 @@ record WorkerCopies(Database database) {
             options,
             DatabaseTime.micros(now),
             null),
-        JsonMapper.shared().writeValueAsString(List.of(owners, markers)),
+        JsonMapper.shared().writeValueAsString(List.of(owners, markers, hasBlobs)),
         "{}");
   }
 

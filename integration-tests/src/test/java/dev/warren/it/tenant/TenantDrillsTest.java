@@ -29,6 +29,8 @@ import dev.warren.it.kit.PlainAmqp;
 import dev.warren.it.kit.ProducerProcess;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.WorkerProcess;
+import dev.warren.payload.BlobCodec;
+import dev.warren.payload.FolderBlobStore;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -75,6 +77,7 @@ class TenantDrillsTest {
 
   @AutoClose private static Warren warren;
   private static StoredTasks tasks;
+  private static String uri;
 
   private record Result(int exitCode, String out, String err) {
     JsonNode json() {
@@ -85,7 +88,7 @@ class TenantDrillsTest {
 
   @BeforeAll
   static void start() {
-    String uri = TestBroker.shared().newVirtualHost();
+    uri = TestBroker.shared().newVirtualHost();
     worker =
         WorkerProcess.on(uri)
             .queue("tasks")
@@ -295,6 +298,31 @@ class TenantDrillsTest {
   }
 
   @Test
+  void anErasureDeletesTheBlobOfACallThatALaterOneHasReplaced() throws Exception {
+    String eve = "eve@example.com";
+    try (Warren large =
+        Warren.connect(uri)
+            .codec(new BlobCodec(new FolderBlobStore(blobs), 100, Duration.ofDays(1)))) {
+      for (String text : List.of(eve.repeat(100), "short")) {
+        large
+            .stored()
+            .enqueue(
+                MAIL.with(text)
+                    .label("drill", "merged")
+                    .debounce("merged", Duration.ofDays(1), Duration.ofDays(1)));
+      }
+    }
+    awaitCount("label.drill:merged args.0:short", 1);
+    bulk("cancel", "label.drill:merged");
+    assertThat(placesOf(eve)).containsExactly("blob");
+
+    Result erased = run("bulk", "erase", "--search", "label.drill:merged", "--yes", "--wait");
+
+    assertThat(erased.exitCode).as(erased.err).isZero();
+    assertThat(placesOf(eve)).isEmpty();
+  }
+
+  @Test
   void anErasureReportsWhatItLeavesAndFails() {
     String bob = "bob@example.com";
     TaskId<?> waiting = tasks.enqueue(MAIL.with(bob).countdown(Duration.ofDays(1)));
@@ -313,7 +341,8 @@ class TenantDrillsTest {
 
   @Test
   void onlyAnErasureMakesAWorkerDeleteBlobs() {
-    TaskCall<Object> call = TaskRef.of("warren.erase", Object.class).with(List.of(), List.of());
+    TaskCall<Object> call =
+        TaskRef.of("warren.erase", Object.class).with(List.of(), List.of(), true);
 
     assertThat(run("task", "submit", "warren.erase", "[]", "[]").err).contains("Warren's own");
     assertThatThrownBy(() -> warren.pool().applyAsync(call).get(Deadline.TASK))

@@ -31,7 +31,7 @@ record EraseTask(Payloads payloads, Supplier<@Nullable OnceTransactions> transac
     if (StepLine.current() == null
         || !context.name().equals(PlanFormat.ERASE)
         || ((RunningTask) context).isPart()
-        || args.size() != 2) {
+        || args.size() != 3) {
       throw new TaskArgumentException("runs only for an erasure that an engine has begun");
     }
     OnceTransactions once = transactions.get();
@@ -39,7 +39,7 @@ record EraseTask(Payloads payloads, Supplier<@Nullable OnceTransactions> transac
       once.forget(WireFormat.strings(args.get(1)));
     }
     Set<String> owners = Set.copyOf(WireFormat.strings(args.get(0)));
-    if (!owners.isEmpty()) {
+    if (!owners.isEmpty() && (payloads.blobs() != null || args.get(2).asBoolean(true))) {
       deleteBlobs(owners);
     }
     return null;
