@@ -146,9 +146,6 @@ final class OutboxTasks extends ForwardingTasks {
 
   @Override
   public <R> AsyncResult<R> result(TaskId<R> id) {
-    if (Intake.of(others()).hasJustSent(id.uuid())) {
-      return super.result(id);
-    }
     List<RowKey> rows = committedRows(id);
     outbox.sender().announce(rows);
     return rows.isEmpty()

@@ -99,11 +99,6 @@ public interface Intake {
     return 0;
   }
 
-  /** Whether this process has just enqueued a new id at once, so that no outbox can have it. */
-  default boolean hasJustSent(UUID id) {
-    return false;
-  }
-
   /** Ends the watches, and the readers that wait for values and streams. New ones may begin. */
   default void endFollowers() {}
 

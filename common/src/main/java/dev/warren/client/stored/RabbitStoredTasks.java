@@ -40,7 +40,6 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -62,7 +61,6 @@ public final class RabbitStoredTasks implements StoredTasks, Intake, AutoCloseab
   private final IntakeSender sender;
   private final AwaitedResults results;
   private final Management management;
-  private final AtomicReferenceArray<UUID> justSent = new AtomicReferenceArray<>(1024); // by hash
   private final AtomicLong ends = new AtomicLong(); // of all followers
 
   /** Touches the broker only when it is first used. */
@@ -91,15 +89,6 @@ public final class RabbitStoredTasks implements StoredTasks, Intake, AutoCloseab
   @Override
   public CompletableFuture<Void> commit(Entry entry) {
     return evenIfRefused(entry, send(entry, Origin.OUTBOX));
-  }
-
-  @Override
-  public boolean hasJustSent(UUID id) {
-    return id.equals(justSent.get(place(id)));
-  }
-
-  private int place(UUID id) {
-    return Math.floorMod(id.hashCode(), justSent.length());
   }
 
   @Override
@@ -159,9 +148,6 @@ public final class RabbitStoredTasks implements StoredTasks, Intake, AutoCloseab
         ids.add(TaskId.of(entry.id().toString(), call.task()));
         if (!goesAnotherWay.test(entry)) {
           open.add(send(entry, Origin.CALLER));
-          if (call.id() == null && call.idempotencyKey() == null) {
-            justSent.set(place(entry.id()), entry.id());
-          }
         }
         if (open.size() == WINDOW) {
           EngineLine.await(open.remove());

@@ -48,7 +48,7 @@ public final class Database {
 
   private static final Logger log = LoggerFactory.getLogger(Database.class);
 
-  static final int STATEMENT_SECONDS = 3;
+  private static final int STATEMENT_SECONDS = 3;
   private static final long RETRY_NANOS = 3_000_000_000L;
   private static final String LOCK_TIMEOUT = "55P03";
   private static final int MOST_RETRIES = 3;
@@ -68,13 +68,8 @@ public final class Database {
     HikariDataSource pool = poolOf(source);
     this.postgres =
         pool != null && pool.getDataSource() instanceof PostgresConnections its ? its : null;
-    this.jdbc =
-        new JdbcTemplate(source) {
-          @Override
-          public int getQueryTimeout() {
-            return postgres != null && postgres.areSessionsLimited() ? -1 : STATEMENT_SECONDS;
-          }
-        };
+    this.jdbc = new JdbcTemplate(source);
+    jdbc.setQueryTimeout(STATEMENT_SECONDS);
     this.client = JdbcClient.create(jdbc);
     this.transactions = new TransactionTemplate(new JdbcTransactionManager(source));
   }

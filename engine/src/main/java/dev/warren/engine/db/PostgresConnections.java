@@ -33,13 +33,8 @@ final class PostgresConnections extends DelegatingDataSource {
           then set_config('transaction_timeout', '12s', true) end
       """;
 
-  /**
-   * The same for a session that is the store's own, whose transactions then need none. The server
-   * also limits its statements, which saves the driver a timer for each.
-   */
-  static final String LIMIT_SESSION =
-      LIMIT_TRANSACTION.replace("s', true)", "s', false)")
-          + ", set_config('statement_timeout', '%ds', false)".formatted(Database.STATEMENT_SECONDS);
+  /** The same for a session that is the store's own, whose transactions then need none. */
+  static final String LIMIT_SESSION = LIMIT_TRANSACTION.replace("s', true)", "s', false)");
 
   /**
    * PostgreSQL keeps a plan that it made for an empty table, which reads all of it, until the table

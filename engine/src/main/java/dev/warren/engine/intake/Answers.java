@@ -2,6 +2,7 @@ package dev.warren.engine.intake;
 
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.TaskSender;
+import dev.warren.rabbit.connection.Threads;
 import dev.warren.rabbit.publish.PublishOutcome;
 import dev.warren.rabbit.reply.ReplyCoalescer;
 import dev.warren.wire.ReplyMessage;
@@ -10,15 +11,19 @@ import dev.warren.wire.TaskStatus;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.codec.WireMessage;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Sends replies to clients. Thread-safe; never blocks. */
-final class Answers {
+final class Answers implements AutoCloseable {
 
   private final TaskSender sender;
   private final ReplyCoalescer shared;
   private final WireFormat wire;
+
+  /** A client's code follows an answer, and must not run on a thread that records results. */
+  private final ScheduledExecutorService toOwnClient = Threads.scheduler("warren-answers");
 
   Answers(Broker broker, WireFormat wire) {
     this.sender = new TaskSender(broker, wire);
@@ -55,8 +60,13 @@ final class Answers {
     if (within == null) {
       var unused = shared.publish(to.queue(), message, true);
     } else {
-      within.accept(message);
+      Threads.later(toOwnClient, 0, () -> within.accept(message));
     }
+  }
+
+  @Override
+  public void close() {
+    toOwnClient.shutdown();
   }
 
   /** Sends the reply of a task to a Celery client, which does not ask again. */

@@ -3,17 +3,14 @@ package dev.warren.engine.intake;
 import dev.warren.engine.db.GroupCommit;
 import dev.warren.engine.intake.ClientRequests.Request;
 import dev.warren.rabbit.OwnEngine;
-import dev.warren.rabbit.connection.Threads;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.codec.WireMessage;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
-import tools.jackson.databind.JsonNode;
 
 /**
  * Takes the new tasks, steps and requests of the engine's own application, without the broker. They
@@ -29,12 +26,6 @@ final class OwnDoor implements OwnEngine.Door, AutoCloseable {
   private final WireFormat wire;
   private final GroupCommit<List<Offer>, Boolean> offers;
   private final GroupCommit<Request, Boolean> steps;
-
-  /**
-   * A client's code may follow an answer, and must not run on a thread that records results. The
-   * answers to new tasks and to steps only wake their callers.
-   */
-  private final ScheduledExecutorService toClient = Threads.scheduler("warren-answers");
 
   OwnDoor(IntakeWriter writer, ClientRequests requests, Answers answers, WireFormat wire) {
     this.requests = requests;
@@ -61,12 +52,11 @@ final class OwnDoor implements OwnEngine.Door, AutoCloseable {
 
   @Override
   public void ask(WireMessage message, Consumer<WireMessage> within) {
-    JsonNode body = Objects.requireNonNull(wire.intake().body(message).value());
-    Request request = new Request(sender(message, within), body);
+    Request request =
+        new Request(
+            sender(message, within), Objects.requireNonNull(wire.intake().body(message).value()));
     if (!StepRequests.is(request)) {
-      Consumer<WireMessage> apart =
-          answer -> Threads.later(toClient, 0, () -> within.accept(answer));
-      requests.answerApart(new Request(sender(message, apart), body));
+      requests.answerApart(request);
       return;
     }
     var unused =
@@ -93,6 +83,5 @@ final class OwnDoor implements OwnEngine.Door, AutoCloseable {
   public void close() {
     offers.close();
     steps.close();
-    toClient.shutdown();
   }
 }
