@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  *
  * <p>Arguments beside those of {@link Benchmark}: {@code libraries} (the class path of such an
  * application), {@code callers} (32), {@code batch} (30000), and {@code parts}: some of {@code
- * calls,batch,one,paced,queue,steps}. The part {@code tune} compares the {@code tunings} of {@link
+ * calls,batch,one,queue,steps}. The part {@code tune} compares the {@code tunings} of {@link
  * DbSchedulerOneJvm}.
  */
 final class PeerBenchmark {
@@ -41,8 +41,7 @@ final class PeerBenchmark {
 
   void run() throws Exception {
     System.out.println("Logs: " + folder);
-    List<String> parts =
-        new ArrayList<>(arguments.list("parts", "calls,batch,one,paced,queue,steps"));
+    List<String> parts = new ArrayList<>(arguments.list("parts", "calls,batch,one,queue,steps"));
     try {
       if (parts.remove("tune")) {
         tune();
@@ -72,11 +71,7 @@ final class PeerBenchmark {
   }
 
   private void steps() throws Exception {
-    Program dbos =
-        started(
-            new Program("DBOS", RemoteClient.peer(arguments, folder, DurableLoad.DBOS_SIDE), false),
-            StoredLoad.STEPS,
-            warmUp.dividedBy(2));
+    Program dbos = dbos(DurableLoad.DBOS_SIDE, StoredLoad.STEPS, callers);
     List<Program> all = beside(dbos, warren(StoredLoad.STEPS, callers));
     measure("three steps, " + callers + " callers that wait", all, StoredLoad.STEPS, callers);
     measure("three steps, one at a time", all, StoredLoad.STEPS, 1);
@@ -84,19 +79,29 @@ final class PeerBenchmark {
 
   private void plain(List<String> parts) throws Exception {
     List<Program> warren = warren(StoredLoad.CALLS, StoredBenchmark.SLOTS);
-    List<Program> loaded = beside(dbScheduler(StoredLoad.FOR_RATE), warren);
-    List<Program> woken = beside(dbScheduler(StoredLoad.FOR_LATENCY), warren);
+    int batch = arguments.number("batch", 30_000);
     for (String part : parts) {
+      Program peer =
+          switch (part) {
+            case StoredLoad.CALLS -> dbScheduler(StoredLoad.FOR_RATE);
+            case StoredLoad.BATCH -> dbScheduler(StoredLoad.FOR_BATCH);
+            case StoredLoad.ONE -> dbScheduler(StoredLoad.FOR_LATENCY);
+            case "queue" -> dbos(DbosQueueLoad.KIND, StoredLoad.ONE, 1);
+            default -> throw new IllegalArgumentException("no part: " + part);
+          };
+      List<Program> all = beside(peer, warren);
       switch (part) {
         case StoredLoad.CALLS ->
-            measure("one task a call, " + callers + " callers", loaded, part, callers);
-        case StoredLoad.BATCH ->
-            measure("all tasks in one call", loaded, part, arguments.number("batch", 30_000));
-        case StoredLoad.ONE -> measure("one at a time, from the call to its end", woken, part, 1);
-        case StoredLoad.PACED -> paced(woken);
-        case "queue" -> besideQueue(warren.get(1));
-        default -> throw new IllegalArgumentException("no part: " + part);
+            measure("one task a call, " + callers + " callers", all, part, callers);
+        case StoredLoad.BATCH -> measure("all tasks in one call", all, part, batch);
+        case StoredLoad.ONE -> {
+          measure("one at a time, from the call to its end", all, part, 1);
+          paced(all);
+        }
+        default -> measure("one at a time through a queue", all, StoredLoad.ONE, 1);
       }
+      running.remove(peer);
+      peer.client.close(); // its polls would disturb the other parts
     }
   }
 
@@ -111,13 +116,11 @@ final class PeerBenchmark {
         arguments, report, "calls arrive at half of each side's highest rate", "tasks/s", sides);
   }
 
-  /** Its polls would disturb the other parts. */
-  private void besideQueue(Program warren) throws Exception {
-    try (RemoteClient client = RemoteClient.peer(arguments, folder, DbosQueueLoad.KIND)) {
-      client.round(StoredLoad.ONE, 1, warmUp.dividedBy(3));
-      List<Program> both = List.of(new Program("DBOS", client, false), warren);
-      measure("one at a time through a queue", both, StoredLoad.ONE, 1);
-    }
+  private Program dbos(String kind, String way, int size) throws IOException {
+    Program dbos = new Program("DBOS", RemoteClient.peer(arguments, folder, kind), false);
+    running.add(dbos);
+    dbos.client.round(way, size, warmUp.dividedBy(2));
+    return dbos;
   }
 
   private Program dbScheduler(String tuning) throws IOException {

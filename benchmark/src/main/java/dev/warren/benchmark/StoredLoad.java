@@ -34,9 +34,10 @@ final class StoredLoad implements Load {
   static final String PACED = "paced";
 
   /** The best tunings of {@link DbSchedulerOneJvm} that {@link PeerBenchmark} finds. */
-  static final String FOR_RATE = "20-50-20-poll";
+  static final String FOR_RATE = "8-10-20-poll";
 
-  static final String FOR_LATENCY = "20-50-20-wake";
+  static final String FOR_BATCH = "32-50-100-poll";
+  static final String FOR_LATENCY = "4-10-20-wake";
 
   /** The size of its round is the number of tasks a second. */
   static final String STEADY = "steady";

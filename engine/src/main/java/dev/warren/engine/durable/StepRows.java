@@ -161,7 +161,7 @@ final class StepRows implements StepTables {
                     TurnRequests.Request.of(task.id(), TurnRequests.Kind.TURN, shown(task).dueAt()))
             .toList());
     if (!inTurn.isEmpty()) {
-      after.wakeAdmission(false);
+      after.wakeAdmission(inTurn.stream().allMatch(task -> task.state() == TaskState.STARTED));
     }
   }
 
