@@ -58,7 +58,7 @@ public record WarrenSettings(
    * What a client reports to monitors of Celery.
    *
    * @param sent whether the client sends Celery's event task-sent, with the arguments, for each
-   *     task. Monitors, and producers that observe tasks, then show tasks that no worker has taken
+   *     task. Monitors, and engines that observe tasks, then show tasks that no worker has taken
    *     yet. The client needs the permission to write to the exchange celeryev. Default: false
    */
   public record Events(Boolean sent) {

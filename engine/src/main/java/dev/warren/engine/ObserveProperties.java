@@ -8,11 +8,11 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
  * Which events of workers the producer listens to (also {@code warren.producer.*}). A null value
  * gets its default here. An invalid value stops the start with an error that names the property.
  *
- * @param observe which events of workers the producer reads. With tasks, it also shows the tasks of
+ * @param observe which events of workers the engine reads. With tasks, it also shows the tasks of
  *     Java clients and Python programs, for a day. All workers then send their tasks' arguments to
- *     the exchange celeryev, which costs throughput. With off, the producer knows no workers.
+ *     the exchange celeryev, which costs throughput. With off, the engine knows no workers.
  *     Default: workers
- * @param observeRate how many observed tasks per second the producer stores. Of further ones it
+ * @param observeRate how many observed tasks per second the engine stores. Of further ones it
  *     stores those that fail, are retried or cancelled. Default: 500
  */
 @ConfigurationProperties("warren.producer")

@@ -12,14 +12,14 @@ import org.springframework.util.unit.DataSize;
  * The producer's settings ({@code warren.producer.*}). A null value gets its default here. An
  * invalid value stops the start with an error that names the property.
  *
- * @param retention how long the producer keeps a finished task, its result and its idempotency key.
+ * @param retention how long the engine keeps a finished task, its result and its idempotency key.
  *     After that the id is unknown (404). Unfinished tasks are kept. At most 366d. Default: 7d
  * @param maxFinishedBytes the size of the arguments, results, streams and traces of all finished
- *     tasks in the database. Above it, the producer removes them, those of the oldest tasks first;
- *     the tasks remain, with resultRemoved. The producer checks the size every 30 s, or less often
+ *     tasks in the database. Above it, the engine removes them, those of the oldest tasks first;
+ *     the tasks remain, with resultRemoved. The engine checks the size every 30 s, or less often
  *     if that takes long. Default: 10GB
- * @param maxTasks the number of unfinished tasks in the database, over all producers. Further tasks
- *     get 503 store-full. Producers count periodically, so several of them may exceed the bound for
+ * @param maxTasks the number of unfinished tasks in the database, over all engines. Further tasks
+ *     get 503 store-full. Engines count periodically, so several of them may exceed the bound for
  *     some seconds. Default: 1000000
  * @param maxWait the maximum wait that a caller may request with ?wait=. At most 10m. Default: 60s
  * @param maxWaiters how many calls may wait for a result or read events at a time. Each uses a

@@ -15,7 +15,7 @@ import org.springframework.boot.convert.DurationStyle;
  *
  * @param contextLabels the values of a caller's context that become labels of its tasks, such as
  *     tenant: keys of warren.context.mdc, principal, locale, or names of headers. Default: none
- * @param taskRetention how long the producer keeps finished tasks of a name, in place of retention:
+ * @param taskRetention how long the engine keeps finished tasks of a name, in place of retention:
  *     task-retention.[mail.send].succeeded=1h. The outcomes are succeeded, failed, revoked, expired
  *     and any; the name [*] stands for all others. At most 366d. Default: none
  */
