@@ -29,8 +29,8 @@ import java.util.stream.StreamSupport;
  * application's database, so that the task runs only if the transaction commits. Without an outbox,
  * and in a read-only transaction, it throws {@link IllegalStateException}.
  *
- * <p>Calls reach the engine through the broker. An engine in the same application answers all but
- * {@code enqueue} without it. Those that need its answer throw {@link
+ * <p>Calls reach the engine through the broker. An engine in the same application takes most of
+ * them without it. Those that need its answer throw {@link
  * WarrenException.EngineUnavailableException} if there is none within 5 s.
  */
 public interface StoredTasks {
