@@ -16,8 +16,8 @@ import org.springframework.util.unit.DataSize;
  *     After that the id is unknown (404). Unfinished tasks are kept. At most 366d. Default: 7d
  * @param maxFinishedBytes the size of the arguments, results, streams and traces of all finished
  *     tasks in the database. Above it, the engine removes them, those of the oldest tasks first;
- *     the tasks remain, with resultRemoved. The engine checks the size every 30 s, or less often
- *     if that takes long. Default: 10GB
+ *     the tasks remain, with resultRemoved. The engine checks the size every 30 s, or less often if
+ *     that takes long. Default: 10GB
  * @param maxTasks the number of unfinished tasks in the database, over all engines. Further tasks
  *     get 503 store-full. Engines count periodically, so several of them may exceed the bound for
  *     some seconds. Default: 1000000

@@ -14,11 +14,10 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
  * @param poll how often the engine looks for ticks that are due, which is also how late they
  *     usually are. From 100ms to 10s. Default: 1s
  * @param zone the time zone of schedules without one of their own. Default: UTC
- * @param fromCode whether the engine takes over schedules that the code of workers declares. If
- *     two databases share a virtual host, set it to false in one of them, or both fire. Default:
- *     true
- * @param runRetention how long the engine keeps what became of a tick, 1,000 entries of a
- *     schedule at most. At most 366d. Default: 30d
+ * @param fromCode whether the engine takes over schedules that the code of workers declares. If two
+ *     databases share a virtual host, set it to false in one of them, or both fire. Default: true
+ * @param runRetention how long the engine keeps what became of a tick, 1,000 entries of a schedule
+ *     at most. At most 366d. Default: 30d
  */
 @ConfigurationProperties("warren.producer.schedules")
 public record SchedulesProperties(

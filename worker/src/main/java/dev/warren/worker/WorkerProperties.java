@@ -64,8 +64,8 @@ import org.springframework.util.unit.DataSize;
  *     sends its own heartbeat. Default: false
  * @param declareSchedules whether engines take over the schedules in the code of this worker. Set
  *     it to false in a worker that only tries new code out. Default: true
- * @param captureLogs whose latest log lines engines get with the result of a stored task: those
- *     of failed attempts, of all, or none (off). Up to 200 lines and 32 kB of an attempt. Needs
+ * @param captureLogs whose latest log lines engines get with the result of a stored task: those of
+ *     failed attempts, of all, or none (off). Up to 200 lines and 32 kB of an attempt. Needs
  *     Logback. Default: failed
  * @param control the remote-control commands that the worker obeys
  * @param celery counterparts of Celery's own worker settings
