@@ -169,14 +169,19 @@ final class EngineLine implements ReplyListener.Handler, SharedRequests.Line, Au
   }
 
   private boolean askedOwnEngine(Operation operation, Map<String, ?> members, String id) {
-    OwnEngine.Door door =
-        isOfClient
-            ? broker.ownEngine().door()
-            : operation == Operation.STEP || operation == Operation.STRICT_STEP ? shortcut() : null;
+    OwnEngine.Door door = doorFor(operation);
     if (door != null) {
       door.ask(wire.intake().request(operation, members, id, ""), this::onOwnReply);
     }
     return door != null;
+  }
+
+  /** A client always asks its own engine. A worker sends only steps there, while that succeeds. */
+  private OwnEngine.@Nullable Door doorFor(Operation operation) {
+    if (isOfClient) {
+      return broker.ownEngine().door();
+    }
+    return operation == Operation.STEP || operation == Operation.STRICT_STEP ? shortcut() : null;
   }
 
   private OwnEngine.@Nullable Door shortcut() {
