@@ -25,6 +25,8 @@ import org.springframework.dao.DataIntegrityViolationException;
 import org.springframework.dao.QueryTimeoutException;
 import org.springframework.jdbc.core.BatchPreparedStatementSetter;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.core.PreparedStatementCreator;
+import org.springframework.jdbc.core.PreparedStatementSetter;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.CannotCreateTransactionException;
@@ -42,6 +44,7 @@ import org.springframework.transaction.support.TransactionTemplate;
  *       lock) is retried up to three times within 3 s.
  *   <li><b>I3</b> A statement takes at most 3 s.
  *   <li><b>I4</b> PostgreSQL ends a transaction that stands still for 8 s.
+ *   <li><b>I5</b> A file of H2 has one writer at a time; see {@link WriteTurns}.
  * </ol>
  */
 public final class Database {
@@ -60,6 +63,7 @@ public final class Database {
   private static final ThreadLocal<@Nullable List<Runnable>> AFTER_COMMIT = new ThreadLocal<>();
 
   private final @Nullable PostgresConnections postgres;
+  private final WriteTurns turns;
   private final JdbcTemplate jdbc;
   private final JdbcClient client;
   private final TransactionTemplate transactions;
@@ -68,7 +72,16 @@ public final class Database {
     HikariDataSource pool = poolOf(source);
     this.postgres =
         pool != null && pool.getDataSource() instanceof PostgresConnections its ? its : null;
-    this.jdbc = new JdbcTemplate(source);
+    this.turns = new WriteTurns(pool);
+    this.jdbc =
+        new JdbcTemplate(source) {
+          /** Outside a transaction, a statement is one of its own. */
+          @Override
+          protected int update(
+              PreparedStatementCreator statement, @Nullable PreparedStatementSetter values) {
+            return turns.take(() -> super.update(statement, values));
+          }
+        };
     jdbc.setQueryTimeout(STATEMENT_SECONDS);
     this.client = JdbcClient.create(jdbc);
     this.transactions = new TransactionTemplate(new JdbcTransactionManager(source));
@@ -143,6 +156,10 @@ public final class Database {
     }
   }
 
+  WriteTurns turns() {
+    return turns;
+  }
+
   /** Runs an action once this thread's transaction has committed, and has left its connection. */
   public static void afterCommit(Runnable action) {
     Objects.requireNonNull(AFTER_COMMIT.get(), "there is no transaction").add(action);
@@ -156,7 +173,7 @@ public final class Database {
     AFTER_COMMIT.set(actions);
     T done;
     try {
-      done = once(work);
+      done = turns.take(() -> once(work));
     } finally {
       AFTER_COMMIT.remove();
     }

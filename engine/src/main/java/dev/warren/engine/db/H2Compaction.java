@@ -36,11 +36,13 @@ public final class H2Compaction {
   private static final Duration CLOSE_LIMIT = Duration.ofSeconds(5);
 
   private final HikariDataSource pool;
+  private final WriteTurns turns;
   private final OncePerMinute logLimit = new OncePerMinute();
   private final ScheduledExecutorService thread = Threads.scheduler("warren-h2-compaction");
 
-  public H2Compaction(HikariDataSource pool) {
+  public H2Compaction(HikariDataSource pool, Database database) {
     this.pool = pool;
+    this.turns = database.turns();
   }
 
   /** Does nothing for another database. */
@@ -63,7 +65,7 @@ public final class H2Compaction {
     }
   }
 
-  private static void compact(MVStore store) {
+  private void compact(MVStore store) {
     if (store.getAutoCommitDelay() != 0
         || store.isReadOnly()
         || !(store.getFileStore() instanceof RandomAccessStore file)) {
@@ -75,13 +77,17 @@ public final class H2Compaction {
     MVStore.TxCounter before = store.registerVersionUsage();
     try {
       if (store.compact(FULL_PERCENT, BYTES_AT_ONCE)) {
-        store.commit();
+        turns.take(store::commit);
         store.sync();
       }
     } finally {
       store.deregisterVersionUsage(before);
     }
-    file.compactMoveChunks(FULL_PERCENT, BYTES_AT_ONCE, store);
+    turns.take(
+        () -> {
+          file.compactMoveChunks(FULL_PERCENT, BYTES_AT_ONCE, store); // commits, too
+          return null;
+        });
   }
 
   void close() throws InterruptedException {

@@ -132,7 +132,7 @@ class StoreConfiguration {
   @Bean(initMethod = "start", destroyMethod = "close")
   @DependsOnDatabaseInitialization
   @ConditionalOnClass(name = "org.h2.Driver")
-  H2Compaction storeCompaction(HikariDataSource source) {
-    return new H2Compaction(source);
+  H2Compaction storeCompaction(HikariDataSource source, Database database) {
+    return new H2Compaction(source, database);
   }
 }

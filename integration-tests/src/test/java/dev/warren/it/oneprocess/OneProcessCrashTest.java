@@ -173,13 +173,14 @@ class OneProcessCrashTest {
   }
 
   private static JsonNode awaitEnd(Rest rest, String id) {
-    return Deadline.awaitValue(
+    Deadline.awaitAsserted(
         "task " + id + " ends",
         Deadline.TASK,
         () -> {
           JsonNode task = rest.get(TASKS + "/" + id + "?wait=1s").json();
-          return task.path("state").asString("").matches("SUCCEEDED|FAILED") ? task : null;
+          assertThat(task.path("state").asString("")).as("%s", task).matches("SUCCEEDED|FAILED");
         });
+    return rest.get(TASKS + "/" + id).json();
   }
 
   private static List<String> effects(Rest rest, String what) {
