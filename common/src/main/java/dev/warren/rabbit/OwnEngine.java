@@ -30,6 +30,7 @@ public final class OwnEngine {
   private volatile @Nullable Runnable starter; // set once
   private volatile @Nullable Door door; // written by the thread that starts or stops the engine
   private volatile boolean hasStopped;
+  private volatile boolean givesWay; // written by one thread of the engine
   private volatile Deadline rests = Deadline.in(Duration.ZERO); // written by any caller
 
   /**
@@ -91,7 +92,17 @@ public final class OwnEngine {
 
   /** As {@link #door}, for work that any engine can do: null for a while after {@link #failed}. */
   public @Nullable Door shortcut() {
-    return rests.hasPassed() ? door : null;
+    return rests.hasPassed() ? workingDoor() : null;
+  }
+
+  /** Notes whether the engine lacks its database, while another engine of the store runs. */
+  public void givesWay(boolean does) {
+    givesWay = does;
+  }
+
+  /** As {@link #door}, but null while the engine {@link #givesWay}. */
+  public @Nullable Door workingDoor() {
+    return givesWay ? null : door;
   }
 
   /** Notes that the engine has not done such work, perhaps because it alone lacks the database. */

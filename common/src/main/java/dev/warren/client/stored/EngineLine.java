@@ -176,10 +176,14 @@ final class EngineLine implements ReplyListener.Handler, SharedRequests.Line, Au
     return door != null;
   }
 
-  /** A client always asks its own engine. A worker sends only steps there, while that succeeds. */
+  /**
+   * A client asks its own engine, unless that gives way and the request needs no permission. A
+   * worker sends only steps there, while that succeeds.
+   */
   private OwnEngine.@Nullable Door doorFor(Operation operation) {
     if (isOfClient) {
-      return broker.ownEngine().door();
+      boolean needsTrust = operation == Operation.MANAGE || operation == Operation.TAKE;
+      return needsTrust ? broker.ownEngine().door() : broker.ownEngine().workingDoor();
     }
     return operation == Operation.STEP || operation == Operation.STRICT_STEP ? shortcut() : null;
   }
@@ -331,6 +335,11 @@ final class EngineLine implements ReplyListener.Handler, SharedRequests.Line, Au
     if (why instanceof NoSuchQueueException && isInProcess()) {
       return new EngineUnavailableException(
           "stored tasks need an engine, and this process runs none; use warren-spring-boot-starter with a database, or RabbitMQ and a producer");
+    }
+    if (why instanceof NoSuchQueueException && broker.ownEngine().exists()) {
+      return new EngineUnavailableException(
+          "the engine of this application has not declared queue '%s' yet; at the first start, call Warren after the beans are created, as in an ApplicationRunner"
+              .formatted(queue));
     }
     if (why instanceof NoSuchQueueException) {
       return new EngineUnavailableException(

@@ -209,6 +209,19 @@ public final class ReplyBatches implements AutoCloseable {
     return ready + (running == null ? 0L : running.unhandled());
   }
 
+  /**
+   * The number of processes that consume the queue. Blocks for one call to the broker.
+   *
+   * @throws BrokerUnavailableException if the broker does not answer
+   */
+  public int consumers() {
+    return QueueInspection.sizeOf(
+            queue, () -> QueueInspection.counts(link.connection(), List.of(queue)))
+        .stream()
+        .mapToInt(QueueInspection.Count::consumers)
+        .sum();
+  }
+
   /** Stops consuming, as {@link #stop}. */
   @Override
   public void close() {

@@ -1,9 +1,11 @@
 package dev.warren.engine.db;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.warren.rabbit.connection.Deadline;
 import dev.warren.rabbit.connection.OncePerMinute;
 import dev.warren.rabbit.connection.Threads;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.ScheduledExecutorService;
@@ -39,6 +41,7 @@ public final class StoreHealth implements HealthIndicator, AutoCloseable {
   private final ScheduledExecutorService timer = Threads.scheduler("warren-store-check");
   private final OncePerMinute logLimit = new OncePerMinute();
   private volatile @Nullable String refusal; // written by the one thread that asks
+  private volatile @Nullable Deadline due; // the same; null between checks
 
   public StoreHealth(HikariDataSource pool) {
     this.pool = pool;
@@ -54,6 +57,12 @@ public final class StoreHealth implements HealthIndicator, AutoCloseable {
   /** Why the database refused the last check; null if it accepted it. Never blocks. */
   public @Nullable String refusal() {
     return refusal;
+  }
+
+  /** Whether the database refused the last check, or is late with its answer. Never blocks. */
+  public boolean isAway() {
+    Deadline answer = due;
+    return refusal != null || (answer != null && answer.hasPassed());
   }
 
   @Override
@@ -89,11 +98,14 @@ public final class StoreHealth implements HealthIndicator, AutoCloseable {
   }
 
   private boolean ask() {
+    due = Deadline.in(Duration.ofMillis(ANSWER_MILLIS));
     try {
       jdbc.update("update task_group set items = items where 1 = 0");
     } catch (DataAccessException e) {
       refused(e.getMostSpecificCause());
       throw e;
+    } finally {
+      due = null;
     }
     if (refusal != null) {
       log.info("The database accepts writes again");

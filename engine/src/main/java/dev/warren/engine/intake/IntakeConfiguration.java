@@ -3,6 +3,8 @@ package dev.warren.engine.intake;
 import dev.warren.engine.ClientPermissions;
 import dev.warren.engine.ProducerProperties;
 import dev.warren.engine.accept.TaskReader;
+import dev.warren.engine.db.StoreHealth;
+import dev.warren.engine.result.ResultConsumer;
 import dev.warren.engine.result.ResultQueue;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.CeleryCommandListener;
@@ -12,6 +14,7 @@ import dev.warren.wire.WireFormat;
 import java.time.Clock;
 import java.util.List;
 import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -88,6 +91,17 @@ public class IntakeConfiguration {
                 queues.<Offer>consumer(intake, store, new OfferReader(wire)::read, writer::write),
                 queues.<ClientRequests.Request>consumer(
                     IntakeTopology.requests(intake), store, requests::read, requests::answer)));
+  }
+
+  /** The test kit has no classes of health. */
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnClass(name = "org.springframework.boot.health.contributor.HealthIndicator")
+  static class WithHealth {
+    @Bean(initMethod = "start", destroyMethod = "close")
+    GivingWay givingWay(
+        StoreHealth store, ResultConsumer results, IntakeConsumers intake, Broker broker) {
+      return new GivingWay(store::isAway, results, intake, broker.ownEngine());
+    }
   }
 
   @Bean(initMethod = "start", destroyMethod = "close")

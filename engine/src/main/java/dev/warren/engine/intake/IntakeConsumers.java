@@ -45,6 +45,7 @@ public final class IntakeConsumers implements AutoCloseable {
   private List<BatchConsumer<?>> running = List.of(); // guarded by this, as are the next two
   private @Nullable Class<?> refusal;
   private boolean isClosed;
+  private volatile @Nullable String owner; // set once, when the consumers have started
 
   /**
    * @param isNewStore whether the store has no task, so that it may replace one that is gone
@@ -76,6 +77,7 @@ public final class IntakeConsumers implements AutoCloseable {
       queues.claim(store, refusal == null && isNewStore.getAsBoolean());
       running = consumers.apply(store);
       awaitOpen();
+      owner = store;
       barrier.hasIntake(true);
       if (refusal != null) {
         log.info("Consuming queue '{}'", intake);
@@ -118,6 +120,28 @@ public final class IntakeConsumers implements AutoCloseable {
     refusal = failure.getClass();
     barrier.hasIntake(false);
     Threads.later(starter, WHILE_REFUSED.toMillis(), this::start);
+  }
+
+  /** Whether the intake is known to be this store's. */
+  boolean isConsumed() {
+    return owner != null;
+  }
+
+  /** Hands back what it has not handled, and takes no more until {@link #resume}. */
+  synchronized void pause() {
+    running.forEach(BatchConsumer::stop);
+    running = List.of();
+  }
+
+  synchronized void resume() {
+    String store = owner;
+    if (store != null && running.isEmpty() && !isClosed) {
+      running = consumers.apply(store);
+      running.forEach(
+          consumer -> {
+            var unused = consumer.start(); // it tries again by itself
+          });
+    }
   }
 
   @Override

@@ -93,6 +93,33 @@ public final class ResultConsumer implements AutoCloseable {
     return true;
   }
 
+  /**
+   * The number of engines that consume the store's replies; 0 before this one has started.
+   *
+   * @throws BrokerUnavailableException if the broker does not answer
+   */
+  public int consumers() {
+    ReplyBatches known;
+    synchronized (this) {
+      known = results;
+    }
+    return known == null ? 0 : known.consumers();
+  }
+
+  /** Hands back the replies that are not recorded, and takes no more until {@link #resume}. */
+  public synchronized void pause() {
+    if (results != null) {
+      results.stop();
+    }
+  }
+
+  /** Takes replies again. */
+  public synchronized void resume() {
+    if (results != null && !closed) {
+      results.start();
+    }
+  }
+
   @Override
   public void close() {
     starter.shutdownNow();

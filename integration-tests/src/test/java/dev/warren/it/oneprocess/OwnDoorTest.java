@@ -5,6 +5,7 @@ import static dev.warren.it.oneprocess.Chores.PLAIN;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.warren.StoredTasks;
 import dev.warren.TaskId;
 import dev.warren.WarrenException.TaskRefusedException;
 import dev.warren.engine.intake.IntakeConsumers;
@@ -68,5 +69,22 @@ class OwnDoorTest {
 
     assertThat(one.result(id)).isEqualTo("j");
     assertThat(one.count("j", "once")).isEqualTo(1);
+  }
+
+  static class TooEarly {
+    TooEarly(StoredTasks tasks) {
+      tasks.enqueue(PLAIN.with("early"));
+    }
+  }
+
+  @Test
+  void aCallBeforeTheFirstStartOfTheEngineIsToldWhenToCome() {
+    try (Instance fresh = new Instance(Instance.newH2())) {
+      fresh.onRabbit(TestBroker.shared().newVirtualHost());
+
+      assertThatThrownBy(() -> fresh.start(TooEarly.class))
+          .rootCause()
+          .hasMessageContaining("ApplicationRunner");
+    }
   }
 }
