@@ -326,6 +326,12 @@
 
   <profiles>
     <profile>
+      <id>embeddings</id>
+      <modules>
+        <module>examples/embeddings</module>
+      </modules>
+    </profile>
+    <profile>
       <!-- ./warren test -Dit.test=QueueTest: one integration test, without all unit tests before it. -->
       <id>one-integration-test</id>
       <activation>

@@ -3,7 +3,11 @@ package dev.warren;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.NoSuchElementException;
+import java.util.Spliterator;
+import java.util.Spliterators;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,6 +52,16 @@ public interface ResultStream<R> extends Iterator<R>, AutoCloseable {
    * @throws InterruptedException if interrupted while waiting
    */
   @Nullable R next(Duration timeout) throws TimeoutException, InterruptedException;
+
+  /**
+   * Returns the remaining results as a {@link Stream}, which throws at the first item that has
+   * failed. Closing it closes this stream.
+   */
+  default Stream<@Nullable R> stream() {
+    return StreamSupport.<@Nullable R>stream(
+            Spliterators.spliteratorUnknownSize(this, Spliterator.ORDERED), false)
+        .onClose(this::close);
+  }
 
   /** Ends the stream. Closing twice has no effect. */
   @Override

@@ -14,6 +14,7 @@ import java.util.concurrent.Flow;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tasks that an engine keeps in its database, as it keeps those of the REST API. They outlive this
@@ -76,6 +77,45 @@ public interface StoredTasks {
    * @throws WarrenException as {@link #enqueue}, for the first call that fails
    */
   <R> List<TaskId<R>> enqueueAll(Iterable<? extends TaskCall<R>> calls);
+
+  /** As {@link #map(TaskCall, Iterable)}, for a call without options. */
+  default <R> StoredMap<R> map(TaskRef<R> task, Iterable<? extends @Nullable Object> items) {
+    return map(task.with(), items);
+  }
+
+  /**
+   * As {@link #map(TaskCall, Iterable, int)}, with chunks of 100 items. Under a limit or in order,
+   * each item travels alone.
+   */
+  default <R> StoredMap<R> map(TaskCall<R> call, Iterable<? extends @Nullable Object> items) {
+    return map(call, items, 0);
+  }
+
+  /**
+   * Stores a call for each of any number of items, which are read as they are sent. Blocks until
+   * all are stored; none runs before. This is no part of the caller's transaction.
+   *
+   * <p>If a map has the call's {@link TaskCall#idempotencyKey} already, returns that map and reads
+   * no item. So a program that is started again finds its map.
+   *
+   * @param call each item follows its arguments. Its retries count for each item, and its time
+   *     limits for each chunk
+   * @param chunkSize items in a message, at most 1,000; 0 for the default
+   * @throws IllegalArgumentException if the call has keyword arguments or an id
+   * @throws WarrenException.TaskRefusedException if an option is wrong, or the store is full
+   * @throws WarrenException.EngineUnavailableException if no engine answers for the publish timeout
+   * @throws WarrenException.OutcomeUnknownException if the last answer was lost, so that the map
+   *     may run
+   */
+  default <R> StoredMap<R> map(
+      TaskCall<R> call, Iterable<? extends @Nullable Object> items, int chunkSize) {
+    throw unsupported("map");
+  }
+
+  /** Returns the map or the group of an id; empty if there is none, or it finished too long ago. */
+  default <R> Optional<StoredMap<R>> findMap(String id, TaskRef<R> task) {
+    throw unsupported("findMap");
+  }
 
   /** Returns a task as it is now; empty if no task has this id, or it finished too long ago. */
   <R> Optional<TaskStatus<R>> find(TaskId<R> id);

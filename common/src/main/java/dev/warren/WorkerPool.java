@@ -245,6 +245,17 @@ public interface WorkerPool {
   <R> ResultStream<R> imapUnordered(
       TaskRef<R> task, Iterable<? extends @Nullable Object> items, StreamOptions options);
 
+  /**
+   * Stores a large value once, and returns a reference to pass to tasks in its place. Blocks for
+   * the blob store. Warren in one process needs none.
+   *
+   * @throws WarrenException.ConfigurationException if there is no blob store
+   * @throws WarrenException.EncodingException if the value is not JSON, or the store fails
+   */
+  default <T> Shared<T> share(T value) {
+    throw new UnsupportedOperationException(getClass().getName() + " shares no values");
+  }
+
   // --- the end -----------------------------------------------------------------------------------
 
   /**

@@ -86,6 +86,7 @@ public final class Benchmark {
       case DatabaseJobs.ROLE -> DatabaseJobs.work(arguments);
       case "throughput" -> new ThroughputBenchmark(arguments).run();
       case "flow" -> FlowBenchmark.run(arguments);
+      case "pool" -> PoolBenchmark.run(arguments);
       case "stored" -> new StoredBenchmark(arguments).run();
       case "peers" -> new PeerBenchmark(arguments).run();
       case "steering" -> new SteeringBenchmark(arguments).run();

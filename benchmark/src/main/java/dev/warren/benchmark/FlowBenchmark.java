@@ -110,7 +110,8 @@ final class FlowBenchmark {
           !warm.hasPassed(); ) {
         dbos.tasksPerSecond();
       }
-      inTurns(
+      Report.inTurns(
+          arguments,
           "%d ordered keys, from the first call to the last result: tasks/s"
               .formatted(DbosKeys.KEYS),
           "DBOS",
@@ -118,25 +119,6 @@ final class FlowBenchmark {
           "Warren",
           this::keyedLoad);
     }
-  }
-
-  private void inTurns(
-      String what, String first, Callable<Double> one, String second, Callable<Double> other)
-      throws Exception {
-    double[][] rounds = new double[3][arguments.number("rounds", 5)];
-    for (int round = 0; round < rounds[0].length; round++) {
-      rounds[0][round] = one.call();
-      rounds[1][round] = other.call();
-      rounds[2][round] = rounds[1][round] / rounds[0][round];
-    }
-    System.out.printf(
-        "%n%s%n  %s %s, %s %s, ratio %s%n",
-        what,
-        first,
-        Report.spread("%.0f", rounds[0]),
-        second,
-        Report.spread("%.0f", rounds[1]),
-        Report.spread("%.2f", rounds[2]));
   }
 
   private void fairness() throws Exception {
@@ -210,7 +192,8 @@ final class FlowBenchmark {
           awaitLanes();
           return admissions("small", batch);
         };
-    inTurns(
+    Report.inTurns(
+        arguments,
         "Admissions a second, over 1,000 tasks",
         "10 keys",
         few,

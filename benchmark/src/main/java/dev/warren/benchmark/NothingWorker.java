@@ -2,12 +2,15 @@ package dev.warren.benchmark;
 
 import dev.warren.Signal;
 import dev.warren.TaskRef;
+import dev.warren.worker.Batch;
 import dev.warren.worker.Durable;
 import dev.warren.worker.Task;
 import dev.warren.worker.TaskContext;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.concurrent.locks.LockSupport;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 
 /** A worker whose tasks do nothing, one of them for a while. */
@@ -49,6 +52,27 @@ public class NothingWorker {
   public int sleep(int millis) throws InterruptedException {
     Thread.sleep(millis);
     return millis;
+  }
+
+  /** Takes 10 ms for a call, and 0.1 ms for an item. */
+  @Task("bench.batched")
+  @Batch(size = 64, maxWait = "20ms")
+  public List<Integer> batched(List<Integer> items) {
+    long end = System.nanoTime() + 10_000_000 + 100_000L * items.size();
+    while (end - System.nanoTime() > 0) {
+      LockSupport.parkNanos(end - System.nanoTime());
+    }
+    return items;
+  }
+
+  @Task("bench.single")
+  public int single(int item) {
+    return batched(List.of(item)).get(0);
+  }
+
+  @Task("bench.look_up")
+  public int lookUp(String table, int place) {
+    return table.charAt(place);
   }
 
   /** When it began. */

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -127,5 +128,30 @@ final class Report {
     double[] sorted = DoubleStream.of(values).sorted().toArray();
     return (format + " (" + format + " - " + format + ")")
         .formatted(sorted[sorted.length / 2], sorted[0], sorted[sorted.length - 1]);
+  }
+
+  /** Takes two figures in turns, and prints them with their ratio. */
+  static void inTurns(
+      Arguments arguments,
+      String what,
+      String first,
+      Callable<Double> one,
+      String second,
+      Callable<Double> other)
+      throws Exception {
+    double[][] rounds = new double[3][arguments.number("rounds", 5)];
+    for (int round = 0; round < rounds[0].length; round++) {
+      rounds[0][round] = one.call();
+      rounds[1][round] = other.call();
+      rounds[2][round] = rounds[1][round] / rounds[0][round];
+    }
+    System.out.printf(
+        "%n%s%n  %s %s, %s %s, ratio %s%n",
+        what,
+        first,
+        spread("%.0f", rounds[0]),
+        second,
+        spread("%.0f", rounds[1]),
+        spread("%.2f", rounds[2]));
   }
 }

@@ -80,8 +80,14 @@ final class StoredStack implements AutoCloseable {
 
   /** Starts a {@link NothingWorker}. */
   Server addWorker(int slots) throws IOException {
-    worker =
-        Server.start(log("worker"), build.benchmark(NothingWorker.ROLE), workerSettings(slots));
+    return addWorker(slots, Map.of());
+  }
+
+  /** As above, with more settings. */
+  Server addWorker(int slots, Map<String, String> more) throws IOException {
+    Map<String, String> settings = workerSettings(slots);
+    settings.putAll(more);
+    worker = Server.start(log("worker"), build.benchmark(NothingWorker.ROLE), settings);
     return worker;
   }
 

@@ -3,6 +3,7 @@ package dev.warren.autoconfigure;
 import dev.warren.AsyncResult;
 import dev.warren.Schedules;
 import dev.warren.Signal;
+import dev.warren.StoredMap;
 import dev.warren.StoredTasks;
 import dev.warren.StreamPage;
 import dev.warren.TaskCall;
@@ -90,6 +91,16 @@ public final class TransactionalTasks extends ForwardingTasks {
               + CHOICES);
     }
     return untilCommit(others().enqueueAll(calls));
+  }
+
+  @Override
+  public <R> StoredMap<R> map(
+      TaskCall<R> call, Iterable<? extends @Nullable Object> items, int chunkSize) {
+    if (isInTransaction()) {
+      throw new IllegalStateException(
+          "a map cannot join a transaction; call atOnce().map(…), or enqueue a task that makes the map");
+    }
+    return super.map(call, items, chunkSize);
   }
 
   /** In the listeners of a transaction that has ended, only the second still holds. */

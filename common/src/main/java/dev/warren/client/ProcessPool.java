@@ -8,6 +8,7 @@ import dev.warren.Group;
 import dev.warren.PoolScope;
 import dev.warren.QueueStatus;
 import dev.warren.ResultStream;
+import dev.warren.Shared;
 import dev.warren.StreamOptions;
 import dev.warren.TaskCall;
 import dev.warren.TaskRef;
@@ -56,6 +57,11 @@ final class ProcessPool extends BlockingCalls {
         pool.close();
       }
     }
+  }
+
+  @Override
+  public <T> Shared<T> share(T value) {
+    return pool.share(value);
   }
 
   @Override
@@ -164,26 +170,26 @@ final class ProcessPool extends BlockingCalls {
   /**
    * A stream that keeps its pool reachable, because reading the stream makes it send more items.
    */
-  private record Held<R>(ProcessPool pool, ResultStream<R> stream) implements ResultStream<R> {
+  private record Held<R>(ProcessPool pool, ResultStream<R> results) implements ResultStream<R> {
 
     @Override
     public boolean hasNext() {
-      return stream.hasNext();
+      return results.hasNext();
     }
 
     @Override
     public @Nullable R next() {
-      return stream.next();
+      return results.next();
     }
 
     @Override
     public @Nullable R next(Duration timeout) throws TimeoutException, InterruptedException {
-      return stream.next(timeout);
+      return results.next(timeout);
     }
 
     @Override
     public void close() {
-      stream.close();
+      results.close();
     }
   }
 }

@@ -9,6 +9,7 @@ import dev.warren.PoolScope;
 import dev.warren.ProcessPoolSettings;
 import dev.warren.QueueStatus;
 import dev.warren.ResultStream;
+import dev.warren.Shared;
 import dev.warren.StreamOptions;
 import dev.warren.TaskCall;
 import dev.warren.TaskRef;
@@ -30,6 +31,7 @@ import dev.warren.process.WorkerProcessPool;
 import dev.warren.rabbit.connection.Deadline;
 import dev.warren.rabbit.connection.ErrorText;
 import dev.warren.rabbit.connection.Nanos;
+import dev.warren.wire.SharedValues;
 import dev.warren.wire.TaskIds;
 import dev.warren.wire.TaskMessage;
 import java.time.Duration;
@@ -82,6 +84,12 @@ final class RabbitWorkerPool extends BlockingCalls {
   @Override
   public String queueName() {
     return queue;
+  }
+
+  @Override
+  public <T> Shared<T> share(T value) {
+    return new SharedValues(warren.wire().payloads(), warren.wire().mapper())
+        .share(value, warren.broker().inProcess() != null);
   }
 
   // --- one task ----------------------------------------------------------------------------------

@@ -97,6 +97,10 @@ public final class IntakeFormat {
     FAIL,
     /** A search or a change, which its {@code action} names; see {@link ClientAction}. */
     MANAGE,
+    /**
+     * A request about the stored map {@code id}, which its {@code verb} names; see {@link MapVerb}.
+     */
+    MAP,
     /** Takes an {@code entry} as the intake does, but only from the engine's own application. */
     TAKE,
     /** The tasks of {@code ids} whose blobs the store does not need: {@code unneeded}. */

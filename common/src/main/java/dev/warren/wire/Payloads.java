@@ -107,6 +107,14 @@ public final class Payloads {
     return !all.isEmpty() && all.get(all.size() - 1) instanceof BlobCodec blobs ? blobs : null;
   }
 
+  /** Returns these codecs with another one for large values. */
+  Payloads with(BlobCodec blobs) {
+    Payloads other = new Payloads(json);
+    codecs.stream().filter(codec -> !(codec instanceof BlobCodec)).forEach(other::add);
+    other.add(blobs);
+    return other;
+  }
+
   private @Nullable PayloadCodec named(String name) {
     for (PayloadCodec codec : codecs) {
       if (codec.name().equals(name)) {
@@ -129,7 +137,17 @@ public final class Payloads {
     if (value == null || codecs.isEmpty()) {
       return value;
     }
-    byte[] body = json.write("a value of task " + owner.taskId(), out -> out.writePOJO(value));
+    JsonNode envelope = seal(write(value, "a value of task " + owner.taskId()), owner);
+    return envelope == null ? value : envelope;
+  }
+
+  byte[] write(Object value, String what) {
+    return json.write(what, out -> out.writePOJO(value));
+  }
+
+  /** Returns the envelope of a value's JSON; null if it needs none. */
+  @Nullable JsonNode seal(byte[] plain, Owner owner) {
+    byte[] body = plain;
     boolean isSecret = Secrets.mayBeIn(body);
     // A user's own data must not pass for an envelope, so it gets one even without a layer.
     boolean isAmbiguous = Secrets.contains(body, Envelope.MARK);
@@ -146,7 +164,7 @@ public final class Payloads {
         throw failure(codec, "encode", e);
       }
     }
-    return layers.isEmpty() && !isAmbiguous ? value : Envelope.of(layers, body, isSecret).json();
+    return layers.isEmpty() && !isAmbiguous ? null : Envelope.of(layers, body, isSecret).json();
   }
 
   /**

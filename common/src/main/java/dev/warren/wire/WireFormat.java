@@ -119,6 +119,11 @@ public final class WireFormat {
     return new WireFormat(json, control, newZone, payloads, clock);
   }
 
+  /** Returns the largest body that this format writes or reads. */
+  public int maxMessageBytes() {
+    return json.maxBytes();
+  }
+
   /** Returns the mapper that binds arguments and results to Java types. */
   public JsonMapper mapper() {
     return json.mapper();

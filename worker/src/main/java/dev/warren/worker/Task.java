@@ -63,6 +63,12 @@ public @interface Task {
   int maxConcurrent() default 0;
 
   /**
+   * How many of its worker's slots one run takes; all of them, if the worker has fewer. While it
+   * waits for them, no later task begins.
+   */
+  int slots() default 1;
+
+  /**
    * How many of this task may begin in a time in one worker, as {@code 10/s}, {@code 100/min} or
    * {@code 5/2h}. The broker holds tasks over the limit for a few seconds at a time. The limit is
    * meant for few or fast tasks, not for holding back thousands for hours. Empty for no limit.

@@ -70,6 +70,14 @@ public interface TaskContext extends Steps {
     return id();
   }
 
+  /**
+   * A number from 0 on that no other running task of this worker has, to choose a GPU for instance.
+   * Threads and child processes count apart, and a child keeps its number for life.
+   */
+  default int slot() {
+    return 0;
+  }
+
   /** The id of the task that this one follows, or null. */
   default @Nullable String parentId() {
     return null;

@@ -52,7 +52,7 @@ public final class ResultReader implements AutoCloseable {
   }
 
   /** Throws what the codecs, Jackson or the type's own code throw. */
-  @Nullable Object bind(JsonNode result, JavaType type) {
+  public @Nullable Object bind(JsonNode result, JavaType type) {
     JsonNode json = payloads.decode(result);
     Object value = plain.read(json, type);
     return value == null ? mapper.treeToValue(json, type) : value;

@@ -2,6 +2,7 @@ package dev.warren.client.stored;
 
 import dev.warren.Schedules;
 import dev.warren.Signal;
+import dev.warren.StoredMap;
 import dev.warren.TaskCall;
 import dev.warren.Workflows;
 import dev.warren.client.submit.Messages;
@@ -56,6 +57,23 @@ public final class EntryWriter {
             || (call.storedOptions().get("unique") instanceof Map<?, ?> unique
                 && !unique.containsKey("key"));
     return write(id(call), call, traceParent, isCompared);
+  }
+
+  /**
+   * Returns the task, the queue and the options of a map, as the REST API takes those of a call.
+   */
+  Map<String, Object> head(UUID id, TaskCall<?> call, @Nullable String traceParent) {
+    String queue = queue(call, defaultQueue);
+    TaskMessage bare = TaskMessage.of(id.toString(), call.task().name(), List.of(), Map.of());
+    Map<String, Object> head =
+        format.call(
+            Messages.timed(bare, clock.counted(call)).withHeaders(Messages.headers(call)),
+            queue,
+            options(id, call, queue));
+    if (traceParent != null) {
+      head.put(TraceHeaders.PARENT, traceParent);
+    }
+    return head;
   }
 
   /** Writes the call of a step, which has an id but is never sent twice. */
@@ -189,7 +207,12 @@ public final class EntryWriter {
     TaskMessage encoded =
         plan.isEmpty() && !isCarrier
             ? CallEncoder.encode(isCompared ? sorted(plain) : plain, payloads, true)
-            : plain.calling(plain.task(), plan, isCarrier ? call.kwargs() : Map.of());
+            : plain.calling(
+                plain.task(),
+                plan,
+                isCarrier || call.kwargs().containsKey(StoredMap.AWAITED)
+                    ? call.kwargs()
+                    : Map.of());
     return Messages.timed(encoded, clock.counted(call)).withHeaders(headers);
   }
 

@@ -6,12 +6,14 @@ import dev.warren.Limits;
 import dev.warren.Page;
 import dev.warren.Schedules;
 import dev.warren.Signal;
+import dev.warren.StoredMap;
 import dev.warren.StoredTasks;
 import dev.warren.StreamPage;
 import dev.warren.TaskCall;
 import dev.warren.TaskCount;
 import dev.warren.TaskId;
 import dev.warren.TaskQuery;
+import dev.warren.TaskRef;
 import dev.warren.TaskStatus;
 import dev.warren.TaskStep;
 import dev.warren.TaskStream;
@@ -22,6 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Stored tasks with another way to enqueue. All else goes to other stored tasks. */
 public abstract class ForwardingTasks implements StoredTasks {
@@ -34,6 +37,17 @@ public abstract class ForwardingTasks implements StoredTasks {
   @Override
   public final <R> TaskId<R> enqueue(TaskCall<R> call) {
     return enqueueAll(List.of(call)).get(0);
+  }
+
+  @Override
+  public <R> StoredMap<R> map(
+      TaskCall<R> call, Iterable<? extends @Nullable Object> items, int chunkSize) {
+    return others().map(call, items, chunkSize);
+  }
+
+  @Override
+  public <R> Optional<StoredMap<R>> findMap(String id, TaskRef<R> task) {
+    return others().findMap(id, task);
   }
 
   @Override

@@ -6,12 +6,14 @@ import dev.warren.Limits;
 import dev.warren.Page;
 import dev.warren.Schedules;
 import dev.warren.Signal;
+import dev.warren.StoredMap;
 import dev.warren.StoredTasks;
 import dev.warren.StreamPage;
 import dev.warren.TaskCall;
 import dev.warren.TaskCount;
 import dev.warren.TaskId;
 import dev.warren.TaskQuery;
+import dev.warren.TaskRef;
 import dev.warren.TaskStatus;
 import dev.warren.TaskStep;
 import dev.warren.TaskStream;
@@ -43,6 +45,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
@@ -163,6 +166,21 @@ public final class RabbitStoredTasks implements StoredTasks, Intake, AutoCloseab
           ? new WarrenException("interrupted: nothing was added", e)
           : new OutcomeUnknownException(ids.get(ids.size() - 1).toString(), e);
     }
+  }
+
+  @Override
+  public <R> StoredMap<R> map(
+      TaskCall<R> call, Iterable<? extends @Nullable Object> items, int chunkSize) {
+    return maps().store(call, items, chunkSize);
+  }
+
+  @Override
+  public <R> Optional<StoredMap<R>> findMap(String id, TaskRef<R> task) {
+    return maps().find(id, task);
+  }
+
+  private ClientMaps maps() {
+    return new ClientMaps(warren, line, entries);
   }
 
   @Override

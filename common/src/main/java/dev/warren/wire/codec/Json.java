@@ -290,4 +290,8 @@ public final class Json {
     String reason = why instanceof JacksonException e ? e.getOriginalMessage() : why.toString();
     return new EncodingException(what + " cannot be written as JSON: " + reason, why);
   }
+
+  public int maxBytes() {
+    return maxBytes;
+  }
 }

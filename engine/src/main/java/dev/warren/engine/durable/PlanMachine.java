@@ -1,5 +1,6 @@
 package dev.warren.engine.durable;
 
+import dev.warren.StoredMap;
 import dev.warren.engine.task.Content;
 import dev.warren.engine.task.DurableState;
 import dev.warren.engine.task.ExactJson;
@@ -35,7 +36,9 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /**
  * Runs the tasks of {@link PlanFormat} in place of a worker: each call takes one to its next wait,
@@ -107,6 +110,9 @@ public final class PlanMachine {
       if (task.task().equals(PlanFormat.SIGNAL)) {
         return deliver(task, ExactJson.read(plan.args()), ExactJson.read(plan.kwargs()));
       }
+      if (ExactJson.read(plan.kwargs()).path(StoredMap.AWAITED) instanceof StringNode map) {
+        return awaitMap(task, UUID.fromString(map.asString()));
+      }
       List<Stage> stages = stages(ExactJson.read(plan.args()));
       JsonNode group = ExactJson.read(plan.kwargs()).path(GroupEnd.GROUP);
       return group.isMissingNode()
@@ -177,6 +183,31 @@ public final class PlanMachine {
     String result = "\"" + receiver + "\"";
     tables.add(task.id(), new StepRecord(DELIVERED, 1, Kind.STEP, result, null, null, now, now));
     return end(task, TaskStatus.SUCCESS, result, null);
+  }
+
+  /**
+   * Any number of tasks may wait for a map, so each looks for itself, and the more rarely the
+   * longer it waits.
+   */
+  private @Nullable TaskUpdate awaitMap(StoredTask task, UUID id) {
+    TaskGroup map =
+        tables
+            .group(id)
+            .orElseThrow(
+                () ->
+                    new IllegalArgumentException(
+                        "no map has the id %s, or it finished too long ago".formatted(id)));
+    if (map.isFinished()) {
+      return end(
+          task, TaskStatus.SUCCESS, JsonMapper.shared().writeValueAsString(map.status()), null);
+    }
+    long pause = Duration.between(task.submittedAt(), now).dividedBy(20).toMillis();
+    tables.released(
+        StepMachine.waiting(
+            task,
+            new StepState.Wait(StoredMap.AWAITED, null, null, 0),
+            now.plusMillis(Math.max(200, Math.min(30_000, pause)))));
+    return null;
   }
 
   /** Runs the stage for the way in which a group has ended. */

@@ -12,13 +12,16 @@ import dev.warren.engine.flow.TurnRequests.Request;
 import dev.warren.engine.flow.UniqueKeys;
 import dev.warren.engine.retention.Retention;
 import dev.warren.engine.task.AfterCommit;
+import dev.warren.engine.task.GroupRows;
 import dev.warren.engine.task.Idempotency;
 import dev.warren.engine.task.NewRow;
+import dev.warren.engine.task.TaskGroup;
 import dev.warren.engine.task.TaskOutcome;
 import dev.warren.engine.task.TaskReads;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -41,6 +44,8 @@ public final class GroupLifecycle {
   private static final Logger log = LoggerFactory.getLogger(GroupLifecycle.class);
 
   private static final int BATCH = 2000;
+  private static final String NOT_OPEN =
+      "the store has given up the map, because no item came for an hour; none of it runs";
 
   /** A running producer puts the parts of a group into the outbox in less time. */
   private static final Duration SEALER_IS_DEAD = Duration.ofSeconds(3);
@@ -69,8 +74,8 @@ public final class GroupLifecycle {
         () ->
             database
                 .sql(
-                    "insert into task_group (id, task, queue, stage, items, chunk_size,"
-                        + " submitted_at) values (:id, :task, :queue, 'OPEN', 0, :chunkSize, :now)")
+                    "insert into task_group (id, task, queue, stage, items, chunk_size, submitted_at)"
+                        + " values (:id, :task, :queue, 'OPEN', 0, :chunkSize, :now) on conflict do nothing")
                 .param("id", id)
                 .param("task", task)
                 .param("queue", queue)
@@ -132,6 +137,68 @@ public final class GroupLifecycle {
     } catch (StoreUnavailableException e) {
       log.warn("Failed to release group {}; retrying later", id, e);
     }
+  }
+
+  /** Runs what adds the parts of a page in one transaction, unless the group has them. */
+  void addPage(UUID id, NewGroup group, int first, int count, Instant now, Runnable adding) {
+    database.write(
+        () -> {
+          if (first == 0) {
+            open(id, group.task(), group.queue(), group.chunkSize(), now);
+          }
+          Integer stored = openItems(id);
+          if (stored == null || stored < first) {
+            throw new IllegalArgumentException(NOT_OPEN);
+          }
+          if (stored == first) {
+            database
+                .sql("update task_group set items = ?, submitted_at = ? where id = ?")
+                .params(Math.addExact(first, count), SqlValues.time(now), id)
+                .update();
+            adding.run();
+          }
+        });
+  }
+
+  /**
+   * Locks an open group, and returns how many items its pages have added; null if there is none.
+   */
+  private @Nullable Integer openItems(UUID id) {
+    return database
+        .sql("select items from task_group where id = ? and stage = 'OPEN' for update")
+        .param(id)
+        .query((row, index) -> row.getInt(1))
+        .optional()
+        .orElse(null);
+  }
+
+  /**
+   * As {@link #seal}, for a group of pages. May be repeated.
+   *
+   * @return the id of the group that runs: this one, or the earlier one with its key
+   * @throws IllegalArgumentException if the store lacks some of its items
+   */
+  public UUID sealPages(UUID id, int items, @Nullable Idempotency key, Instant now) {
+    Integer stored = database.<@Nullable Integer>write(() -> openItems(id));
+    if (stored != null && stored == items) {
+      EarlierGroup earlier = seal(id, items, key, null, now);
+      return earlier == null ? id : earlier.id();
+    }
+    return Optional.ofNullable(key)
+        .flatMap(this::holder)
+        .or(() -> database.read(() -> new GroupRows(database).find(id)).map(TaskGroup::id))
+        .orElseThrow(() -> new IllegalArgumentException(NOT_OPEN));
+  }
+
+  /** The group that has a key. */
+  public Optional<UUID> holder(Idempotency key) {
+    return database.read(
+        () ->
+            database
+                .sql("select task_id from idempotency where request_key = ?")
+                .param(key.key())
+                .query(UUID.class)
+                .optional());
   }
 
   /** Adds parts to an open group. */

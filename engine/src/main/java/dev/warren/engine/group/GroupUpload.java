@@ -57,6 +57,7 @@ public final class GroupUpload implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(GroupUpload.class);
 
   private final UUID id;
+  private final int first;
   private final NewGroup group;
   private final GroupLifecycle store;
   private final QueryStore queries;
@@ -71,6 +72,9 @@ public final class GroupUpload implements AutoCloseable {
   private int parts; // that are stored
   private boolean finished;
 
+  /** Where the items begin in their group, which is open. */
+  record Start(UUID id, int first, Instant now) {}
+
   GroupUpload(
       NewGroup group,
       GroupLifecycle store,
@@ -78,17 +82,18 @@ public final class GroupUpload implements AutoCloseable {
       TaskCapacity capacity,
       WireFormat wire,
       int maxMessageBytes,
-      Instant now) {
-    this.id = StoreIds.next(now.toEpochMilli());
+      Start start) {
+    this.id = start.id;
+    this.first = start.first;
+    this.items = start.first;
     this.group = group;
     this.store = store;
     this.queries = queries;
     this.capacity = capacity;
     this.json = wire.mapper();
     this.payloads = wire.payloads();
-    this.now = now;
+    this.now = start.now;
     this.cutter = new Chunker(group, maxMessageBytes, wire, this::store);
-    store.open(id, group.task(), group.queue(), group.chunkSize(), now);
   }
 
   /** How many items have arrived, which is the index of the next one. */
@@ -118,8 +123,7 @@ public final class GroupUpload implements AutoCloseable {
    * @throws OutcomeUnknownException if it is unknown whether the group is accepted
    */
   public Taken seal(@Nullable Idempotency idempotency) {
-    cutter.end();
-    flush();
+    storeRest();
     EarlierGroup earlier;
     try {
       earlier = store.seal(id, items, idempotency, follower(), now);
@@ -133,6 +137,12 @@ public final class GroupUpload implements AutoCloseable {
     }
 
     return new Taken(sealed(), false, group.end() != null);
+  }
+
+  /** Stores the items that have arrived. */
+  void storeRest() {
+    cutter.end();
+    flush();
   }
 
   /** The workflow that waits for all parts; null if nothing follows the group. */
@@ -185,7 +195,7 @@ public final class GroupUpload implements AutoCloseable {
   // --- parts -----------------------------------------------------------------------------------
 
   private void store(Chunker.Part part) {
-    GroupPart place = new GroupPart(id, part.first(), part.items(), 0, 0, 0, group.star());
+    GroupPart place = new GroupPart(id, first + part.first(), part.items(), 0, 0, 0, group.star());
     StoredTask task =
         StoredTask.submitted(
             StoreIds.nextPart(now.toEpochMilli()),

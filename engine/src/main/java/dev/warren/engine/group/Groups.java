@@ -3,12 +3,17 @@ package dev.warren.engine.group;
 import dev.warren.engine.db.DatabaseTime;
 import dev.warren.engine.search.QueryStore;
 import dev.warren.engine.task.NotAcceptedException;
+import dev.warren.engine.task.StoreIds;
 import dev.warren.engine.task.TaskCapacity;
 import dev.warren.engine.task.TaskGroup;
 import dev.warren.wire.WireFormat;
 import java.time.Clock;
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /** Accepts groups. Thread-safe. */
 public final class Groups {
@@ -60,13 +65,35 @@ public final class Groups {
    */
   public GroupUpload open(NewGroup group) {
     capacity.require(1);
-    return new GroupUpload(
-        group.tracedBy(trace.get()),
-        store,
-        queries,
-        capacity,
-        wire,
-        maxMessageBytes,
-        DatabaseTime.micros(clock.instant()));
+    Instant now = DatabaseTime.micros(clock.instant());
+    UUID id = StoreIds.next(now.toEpochMilli());
+    store.open(id, group.task(), group.queue(), group.chunkSize(), now);
+    return upload(group.tracedBy(trace.get()), new GroupUpload.Start(id, 0, now));
+  }
+
+  /**
+   * Adds a page of items to a group that a client uploads, and opens it with the first. A page that
+   * comes again changes nothing. Throws as {@link GroupUpload#add}.
+   *
+   * @param first the index of its first item
+   * @throws IllegalArgumentException if the pages before are not there
+   */
+  public void add(UUID id, NewGroup group, int first, List<JsonNode> items) {
+    Instant now = DatabaseTime.micros(clock.instant());
+    store.addPage(
+        id,
+        group,
+        first,
+        items.size(),
+        now,
+        () -> {
+          GroupUpload page = upload(group, new GroupUpload.Start(id, first, now));
+          items.forEach(page::add);
+          page.storeRest();
+        });
+  }
+
+  private GroupUpload upload(NewGroup group, GroupUpload.Start start) {
+    return new GroupUpload(group, store, queries, capacity, wire, maxMessageBytes, start);
   }
 }

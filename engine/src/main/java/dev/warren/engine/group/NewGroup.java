@@ -1,7 +1,10 @@
 package dev.warren.engine.group;
 
 import dev.warren.engine.durable.GroupEnd;
+import dev.warren.engine.request.FieldErrors;
+import dev.warren.engine.task.Flow;
 import dev.warren.engine.task.TaskOptions;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,9 +24,27 @@ public record NewGroup(
     boolean star,
     int chunkSize,
     @Nullable GroupEnd end) {
+  public static final int MAX_CHUNK = 1_000;
+  public static final int DEFAULT_CHUNK = 100;
+
   /** A group that nothing follows. */
   public NewGroup(String task, String queue, TaskOptions options, boolean star, int chunkSize) {
     this(task, queue, options, star, chunkSize, null);
+  }
+
+  /**
+   * Returns the chunk size of a group with these options.
+   *
+   * @param given null for the default
+   */
+  public static int chunkSize(@Nullable Integer given, TaskOptions options, FieldErrors errors) {
+    boolean isByItem =
+        !options.flow().limits().isEmpty() || options.flow().order() != Flow.Order.NONE;
+    int size = Objects.requireNonNullElse(given, isByItem ? 1 : DEFAULT_CHUNK);
+    if (isByItem && size > 1) {
+      errors.add("/chunkSize", "must be 1 under a limit or in order, which count single items");
+    }
+    return size;
   }
 
   /** Returns this group with parts that belong to a trace, or to none. */

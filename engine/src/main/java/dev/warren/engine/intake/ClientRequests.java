@@ -59,6 +59,7 @@ final class ClientRequests {
 
   static final String UNAVAILABLE = "Unavailable";
 
+  private static final Set<String> SLOW = Set.of(Operation.MANAGE.name(), Operation.MAP.name());
   private static final Logger log = LoggerFactory.getLogger(ClientRequests.class);
 
   /** A request, and who waits for its answer. */
@@ -91,6 +92,7 @@ final class ClientRequests {
       ClientWatches watches,
       ClientActions actions,
       OutputRequests outputs,
+      MapRequests maps,
       IntakeWriter writer,
       OfferRules rules,
       RequestThreads threads) {}
@@ -142,7 +144,7 @@ final class ClientRequests {
     for (Request request : requests) {
       if (request.body.path("operation").asString("").equals(Operation.REHEARSE.name())) {
         parts.blockingExecutor.execute(() -> guarded(request, wanted, false));
-      } else if (request.body.path("operation").asString("").equals(Operation.MANAGE.name())) {
+      } else if (SLOW.contains(request.body.path("operation").asString(""))) {
         helpers.threads.run(request.from, () -> answer(request, wanted));
       } else if (!StepRequests.is(request)) {
         answer(request, wanted);
@@ -252,6 +254,7 @@ final class ClientRequests {
               throw new IllegalStateException(operation + " is answered elsewhere");
           case SIGNAL -> signal(to, request.body);
           case MANAGE -> helpers.actions.answer(to, request.body);
+          case MAP -> helpers.maps.answer(to, request.body);
           case TAKE -> Optional.of(take(to, request.body));
           case BLOBS ->
               isBehindIntake

@@ -33,6 +33,8 @@ import org.springframework.context.annotation.Import;
   ClientActions.class,
   ClientWatches.class,
   LimitActions.class,
+  MapRequests.class,
+  MapRequests.Heads.class,
   OutputRequests.class,
   OwnDoor.class,
   RequestAudit.class,

@@ -23,7 +23,7 @@ public final class BlobOwners {
   private static final String IN_RETRIES =
       """
       select c.args, c.kwargs, t.on_failure from task t join task_content c on c.task_id = t.id
-      where (t.retry_of is not null or t.parent_id is not null or t.headers like '%"parent_id"%')
+      where (t.retry_of is not null or t.group_id is not null or t.parent_id is not null or t.headers like '%"parent_id"%')
         and (c.args like :name or c.kwargs like :name or t.on_failure like :name)
       union all select step_value, '', '' from task_step where step_value like :name
       union all select output_value, '', '' from task_output where output_value like :name
@@ -57,7 +57,8 @@ public final class BlobOwners {
   private Set<UUID> stored(Collection<UUID> ids) {
     return new HashSet<>(
         database
-            .sql("select id from task where id = any(:ids)")
+            .sql(
+                "select id from task where id = any(:ids) union all select id from task_group where id = any(:ids)")
             .param("ids", SqlValues.ids(ids))
             .query(UUID.class)
             .list());

@@ -35,6 +35,11 @@ public final class ItemOutcomes {
     return with(outcomes, elements);
   }
 
+  /** Whether an element is that of an item that has succeeded. */
+  public static boolean isValue(String element) {
+    return element.startsWith("{\"v\":");
+  }
+
   /** The JSON texts of the elements of a JSON list; null if the text is none. */
   public static @Nullable List<String> elements(@Nullable String json) {
     String text = json == null ? "" : json.strip();

@@ -1,5 +1,6 @@
 package dev.warren.engine.task;
 
+import dev.warren.StoredMap;
 import java.time.Instant;
 import java.util.Map;
 import java.util.UUID;
@@ -28,6 +29,11 @@ public record TaskGroup(
     Map<TaskState, Integer> parts,
     Instant submittedAt,
     @Nullable Instant finishedAt) {
+
+  /** This group as a Java client sees it. */
+  public StoredMap.Status status() {
+    return new StoredMap.Status(items, done, failed, isFinished());
+  }
 
   /** Whether all parts are in a final state. */
   public boolean isFinished() {

@@ -1,10 +1,14 @@
 package dev.warren.it.crash;
 
 import dev.warren.it.crash.Event.Kind;
+import dev.warren.worker.Batch;
+import dev.warren.worker.BatchContext;
 import dev.warren.worker.Task;
 import dev.warren.worker.TaskContext;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
 import org.springframework.stereotype.Component;
 
 /** The campaign's tasks. */
@@ -12,6 +16,7 @@ import org.springframework.stereotype.Component;
 class CrashTasks {
 
   static final String NAME = "crash.work";
+  static final String BATCH = "crash.batch";
   static final String TICK = "crash.tick";
 
   /** Writes down that it runs, takes its time, and returns {@link #result} of its key. */
@@ -23,6 +28,21 @@ class CrashTasks {
     Thread.sleep(millis);
     Executions.write(file, Kind.END, name, context.id(), context.attempt());
     return result(key);
+  }
+
+  /** The same for many calls at once, in the time of the slowest. */
+  @Task(BATCH)
+  @Batch(size = 4, maxWait = "5ms")
+  public List<Long> batch(String file, List<Long> keys, List<Long> millis, BatchContext batch)
+      throws IOException, InterruptedException {
+    for (Kind kind : List.of(Kind.BEGIN, Kind.END)) {
+      Thread.sleep(kind == Kind.END ? Collections.max(millis) : 0);
+      for (int i = 0; i < keys.size(); i++) {
+        TaskContext call = batch.calls().get(i);
+        Executions.write(file, kind, String.valueOf(keys.get(i)), call.id(), call.attempt());
+      }
+    }
+    return keys.stream().map(CrashTasks::result).toList();
   }
 
   /** The task of a schedule; the tick is its key. */

@@ -212,7 +212,7 @@ final class Load implements AutoCloseable {
     return JSON.writeValueAsString(
         Map.of(
             "task",
-            CrashTasks.NAME,
+            Long.parseLong(key) % 2 == 0 ? CrashTasks.NAME : CrashTasks.BATCH,
             "queue",
             site.queue(),
             "args",

@@ -3,8 +3,12 @@ package dev.warren.it.model;
 import dev.warren.Signal;
 import dev.warren.TaskRef;
 import dev.warren.it.model.Program.Kind;
+import dev.warren.worker.Batch;
+import dev.warren.worker.BatchContext;
 import dev.warren.worker.Task;
 import dev.warren.worker.TaskContext;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import javax.sql.DataSource;
@@ -45,6 +49,22 @@ public class ModelTasks {
   public long once(String program, int number, Object payload, TaskContext context) {
     return journal(program)
         .run(number, context, run -> jdbc.update("insert into effect values (?)", run));
+  }
+
+  @Task(value = "m.BATCH", backoff = "30ms")
+  @Batch(size = 3, maxWait = "10ms")
+  public List<Long> batch(
+      String program, List<Integer> number, List<Object> payload, BatchContext batch) {
+    List<Long> results = new ArrayList<>();
+    for (TaskContext call : batch.calls()) {
+      try {
+        results.add(plain(program, number.get(results.size()), "", call));
+      } catch (IllegalStateException flaky) {
+        batch.fail(results.size(), flaky);
+        results.add(0L);
+      }
+    }
+    return results;
   }
 
   @Task(value = "m.DURABLE", backoff = "30ms", durable = true)

@@ -25,6 +25,7 @@ record Program(long seed, List<Line> lines) {
   enum Kind {
     PLAIN,
     ONCE,
+    BATCH,
     DURABLE,
     WORKFLOW
   }
@@ -95,6 +96,9 @@ record Program(long seed, List<Line> lines) {
       }
       others.stream().filter(option -> random.nextInt(5) < 3).forEach(options::add);
       Kind kind = one(random, kinds);
+      if (kind == Kind.BATCH) {
+        options.remove(Option.STREAM); // the calls of a batch have none
+      }
       boolean hasNoRoute = kind == Kind.WORKFLOW && door == Door.REST;
       lines.add(new Line(operation, ++calls, hasNoRoute ? Door.JAVA : door, kind, options));
     }

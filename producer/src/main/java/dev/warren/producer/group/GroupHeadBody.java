@@ -2,6 +2,7 @@ package dev.warren.producer.group;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.warren.engine.accept.OptionsBody;
+import dev.warren.engine.group.NewGroup;
 import dev.warren.engine.request.ErrorDetail;
 import dev.warren.wire.OptionRules;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -42,8 +43,8 @@ record GroupHeadBody(
     @Schema(description = "a task that runs when all items have ended, if one has failed")
         @Nullable JsonNode onFailure) {
 
-  static final int MAX_CHUNK = 1_000;
-  static final int DEFAULT_CHUNK = 100;
+  static final int MAX_CHUNK = NewGroup.MAX_CHUNK;
+  static final int DEFAULT_CHUNK = NewGroup.DEFAULT_CHUNK;
 
   /** A whole group, for the API's document. {@link GroupReader} streams the items. */
   @Schema(

@@ -10,14 +10,12 @@ import dev.warren.engine.request.FieldErrors;
 import dev.warren.engine.request.RefusalException;
 import dev.warren.engine.request.RequestBinder;
 import dev.warren.engine.request.StrictJson;
-import dev.warren.engine.task.Flow;
 import dev.warren.engine.task.TaskOptions;
 import dev.warren.producer.web.BodyText;
 import dev.warren.producer.web.Problem;
 import dev.warren.producer.web.ProblemException;
 import java.io.Reader;
 import java.nio.charset.CharacterCodingException;
-import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -100,13 +98,7 @@ public final class GroupReader {
     String task = TaskReader.itemsTask(head.task(), errors);
     String queue = tasks.queue(head.queue(), errors);
     TaskOptions options = tasks.options(task, head.options(), errors);
-    boolean isByItem =
-        !options.flow().limits().isEmpty() || options.flow().order() != Flow.Order.NONE;
-    int chunkSize =
-        Objects.requireNonNullElse(head.chunkSize(), isByItem ? 1 : GroupHeadBody.DEFAULT_CHUNK);
-    if (isByItem && chunkSize > 1) {
-      errors.add("/chunkSize", "must be 1 under a limit or in order, which count single items");
-    }
+    int chunkSize = NewGroup.chunkSize(head.chunkSize(), options, errors);
     return new NewGroup(task, queue, options, head.star(), chunkSize, end(head, errors));
   }
 

@@ -8,6 +8,7 @@ import dev.warren.Group;
 import dev.warren.PoolScope;
 import dev.warren.QueueStatus;
 import dev.warren.ResultStream;
+import dev.warren.Shared;
 import dev.warren.StreamOptions;
 import dev.warren.TaskCall;
 import dev.warren.TaskRef;
@@ -31,6 +32,11 @@ final class ProbePool implements WorkerPool {
     this.rig = rig;
     this.warren = warren;
     this.pool = pool;
+  }
+
+  @Override
+  public <T> Shared<T> share(T value) {
+    return pool.share(value);
   }
 
   @Override

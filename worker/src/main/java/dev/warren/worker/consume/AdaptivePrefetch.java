@@ -46,6 +46,7 @@ public final class AdaptivePrefetch {
   private long mean; // nanoseconds; guarded by this, like the fields below
   private int tasks; // the number of tasks in the mean
   private boolean fast;
+  private int fewest;
 
   /** Records the duration of a task. */
   public synchronized void ran(long nanos) {
@@ -67,6 +68,15 @@ public final class AdaptivePrefetch {
    * @param now the current number; small changes are not worth their calls to the broker
    */
   synchronized int ahead(int slots, int now) {
+    return Math.max(fewest, byPace(slots, now));
+  }
+
+  /** Sets how many calls the batches need, whatever the pace is. */
+  public synchronized void atLeast(int calls) {
+    fewest = calls;
+  }
+
+  private int byPace(int slots, int now) {
     if (tasks < WEIGHT) {
       return 0;
     }

@@ -66,8 +66,13 @@ public record DeclaredTask(
       Class<?> type, Map<Method, Task> annotated, Map<Method, Durable> durable) {
     Map<Method, DeclaredTask> tasks = new LinkedHashMap<>();
     annotated.forEach(
-        (method, task) ->
-            tasks.put(method, new DeclaredTask(method, List.of(task.value()), task, null)));
+        (method, task) -> {
+          Calls.Declared single = DeclaredBatch.api(method);
+          List<String> own = List.of(task.value());
+          tasks.put(
+              method,
+              new DeclaredTask(method, single == null ? own : names(single, own), task, single));
+        });
     durable.forEach(
         (method, its) -> {
           Task task = annotated.get(method);
@@ -84,17 +89,21 @@ public record DeclaredTask(
       for (Calls.Declared declared : Calls.of(api).declared()) {
         Method method = implementation(type, declared.method());
         DeclaredTask known = tasks.get(method);
-        Set<String> names = new LinkedHashSet<>(List.of(declared.task().name()));
-        names.addAll(declared.aliases());
-        names.addAll(known == null ? List.of() : known.names);
-        names.remove("");
+        List<String> names = names(declared, known == null ? List.of() : known.names);
         tasks.put(
             method,
-            new DeclaredTask(
-                method, List.copyOf(names), annotated.get(method), declared, durable.get(method)));
+            new DeclaredTask(method, names, annotated.get(method), declared, durable.get(method)));
       }
     }
     return List.copyOf(tasks.values());
+  }
+
+  private static List<String> names(Calls.Declared declared, List<String> ofAnnotations) {
+    Set<String> names = new LinkedHashSet<>(List.of(declared.task().name()));
+    names.addAll(declared.aliases());
+    names.addAll(ofAnnotations);
+    names.remove("");
+    return List.copyOf(names);
   }
 
   /**
@@ -191,6 +200,8 @@ public record DeclaredTask(
       registry.makeTyped(names, api.task().resultType());
     }
     registerTurn(registry);
+    registerSlots(registry);
+    DeclaredBatch.register(this, registry);
     if (isDurable()) {
       if (isOnce()) {
         throw new ConfigurationException(
@@ -238,6 +249,18 @@ public record DeclaredTask(
             .distinct()
             .sorted()
             .toList();
+  }
+
+  private void registerSlots(TaskRegistry registry) {
+    int slots = annotation == null ? 1 : annotation.slots();
+    if (slots < 1) {
+      throw new ConfigurationException(
+          "@Task(\"%s\", slots = %d): a task takes at least one slot".formatted(name(), slots),
+          null);
+    }
+    if (slots > 1) {
+      names.forEach(name -> registry.takesSlots(name, slots));
+    }
   }
 
   private void registerTurn(TaskRegistry registry) {
@@ -322,7 +345,7 @@ public record DeclaredTask(
         List.of(task.dontRetryOn()));
   }
 
-  private @Nullable Duration duration(String rule, String text) {
+  @Nullable Duration duration(String rule, String text) {
     if (text.isEmpty()) {
       return null;
     }

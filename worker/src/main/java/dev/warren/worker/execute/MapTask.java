@@ -7,6 +7,7 @@ import dev.warren.worker.current.CurrentTask;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -78,15 +79,25 @@ final class MapTask implements TaskHandler {
     List<@Nullable Object> results = new ArrayList<>(items.size());
     TaskHandler handler = registry.handler(task);
     ThreadState clean = ThreadState.now();
+    int together = handler instanceof BatchTask batch ? batch.rules().size() : 1;
     int step = 1 + (items.size() - 1) / MOST_REPORTS;
     int nextReport = step;
-    for (JsonNode item : items) {
+    while (results.size() < items.size()) {
       if (itemsContext.takeInterrupt()) { // ignores an interrupt that an item left behind
         throw new ChunkFailedException(new InterruptedException(), results);
       }
       itemsContext.beginItem(results.size());
       try {
-        results.add(handler.call(arguments(item), Map.of(), itemsContext));
+        if (handler instanceof BatchTask batch) {
+          batch.runItems(
+              IntStream.range(results.size(), Math.min(items.size(), results.size() + together))
+                  .mapToObj(place -> arguments(items.get(place)))
+                  .toList(),
+              itemsContext,
+              results);
+        } else {
+          results.add(handler.call(arguments(items.get(results.size())), Map.of(), itemsContext));
+        }
       } catch (UnknownTaskException e) {
         throw e;
       } catch (Throwable e) {
@@ -94,9 +105,9 @@ final class MapTask implements TaskHandler {
       } finally {
         clean.restore();
       }
-      if (results.size() == nextReport) {
+      if (results.size() >= nextReport) {
         context.progress(results.size(), items.size());
-        nextReport = Math.min(nextReport + step, items.size());
+        nextReport = Math.min(results.size() + step, items.size());
       }
     }
     return results;

@@ -50,6 +50,8 @@ final class RunningTask implements TaskContext {
   private final Consumer<Progress> reports;
   private final BooleanSupplier askedToEnd;
   private final boolean isPart;
+  private final int slot = SlotNumber.current();
+  private volatile boolean isInBatch; // set before the task is called
   private final TaskOutput output;
   private volatile @Nullable Progress progress; // written by any thread of the task
   private volatile Steps steps = NO_STEPS; // set before a durable method is called
@@ -101,6 +103,13 @@ final class RunningTask implements TaskContext {
     return items;
   }
 
+  /** Creates the context of one call of this batch. */
+  RunningTask ofCall(TaskMessage call) {
+    RunningTask its = new RunningTask(call, deadline, progress -> {}, askedToEnd, true);
+    its.isInBatch = hasCaller();
+    return its;
+  }
+
   /** Clears the thread's interrupt, and returns whether it was meant for the task. */
   boolean takeInterrupt() {
     return Thread.interrupted() && askedToEnd.getAsBoolean();
@@ -141,7 +150,7 @@ final class RunningTask implements TaskContext {
 
   /** False for an initializer. */
   boolean hasCaller() {
-    return !isPart || ChunkMessage.is(task.task());
+    return !isPart || isInBatch || ChunkMessage.is(task.task());
   }
 
   /** The place of the running item in its chunk; 0 for a single task. */
@@ -171,6 +180,11 @@ final class RunningTask implements TaskContext {
   @Override
   public int attempt() {
     return task.attempt();
+  }
+
+  @Override
+  public int slot() {
+    return slot;
   }
 
   @Override
@@ -272,7 +286,8 @@ final class RunningTask implements TaskContext {
 
   private ReplacedException replacedBy(List<Signature> steps) {
     if (thread == null || isPart) {
-      throw new IllegalStateException("only a running task can be replaced, and no item of a map");
+      throw new IllegalStateException(
+          "only a running task can be replaced, and no item of a map or a batch");
     }
     if (this.steps != NO_STEPS) {
       throw Objects.requireNonNull(journal)

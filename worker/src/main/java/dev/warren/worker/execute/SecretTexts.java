@@ -47,6 +47,11 @@ final class SecretTexts {
     sort();
   }
 
+  /** Keeps the secrets of the last arguments beside those of the next, for the calls of a batch. */
+  synchronized void keep() {
+    ofSteps.addAll(ofArguments);
+  }
+
   /** Adds a secret from the value of a step. Beyond the limit, the oldest ones yield. */
   synchronized void add(JsonNode secret) {
     Set<String> found = new HashSet<>();

@@ -1,8 +1,13 @@
 package dev.warren.worker.execute;
 
+import dev.warren.Shared;
 import dev.warren.WarrenException.ConfigurationException;
+import dev.warren.WarrenException.EncodingException;
 import dev.warren.wire.SecretPlaces;
+import dev.warren.wire.SharedValues;
 import dev.warren.wire.codec.PlainValues;
+import dev.warren.worker.Batch;
+import dev.warren.worker.BatchContext;
 import dev.warren.worker.Kwargs;
 import dev.warren.worker.TaskContext;
 import dev.warren.worker.execute.TaskParameter.Kind;
@@ -19,6 +24,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
@@ -54,9 +60,12 @@ final class TaskMethod implements TaskHandler {
   private final @Nullable KotlinFunction kotlin;
   private final JsonMapper mapper;
   private final PlainValues plain;
+  private final SharedValues shared;
   private final List<Slot> slots;
   private final int contextIndex; // -1 for none
   private final int kwargsIndex; // -1 for none
+  private final int batchIndex; // -1 for none
+  private final boolean isBatch;
   private final @Nullable Slot otherKeywords;
   private final int[] places; // of each slot, among the parameters
   private final boolean varargs;
@@ -76,7 +85,8 @@ final class TaskMethod implements TaskHandler {
       @Nullable Object omitted,
       ObjectReader reader) {}
 
-  TaskMethod(BeanMethod of, JsonMapper mapper) {
+  TaskMethod(BeanMethod of, JsonMapper mapper, SharedValues shared) {
+    this.shared = shared;
     this.bean = of.receiver();
     this.method = of.written();
     this.invocable = of.invocable();
@@ -98,16 +108,61 @@ final class TaskMethod implements TaskHandler {
     }
     invocable.setAccessible(true); // a public method of a package-private bean
     this.contextIndex = contextIndex(method);
+    this.isBatch = method.isAnnotationPresent(Batch.class);
+    this.batchIndex = List.of(method.getParameterTypes()).indexOf(BatchContext.class);
     Parameter[] parameters = method.getParameters();
     this.kwargsIndex = kwargsIndex(parameters);
     this.otherKeywords =
         kwargsIndex < 0 ? null : slot(parameters[kwargsIndex], kwargsIndex, variables);
     this.places =
         IntStream.range(0, parameters.length)
-            .filter(i -> i != contextIndex && i != kwargsIndex)
+            .filter(i -> i != contextIndex && i != kwargsIndex && i != batchIndex)
             .toArray();
     this.slots = Arrays.stream(places).mapToObj(i -> slot(parameters[i], i, variables)).toList();
     this.secrets = findSecrets(of.beanClass());
+    requireShapeOfBatch();
+  }
+
+  private void requireShapeOfBatch() {
+    String fault;
+    if (!isBatch) {
+      fault = batchIndex < 0 ? null : "a BatchContext needs @Batch";
+    } else if (varargs || kwargsIndex >= 0 || isStored) {
+      fault = "@Batch excludes varargs, @Kwargs and @Stored";
+    } else if (keyParameters().size() == slots.size()) {
+      fault = "with @Batch it needs a List parameter, which gets one argument of each call";
+    } else {
+      boolean fits = isVoid() || method.getReturnType() == List.class;
+      fault = fits ? null : "with @Batch it must return a List with each call's result, or nothing";
+    }
+    if (fault != null) {
+      throw new ConfigurationException(this + " cannot be a task: " + fault, null);
+    }
+  }
+
+  boolean isVoid() {
+    return method.getReturnType() == void.class;
+  }
+
+  /** Whether a parameter has one argument of each call of a batch. */
+  private boolean isOfEach(int index) {
+    return isBatch && method.getParameterTypes()[index] == List.class;
+  }
+
+  /** The names of the parameters that the calls of a batch share, by their places in a call. */
+  Map<Integer, String> keyParameters() {
+    Map<Integer, String> names = new TreeMap<>();
+    for (int i = 0; i < slots.size(); i++) {
+      if (!isOfEach(places[i])) {
+        names.put(i, slots.get(i).name());
+      }
+    }
+    return names;
+  }
+
+  /** The types of one call's arguments. */
+  List<JavaType> argumentTypes() {
+    return slots.stream().map(Slot::type).toList();
   }
 
   private SecretPlaces findSecrets(Class<?> beanClass) {
@@ -187,8 +242,8 @@ final class TaskMethod implements TaskHandler {
 
   private Slot slot(Parameter parameter, int index, TypeBindings variables) {
     Class<?> boxed = kotlin == null ? null : kotlin.valueClass(index);
-    JavaType declared =
-        resolve(boxed == null ? parameter.getParameterizedType() : boxed, variables);
+    JavaType written = resolve(boxed == null ? parameter.getParameterizedType() : boxed, variables);
+    JavaType declared = isOfEach(index) ? written.getContentType() : written;
     JavaType type = parameter.isVarArgs() ? declared.getContentType() : declared;
 
     boolean optional =
@@ -205,7 +260,11 @@ final class TaskMethod implements TaskHandler {
             : kotlin == null ? null : kotlin.omitted(index);
     String name = kotlin == null || parameter.isNamePresent() ? null : kotlin.name(index);
     return new Slot(
-        name == null ? parameter.getName() : name, type, optional, omitted, mapper.readerFor(type));
+        name == null ? parameter.getName() : name,
+        type,
+        optional,
+        omitted,
+        mapper.readerFor(type).withAttribute(SharedValues.class, shared));
   }
 
   /** Accepts the annotation of any library. */
@@ -218,7 +277,27 @@ final class TaskMethod implements TaskHandler {
   @Override
   public @Nullable Object call(
       List<JsonNode> args, Map<String, JsonNode> kwargs, TaskContext context) throws Throwable {
-    @Nullable Object[] values = bind(args, kwargs);
+    return call(bind(args, kwargs), context);
+  }
+
+  /** Calls the method of a batch with what {@link #bind} has returned for each of its calls. */
+  @Nullable Object callForAll(
+      List<@Nullable Object[]> calls, TaskContext context, BatchContext batch) throws Throwable {
+    @Nullable Object[] values = calls.get(0).clone();
+    for (int index : places) {
+      if (isOfEach(index)) {
+        List<@Nullable Object> ofEach = new ArrayList<>(calls.size());
+        calls.forEach(call -> ofEach.add(call[index]));
+        values[index] = ofEach;
+      }
+    }
+    if (batchIndex >= 0) {
+      values[batchIndex] = batch;
+    }
+    return call(values, context);
+  }
+
+  private @Nullable Object call(@Nullable Object[] values, TaskContext context) throws Throwable {
     if (contextIndex >= 0) {
       values[contextIndex] = context;
     }
@@ -314,6 +393,13 @@ final class TaskMethod implements TaskHandler {
   }
 
   private @Nullable Object convert(Slot slot, JsonNode given) {
+    if (SharedValues.isReference(given) && !slot.type().hasRawClass(Shared.class)) {
+      try {
+        return shared.value(given, slot.type());
+      } catch (EncodingException e) {
+        throw new UndecodableException(e);
+      }
+    }
     try {
       Object value = plain.read(given, slot.type());
       return value == null ? slot.reader().readValue(given) : value;

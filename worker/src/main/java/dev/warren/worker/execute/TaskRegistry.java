@@ -6,6 +6,7 @@ import dev.warren.wire.CallClock;
 import dev.warren.wire.Payloads;
 import dev.warren.wire.SecretCalls;
 import dev.warren.wire.SecretPlaces;
+import dev.warren.wire.SharedValues;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.TurnRule;
 import dev.warren.wire.WireFormat;
@@ -48,6 +49,7 @@ public final class TaskRegistry {
 
   private final JsonMapper mapper;
   private final Payloads payloads;
+  private final SharedValues shared;
   private CallClock clock = new CallClock(); // set by a constructor
   private final Map<String, SecretPlaces> secrets = new ConcurrentHashMap<>();
   private final PythonNames pythonNames;
@@ -59,6 +61,8 @@ public final class TaskRegistry {
   private final Map<String, DurableRules> durable = new TreeMap<>();
   private final Map<String, Supplier<OnceTransactions.OfTask>> transactionsOfSteps =
       new HashMap<>();
+  private final Map<String, BatchRules> batches = new HashMap<>();
+  private final Map<String, Integer> slots = new HashMap<>(); // of the tasks that take several
   private final BuildId build = new BuildId();
   private final Set<String> onceNames = new HashSet<>();
   private final Set<String> typed = new HashSet<>();
@@ -93,6 +97,7 @@ public final class TaskRegistry {
       CeleryProperties.Results results) {
     this.mapper = mapper;
     this.payloads = payloads;
+    this.shared = new SharedValues(payloads, mapper);
     this.pythonNames = new PythonNames(exceptions);
     this.pythonValues = new PythonValues(mapper, results);
     handlers.put(MapTask.MAP, new MapTask(this, false));
@@ -124,7 +129,7 @@ public final class TaskRegistry {
               .formatted(name, method.written()),
           null);
     }
-    TaskMethod task = new TaskMethod(method, mapper);
+    TaskMethod task = new TaskMethod(method, mapper, shared);
     TaskMethod other = methods.putIfAbsent(name, task);
     if (other != null) {
       throw new ConfigurationException(
@@ -144,6 +149,32 @@ public final class TaskRegistry {
     if (fault != null) { // callers that ignore the result, or read it as JSON, work
       log.warn("A typed caller cannot read the result of task {}: {}", names.get(0), fault);
     }
+  }
+
+  /** Lets a registered method run many calls at once. */
+  void makeBatch(String name, int size, Duration maxWait, int maxBytes) {
+    TaskMethod method = Objects.requireNonNull(methods.get(name));
+    batches.put(name, new BatchRules(size, maxWait, maxBytes, method.keyParameters()));
+    handlers.put(name, BatchTask.innermost(method));
+  }
+
+  /** The types of the arguments that a registered method takes of one call. */
+  List<JavaType> argumentTypes(String name) {
+    return Objects.requireNonNull(methods.get(name)).argumentTypes();
+  }
+
+  /** How the calls of a task are gathered; null if each runs by itself. */
+  public @Nullable BatchRules batchRules(String name) {
+    return batches.get(name);
+  }
+
+  void takesSlots(String name, int count) {
+    slots.put(name, count);
+  }
+
+  /** How many slots the task of a message, or of its items, takes. */
+  public int slotsOf(TaskMessage task) {
+    return slots.isEmpty() ? 1 : slots.getOrDefault(MapTask.called(task), 1);
   }
 
   /** Whether a codec hides even short arguments from the engine. */
@@ -374,9 +405,13 @@ public final class TaskRegistry {
       throw new UnknownTaskException(unknown(name));
     }
     TaskMethod method = methods.get(name);
-    return method == null
-        ? handler
-        : new EncodedTask(handler, method.secrets(), payloads, typed.contains(name));
+    if (method == null) {
+      return handler;
+    }
+    BatchRules batch = batches.get(name);
+    return batch == null
+        ? new EncodedTask(handler, method.secrets(), payloads, typed.contains(name))
+        : new BatchTask(handler, method, batch, payloads, typed.contains(name));
   }
 
   /** The keys and limits that tasks declare, by their names. */

@@ -198,11 +198,34 @@ public final class ThreadExecutor implements TaskExecutor {
     if (interrupted && soft != null) {
       return Outcome.softTimeLimitExceeded(soft, thrown, partial);
     }
+    return failure(task, thrown, partial);
+  }
+
+  private Outcome failure(TaskMessage task, Throwable thrown, @Nullable Object partial) {
     Outcome failed = Outcome.failed(thrown, partial);
     return hasJavaCaller(task) ? failed : failed.inPython(thrown, registry.pythonNames());
   }
 
+  /** The outcome of one call of a batch, by that call's own retries. */
+  private Outcome outcome(BatchTask.Item item) {
+    TaskMessage call = item.context.message();
+    Throwable thrown = item.failure;
+    if (thrown == null) {
+      return Outcome.succeeded(forCaller(call, item.value));
+    }
+    if (thrown instanceof UndecodableException undecodable) {
+      return undecodable.outcome();
+    }
+    Outcome failed = failure(call, thrown, null);
+    return thrown instanceof Snooze snooze
+        ? failed.snoozed(snooze)
+        : failed.retried(registry.rules(call).retries(), thrown, call);
+  }
+
   private @Nullable Object forCaller(TaskMessage task, @Nullable Object value) {
+    if (value instanceof BatchTask.Ends batch) {
+      return new BatchMessage.Outcomes(batch.items().stream().map(this::outcome).toList());
+    }
     return hasCeleryCaller(task) ? registry.pythonValues().of(task.task(), value) : value;
   }
 

@@ -3,6 +3,8 @@ package dev.warren.worker.process;
 import dev.warren.WarrenException.ConfigurationException;
 import dev.warren.process.JvmCommand;
 import dev.warren.process.ProcessOrders;
+import dev.warren.wire.LocalShares;
+import dev.warren.worker.execute.SlotNumber;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
@@ -11,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -68,6 +71,7 @@ final class ChildLauncher implements AutoCloseable {
   private final boolean ownGroup;
   private final ChildRunDirectory folder;
   private final AtomicInteger number = new AtomicInteger();
+  private final Map<Integer, Child> bySlot = new HashMap<>(); // used by the thread that launches
   private @Nullable Frame ordersFrame; // used by the starter's thread
 
   /**
@@ -137,7 +141,20 @@ final class ChildLauncher implements AutoCloseable {
 
   /** Starts a child, which becomes ready later. */
   Child launch() throws IOException {
-    return launch(code.sharing());
+    int slot = 0;
+    while (slot < bySlot.size() && isUsable(bySlot.get(slot))) {
+      slot++;
+    }
+    List<String> options = new ArrayList<>(code.sharing());
+    options.add("-D" + SlotNumber.OF_CHILD + "=" + slot);
+    options.add("-D" + LocalShares.PROPERTY + "=" + LocalShares.folder());
+    Child child = launch(options);
+    bySlot.put(slot, child);
+    return child;
+  }
+
+  private static boolean isUsable(@Nullable Child child) {
+    return child != null && !child.isOver() && !child.ready().isCompletedExceptionally();
   }
 
   /**

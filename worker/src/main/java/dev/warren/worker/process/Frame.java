@@ -21,6 +21,8 @@ record Frame(Type type, byte[] content) {
     RUN,
     /** To the child: run a stored task, which may ask its store. */
     RESUME,
+    /** To the child: run calls as one batch. It and its DONE have one frame's content for each. */
+    BATCH,
     /** To the child: answer with PONG, to show that the JVM is responsive. */
     PING,
     /** To the child: answer with STACKS. */

@@ -146,7 +146,7 @@ final class ParentConnection {
 
   private void heard(Frame frame) {
     switch (frame.type()) {
-      case RUN, RESUME -> task = frame;
+      case RUN, RESUME, BATCH -> task = frame;
       case STEPPED -> answer = frame;
       case PING -> say(Frame.of(Type.PONG));
       case DUMP -> say(StackFrames.ofThisProcess(taskThread));

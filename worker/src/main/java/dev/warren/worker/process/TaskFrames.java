@@ -10,6 +10,7 @@ import dev.warren.wire.TaskStatus;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.codec.Decoded;
 import dev.warren.wire.codec.WireMessage;
+import dev.warren.worker.execute.BatchMessage;
 import dev.warren.worker.execute.Outcome;
 import dev.warren.worker.execute.StepLine;
 import dev.warren.worker.process.Frame.Type;
@@ -17,10 +18,13 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.ObjectReader;
@@ -75,6 +79,14 @@ final class TaskFrames {
 
   /** Encodes a task that is to run now. */
   Frame run(TaskMessage task) {
+    List<TaskMessage> calls = BatchMessage.callsIn(task.args());
+    if (calls != null) {
+      // The limits of the batch include the defaults of the task and the worker.
+      Stream<TaskMessage> limited =
+          calls.stream()
+              .map(call -> call.softlyLimitedTo(task.softTimeLimit()).limitedTo(task.timeLimit()));
+      return new Frame(Type.BATCH, joined(limited.map(this::run).toList()));
+    }
     WireMessage message =
         tasks.writeTask(task.expiringAt(null).notBefore(null).in(task.canvas().withoutFollowers()));
     Map<String, @Nullable Object> all = new LinkedHashMap<>(message.headers());
@@ -91,6 +103,17 @@ final class TaskFrames {
 
   /** Decodes the task in a frame, or returns the reason why that fails. */
   Decoded<TaskMessage> task(Frame run) {
+    if (run.type() == Type.BATCH) {
+      List<TaskMessage> calls = new ArrayList<>();
+      for (Frame part : parts(Type.RUN, ByteBuffer.wrap(run.content()))) {
+        Decoded<TaskMessage> call = task(part);
+        if (call.value() == null) {
+          return call;
+        }
+        calls.add(call.value());
+      }
+      return Decoded.of(BatchMessage.of(calls));
+    }
     ByteBuffer content = ByteBuffer.wrap(run.content());
     byte[] headers = new byte[content.getInt()];
     content.get(headers);
@@ -124,6 +147,18 @@ final class TaskFrames {
    * a failure with that reason.
    */
   Frame done(TaskMessage task, Outcome outcome) {
+    List<TaskMessage> calls = BatchMessage.callsIn(task.args());
+    if (calls != null && outcome.value() instanceof BatchMessage.Outcomes each) {
+      byte[] all =
+          joined(
+              IntStream.range(0, calls.size())
+                  .mapToObj(i -> done(calls.get(i), each.ofCalls().get(i)))
+                  .toList());
+      TaskError tooLarge = new TaskError("ResultNotEncodable", "the results fit no frame", null);
+      return all.length <= wire.maxMessageBytes()
+          ? done(outcome, all)
+          : done(task, new Outcome(Outcome.Kind.FAILED, null, tooLarge));
+    }
     if (outcome.kind() == Outcome.Kind.SUCCEEDED) {
       try {
         // In a list, because a reply nests the value equally deep.
@@ -159,6 +194,15 @@ final class TaskFrames {
     byte[] lines = new byte[content.getInt()];
     content.get(lines);
     List<LogLine> log = lines(new Frame(Type.LINES, lines));
+    List<TaskMessage> calls = BatchMessage.callsIn(task.args());
+    if (kind == Outcome.Kind.SUCCEEDED && calls != null) {
+      List<Frame> parts = parts(Type.DONE, content);
+      List<Outcome> each = new ArrayList<>();
+      for (TaskMessage call : calls) {
+        each.add(outcome(call, parts.get(each.size())));
+      }
+      return new Outcome(kind, new BatchMessage.Outcomes(each), null);
+    }
     if (kind == Outcome.Kind.SUCCEEDED) {
       return new Outcome(kind, value(task, content), null).withLog(log);
     }
@@ -182,6 +226,24 @@ final class TaskFrames {
     String json =
         new String(list.array(), list.position() + 1, list.remaining() - 2, StandardCharsets.UTF_8);
     return task.canvas().isFollowed() ? wire.mapper().readTree(json) : new RawValue(json);
+  }
+
+  private static byte[] joined(List<Frame> parts) {
+    ByteBuffer all =
+        ByteBuffer.allocate(
+            parts.stream().mapToInt(part -> Integer.BYTES + part.content().length).sum());
+    parts.forEach(part -> all.putInt(part.content().length).put(part.content()));
+    return all.array();
+  }
+
+  private static List<Frame> parts(Type type, ByteBuffer joined) {
+    List<Frame> parts = new ArrayList<>();
+    while (joined.hasRemaining()) {
+      byte[] content = new byte[Math.min(joined.getInt(), joined.remaining())];
+      joined.get(content);
+      parts.add(new Frame(type, content));
+    }
+    return parts;
   }
 
   /** Asks for the log of a task. */

@@ -6,6 +6,7 @@ import dev.warren.worker.execute.TaskExecutor;
 import dev.warren.worker.execute.TaskRegistry;
 import dev.warren.worker.settle.DeclaredLimits;
 import dev.warren.worker.slot.AdmissionPolicy;
+import dev.warren.worker.slot.Batches;
 import dev.warren.worker.slot.DurableRuns;
 import dev.warren.worker.slot.LostAttempts;
 import dev.warren.worker.slot.MaxTasks;
@@ -28,7 +29,8 @@ record SlotParts(
     Revocations revocations,
     TaskRegistry registry,
     TaskExecutor executor,
-    DurableRuns durable) {
+    DurableRuns durable,
+    Batches batches) {
 
   /**
    * @param factory creates the slots' threads
@@ -58,6 +60,8 @@ record SlotParts(
             settle.settlement(),
             context.properties(),
             context.clock());
+    Batches batches =
+        new Batches(registry, executor, threads, context.timer(), context.broker().isStepped());
     TaskRunner runner =
         new TaskRunner(
             executor,
@@ -65,7 +69,9 @@ record SlotParts(
             new TaskRunner.Reservations(
                 settle.chords(),
                 new MaxTasks(context.properties().maxTasks(), beforeLast),
-                durable),
+                durable,
+                batches,
+                registry::slotsOf),
             settle.settlement(),
             new TaskReporter(
                 settle.replies(), events, executor, registry.secrets(), context.telemetry()),
@@ -88,6 +94,6 @@ record SlotParts(
             new AdmissionPolicy(context.wire(), revocations, lostAttempts, context.clock()),
             runner,
             settle.settlement());
-    return new SlotParts(threads, runner, slots, revocations, registry, executor, durable);
+    return new SlotParts(threads, runner, slots, revocations, registry, executor, durable, batches);
   }
 }

@@ -93,6 +93,7 @@ final class Upkeep implements Executor, AutoCloseable {
       if (slot.runner().running().stream().anyMatch(running -> running.hasRunSince(longAgo))) {
         prefetching.isSlow();
       }
+      prefetching.atLeast(slot.batches().wanted(consumers.slotCount().all()));
       consumers.adaptPrefetch(prefetching, slot.slots().idle());
     } catch (RuntimeException e) {
       log.error("failed to adapt the prefetch; it stays as it is", e);

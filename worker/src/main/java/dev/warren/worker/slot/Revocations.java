@@ -13,7 +13,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -135,12 +137,15 @@ public final class Revocations {
       TaskMessage task,
       Consumer<Progress> reports,
       Consumer<Outcome> stuck) {
+    return run(task, revoked -> executor.run(task, revoked, reports, stuck));
+  }
+
+  /** As above, for a run that is told whether an interrupt came from a revocation. */
+  Outcome run(TaskMessage task, Function<BooleanSupplier, Outcome> execution) {
     Run run = new Run(task);
     running.add(run);
     try {
-      return isRevoked(task)
-          ? Outcome.revoked()
-          : executor.run(task, run::isInterrupted, reports, stuck);
+      return isRevoked(task) ? Outcome.revoked() : execution.apply(run::isInterrupted);
     } finally {
       running.remove(run);
       run.end();

@@ -182,6 +182,7 @@ public final class SlotPool {
    */
   public int requeueWaiting() {
     stopping = true;
+    runner.closeBatches();
     List<Delivery> notBegun = waiting.drain();
     notBegun.forEach(settlement::requeue);
     return notBegun.size();

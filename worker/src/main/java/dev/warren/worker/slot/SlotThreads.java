@@ -20,6 +20,7 @@ public final class SlotThreads {
   private static final Logger log = LoggerFactory.getLogger(SlotThreads.class);
 
   private final ThreadPoolExecutor threads;
+  private final SlotNumbers numbers;
   private int slots; // guarded by this
   private int stuck; // guarded by this; below 0 if an end is counted before its begin
 
@@ -28,6 +29,7 @@ public final class SlotThreads {
    */
   public SlotThreads(int slots, ThreadFactory factory) {
     this.slots = slots;
+    this.numbers = new SlotNumbers(slots);
     this.threads =
         new ThreadPoolExecutor(
             slots, slots, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), factory);
@@ -46,7 +48,13 @@ public final class SlotThreads {
   /** Changes the number of slots. A slot with a task ends after that task. */
   synchronized void resize(int slots) {
     this.slots = slots;
+    numbers.resize(slots);
     resize();
+  }
+
+  /** As {@link SlotNumbers#take}, for the task that the calling slot runs next. */
+  SlotNumbers.Held take(int wanted) throws InterruptedException {
+    return numbers.take(wanted);
   }
 
   /** The number of slots that run an action. */

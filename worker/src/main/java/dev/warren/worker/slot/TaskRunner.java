@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
@@ -25,6 +26,7 @@ import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
+import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,19 +47,30 @@ public final class TaskRunner {
   private final Revocations revocations;
   private final Chords chords;
   private final DurableRuns durable;
+  private final Batches batches;
+  private final ToIntFunction<TaskMessage> slots;
   private final Settlement settlement;
   private final TaskReporter reports;
   private final MaxTasks limit;
   private final SlotThreads threads;
   private final Clock clock;
   private final Map<Thread, Delivery> running = new ConcurrentHashMap<>();
+
+  @SuppressWarnings("ThreadLocalUsage") // of this worker's slots
+  private final ThreadLocal<SlotNumbers.@Nullable Held> holding = new ThreadLocal<>();
+
   private volatile LongConsumer listener = nanos -> {};
   private volatile BiFunction<TaskMessage, Supplier<Outcome>, Outcome> around =
       (task, run) -> run.get();
   private volatile BiPredicate<Delivery, TaskMessage> guard = (delivery, task) -> true;
 
   /** What a task must get before it runs, beside a place within the limits of its name. */
-  public record Reservations(Chords chords, MaxTasks limit, DurableRuns durable) {}
+  public record Reservations(
+      Chords chords,
+      MaxTasks limit,
+      DurableRuns durable,
+      Batches batches,
+      ToIntFunction<TaskMessage> slots) {}
 
   public TaskRunner(
       TaskExecutor executor,
@@ -71,6 +84,8 @@ public final class TaskRunner {
     this.revocations = revocations;
     this.chords = reservations.chords();
     this.durable = reservations.durable();
+    this.batches = reservations.batches();
+    this.slots = reservations.slots();
     this.settlement = settlement;
     this.reports = reports;
     this.limit = reservations.limit();
@@ -148,6 +163,30 @@ public final class TaskRunner {
     if (!guard.test(delivery, called)) {
       return;
     }
+    if (batches.gathers(called)) {
+      batches.begin(() -> runApart(delivery, called));
+      return;
+    }
+    try (SlotNumbers.Held held = threads.take(slots.applyAsInt(called))) {
+      holding.set(held);
+      reserve(delivery, called);
+    } catch (InterruptedException e) { // the worker stops
+      settlement.requeue(delivery);
+    }
+  }
+
+  private void runApart(Delivery delivery, TaskMessage task) {
+    try {
+      reserve(delivery, task);
+    } catch (Throwable e) {
+      log.error("failed to handle a delivery", e);
+      settlement.failed(delivery, e);
+    } finally {
+      TaskLogContext.clear();
+    }
+  }
+
+  private void reserve(Delivery delivery, TaskMessage called) {
     Duration wait = executor.acquirePermit(called);
     if (wait != null) {
       settlement.delayFor(delivery, called, wait);
@@ -222,21 +261,24 @@ public final class TaskRunner {
     running.put(Thread.currentThread(), delivery);
     long began = System.nanoTime();
     ProgressReports progress = reports.progressOf(delivery, task, startedAt);
+    SlotNumbers.Held held = holding.get();
+    Consumer<Outcome> stuck =
+        outcome -> {
+          if (settled.compareAndSet(false, true)) {
+            progress.close();
+            Objects.requireNonNull(held).close();
+            threads.stuck();
+            settle.accept(outcome);
+          }
+        };
     try {
       return around.apply(
           task,
           () ->
-              revocations.run(
-                  executor,
-                  task,
-                  progress,
-                  outcome -> {
-                    if (settled.compareAndSet(false, true)) {
-                      progress.close();
-                      threads.stuck();
-                      settle.accept(outcome);
-                    }
-                  }));
+              batches.gathers(task)
+                  ? revocations.run(
+                      task, revoked -> batches.join(task, delivery.message().body().length))
+                  : revocations.run(executor, task, progress, stuck));
     } finally {
       progress.close();
       running.remove(Thread.currentThread());
@@ -250,7 +292,16 @@ public final class TaskRunner {
    */
   public void interrupt(Duration grace) throws InterruptedException {
     executor.stopping();
-    threads.interrupt(grace);
+    try {
+      threads.interrupt(grace);
+    } finally {
+      batches.abandonWaiting();
+    }
+  }
+
+  /** Lets the open batches run, because no more calls will come. */
+  void closeBatches() {
+    batches.waitNoMore();
   }
 
   /**

@@ -6,6 +6,8 @@ import static org.mockito.Mockito.mock;
 
 import dev.warren.TaskCall;
 import dev.warren.WarrenException.ConfigurationException;
+import dev.warren.wire.Payloads;
+import dev.warren.wire.SharedValues;
 import dev.warren.wire.WireFormat;
 import dev.warren.worker.TaskContext;
 import java.io.IOException;
@@ -226,7 +228,8 @@ class KotlinTasksTest {
             .findFirst()
             .orElseThrow();
     List<JsonNode> values = Arrays.stream(args).map(MAPPER::readTree).toList();
-    return new TaskMethod(BeanMethod.of(tasks, method), MAPPER)
+    return new TaskMethod(
+            BeanMethod.of(tasks, method), MAPPER, new SharedValues(Payloads.none(), MAPPER))
         .call(values, Map.of(), mock(TaskContext.class));
   }
 }

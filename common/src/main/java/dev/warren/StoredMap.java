@@ -1,0 +1,85 @@
+package dev.warren;
+
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * A map that an engine keeps, from {@link StoredTasks#map}. It outlives its caller, and any process
+ * that knows its id can read it. The REST API and the console show it as a group. Thread-safe.
+ *
+ * <p>Its methods block for an engine. They throw {@link WarrenException.EngineUnavailableException}
+ * if none answers for the publish timeout, and {@link WarrenException.NoSuchTaskException} if the
+ * store does not have the map.
+ *
+ * @param <R> the results' type
+ */
+@NullMarked
+public interface StoredMap<R> {
+
+  /** The keyword argument of the workflow that waits for a map. */
+  String AWAITED = "map_id";
+
+  /**
+   * How far a map is.
+   *
+   * @param done the items that will not change any more
+   * @param failed those of them that have failed, expired or were cancelled
+   */
+  record Status(long items, long done, long failed, boolean isFinished) {
+    /** Counts the items that are done. */
+    public Progress progress() {
+      return new Progress(done, items);
+    }
+  }
+
+  /**
+   * Returns a call that ends when all items of a map have ended, and takes no slot meanwhile. A
+   * durable task awaits it as one step: {@code context.apply("embed", StoredMap.end(id))}.
+   * Cancelling it leaves the map as it is.
+   */
+  static TaskCall<Status> end(String id) {
+    return TaskRef.of(Workflows.TASK, Status.class)
+        .with(new Workflows.Stage(List.of(), true, false))
+        .kwarg(AWAITED, id);
+  }
+
+  /** The id, for {@link StoredTasks#findMap}. */
+  String id();
+
+  /** Returns how far the map is now. */
+  Status status();
+
+  /** Waits until all items have ended, at most for a time, and returns how far the map is then. */
+  Status await(Duration timeout) throws InterruptedException;
+
+  /** As {@link #results(long)}, from the first item. */
+  default ResultStream<R> results() {
+    return results(0);
+  }
+
+  /**
+   * Returns the results in the order of the items, each as soon as it and all before it are there.
+   * An item that has failed throws {@link WarrenException.TaskFailedException}, and the stream goes
+   * on with the next. Closing the stream leaves the map as it is.
+   *
+   * @param from the index of the first item
+   */
+  ResultStream<R> results(long from);
+
+  /**
+   * Cancels the items that have not ended. Those that run are interrupted.
+   *
+   * @return false if the map had finished before
+   */
+  boolean cancel();
+
+  /**
+   * Stores a new map of the items that have no result, in their order. A second call returns the
+   * same map.
+   *
+   * @throws WarrenException.TaskRefusedException if this map has not finished, or the store has
+   *     removed its items to save space
+   */
+  StoredMap<R> retryFailed();
+}

@@ -1,0 +1,224 @@
+package dev.warren.client.stored;
+
+import dev.warren.PayloadCodec.Owner;
+import dev.warren.ResultStream;
+import dev.warren.StoredMap;
+import dev.warren.TaskCall;
+import dev.warren.TaskRef;
+import dev.warren.WarrenException;
+import dev.warren.WarrenException.EngineUnavailableException;
+import dev.warren.WarrenException.NoSuchTaskException;
+import dev.warren.WarrenException.OutcomeUnknownException;
+import dev.warren.client.submit.ClientContext;
+import dev.warren.client.submit.SendGuard;
+import dev.warren.rabbit.connection.Backoff;
+import dev.warren.rabbit.connection.Deadline;
+import dev.warren.wire.IntakeFormat.Operation;
+import dev.warren.wire.MapVerb;
+import dev.warren.wire.Payloads;
+import dev.warren.wire.TaskIds;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JavaType;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.util.RawValue;
+
+/** Stores maps page by page, and asks about them. Thread-safe; blocks for an engine. */
+@NullMarked
+record ClientMaps(ClientContext warren, EngineLine line, EntryWriter entries) {
+  static final Backoff BETWEEN_LOOKS = new Backoff(Duration.ofMillis(5), Duration.ofMillis(500));
+
+  /** A page fits the messages of any broker, unless it has only one item. */
+  private static final int PAGE_BYTES = 256 * 1024;
+
+  private static final int CHUNKS_OF_A_PAGE = 200;
+
+  <R> StoredMap<R> store(
+      TaskCall<R> given, Iterable<? extends @Nullable Object> items, int chunkSize) {
+    TaskCall<R> call = warren.interceptors().apply(given);
+    if (!call.kwargs().isEmpty() || call.id() != null) {
+      throw new IllegalArgumentException(
+          "the call of a map cannot have keyword arguments or an id; give it arguments by position, and an idempotencyKey");
+    }
+    String key =
+        call.idempotencyKey() == null ? "" : call.task().name() + "\n" + call.idempotencyKey();
+    UUID id = TaskIds.at(System.currentTimeMillis(), 7);
+    String earlier = mapOfKey(id, key);
+    return new Handle<>(
+        this,
+        earlier != null ? earlier : seal(id, key, upload(id, call, items.iterator(), chunkSize)),
+        call.task().resultType());
+  }
+
+  private @Nullable String mapOfKey(UUID id, String key) {
+    if (key.isEmpty()) {
+      SendGuard.announce("stores a map without an idempotency key");
+      return null;
+    }
+    return ask(MapVerb.FIND, id, Map.of("key", key)).path("id").stringValue(null);
+  }
+
+  /** Returns the number of items. The first request has none, so a wrong call reads none. */
+  private int upload(
+      UUID id, TaskCall<?> call, Iterator<? extends @Nullable Object> items, int chunkSize) {
+    Payloads payloads = warren.wire().payloads();
+    Owner owner = new Owner(id.toString(), true, null);
+    List<@Nullable Object> before = new ArrayList<>();
+    call.args().forEach(argument -> before.add(payloads.encode(argument, owner)));
+    Map<String, Object> head =
+        Map.of(
+            "call", entries.head(id, call, warren.telemetry().traceParent()),
+            "star", !before.isEmpty(),
+            "chunkSize", chunkSize);
+    int chunk = add(id, head, 0, List.of());
+    int sent = 0;
+    List<RawValue> page = new ArrayList<>();
+    long bytes = 0;
+    while (items.hasNext()) {
+      List<@Nullable Object> arguments = new ArrayList<>(before);
+      arguments.add(payloads.encode(items.next(), owner));
+      byte[] item = warren.wire().writeItem(before.isEmpty() ? arguments.get(0) : arguments).body();
+      boolean isFull = page.size() == chunk * CHUNKS_OF_A_PAGE || bytes + item.length > PAGE_BYTES;
+      if (isFull && !page.isEmpty()) {
+        add(id, head, sent, page);
+        sent = Math.addExact(sent, page.size());
+        page.clear();
+        bytes = 0;
+      }
+      page.add(new RawValue(new String(item, StandardCharsets.UTF_8)));
+      bytes += item.length + 1;
+    }
+    add(id, head, sent, page);
+    return sent + page.size();
+  }
+
+  private int add(UUID id, Map<String, Object> head, int first, List<RawValue> page) {
+    Map<String, Object> members = new HashMap<>(head);
+    members.putAll(Map.of("first", first, "items", page));
+    return ask(MapVerb.ADD, id, members).path("chunkSize").asInt(1);
+  }
+
+  private String seal(UUID id, String key, int items) {
+    try {
+      return ask(MapVerb.SEAL, id, Map.of("key", key, "items", items)).path("id").asString("");
+    } catch (EngineUnavailableException e) {
+      throw new OutcomeUnknownException(
+          "map %s may be stored or not; look for it with findMap. %s".formatted(id, e.getMessage()),
+          id.toString(),
+          e);
+    }
+  }
+
+  private String retryFailed(String source) {
+    UUID id = TaskIds.at(System.currentTimeMillis(), 7);
+    String key = "\n" + source; // no task has an empty name
+    String earlier = mapOfKey(id, key);
+    if (earlier != null) {
+      return earlier;
+    }
+    int items = 0;
+    for (int from = 0; from >= 0; ) {
+      JsonNode copied =
+          ask(MapVerb.COPY, id, Map.of("source", source, "from", from, "first", items));
+      items = copied.path("items").asInt();
+      from = copied.path("next").asInt(-1);
+    }
+    return seal(id, key, items);
+  }
+
+  <R> Optional<StoredMap<R>> find(String id, TaskRef<R> task) {
+    if (TaskIds.parse(id) == null) {
+      throw new IllegalArgumentException("the id of a map is a UUID, as StoredMap.id() returns it");
+    }
+    try {
+      ask(MapVerb.STATUS, id, Map.of());
+      return Optional.of(new Handle<>(this, id, task.resultType()));
+    } catch (NoSuchTaskException e) {
+      return Optional.empty();
+    }
+  }
+
+  /** Asks again while no engine answers, so that a map outlasts the restart of one. */
+  JsonNode ask(MapVerb verb, Object id, Map<String, ?> members) {
+    Map<String, Object> all = new HashMap<>(members);
+    all.putAll(Map.of("verb", verb.name(), "id", id.toString()));
+    Deadline patience = Deadline.in(warren.broker().settings().publishTimeout());
+    for (int tries = 1; ; tries++) {
+      try {
+        return EngineLine.answer(line.ask(Operation.MAP, all));
+      } catch (EngineUnavailableException | WarrenException.BrokerUnavailableException e) {
+        if (patience.hasPassed() || !pause(BETWEEN_LOOKS.after(tries))) {
+          throw new EngineUnavailableException(String.valueOf(e.getMessage()));
+        }
+      }
+    }
+  }
+
+  private static boolean pause(Duration time) {
+    try {
+      TimeUnit.NANOSECONDS.sleep(time.toNanos());
+      return true;
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return false;
+    }
+  }
+
+  private record Handle<R>(ClientMaps maps, String id, JavaType type) implements StoredMap<R> {
+    @Override
+    public Status status() {
+      JsonNode json = maps.ask(MapVerb.STATUS, id, Map.of());
+      return new Status(
+          json.path("items").asLong(),
+          json.path("done").asLong(),
+          json.path("failed").asLong(),
+          json.path("isFinished").asBoolean());
+    }
+
+    @Override
+    public Status await(Duration timeout) throws InterruptedException {
+      Deadline end = Deadline.in(timeout);
+      Status status = status();
+      for (int looks = 1; !status.isFinished() && !end.hasPassed(); looks++) {
+        TimeUnit.NANOSECONDS.sleep(
+            Math.min(end.left().toNanos(), BETWEEN_LOOKS.after(looks + 4L).toNanos()));
+        status = status();
+      }
+      return status;
+    }
+
+    @Override
+    public ResultStream<R> results(long from) {
+      if (from < 0) {
+        throw new IllegalArgumentException("the index of an item is not negative: " + from);
+      }
+      return new StoredResults<>(maps, id, type, from);
+    }
+
+    @Override
+    public boolean cancel() {
+      SendGuard.announce("cancels a map");
+      return maps.ask(MapVerb.CANCEL, id, Map.of()).path("unfinished").asBoolean();
+    }
+
+    @Override
+    public StoredMap<R> retryFailed() {
+      return new Handle<>(maps, maps.retryFailed(id), type);
+    }
+
+    @Override
+    public String toString() {
+      return id;
+    }
+  }
+}

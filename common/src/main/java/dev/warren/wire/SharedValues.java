@@ -1,0 +1,190 @@
+package dev.warren.wire;
+
+import com.fasterxml.jackson.annotation.JsonValue;
+import dev.warren.PayloadCodec.Owner;
+import dev.warren.Shared;
+import dev.warren.WarrenException.ConfigurationException;
+import dev.warren.WarrenException.EncodingException;
+import dev.warren.payload.BlobCodec;
+import dev.warren.payload.FolderBlobStore;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.function.Supplier;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.databind.BeanProperty;
+import tools.jackson.databind.DeserializationContext;
+import tools.jackson.databind.JavaType;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ValueDeserializer;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Makes the references of {@link Shared} values, and keeps the values that were read last. A
+ * reference has the envelope of a blob as a text, so nothing opens or deletes it on its way.
+ * Thread-safe.
+ */
+@NullMarked
+public final class SharedValues {
+  private static final String MARK = "__warren_shared__";
+  private static final String BYTES = "bytes";
+  private static final int MOST = 32;
+
+  /** Counted in bytes of JSON. The newest value stays even if it is larger. */
+  private static final long MOST_BYTES = Runtime.getRuntime().maxMemory() / 8;
+
+  private record Reference<T>(JsonNode json, Supplier<T> value, Runnable delete)
+      implements Shared<T> {
+    @JsonValue
+    @Override
+    public JsonNode json() {
+      return json;
+    }
+
+    @Override
+    public T get() {
+      return value.get();
+    }
+
+    @Override
+    public void close() {
+      delete.run();
+    }
+  }
+
+  private record Key(JsonNode reference, JavaType type) {}
+
+  /** Of tasks that need a value at the same time, one reads it. */
+  private final class Kept {
+    private @Nullable Object value; // guarded by this
+
+    synchronized Object get(Key key) {
+      if (value == null) {
+        value = fetch(key);
+      }
+      return value;
+    }
+  }
+
+  private final Payloads payloads;
+  private final JsonMapper mapper;
+  private final Map<Key, Kept> kept = new LinkedHashMap<>(MOST, 1, true); // guarded by this
+
+  public SharedValues(Payloads payloads, JsonMapper mapper) {
+    this.payloads = payloads;
+    this.mapper = mapper;
+  }
+
+  /** As {@link dev.warren.WorkerPool#share}. */
+  public <T> Shared<T> share(T value, boolean isInOneProcess) {
+    BlobCodec blobs = payloads.blobs();
+    if (blobs == null && !isInOneProcess) {
+      throw new ConfigurationException(
+          "share needs a blob store that callers and workers reach; set warren.payloads.blobs, or add a BlobCodec",
+          null);
+    }
+    Payloads always =
+        blobs == null
+            ? inFolder(new FolderBlobStore(LocalShares.created()))
+            : payloads.with(new BlobCodec(blobs.store(), 0, blobs.keep()));
+    byte[] body = payloads.write(Objects.requireNonNull(value, "a shared value"), "a shared value");
+    JsonNode envelope =
+        Objects.requireNonNull(
+            always.seal(body, new Owner(UUID.randomUUID().toString(), false, null)));
+    return new Reference<>(
+        mapper.createObjectNode().put(MARK, envelope.toString()).put(BYTES, body.length),
+        () -> value,
+        () -> always.discard(always.blobsIn(envelope)));
+  }
+
+  private Payloads inFolder(FolderBlobStore folder) {
+    return payloads.with(new BlobCodec(folder, 0, BlobCodec.DEFAULT_KEEP));
+  }
+
+  /** Whether an argument is a reference. */
+  public static boolean isReference(JsonNode argument) {
+    return argument.path(MARK).isString();
+  }
+
+  /**
+   * Returns the value of a reference. Blocks if this process does not have it.
+   *
+   * @throws EncodingException if it is gone, or does not fit the type
+   */
+  public Object value(JsonNode reference, JavaType type) {
+    Key key = new Key(reference, type);
+    return place(key).get(key);
+  }
+
+  private synchronized Kept place(Key key) {
+    Kept its = kept.get(key);
+    if (its == null) {
+      its = new Kept();
+      kept.put(key, its);
+      for (Iterator<Key> oldest = kept.keySet().iterator(); kept.size() > 1 && isOverfull(); ) {
+        oldest.next();
+        oldest.remove();
+      }
+    }
+    return its;
+  }
+
+  private boolean isOverfull() {
+    return kept.size() > MOST
+        || kept.keySet().stream()
+                .mapToLong(key -> Math.max(0, key.reference.path(BYTES).asInt(0)))
+                .sum()
+            > MOST_BYTES;
+  }
+
+  private Object fetch(Key key) {
+    Payloads codecs =
+        payloads.blobs() == null && LocalShares.exists()
+            ? inFolder(new FolderBlobStore(LocalShares.folder()))
+            : payloads;
+    try {
+      JsonNode envelope = mapper.readTree(key.reference.path(MARK).asString());
+      return Objects.requireNonNull(mapper.treeToValue(codecs.decode(envelope), key.type));
+    } catch (JacksonException e) { // its message may quote a secret
+      throw new EncodingException(
+          "a shared value cannot be a %s; declare the type that its caller has shared"
+              .formatted(key.type.toCanonical()),
+          null);
+    }
+  }
+
+  /** Reads a reference, with the {@link SharedValues} in the attribute of that class. */
+  public static final class Reader extends ValueDeserializer<Shared<?>> {
+    private final @Nullable JavaType type;
+
+    public Reader() {
+      this(null);
+    }
+
+    private Reader(@Nullable JavaType type) {
+      this.type = type;
+    }
+
+    @Override
+    public ValueDeserializer<?> createContextual(
+        DeserializationContext context, @Nullable BeanProperty property) {
+      return new Reader(context.getContextualType().containedTypeOrUnknown(0));
+    }
+
+    @Override
+    public Shared<?> deserialize(JsonParser parser, DeserializationContext context) {
+      JsonNode reference = context.readTree(parser);
+      if (isReference(reference)
+          && context.getAttribute(SharedValues.class) instanceof SharedValues values) {
+        JavaType wanted = Objects.requireNonNull(type);
+        return new Reference<>(reference, () -> values.value(reference, wanted), () -> {});
+      }
+      return context.reportInputMismatch(this, "only an argument that share() has returned can be");
+    }
+  }
+}

@@ -1,0 +1,244 @@
+package dev.warren.it.batch;
+
+import static dev.warren.it.batch.BatchWork.BROKEN;
+import static dev.warren.it.batch.BatchWork.PATIENT;
+import static dev.warren.it.batch.BatchWork.RELEASE;
+import static dev.warren.it.batch.BatchWork.RUNS;
+import static dev.warren.it.batch.BatchWork.SMALL;
+import static dev.warren.it.batch.BatchWork.TAGGED;
+import static dev.warren.it.batch.BatchWork.TENANT;
+import static dev.warren.it.batch.BatchWork.UPPER;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.warren.AsyncResult;
+import dev.warren.StoredTasks;
+import dev.warren.TaskId;
+import dev.warren.TaskRef;
+import dev.warren.Warren;
+import dev.warren.WarrenException.TaskFailedException;
+import dev.warren.WarrenException.TaskRevokedException;
+import dev.warren.WorkerPool;
+import dev.warren.it.kit.Ci;
+import dev.warren.it.kit.Deadline;
+import dev.warren.it.kit.EmbeddedProducer;
+import dev.warren.it.kit.EmbeddedWorker;
+import dev.warren.it.kit.ProducerProcess;
+import dev.warren.it.kit.TestBroker;
+import dev.warren.it.kit.WorkerProcess;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Single calls that one slot runs together. */
+@Tag(Ci.EACH_BROKER)
+@Timeout(300)
+class BatchTest {
+  private static String uri;
+  @AutoClose private static EmbeddedProducer producer;
+  @AutoClose private static Warren warren;
+  private static WorkerPool pool;
+  private static StoredTasks tasks;
+
+  @AutoClose private final EmbeddedWorker worker = worker();
+
+  @BeforeAll
+  static void start() {
+    uri = TestBroker.shared().newVirtualHost();
+    producer =
+        ProducerProcess.on(uri)
+            .queue("tasks")
+            .set("warren.limits.four.concurrent", 4)
+            .startEmbedded();
+    warren = Warren.connect(uri);
+    pool = warren.pool();
+    tasks = warren.stored();
+  }
+
+  private static EmbeddedWorker worker() {
+    RUNS.clear();
+    BROKEN.clear();
+    RELEASE.drainPermits();
+    return WorkerProcess.on(uri)
+        .queue("tasks")
+        .concurrency(1)
+        .running(BatchWorker.class)
+        .startEmbedded();
+  }
+
+  private static List<AsyncResult<String>> submit(TaskRef<String> task, String... texts) {
+    return Stream.of(texts).map(text -> pool.applyAsync(task, text)).toList();
+  }
+
+  /** The value of each, or the message of its failure. */
+  private static List<String> ends(List<AsyncResult<String>> handles) throws Exception {
+    List<String> ends = new ArrayList<>();
+    for (AsyncResult<String> handle : handles) {
+      try {
+        ends.add(handle.get(Deadline.HEALED));
+      } catch (TaskFailedException e) {
+        ends.add(e.remoteType() + ": " + e.remoteMessage());
+      } catch (TaskRevokedException e) {
+        ends.add("revoked");
+      }
+    }
+    return ends;
+  }
+
+  @Test
+  void directStoredLimitedAndRestCallsRunTogetherAndEachGetsItsOwnResult() throws Exception {
+    String posted =
+        producer
+            .rest()
+            .post("/api/v1/tasks", Map.of("task", "b.upper", "args", List.of("rest")))
+            .json()
+            .path("id")
+            .asString();
+
+    assertThat(
+            ends(
+                List.of(
+                    pool.applyAsync(UPPER, "direct"),
+                    tasks.result(tasks.enqueue(UPPER.with().kwarg("texts", "stored"))),
+                    tasks.result(tasks.enqueue(UPPER.with("limited").limits("four"))),
+                    tasks.result(TaskId.of(posted, UPPER)))))
+        .containsExactly("DIRECT", "STORED", "LIMITED", "REST");
+    assertThat(RUNS).hasSize(1);
+  }
+
+  @Test
+  void aLoneCallDoesNotWaitForEver() throws Exception {
+    assertThat(ends(submit(SMALL, "alone"))).containsExactly("ALONE");
+    assertThat(pool.stub(BatchWork.Lengths.class).length("typed")).isEqualTo(5);
+  }
+
+  @Test
+  void twoNamesThatShareAWorkerBothFillTheirBatches() throws Exception {
+    List<AsyncResult<String>> patient = new ArrayList<>();
+    List<AsyncResult<String>> upper = new ArrayList<>();
+    for (int i = 0; i < 12; i++) {
+      patient.add(pool.applyAsync(PATIENT, "a"));
+      upper.add(pool.applyAsync(UPPER, "b"));
+    }
+
+    assertThat(ends(patient)).containsOnly("of 4");
+    assertThat(ends(upper)).containsOnly("B");
+    assertThat(RUNS).hasSize(3);
+  }
+
+  @Test
+  void aParameterThatIsNoListSplitsBatches() throws Exception {
+    assertThat(
+            ends(
+                Stream.of("x", "y", "x", "y")
+                    .map(tag -> pool.applyAsync(TAGGED, tag, tag))
+                    .toList()))
+        .containsExactly("x[x, x]", "y[y, y]", "x[x, x]", "y[y, y]");
+  }
+
+  @Test
+  void aBatchHasOnlyTheHeadersThatAllItsCallsHave() throws Exception {
+    Function<String, AsyncResult<String>> of =
+        tenant -> pool.applyAsync(TENANT.with(1).header("tenant", tenant));
+
+    assertThat(ends(Stream.of("a", "a").map(of).toList())).containsOnly("a in a");
+    assertThat(ends(Stream.of("a", "b").map(of).toList()))
+        .containsExactly("a in null", "b in null");
+  }
+
+  @Test
+  void aBatchClosesAtItsBytesAndAStopRunsTheOpenOne() throws Exception {
+    String large = "x".repeat(1200);
+    List<AsyncResult<String>> three = submit(PATIENT, large, large, large);
+    Deadline.await(
+        "two have run",
+        Deadline.TASK,
+        () -> three.stream().filter(AsyncResult::isReady).count() == 2);
+
+    worker.close();
+
+    assertThat(ends(three)).containsExactlyInAnyOrder("of 2", "of 2", "of 1");
+  }
+
+  @Test
+  void anItemThatThrowsIsFoundByHalving() throws Exception {
+    assertThat(ends(submit(UPPER, "a", "throw", "c", "d")))
+        .containsExactly("A", "IllegalArgumentException: poison", "C", "D");
+    assertThat(RUNS).map(List::size).containsExactlyInAnyOrder(4, 2, 2, 1, 1);
+  }
+
+  @Test
+  void anItemFailsAloneAndIsRetriedAlone() throws Exception {
+    BROKEN.add("b");
+    List<AsyncResult<String>> first = new ArrayList<>(submit(UPPER, "flaky", "b", "c"));
+    first.add(pool.applyAsync(UPPER, List.of("no text")));
+
+    assertThat(ends(first.subList(1, 4)))
+        .satisfiesExactly(
+            end -> assertThat(end).isEqualTo("IllegalStateException: b is broken"),
+            end -> assertThat(end).isEqualTo("C"),
+            end -> assertThat(end).contains("argument 'texts' cannot be a String"));
+    assertThat(ends(submit(UPPER, "e", "f", "g"))).containsExactly("E", "F", "G");
+    assertThat(first.get(0).get(Deadline.TASK)).isEqualTo("FLAKY");
+    assertThat(RUNS).map(List::size).containsExactly(3, 4);
+  }
+
+  @Test
+  void aWrongNumberOfResultsAndDoNotRetryFailAllCallsWithoutAnotherRun() throws Exception {
+    assertThat(ends(submit(UPPER, "a", "drop", "c", "d")))
+        .allMatch(end -> end.contains("returned 3 results for 4 calls"));
+    assertThat(ends(submit(UPPER, "a", "no", "c", "d"))).containsOnly("DoNotRetry: all of them");
+    assertThat(RUNS).hasSize(2);
+  }
+
+  @Test
+  void aCallThatIsCancelledInItsOpenBatchNeverRuns() throws Exception {
+    TaskId<String> id = tasks.enqueue(UPPER.with("unwanted").limits("four"));
+    Deadline.await(
+        "it waits", Deadline.TASK, () -> tasks.find(id).orElseThrow().startedAt() != null);
+
+    tasks.cancel(id);
+
+    assertThat(ends(List.of(tasks.result(id)))).containsExactly("revoked");
+    assertThat(ends(submit(UPPER, "a", "b", "c", "d"))).containsExactly("A", "B", "C", "D");
+    assertThat(RUNS).singleElement().asInstanceOf(InstanceOfAssertFactories.LIST).hasSize(4);
+  }
+
+  @Test
+  void aRunningBatchIsInterruptedOnceAllItsCallsAreCancelled() throws Exception {
+    List<TaskId<String>> ids =
+        tasks.enqueueAll(Collections.nCopies(4, UPPER.with("hold").limits("four")));
+    Deadline.await("it runs", Deadline.TASK, RELEASE::hasQueuedThreads);
+
+    ids.forEach(tasks::cancel);
+
+    assertThat(ends(ids.stream().map(tasks::result).toList())).containsOnly("revoked");
+    assertThat(RELEASE.hasQueuedThreads()).isFalse();
+  }
+
+  @Test
+  void theCallThatExceedsTheTimeLimitIsTheOnlyOneThatFails() throws Exception {
+    assertThat(
+            ends(
+                Stream.of("a", "hold", "c", "d")
+                    .map(text -> pool.applyAsync(UPPER.with(text).timeLimit(Duration.ofSeconds(1))))
+                    .toList()))
+        .map(end -> end.replaceFirst(":.*", ""))
+        .containsExactly("A", "TimeLimitExceeded", "C", "D");
+  }
+
+  @Test
+  void theItemsOfAMapRunInBatchesToo() throws Exception {
+    assertThat(pool.map(UPPER, List.of("a", "b", "c", "d", "e", "f"), 6))
+        .containsExactly("A", "B", "C", "D", "E", "F");
+    assertThat(RUNS).map(List::size).containsExactly(4, 2);
+  }
+}

@@ -1,0 +1,202 @@
+package dev.warren.it.batch;
+
+import static dev.warren.it.batch.BatchWork.ALL_OF;
+import static dev.warren.it.batch.BatchWork.BROKEN;
+import static dev.warren.it.batch.BatchWork.RUNS;
+import static dev.warren.it.batch.BatchWork.SMALL;
+import static dev.warren.it.batch.BatchWork.TAGGED;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.fail;
+
+import dev.warren.ResultStream;
+import dev.warren.Shared;
+import dev.warren.StoredMap;
+import dev.warren.StoredTasks;
+import dev.warren.TaskCall;
+import dev.warren.TaskId;
+import dev.warren.Warren;
+import dev.warren.WarrenException.TaskFailedException;
+import dev.warren.WarrenException.TaskRefusedException;
+import dev.warren.it.kit.Ci;
+import dev.warren.it.kit.Deadline;
+import dev.warren.it.kit.EmbeddedProducer;
+import dev.warren.it.kit.EmbeddedWorker;
+import dev.warren.it.kit.ProducerProcess;
+import dev.warren.it.kit.TestBroker;
+import dev.warren.it.kit.TestPostgres;
+import dev.warren.it.kit.WorkerProcess;
+import dev.warren.payload.BlobCodec;
+import dev.warren.payload.FolderBlobStore;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Maps that an engine on PostgreSQL keeps. */
+@Tag(Ci.EACH_BROKER)
+@Timeout(300)
+class StoredMapTest {
+  @TempDir private static Path blobs;
+  private static String uri;
+  @AutoClose private static EmbeddedProducer producer;
+
+  @SuppressWarnings("UnusedVariable") // it only has to run
+  @AutoClose
+  private static EmbeddedWorker worker;
+
+  @AutoClose private static Warren warren;
+  private static StoredTasks tasks;
+
+  @BeforeAll
+  static void start() {
+    uri = TestBroker.shared().newVirtualHost();
+    producer =
+        ProducerProcess.on(uri)
+            .queue("tasks")
+            .set("warren.limits.closed.concurrent", 0)
+            .database(TestPostgres.shared().newDatabase(), TestPostgres.USER, TestPostgres.PASSWORD)
+            .startEmbedded();
+    worker =
+        WorkerProcess.on(uri)
+            .queue("tasks")
+            .set("warren.payloads.blobs.folder", blobs)
+            .running(BatchWorker.class)
+            .startEmbedded();
+    warren = Warren.connect(uri).codec(new BlobCodec(new FolderBlobStore(blobs)));
+    tasks = warren.stored();
+  }
+
+  @BeforeEach
+  void mend() {
+    RUNS.clear();
+    BROKEN.clear();
+  }
+
+  /** The value of each item, or the type of its failure. */
+  private static List<String> ends(StoredMap<String> map) throws Exception {
+    List<String> ends = new ArrayList<>();
+    try (ResultStream<String> results = map.results()) {
+      while (results.hasNext()) {
+        try {
+          ends.add(results.next(Deadline.TASK));
+        } catch (TaskFailedException e) {
+          ends.add(e.remoteType());
+        }
+      }
+    }
+    return ends;
+  }
+
+  @Test
+  void itemsOfManyPagesComeBackInOrderToAnotherClientAndFromAnyIndex() throws Exception {
+    List<String> items = IntStream.range(0, 3000).mapToObj(i -> "x".repeat(200) + i).toList();
+    String id = tasks.map(SMALL, items::iterator).id();
+
+    try (Warren other = Warren.connect(uri)) {
+      StoredMap<String> map = other.stored().findMap(id, SMALL).orElseThrow();
+
+      assertThat(ends(map)).isEqualTo(items.stream().map(String::toUpperCase).toList());
+      assertThat(map.results(2999).stream()).singleElement().asString().endsWith("X2999");
+      assertThat(map.await(Deadline.TASK)).isEqualTo(new StoredMap.Status(3000, 3000, 0, true));
+    }
+    assertThat(producer.rest().get("/api/v1/groups/" + id).json().path("state").asString())
+        .isEqualTo("SUCCEEDED");
+  }
+
+  @Test
+  void aCallerThatComesBackFindsItsMapAndReadsNoItem() throws Exception {
+    TaskCall<String> call = SMALL.with().idempotencyKey("again");
+    Iterable<String> diesMidway =
+        () -> Stream.iterate(0, i -> i + 1).map(i -> "x".repeat(100_000) + 1 / (5 - i)).iterator();
+    assertThatThrownBy(() -> tasks.map(call, diesMidway)).isInstanceOf(ArithmeticException.class);
+    StoredMap<String> map = tasks.map(call, List.of("a", "b"));
+
+    assertThat(tasks.map(call, diesMidway).id()).isEqualTo(map.id());
+    assertThat(ends(map)).containsExactly("A", "B");
+    assertThat(RUNS).containsExactly(List.of("a", "b"));
+  }
+
+  @Test
+  void onlyTheFailedItemsRunAgainAndOnlyOnce() throws Exception {
+    BROKEN.addAll(List.of("b", "e"));
+    StoredMap<String> map = tasks.map(SMALL.with(), List.of("a", "b", "c", "d", "e"), 2);
+    assertThat(ends(map))
+        .containsExactly("A", "IllegalStateException", "C", "D", "IllegalStateException");
+    assertThat(map.await(Deadline.TASK).failed()).isEqualTo(2);
+    mend();
+
+    StoredMap<String> again = map.retryFailed();
+
+    assertThat(ends(again)).containsExactly("B", "E");
+    assertThat(map.retryFailed().id()).isEqualTo(again.id());
+    assertThat(RUNS).containsExactly(List.of("b", "e"));
+    assertThat(ends(again.retryFailed())).isEmpty();
+  }
+
+  @Test
+  void aCancelledMapEndsItsStreamAndWakesTheDurableTaskThatAwaitsIt() throws Exception {
+    StoredMap<String> map = tasks.map(SMALL.with().limits("closed"), List.of("a", "b"));
+    TaskId<Object> waiting = tasks.enqueue(ALL_OF.with(map.id()));
+    assertThatThrownBy(() -> map.results().next(Duration.ZERO))
+        .isInstanceOf(TimeoutException.class);
+    assertThatThrownBy(map::retryFailed).hasMessageContaining("has not finished");
+    Deadline.await(
+        "it waits", Deadline.TASK, () -> tasks.find(waiting).orElseThrow().startedAt() != null);
+
+    assertThat(map.cancel()).isTrue();
+
+    assertThat(ends(map)).containsExactly("TaskRevokedError", "TaskRevokedError");
+    assertThat(tasks.result(waiting).get(Deadline.TASK))
+        .isEqualTo(Map.of("items", 2, "done", 2, "failed", 2, "isFinished", true));
+    assertThat(map.cancel()).isFalse();
+    assertThat(RUNS).isEmpty();
+  }
+
+  @Test
+  void itemsFollowTheArgumentsOfTheCallWhichMayBeShared() throws Exception {
+    try (Shared<String> tag = warren.pool().share("t")) {
+      assertThat(ends(tasks.map(TAGGED.with(tag), List.of("a", "b"))))
+          .containsExactly("t[a, b]", "t[a, b]");
+    }
+    assertThat(blobs).isEmptyDirectory();
+    try (Warren without = Warren.connect(uri)) {
+      if (!TestBroker.isInProcess()) {
+        assertThatThrownBy(() -> without.pool().share("t"))
+            .hasMessageContaining("needs a blob store");
+      }
+    }
+  }
+
+  @Test
+  void aWrongMapIsRefusedBeforeAnItemIsRead() {
+    Iterable<String> unread = () -> Stream.<String>generate(() -> fail("read")).iterator();
+
+    assertThatThrownBy(() -> tasks.map(SMALL.with().onQueue("typo"), unread))
+        .isInstanceOf(TaskRefusedException.class)
+        .hasMessageContaining("queue");
+    assertThatThrownBy(() -> tasks.map(SMALL.with(), unread, 1001))
+        .hasMessageContaining("1 to 1000");
+    assertThatThrownBy(() -> tasks.map(SMALL.with().kwarg("a", 1), unread))
+        .hasMessageContaining("keyword");
+    assertThat(tasks.findMap(UUID.randomUUID().toString(), SMALL)).isEmpty();
+    assertThatThrownBy(
+            () ->
+                tasks
+                    .result(tasks.enqueue(StoredMap.end(UUID.randomUUID().toString())))
+                    .get(Deadline.TASK))
+        .hasMessageContaining("no map has the id");
+  }
+}

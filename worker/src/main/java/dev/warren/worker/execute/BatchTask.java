@@ -1,0 +1,180 @@
+package dev.warren.worker.execute;
+
+import dev.warren.wire.Payloads;
+import dev.warren.wire.SecretPlaces;
+import dev.warren.wire.TaskMessage;
+import dev.warren.worker.BatchContext;
+import dev.warren.worker.DoNotRetry;
+import dev.warren.worker.RetryLater;
+import dev.warren.worker.Snooze;
+import dev.warren.worker.TaskContext;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.POJONode;
+
+/**
+ * A method with {@link dev.warren.worker.Batch}, inside the payload codecs. Each call is decoded,
+ * bound and encoded by itself, so it fails there alone.
+ *
+ * @param inner {@link #innermost} with the interceptors around it
+ */
+@NullMarked
+record BatchTask(
+    TaskHandler inner, TaskMethod method, BatchRules rules, Payloads payloads, boolean isTyped)
+    implements TaskHandler {
+
+  /** The value of a {@link BatchMessage}. */
+  record Ends(List<Item> items) {}
+
+  /** One call. It has a value or a failure once its batch has run. */
+  static final class Item {
+    final RunningTask context;
+    @Nullable Object value;
+    @Nullable Throwable failure;
+    private final List<JsonNode> args;
+    private final Map<String, JsonNode> kwargs;
+    private @Nullable Object[] bound = {};
+
+    private Item(List<JsonNode> args, Map<String, JsonNode> kwargs, RunningTask context) {
+      this.args = args;
+      this.kwargs = kwargs;
+      this.context = context;
+    }
+  }
+
+  /** One call of the method. */
+  private record Try(List<Item> items, Map<Integer, Exception> failures) implements BatchContext {
+    @Override
+    public List<TaskContext> calls() {
+      return items.stream().<TaskContext>map(item -> item.context).toList();
+    }
+
+    @Override
+    public void fail(int index, Exception cause) {
+      failures.put(Objects.checkIndex(index, items.size()), cause);
+    }
+  }
+
+  /** The handler that calls the method. Interceptors pass its one argument on unread. */
+  static TaskHandler innermost(TaskMethod method) {
+    return (args, kwargs, context) -> {
+      Try its = (Try) ((POJONode) args.get(0)).getPojo();
+      return method.callForAll(its.items.stream().map(item -> item.bound).toList(), context, its);
+    };
+  }
+
+  @Override
+  public @Nullable Object call(
+      List<JsonNode> args, Map<String, JsonNode> kwargs, TaskContext context) throws Throwable {
+    RunningTask batch = (RunningTask) context;
+    List<TaskMessage> calls = BatchMessage.callsIn(args);
+    if (calls == null) {
+      Item alone = new Item(args, kwargs, batch.ofCall(batch.message()));
+      run(List.of(alone), alone.context);
+      if (alone.failure != null) {
+        throw alone.failure;
+      }
+      return alone.value;
+    }
+    List<Item> items = new ArrayList<>();
+    for (TaskMessage call : calls) {
+      items.add(
+          new Item(ThreadExecutor.args(call), ThreadExecutor.kwargs(call), batch.ofCall(call)));
+    }
+    run(items, batch.ofCall(batch.message()));
+    return new Ends(items);
+  }
+
+  /**
+   * Runs the next items of a chunk as a batch, and adds their values up to the first failure.
+   *
+   * @throws Throwable that failure
+   */
+  void runItems(List<List<JsonNode>> arguments, RunningTask chunk, List<@Nullable Object> values)
+      throws Throwable {
+    List<Item> items = arguments.stream().map(args -> new Item(args, Map.of(), chunk)).toList();
+    run(items, chunk);
+    for (Item item : items) {
+      if (item.failure != null) {
+        throw item.failure;
+      }
+      values.add(item.value);
+    }
+  }
+
+  private void run(List<Item> items, RunningTask batch) throws Throwable {
+    Map<Object, List<Item>> byKey = new LinkedHashMap<>();
+    for (Item item : items) {
+      TaskHandler binding =
+          (args, kwargs, context) -> {
+            item.bound = method.bind(args, kwargs);
+            byKey.computeIfAbsent(rules.keyOf(args, kwargs), key -> new ArrayList<>()).add(item);
+            return null;
+          };
+      try {
+        new EncodedTask(binding, method.secrets(), payloads, false)
+            .call(item.args, item.kwargs, item.context);
+      } catch (Throwable e) { // a type's own code may throw anything
+        item.failure = e;
+      }
+      SecretTexts.ofThisThread().keep();
+    }
+    for (List<Item> together : byKey.values()) {
+      runOrHalve(together, batch);
+    }
+  }
+
+  private void runOrHalve(List<Item> items, RunningTask batch) throws Throwable {
+    Try its = new Try(items, new ConcurrentHashMap<>());
+    Object returned;
+    try {
+      returned = inner.call(List.of(new POJONode(its)), Map.of(), batch);
+    } catch (Throwable e) {
+      if (batch.isAskedToEnd()) {
+        throw e;
+      }
+      if (items.size() == 1
+          || e instanceof RetryLater
+          || e instanceof Snooze
+          || e instanceof DoNotRetry) {
+        items.forEach(item -> item.failure = e);
+      } else {
+        Thread.interrupted(); // the method's own interrupt must not fail the halves
+        runOrHalve(items.subList(0, items.size() / 2), batch);
+        runOrHalve(items.subList(items.size() / 2, items.size()), batch);
+      }
+      return;
+    }
+    List<?> values = returned instanceof List<?> list ? new ArrayList<>(list) : null;
+    boolean fits = method.isVoid() || (values != null && values.size() == items.size());
+    for (int i = 0; i < items.size(); i++) {
+      Item item = items.get(i);
+      item.failure = its.failures.get(i);
+      if (item.failure == null && fits) {
+        encode(item, values == null ? null : values.get(i));
+      } else if (item.failure == null) {
+        item.failure =
+            new IllegalStateException(
+                "%s returned %s results for %d calls; return one for each call, in their order, also for one that has failed"
+                    .formatted(method, values == null ? "no" : values.size(), items.size()));
+      }
+    }
+  }
+
+  private void encode(Item item, @Nullable Object value) {
+    try {
+      item.value =
+          new EncodedTask((args, kwargs, context) -> value, SecretPlaces.NONE, payloads, isTyped)
+              .call(List.of(), Map.of(), item.context);
+    } catch (Throwable e) {
+      item.failure = e;
+    }
+  }
+}

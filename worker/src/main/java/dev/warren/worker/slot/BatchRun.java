@@ -1,0 +1,136 @@
+package dev.warren.worker.slot;
+
+import dev.warren.wire.TaskMessage;
+import dev.warren.worker.execute.BatchMessage;
+import dev.warren.worker.execute.Outcome;
+import dev.warren.worker.execute.TaskExecutor;
+import dev.warren.worker.execute.TaskLogContext;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One run of some calls of a batched task, in one slot. Thread-safe.
+ *
+ * <ul>
+ *   <li>R1: Each call gets an outcome, or joins a run of half the size.
+ *   <li>R2: A cancelled call that has not begun ends at once. One that runs gets the outcome of its
+ *       run, which is interrupted only if all its calls are cancelled.
+ * </ul>
+ */
+@NullMarked
+final class BatchRun {
+  /** A call that waits for its outcome. */
+  static final class Call {
+    final TaskMessage task;
+    final CompletableFuture<Outcome> outcome = new CompletableFuture<>();
+    private @Nullable BatchRun run; // guarded by this; null unless it runs
+    private volatile boolean isCancelled; // written under this lock
+
+    Call(TaskMessage task) {
+      this.task = task;
+    }
+
+    void cancel() {
+      BatchRun running;
+      synchronized (this) {
+        isCancelled = true;
+        running = run;
+      }
+      if (running == null) {
+        outcome.complete(Outcome.revoked());
+      } else {
+        running.interruptIfUnwanted();
+      }
+    }
+
+    /** Enters a run, or leaves one with null. Returns false if the call needs no run any more. */
+    private synchronized boolean moveTo(@Nullable BatchRun next) {
+      if (isCancelled) {
+        outcome.complete(run == null ? Outcome.revoked() : Outcome.terminated());
+      }
+      run = next;
+      return !outcome.isDone();
+    }
+  }
+
+  private final List<Call> calls = new ArrayList<>(); // guarded by this while the run begins
+  private final Thread thread = Thread.currentThread();
+  private boolean hasEnded; // guarded by this
+  private volatile boolean isUnwanted; // written under this lock
+
+  /**
+   * Runs calls in the calling thread. Never throws.
+   *
+   * @param held the run's slots, which a stuck run gives up
+   * @return the calls that have to run again, in halves
+   */
+  List<Call> run(
+      List<Call> gathered, TaskExecutor executor, SlotThreads threads, SlotNumbers.Held held) {
+    synchronized (this) {
+      gathered.stream().filter(call -> call.moveTo(this)).forEach(calls::add);
+    }
+    if (calls.isEmpty()) {
+      return List.of();
+    }
+    List<TaskMessage> tasks = calls.stream().map(call -> call.task).toList();
+    TaskMessage task = tasks.size() == 1 ? tasks.get(0) : BatchMessage.of(tasks);
+    AtomicBoolean isOver = new AtomicBoolean();
+    TaskLogContext.put(task.id());
+    Outcome outcome =
+        executor.run(
+            task,
+            () -> isUnwanted,
+            progress -> {},
+            stuck -> {
+              if (!isOver.getAndSet(true)) {
+                held.close();
+                threads.stuck();
+                calls.forEach(call -> call.outcome.complete(stuck));
+              }
+            });
+    TaskLogContext.clear();
+    end();
+    if (isOver.getAndSet(true)) {
+      threads.recovered();
+      return List.of();
+    }
+    return handOut(outcome);
+  }
+
+  private List<Call> handOut(Outcome outcome) {
+    if (outcome.value() instanceof BatchMessage.Outcomes each) {
+      for (int i = 0; i < calls.size(); i++) {
+        calls.get(i).outcome.complete(each.ofCalls().get(i));
+      }
+      return List.of();
+    }
+    boolean mayBeOfOneCall =
+        switch (outcome.kind()) {
+          case FAILED, RETRY, GAVE_UP, LOST -> calls.size() > 1;
+          default -> false;
+        };
+    if (mayBeOfOneCall) {
+      return calls.stream().filter(call -> call.moveTo(null)).toList();
+    }
+    calls.forEach(call -> call.outcome.complete(outcome));
+    return List.of();
+  }
+
+  private synchronized void interruptIfUnwanted() {
+    if (!hasEnded && !isUnwanted && calls.stream().allMatch(call -> call.isCancelled)) {
+      isUnwanted = true;
+      thread.interrupt();
+    }
+  }
+
+  private synchronized void end() {
+    hasEnded = true;
+    if (isUnwanted) {
+      Thread.interrupted(); // it may have come after the end
+    }
+  }
+}

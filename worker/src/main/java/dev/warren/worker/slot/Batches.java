@@ -1,0 +1,228 @@
+package dev.warren.worker.slot;
+
+import dev.warren.rabbit.connection.Deadline;
+import dev.warren.rabbit.connection.Threads;
+import dev.warren.wire.TaskMessage;
+import dev.warren.worker.execute.BatchRules;
+import dev.warren.worker.execute.Outcome;
+import dev.warren.worker.execute.TaskExecutor;
+import dev.warren.worker.execute.TaskRegistry;
+import dev.warren.worker.slot.BatchRun.Call;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.NullMarked;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Gathers the single calls of tasks with {@link dev.warren.worker.Batch}. Each call takes the way
+ * of any task, from its claim to its reply, but on a thread of its own. Only its batch takes a
+ * slot. Thread-safe.
+ *
+ * <ul>
+ *   <li>B1: A batch asks for a slot when it is full or has waited, and takes more calls until it
+ *       has one.
+ *   <li>B2: A call that has lost a worker runs alone, so it takes no other call with it again.
+ *   <li>B3: The prefetch bounds the calls, and so their threads.
+ * </ul>
+ */
+@NullMarked
+public final class Batches {
+  private static final int MOST_AHEAD = 2 * BatchRules.LARGEST;
+  private static final Duration IN_USE_FOR = Duration.ofSeconds(30);
+  private static final Logger log = LoggerFactory.getLogger(Batches.class);
+
+  /** Calls that no slot has taken yet. */
+  private static final class Open {
+    private final Object key;
+    private final List<Call> calls = new ArrayList<>();
+    private long bytes;
+    private boolean hasAsked;
+
+    Open(Object key) {
+      this.key = key;
+    }
+  }
+
+  private final TaskRegistry registry;
+  private final TaskExecutor executor;
+  private final SlotThreads slots;
+  private final ScheduledExecutorService timer;
+  private final boolean isStepped;
+  private final ExecutorService threads =
+      Executors.newCachedThreadPool(Threads.named("warren-call"));
+
+  // guarded by this
+  private final Map<Object, Open> growing = new HashMap<>();
+  private final Set<Open> withoutSlot = new HashSet<>();
+  private final Map<String, Deadline> inUse = new HashMap<>(); // by the tasks' names
+  private boolean waits = true;
+
+  /**
+   * @param isStepped whether a test passes one task at a time, so that none can wait for others
+   */
+  public Batches(
+      TaskRegistry registry,
+      TaskExecutor executor,
+      SlotThreads slots,
+      ScheduledExecutorService timer,
+      boolean isStepped) {
+    this.registry = registry;
+    this.executor = executor;
+    this.slots = slots;
+    this.timer = timer;
+    this.isStepped = isStepped;
+  }
+
+  boolean gathers(TaskMessage task) {
+    return !isStepped && registry.batchRules(task.task()) != null;
+  }
+
+  /** Runs the way of one call on a thread of its own. */
+  void begin(Runnable call) {
+    threads.execute(call);
+  }
+
+  /** Lets a call run in a batch, and waits for its outcome. An interrupt cancels it. */
+  Outcome join(TaskMessage task, int bytes) {
+    Call call = new Call(task);
+    add(call, Objects.requireNonNull(registry.batchRules(task.task())), bytes);
+    while (true) {
+      try {
+        return call.outcome.get();
+      } catch (InterruptedException e) {
+        call.cancel();
+      } catch (ExecutionException e) {
+        throw new IllegalStateException("a batch could not be run", e.getCause());
+      }
+    }
+  }
+
+  private synchronized void add(Call call, BatchRules rules, int bytes) {
+    TaskMessage task = call.task;
+    boolean isAlone = task.lostAttempts() > 0; // B2
+    Object key =
+        isAlone
+            ? call
+            : Arrays.asList(
+                task.task(),
+                task.softTimeLimit(),
+                task.timeLimit(),
+                rules.keyOf(task.args(), task.kwargs()));
+    inUse.put(task.task(), Deadline.in(IN_USE_FOR.plus(rules.maxWait())));
+    Open before = growing.get(key);
+    if (before != null && before.bytes + bytes > rules.maxBytes()) {
+      close(before);
+    }
+    Open batch = growing.computeIfAbsent(key, Open::new);
+    withoutSlot.add(batch);
+    batch.calls.add(call);
+    batch.bytes += bytes;
+    if (isAlone || !waits || batch.calls.size() == rules.size()) {
+      close(batch);
+    } else if (batch.calls.size() == 1) {
+      var unused =
+          timer.schedule(() -> ask(batch), rules.maxWait().toNanos(), TimeUnit.NANOSECONDS);
+    }
+  }
+
+  private void close(Open batch) {
+    growing.remove(batch.key, batch);
+    ask(batch);
+  }
+
+  private synchronized void ask(Open batch) {
+    if (!batch.hasAsked) {
+      batch.hasAsked = true;
+      try {
+        slots.execute(() -> run(batch));
+      } catch (RejectedExecutionException e) {
+        abandon(batch);
+      }
+    }
+  }
+
+  private void run(Open batch) {
+    List<Call> again;
+    try (SlotNumbers.Held held = slots.take(slotsOf(batch))) {
+      again = new BatchRun().run(taken(batch), executor, slots, held);
+    } catch (InterruptedException e) {
+      abandon(batch);
+      return;
+    } catch (Throwable e) {
+      taken(batch).forEach(call -> call.outcome.completeExceptionally(e));
+      return;
+    }
+    if (!again.isEmpty()) {
+      log.warn(
+          "a batch of task {} has failed as a whole; its {} calls run again in halves",
+          again.get(0).task.task(),
+          again.size());
+      runAgain(again.subList(0, again.size() / 2));
+      runAgain(again.subList(again.size() / 2, again.size()));
+    }
+  }
+
+  private synchronized int slotsOf(Open batch) {
+    return registry.slotsOf(batch.calls.get(0).task);
+  }
+
+  private synchronized List<Call> taken(Open batch) {
+    growing.remove(batch.key, batch);
+    withoutSlot.remove(batch);
+    return List.copyOf(batch.calls);
+  }
+
+  private synchronized void runAgain(List<Call> calls) {
+    if (!calls.isEmpty()) {
+      Open half = new Open(calls.get(0));
+      half.calls.addAll(calls);
+      withoutSlot.add(half);
+      ask(half);
+    }
+  }
+
+  private void abandon(Open batch) {
+    taken(batch).forEach(call -> call.outcome.complete(Outcome.abandoned()));
+  }
+
+  /**
+   * How many calls to prefetch: a batch for each slot and one more, of each task that is in use.
+   */
+  public synchronized int wanted(int slotCount) {
+    inUse.values().removeIf(Deadline::hasPassed);
+    long sizes =
+        inUse.keySet().stream()
+            .mapToLong(name -> Objects.requireNonNull(registry.batchRules(name)).size())
+            .sum();
+    return (int) Math.min(MOST_AHEAD, sizes * (slotCount + 1));
+  }
+
+  /** Lets no batch wait for more calls, because the worker takes no more. */
+  synchronized void waitNoMore() {
+    waits = false;
+    List.copyOf(growing.values()).forEach(this::close);
+  }
+
+  /**
+   * Gives up the batches that have no slot, once the slots take no more. Their calls are requeued.
+   */
+  synchronized void abandonWaiting() {
+    waits = false;
+    List.copyOf(withoutSlot).forEach(this::abandon);
+    threads.shutdown();
+  }
+}
