@@ -107,6 +107,13 @@ def keyword_arguments():
 
 
 @case
+def batch():
+    """single calls run as one batch, and each gets its own result"""
+    calls = [app.send_task("t.part", args=[part]) for part in (1, 2, 3)]
+    assert [get(call) for call in calls] == ["1 of 6", "2 of 6", "3 of 6"]
+
+
+@case
 def mixed_arguments():
     """positional and keyword arguments mix"""
     assert get(add(2).apply_async(kwargs={"b": 40})) == 42

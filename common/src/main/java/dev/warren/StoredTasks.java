@@ -79,7 +79,7 @@ public interface StoredTasks {
   <R> List<TaskId<R>> enqueueAll(Iterable<? extends TaskCall<R>> calls);
 
   /** As {@link #map(TaskCall, Iterable)}, for a call without options. */
-  default <R> StoredMap<R> map(TaskRef<R> task, Iterable<? extends @Nullable Object> items) {
+  default <T extends @Nullable Object, R> StoredMap<R> map(TaskRef<R> task, Iterable<T> items) {
     return map(task.with(), items);
   }
 
@@ -87,7 +87,7 @@ public interface StoredTasks {
    * As {@link #map(TaskCall, Iterable, int)}, with chunks of 100 items. Under a limit or in order,
    * each item travels alone.
    */
-  default <R> StoredMap<R> map(TaskCall<R> call, Iterable<? extends @Nullable Object> items) {
+  default <T extends @Nullable Object, R> StoredMap<R> map(TaskCall<R> call, Iterable<T> items) {
     return map(call, items, 0);
   }
 
@@ -107,8 +107,8 @@ public interface StoredTasks {
    * @throws WarrenException.OutcomeUnknownException if the last answer was lost, so that the map
    *     may run
    */
-  default <R> StoredMap<R> map(
-      TaskCall<R> call, Iterable<? extends @Nullable Object> items, int chunkSize) {
+  default <T extends @Nullable Object, R> StoredMap<R> map(
+      TaskCall<R> call, Iterable<T> items, int chunkSize) {
     throw unsupported("map");
   }
 

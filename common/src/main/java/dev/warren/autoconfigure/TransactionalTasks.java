@@ -94,8 +94,8 @@ public final class TransactionalTasks extends ForwardingTasks {
   }
 
   @Override
-  public <R> StoredMap<R> map(
-      TaskCall<R> call, Iterable<? extends @Nullable Object> items, int chunkSize) {
+  public <T extends @Nullable Object, R> StoredMap<R> map(
+      TaskCall<R> call, Iterable<T> items, int chunkSize) {
     if (isInTransaction()) {
       throw new IllegalStateException(
           "a map cannot join a transaction; call atOnce().map(…), or enqueue a task that makes the map");

@@ -40,8 +40,8 @@ public abstract class ForwardingTasks implements StoredTasks {
   }
 
   @Override
-  public <R> StoredMap<R> map(
-      TaskCall<R> call, Iterable<? extends @Nullable Object> items, int chunkSize) {
+  public <T extends @Nullable Object, R> StoredMap<R> map(
+      TaskCall<R> call, Iterable<T> items, int chunkSize) {
     return others().map(call, items, chunkSize);
   }
 

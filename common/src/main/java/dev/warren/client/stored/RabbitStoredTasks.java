@@ -169,8 +169,8 @@ public final class RabbitStoredTasks implements StoredTasks, Intake, AutoCloseab
   }
 
   @Override
-  public <R> StoredMap<R> map(
-      TaskCall<R> call, Iterable<? extends @Nullable Object> items, int chunkSize) {
+  public <T extends @Nullable Object, R> StoredMap<R> map(
+      TaskCall<R> call, Iterable<T> items, int chunkSize) {
     return maps().store(call, items, chunkSize);
   }
 

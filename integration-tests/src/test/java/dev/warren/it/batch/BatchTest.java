@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -56,7 +57,7 @@ class BatchTest {
     producer =
         ProducerProcess.on(uri)
             .queue("tasks")
-            .set("warren.limits.four.concurrent", 4)
+            .set("warren.limits.four.concurrent", 4).set("warren.limits.two.concurrent", 2)
             .startEmbedded();
     warren = Warren.connect(uri);
     pool = warren.pool();
@@ -240,5 +241,23 @@ class BatchTest {
     assertThat(pool.map(UPPER, List.of("a", "b", "c", "d", "e", "f"), 6))
         .containsExactly("A", "B", "C", "D", "E", "F");
     assertThat(RUNS).map(List::size).containsExactly(4, 2);
+  }
+
+  @Test
+  void aLimitCountsTheCallsOfABatch() throws Exception {
+    List<TaskId<String>> ids = tasks.enqueueAll(Collections.nCopies(8, SMALL.with("a").limits("two")));
+
+    assertThat(ends(ids.stream().map(tasks::result).toList())).containsOnly("A");
+    assertThat(RUNS).allMatch(run -> run.size() <= 2);
+  }
+
+  @Test
+  void eachStoredCallKeepsItsOwnRecord() throws Exception {
+    BROKEN.add("b");
+    List<TaskId<String>> ids = tasks.enqueueAll(Stream.of("a", "b", "flaky", "d").map(SMALL::with).toList());
+
+    assertThat(ends(ids.stream().map(tasks::result).toList()))
+        .containsExactly("A", "IllegalStateException: b is broken", "FLAKY", "D");
+    assertThat(ids).map(id -> tasks.find(id).orElseThrow().attempts()).containsExactly(1, 1, 2, 1);
   }
 }

@@ -1,5 +1,6 @@
 package dev.warren.it.batch;
 
+import org.springframework.stereotype.Component;
 import dev.warren.StoredMap;
 import dev.warren.TaskApi;
 import dev.warren.TaskRef;
@@ -23,6 +24,7 @@ import java.util.concurrent.Semaphore;
 /**
  * Tasks whose items say what they do. Each run notes its items, and each result has its run's size.
  */
+@Component
 public class BatchWork {
   static final TaskRef<String> UPPER = TaskRef.of("b.upper", String.class);
   static final TaskRef<String> SMALL = TaskRef.of("b.small", String.class);
@@ -30,6 +32,7 @@ public class BatchWork {
   static final TaskRef<String> PATIENT = TaskRef.of("b.patient", String.class);
   static final TaskRef<String> TAGGED = TaskRef.of("b.tagged", String.class);
   static final TaskRef<String> TENANT = TaskRef.of("b.tenant", String.class);
+  static final TaskRef<Integer> LENGTH = TaskRef.of("b.length", Integer.class);
   static final TaskRef<Object> ALL_OF = TaskRef.of("b.allOf", Object.class);
 
   static final List<List<String>> RUNS = new CopyOnWriteArrayList<>();
@@ -99,7 +102,7 @@ public class BatchWork {
         .toList();
   }
 
-  @Task
+  @Task("b.length")
   @Batch(api = Lengths.class)
   public List<Integer> length(List<String> texts) {
     return texts.stream().map(String::length).toList();

@@ -1,12 +1,12 @@
 package dev.warren.it.batch;
 
+import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.annotation.Import;
 
 /** Runs {@link BatchWork}, whose children are made of this class. */
-@EnableAutoConfiguration
-@Import(BatchWork.class)
+@SpringBootApplication
 public class BatchWorker {
   public static void main(String[] args) {
     SpringApplication.run(BatchWorker.class, args);

@@ -1,5 +1,6 @@
 package dev.warren.it.batch;
 
+import dev.warren.ProgressBar;
 import static dev.warren.it.batch.BatchWork.ALL_OF;
 import static dev.warren.it.batch.BatchWork.BROKEN;
 import static dev.warren.it.batch.BatchWork.RUNS;
@@ -198,5 +199,28 @@ class StoredMapTest {
                     .result(tasks.enqueue(StoredMap.end(UUID.randomUUID().toString())))
                     .get(Deadline.TASK))
         .hasMessageContaining("no map has the id");
+  }
+
+  @Test
+  void aRunningMapShowsItsProgressAndFirstResultsAndADurableTaskAwaitsTheRest() throws Exception {
+    StoredMap<String> map = tasks.map(SMALL.with(), List.of("a", "b", "hold"), 2);
+    TaskId<Object> waiting = tasks.enqueue(ALL_OF.with(map.id()));
+
+    assertThat(map.results().stream().limit(2)).containsExactly("A", "B");
+    assertThat(map.status()).isEqualTo(new StoredMap.Status(3, 2, 0, false));
+    BatchWork.RELEASE.release();
+
+    assertThat(ProgressBar.await(map)).isEqualTo(new StoredMap.Status(3, 3, 0, true));
+    assertThat(tasks.result(waiting).get(Deadline.TASK))
+        .isEqualTo(Map.of("items", 3, "done", 3, "failed", 0, "isFinished", true));
+  }
+
+  @Test
+  void aMapMayHaveMoreItemsThanAGroupOfTheRestApi() throws Exception {
+    StoredMap<Integer> map =
+        tasks.map(BatchWork.LENGTH.with(), Stream.generate(() -> "ab").limit(100_001)::iterator, 1000);
+
+    assertThat(map.await(Deadline.HEALED)).isEqualTo(new StoredMap.Status(100_001, 100_001, 0, true));
+    assertThat(map.results().stream().filter(Integer.valueOf(2)::equals).count()).isEqualTo(100_001);
   }
 }

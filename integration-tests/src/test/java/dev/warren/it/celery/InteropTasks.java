@@ -1,5 +1,6 @@
 package dev.warren.it.celery;
 
+import dev.warren.worker.Batch;
 import dev.warren.Chain;
 import dev.warren.Group;
 import dev.warren.TaskRef;
@@ -35,6 +36,14 @@ class InteropTasks {
   @Task("t.add")
   public int add(int a, int b) {
     return a + b;
+  }
+
+  /** Runs only with three calls, and tells each the sum of all. */
+  @Task("t.part")
+  @Batch(size = 3, maxWait = "1m")
+  public List<String> part(List<Integer> part) {
+    int sum = part.stream().mapToInt(one -> one).sum();
+    return part.stream().map(one -> one + " of " + sum).toList();
   }
 
   @Task("t.echo")
