@@ -70,7 +70,7 @@ class BatchTest {
     RELEASE.drainPermits();
     return WorkerProcess.on(uri)
         .queue("tasks")
-        .concurrency(1)
+        .concurrency(1).set("warren.worker.drain-timeout", "30s")
         .running(BatchWorker.class)
         .startEmbedded();
   }

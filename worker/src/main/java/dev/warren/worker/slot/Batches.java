@@ -99,11 +99,12 @@ public final class Batches {
   /** Lets a call run in a batch, and waits for its outcome. An interrupt cancels it. */
   Outcome join(TaskMessage task, int bytes) {
     Call call = new Call(task);
-    add(call, Objects.requireNonNull(registry.batchRules(task.task())), bytes);
+    Open batch = add(call, Objects.requireNonNull(registry.batchRules(task.task())), bytes);
     while (true) {
       try {
         return call.outcome.get();
       } catch (InterruptedException e) {
+        leave(batch, call, bytes);
         call.cancel();
       } catch (ExecutionException e) {
         throw new IllegalStateException("a batch could not be run", e.getCause());
@@ -111,7 +112,7 @@ public final class Batches {
     }
   }
 
-  private synchronized void add(Call call, BatchRules rules, int bytes) {
+  private synchronized Open add(Call call, BatchRules rules, int bytes) {
     TaskMessage task = call.task;
     boolean isAlone = task.lostAttempts() > 0; // B2
     Object key =
@@ -136,6 +137,14 @@ public final class Batches {
     } else if (batch.calls.size() == 1) {
       var unused =
           timer.schedule(() -> ask(batch), rules.maxWait().toNanos(), TimeUnit.NANOSECONDS);
+    }
+    return batch;
+  }
+
+  /** Gives the place of a cancelled call to the next one. */
+  private synchronized void leave(Open batch, Call call, int bytes) {
+    if (growing.get(batch.key) == batch && batch.calls.remove(call)) {
+      batch.bytes -= bytes;
     }
   }
 
@@ -177,7 +186,7 @@ public final class Batches {
   }
 
   private synchronized int slotsOf(Open batch) {
-    return registry.slotsOf(batch.calls.get(0).task);
+    return batch.calls.isEmpty() ? 1 : registry.slotsOf(batch.calls.get(0).task);
   }
 
   private synchronized List<Call> taken(Open batch) {
