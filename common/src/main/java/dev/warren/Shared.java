@@ -1,8 +1,6 @@
 package dev.warren;
 
-import dev.warren.wire.SharedValues;
 import org.jspecify.annotations.NullMarked;
-import tools.jackson.databind.annotation.JsonDeserialize;
 
 /**
  * A reference that travels in place of a large value, such as a model or a table. Each worker
@@ -24,7 +22,6 @@ import tools.jackson.databind.annotation.JsonDeserialize;
  * @param <T> the value's type
  */
 @NullMarked
-@JsonDeserialize(using = SharedValues.Reader.class)
 public interface Shared<T> extends AutoCloseable {
 
   /**

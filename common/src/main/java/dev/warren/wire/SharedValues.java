@@ -7,6 +7,7 @@ import dev.warren.WarrenException.ConfigurationException;
 import dev.warren.WarrenException.EncodingException;
 import dev.warren.payload.BlobCodec;
 import dev.warren.payload.FolderBlobStore;
+import dev.warren.wire.codec.SharedJson;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -16,12 +17,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
-import tools.jackson.core.JsonParser;
-import tools.jackson.databind.BeanProperty;
-import tools.jackson.databind.DeserializationContext;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.ValueDeserializer;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -30,7 +27,7 @@ import tools.jackson.databind.json.JsonMapper;
  * Thread-safe.
  */
 @NullMarked
-public final class SharedValues {
+public final class SharedValues implements SharedJson.Source {
   private static final String MARK = "__warren_shared__";
   private static final String BYTES = "bytes";
   private static final int MOST = 32;
@@ -158,33 +155,10 @@ public final class SharedValues {
     }
   }
 
-  /** Reads a reference, with the {@link SharedValues} in the attribute of that class. */
-  public static final class Reader extends ValueDeserializer<Shared<?>> {
-    private final @Nullable JavaType type;
-
-    public Reader() {
-      this(null);
-    }
-
-    private Reader(@Nullable JavaType type) {
-      this.type = type;
-    }
-
-    @Override
-    public ValueDeserializer<?> createContextual(
-        DeserializationContext context, @Nullable BeanProperty property) {
-      return new Reader(context.getContextualType().containedTypeOrUnknown(0));
-    }
-
-    @Override
-    public Shared<?> deserialize(JsonParser parser, DeserializationContext context) {
-      JsonNode reference = context.readTree(parser);
-      if (isReference(reference)
-          && context.getAttribute(SharedValues.class) instanceof SharedValues values) {
-        JavaType wanted = Objects.requireNonNull(type);
-        return new Reference<>(reference, () -> values.value(reference, wanted), () -> {});
-      }
-      return context.reportInputMismatch(this, "only an argument that share() has returned can be");
-    }
+  @Override
+  public @Nullable Shared<?> read(JsonNode reference, JavaType type) {
+    return isReference(reference)
+        ? new Reference<>(reference, () -> value(reference, type), () -> {})
+        : null;
   }
 }

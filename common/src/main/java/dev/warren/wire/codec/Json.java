@@ -1,6 +1,7 @@
 package dev.warren.wire.codec;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
+import dev.warren.Shared;
 import dev.warren.WarrenException.EncodingException;
 import dev.warren.wire.codec.Decoded.Reason;
 import java.nio.charset.StandardCharsets;
@@ -91,6 +92,7 @@ public final class Json {
                     .setSerializerModifier(new SortedContainers()))
             .addModule(
                 new SimpleModule("warren")
+                    .addDeserializer(Shared.class, new SharedJson(null))
                     .setSerializerModifier(new CodeIsNoData())
                     .setDeserializerModifier(new NumberReading()))
             .build();

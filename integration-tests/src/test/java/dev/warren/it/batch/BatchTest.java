@@ -57,7 +57,8 @@ class BatchTest {
     producer =
         ProducerProcess.on(uri)
             .queue("tasks")
-            .set("warren.limits.four.concurrent", 4).set("warren.limits.two.concurrent", 2)
+            .set("warren.limits.four.concurrent", 4)
+            .set("warren.limits.two.concurrent", 2)
             .startEmbedded();
     warren = Warren.connect(uri);
     pool = warren.pool();
@@ -70,7 +71,8 @@ class BatchTest {
     RELEASE.drainPermits();
     return WorkerProcess.on(uri)
         .queue("tasks")
-        .concurrency(1).set("warren.worker.drain-timeout", "30s")
+        .concurrency(1)
+        .set("warren.worker.drain-timeout", "30s")
         .running(BatchWorker.class)
         .startEmbedded();
   }
@@ -245,7 +247,8 @@ class BatchTest {
 
   @Test
   void aLimitCountsTheCallsOfABatch() throws Exception {
-    List<TaskId<String>> ids = tasks.enqueueAll(Collections.nCopies(8, SMALL.with("a").limits("two")));
+    List<TaskId<String>> ids =
+        tasks.enqueueAll(Collections.nCopies(8, SMALL.with("a").limits("two")));
 
     assertThat(ends(ids.stream().map(tasks::result).toList())).containsOnly("A");
     assertThat(RUNS).allMatch(run -> run.size() <= 2);
@@ -254,7 +257,8 @@ class BatchTest {
   @Test
   void eachStoredCallKeepsItsOwnRecord() throws Exception {
     BROKEN.add("b");
-    List<TaskId<String>> ids = tasks.enqueueAll(Stream.of("a", "b", "flaky", "d").map(SMALL::with).toList());
+    List<TaskId<String>> ids =
+        tasks.enqueueAll(Stream.of("a", "b", "flaky", "d").map(SMALL::with).toList());
 
     assertThat(ends(ids.stream().map(tasks::result).toList()))
         .containsExactly("A", "IllegalStateException: b is broken", "FLAKY", "D");

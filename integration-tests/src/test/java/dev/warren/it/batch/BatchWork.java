@@ -1,6 +1,5 @@
 package dev.warren.it.batch;
 
-import org.springframework.stereotype.Component;
 import dev.warren.StoredMap;
 import dev.warren.TaskApi;
 import dev.warren.TaskRef;
@@ -20,6 +19,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
+import org.springframework.stereotype.Component;
 
 /**
  * Tasks whose items say what they do. Each run notes its items, and each result has its run's size.

@@ -1,9 +1,7 @@
 package dev.warren.it.batch;
 
-import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.boot.SpringApplication;
-import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
-import org.springframework.context.annotation.Import;
+import org.springframework.boot.autoconfigure.SpringBootApplication;
 
 /** Runs {@link BatchWork}, whose children are made of this class. */
 @SpringBootApplication

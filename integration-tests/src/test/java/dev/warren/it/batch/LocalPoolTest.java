@@ -1,11 +1,11 @@
 package dev.warren.it.batch;
 
-import dev.warren.ProgressBar;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.warren.AsyncResult;
 import dev.warren.Group;
+import dev.warren.ProgressBar;
 import dev.warren.Shared;
 import dev.warren.TaskRef;
 import dev.warren.Warren;
@@ -174,13 +174,15 @@ class LocalPoolTest {
   @Test
   void aWorkerKeepsOnlyTheSharedValuesThatItHasUsedLast() throws Exception {
     WorkerPool pool = warren.pool(1, Tasks.class);
-    List<Shared<Table>> tables = Stream.generate(() -> pool.share(new Table(List.of("a")))).limit(33).toList();
+    List<Shared<Table>> tables =
+        Stream.generate(() -> pool.share(new Table(List.of("a")))).limit(33).toList();
     for (Shared<Table> table : tables) {
       pool.applyAsync(READ, table, 0).get(Deadline.APP_START);
     }
 
     assertThat(pool.apply(READ, tables.get(1), 0)).isEqualTo("a 33");
-    assertThat(ProgressBar.await(pool.starmapAsync(READ, List.of(List.of(tables.get(0), 0))))).containsExactly("a 34");
+    assertThat(ProgressBar.await(pool.starmapAsync(READ, List.of(List.of(tables.get(0), 0)))))
+        .containsExactly("a 34");
   }
 
   private static long waitingForSlots() {

@@ -1,6 +1,5 @@
 package dev.warren.it.batch;
 
-import dev.warren.ProgressBar;
 import static dev.warren.it.batch.BatchWork.ALL_OF;
 import static dev.warren.it.batch.BatchWork.BROKEN;
 import static dev.warren.it.batch.BatchWork.RUNS;
@@ -10,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.fail;
 
+import dev.warren.ProgressBar;
 import dev.warren.ResultStream;
 import dev.warren.Shared;
 import dev.warren.StoredMap;
@@ -218,9 +218,12 @@ class StoredMapTest {
   @Test
   void aMapMayHaveMoreItemsThanAGroupOfTheRestApi() throws Exception {
     StoredMap<Integer> map =
-        tasks.map(BatchWork.LENGTH.with(), Stream.generate(() -> "ab").limit(100_001)::iterator, 1000);
+        tasks.map(
+            BatchWork.LENGTH.with(), Stream.generate(() -> "ab").limit(100_001)::iterator, 1000);
 
-    assertThat(map.await(Deadline.HEALED)).isEqualTo(new StoredMap.Status(100_001, 100_001, 0, true));
-    assertThat(map.results().stream().filter(Integer.valueOf(2)::equals).count()).isEqualTo(100_001);
+    assertThat(map.await(Deadline.HEALED))
+        .isEqualTo(new StoredMap.Status(100_001, 100_001, 0, true));
+    assertThat(map.results().stream().filter(Integer.valueOf(2)::equals).count())
+        .isEqualTo(100_001);
   }
 }

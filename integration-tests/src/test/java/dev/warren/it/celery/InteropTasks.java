@@ -1,10 +1,10 @@
 package dev.warren.it.celery;
 
-import dev.warren.worker.Batch;
 import dev.warren.Chain;
 import dev.warren.Group;
 import dev.warren.TaskRef;
 import dev.warren.it.journal.Journal;
+import dev.warren.worker.Batch;
 import dev.warren.worker.PythonException;
 import dev.warren.worker.Task;
 import dev.warren.worker.TaskContext;

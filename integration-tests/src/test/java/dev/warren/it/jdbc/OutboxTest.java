@@ -573,7 +573,8 @@ class OutboxTest {
         .hasMessageContaining("read-only");
     assertThatThrownBy(() -> app.transaction().execute(open -> app.tasks().result(app.note(entry))))
         .hasMessageContaining("after the commit");
-    assertThatThrownBy(() -> app.transaction().execute(open -> app.tasks().map(Ledger.NOTE, List.of(entry))))
+    assertThatThrownBy(
+            () -> app.transaction().execute(open -> app.tasks().map(Ledger.NOTE, List.of(entry))))
         .hasMessageContaining("a map cannot join a transaction");
   }
 

@@ -6,6 +6,7 @@ import dev.warren.WarrenException.EncodingException;
 import dev.warren.wire.SecretPlaces;
 import dev.warren.wire.SharedValues;
 import dev.warren.wire.codec.PlainValues;
+import dev.warren.wire.codec.SharedJson;
 import dev.warren.worker.Batch;
 import dev.warren.worker.BatchContext;
 import dev.warren.worker.Kwargs;
@@ -264,7 +265,7 @@ final class TaskMethod implements TaskHandler {
         type,
         optional,
         omitted,
-        mapper.readerFor(type).withAttribute(SharedValues.class, shared));
+        mapper.readerFor(type).withAttribute(SharedJson.Source.class, shared));
   }
 
   /** Accepts the annotation of any library. */
