@@ -24,7 +24,9 @@ import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.context.ConfigurableApplicationContext;
 
-/** Finds the line of a file that is closest in meaning to a question. It may be killed at any time. */
+/**
+ * Finds the line of a file that is closest in meaning to a question. It may be killed at any time.
+ */
 @NullMarked
 @SpringBootApplication
 public class Embeddings {
@@ -49,16 +51,21 @@ public class Embeddings {
     System.setProperty("ai.djl.offline", "true"); // the tokenizer would report its use
     Path file = Path.of(args[0]).toAbsolutePath();
     List<String> lines =
-        new String(Files.readAllBytes(file), StandardCharsets.UTF_8).lines().filter(line -> !line.isBlank()).toList();
+        new String(Files.readAllBytes(file), StandardCharsets.UTF_8)
+            .lines()
+            .filter(line -> !line.isBlank())
+            .toList();
 
     try (ConfigurableApplicationContext app = SpringApplication.run(Embeddings.class)) {
       // With the same key, a second start finds the map, and stores nothing.
       String key = lines.size() + " lines, hash " + lines.hashCode();
-      StoredMap<float[]> map = app.getBean(StoredTasks.class).map(EMBED.with().idempotencyKey(key), lines);
+      StoredMap<float[]> map =
+          app.getBean(StoredTasks.class).map(EMBED.with().idempotencyKey(key), lines);
       System.out.printf("Map %s has done %d lines.%n", map.id(), map.status().done());
       ProgressBar.await(map);
 
-      float[] question = Objects.requireNonNull(app.getBean(WorkerPool.class).apply(EMBED, args[1]));
+      float[] question =
+          Objects.requireNonNull(app.getBean(WorkerPool.class).apply(EMBED, args[1]));
       System.out.println(closest(question, lines, map.results()));
     }
   }
@@ -68,7 +75,8 @@ public class Embeddings {
     double highest = Double.NEGATIVE_INFINITY;
     for (String line : lines) {
       float[] vector = vectors.next();
-      double similarity = IntStream.range(0, vector.length).mapToDouble(i -> vector[i] * question[i]).sum();
+      double similarity =
+          IntStream.range(0, vector.length).mapToDouble(i -> vector[i] * question[i]).sum();
       if (similarity > highest) {
         highest = similarity;
         closest = line;

@@ -104,7 +104,7 @@ class StoredMapTest {
   @Test
   void itemsOfManyPagesComeBackInOrderToAnotherClientAndFromAnyIndex() throws Exception {
     List<String> items = IntStream.range(0, 3000).mapToObj(i -> "x".repeat(200) + i).toList();
-    String id = tasks.map(SMALL, items::iterator).id();
+    String id = tasks.map(SMALL, items).id();
 
     try (Warren other = Warren.connect(uri)) {
       StoredMap<String> map = other.stored().findMap(id, SMALL).orElseThrow();
@@ -216,6 +216,7 @@ class StoredMapTest {
   }
 
   @Test
+  @SuppressWarnings("StreamToIterable") // a map reads its items once
   void aMapMayHaveMoreItemsThanAGroupOfTheRestApi() throws Exception {
     StoredMap<Integer> map =
         tasks.map(
