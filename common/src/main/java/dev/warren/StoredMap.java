@@ -60,8 +60,9 @@ public interface StoredMap<R> {
 
   /**
    * Returns the results in the order of the items, each as soon as it and all before it are there.
-   * An item that has failed throws {@link WarrenException.TaskFailedException}, and the stream goes
-   * on with the next. Closing the stream leaves the map as it is.
+   * An item that has failed throws {@link WarrenException.TaskFailedException}, one that was
+   * cancelled or has expired {@link WarrenException.TaskRevokedException}, and the stream goes on
+   * with the next. Closing the stream leaves the map as it is.
    *
    * @param from the index of the first item
    */

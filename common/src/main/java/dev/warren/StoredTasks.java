@@ -83,12 +83,9 @@ public interface StoredTasks {
     return map(task.with(), items);
   }
 
-  /**
-   * As {@link #map(TaskCall, Iterable, int)}, with chunks of 100 items. Under a limit or in order,
-   * each item travels alone.
-   */
+  /** As {@link #map(TaskCall, Iterable, int)}, where each item is a task of its own. */
   default <T extends @Nullable Object, R> StoredMap<R> map(TaskCall<R> call, Iterable<T> items) {
-    return map(call, items, 0);
+    return map(call, items, 1);
   }
 
   /**
@@ -100,7 +97,8 @@ public interface StoredTasks {
    *
    * @param call each item follows its arguments. Its retries count for each item, and its time
    *     limits for each chunk
-   * @param chunkSize items in a message, at most 1,000; 0 for the default
+   * @param chunkSize items in a message: 1 to 1,000. They share one stored task, which suits very
+   *     many small items. A crash, a time limit or too large a result fails all that are left in it
    * @throws IllegalArgumentException if the call has keyword arguments or an id
    * @throws WarrenException.TaskRefusedException if an option is wrong, or the store is full
    * @throws WarrenException.EngineUnavailableException if no engine answers for the publish timeout

@@ -88,7 +88,7 @@ final class RabbitWorkerPool extends BlockingCalls {
 
   @Override
   public <T> Shared<T> share(T value) {
-    return new SharedValues(warren.wire().payloads(), warren.wire().mapper())
+    return new SharedValues(warren.wire().payloads(), warren.wire().mapper(), secrets -> {})
         .share(value, warren.broker().inProcess() != null);
   }
 

@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +21,7 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
 
 /**
  * Makes the references of {@link Shared} values, and keeps the values that were read last. A
@@ -31,6 +33,7 @@ public final class SharedValues implements SharedJson.Source {
   private static final String MARK = "__warren_shared__";
   private static final String BYTES = "bytes";
   private static final int MOST = 32;
+  private static final int MOST_SECRETS = 1_000;
 
   /** Counted in bytes of JSON. The newest value stays even if it is larger. */
   private static final long MOST_BYTES = Runtime.getRuntime().maxMemory() / 8;
@@ -60,19 +63,36 @@ public final class SharedValues implements SharedJson.Source {
   private final class Kept {
     private @Nullable Object value; // guarded by this
 
+    private final ArrayNode secrets = mapper.createArrayNode(); // the same
+
     synchronized Object get(Key key) {
       if (value == null) {
-        value = fetch(key);
+        secrets.removeAll();
+        value = fetch(key, this::note);
+      }
+      if (!secrets.isEmpty()) {
+        hiding.accept(secrets);
       }
       return value;
+    }
+
+    private void note(JsonNode secret) {
+      if (secrets.size() < MOST_SECRETS) {
+        secrets.add(secret);
+      }
     }
   }
 
   private final Payloads payloads;
   private final JsonMapper mapper;
+  private final Consumer<JsonNode> hiding;
   private final Map<Key, Kept> kept = new LinkedHashMap<>(MOST, 1, true); // guarded by this
 
-  public SharedValues(Payloads payloads, JsonMapper mapper) {
+  /**
+   * @param hiding gets the secrets in a value, on each thread that asks for it
+   */
+  public SharedValues(Payloads payloads, JsonMapper mapper, Consumer<JsonNode> hiding) {
+    this.hiding = hiding;
     this.payloads = payloads;
     this.mapper = mapper;
   }
@@ -139,17 +159,22 @@ public final class SharedValues implements SharedJson.Source {
             > MOST_BYTES;
   }
 
-  private Object fetch(Key key) {
+  private Object fetch(Key key, Consumer<JsonNode> secrets) {
     Payloads codecs =
         payloads.blobs() == null && LocalShares.exists()
             ? inFolder(new FolderBlobStore(LocalShares.folder()))
             : payloads;
     try {
       JsonNode envelope = mapper.readTree(key.reference.path(MARK).asString());
-      return Objects.requireNonNull(mapper.treeToValue(codecs.decode(envelope), key.type));
+      return Objects.requireNonNull(mapper.treeToValue(codecs.decode(envelope, secrets), key.type));
+    } catch (EncodingException e) {
+      throw new EncodingException(
+          "a shared value cannot be read; close it only after its tasks have ended: "
+              + e.getMessage(),
+          e.getCause());
     } catch (JacksonException e) { // its message may quote a secret
       throw new EncodingException(
-          "a shared value cannot be a %s; declare the type that its caller has shared"
+          "a shared value cannot be a %s; declare the type that its caller has shared, in a batch as a Shared if it is a List"
               .formatted(key.type.toCanonical()),
           null);
     }

@@ -4,6 +4,7 @@ import dev.warren.ResultStream;
 import dev.warren.WarrenException;
 import dev.warren.WarrenException.EncodingException;
 import dev.warren.WarrenException.TaskFailedException;
+import dev.warren.WarrenException.TaskRevokedException;
 import dev.warren.rabbit.connection.Deadline;
 import dev.warren.wire.MapVerb;
 import java.time.Duration;
@@ -97,6 +98,9 @@ final class StoredResults<R> implements ResultStream<R> {
     try {
       if (outcome.has("e")) {
         JsonNode error = outcome.get("e");
+        if (error.path("type").asString("").equals("TaskRevokedError")) {
+          throw new TaskRevokedException(item(), error.path("message").asString(""));
+        }
         throw new TaskFailedException(
             item(),
             error.path("type").asString(""),

@@ -14,6 +14,7 @@ import dev.warren.engine.request.RequestBinder;
 import dev.warren.engine.result.Cancellations;
 import dev.warren.engine.search.QueryStore;
 import dev.warren.engine.task.Idempotency;
+import dev.warren.engine.task.NotAcceptedException;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskGroup;
 import dev.warren.engine.task.TaskOptions;
@@ -61,10 +62,10 @@ record MapRequests(
       String queue = reader.queue(body.queue(), errors);
       TaskOptions options = reader.options(task, body.options(), errors).tracedBy(trace);
       int given = request.path("chunkSize").asInt(0);
-      if (given < 0 || given > NewGroup.MAX_CHUNK) {
+      if (given < 1 || given > NewGroup.MAX_CHUNK) {
         errors.add("/chunkSize", "must be an integer from 1 to " + NewGroup.MAX_CHUNK);
       }
-      int chunkSize = NewGroup.chunkSize(given == 0 ? null : given, options, errors);
+      int chunkSize = NewGroup.chunkSize(given, options, errors);
       errors.raise();
       return new NewGroup(task, queue, options, request.path("star").asBoolean(false), chunkSize);
     }
@@ -126,6 +127,9 @@ record MapRequests(
     }
     try {
       groups.add(id, group, first, items);
+    } catch (NotAcceptedException e) {
+      throw new IllegalArgumentException(
+          e.getMessage() + "; each chunk of a map counts, so give a larger chunk size", e);
     } catch (EncodingException e) {
       throw new IllegalArgumentException(e.getMessage(), e);
     }

@@ -76,7 +76,8 @@ final class PartStateMachine {
       TaskStateMachine.retry(draft, update, retries, now, jitter);
       return draft.done();
     }
-    fail(draft, reached, brief(update.error()), before == null ? reached.left() : 1);
+    int items = before == null ? reached.left() : 1;
+    fail(draft, reached, brief(update.error(), items), items);
     goOn(draft, now, mayRunAgain);
     return draft.done();
   }
@@ -130,15 +131,20 @@ final class PartStateMachine {
     draft.attempts = 0;
   }
 
-  private static TaskError brief(@Nullable TaskError error) {
+  private static TaskError brief(@Nullable TaskError error, int items) {
     TaskError whole = TaskStateMachine.whole(error);
     if (whole == null) {
       return new TaskError("Unknown", "the worker sent no reason", null);
     }
+    String remedy =
+        items > 1 && whole.type().equals("ResultNotEncodable")
+            ? "; the results of %d items share one message, so try a smaller chunk size"
+                .formatted(items)
+            : "";
     String trace = whole.trace();
     return new TaskError(
         whole.type(),
-        TaskStateMachine.shortened(whole.message(), TaskStateMachine.LONGEST_NOTE),
+        TaskStateMachine.shortened(whole.message(), TaskStateMachine.LONGEST_NOTE) + remedy,
         trace == null ? null : TaskStateMachine.shortened(trace, LONGEST_TRACE));
   }
 }

@@ -1,5 +1,6 @@
 package dev.warren.it.batch;
 
+import dev.warren.Secret;
 import dev.warren.StoredMap;
 import dev.warren.TaskApi;
 import dev.warren.TaskRef;
@@ -106,6 +107,20 @@ public class BatchWork {
   @Batch(api = Lengths.class)
   public List<Integer> length(List<String> texts) {
     return texts.stream().map(String::length).toList();
+  }
+
+  /** A value to share. */
+  public record Account(String name, @Secret String password) {}
+
+  @Task("b.login")
+  public void login(Account account) {
+    throw new IllegalStateException("refused: " + account);
+  }
+
+  @Task("b.large")
+  @Batch
+  public List<String> large(List<Integer> lengths) {
+    return lengths.stream().map("x"::repeat).toList();
   }
 
   @Durable("b.allOf")

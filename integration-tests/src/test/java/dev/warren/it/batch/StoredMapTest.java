@@ -16,9 +16,11 @@ import dev.warren.StoredMap;
 import dev.warren.StoredTasks;
 import dev.warren.TaskCall;
 import dev.warren.TaskId;
+import dev.warren.TaskRef;
 import dev.warren.Warren;
 import dev.warren.WarrenException.TaskFailedException;
 import dev.warren.WarrenException.TaskRefusedException;
+import dev.warren.WarrenException.TaskRevokedException;
 import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.EmbeddedProducer;
@@ -32,6 +34,7 @@ import dev.warren.payload.FolderBlobStore;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -95,6 +98,8 @@ class StoredMapTest {
           ends.add(results.next(Deadline.TASK));
         } catch (TaskFailedException e) {
           ends.add(e.remoteType());
+        } catch (TaskRevokedException e) {
+          ends.add("revoked");
         }
       }
     }
@@ -127,7 +132,7 @@ class StoredMapTest {
 
     assertThat(tasks.map(call, diesMidway).id()).isEqualTo(map.id());
     assertThat(ends(map)).containsExactly("A", "B");
-    assertThat(RUNS).containsExactly(List.of("a", "b"));
+    assertThat(RUNS.stream().flatMap(List::stream)).containsExactlyInAnyOrder("a", "b");
   }
 
   @Test
@@ -159,7 +164,7 @@ class StoredMapTest {
 
     assertThat(map.cancel()).isTrue();
 
-    assertThat(ends(map)).containsExactly("TaskRevokedError", "TaskRevokedError");
+    assertThat(ends(map)).containsExactly("revoked", "revoked");
     assertThat(tasks.result(waiting).get(Deadline.TASK))
         .isEqualTo(Map.of("items", 2, "done", 2, "failed", 2, "isFinished", true));
     assertThat(map.cancel()).isFalse();
@@ -169,7 +174,7 @@ class StoredMapTest {
   @Test
   void itemsFollowTheArgumentsOfTheCallWhichMayBeShared() throws Exception {
     try (Shared<String> tag = warren.pool().share("t")) {
-      assertThat(ends(tasks.map(TAGGED.with(tag), List.of("a", "b"))))
+      assertThat(ends(tasks.map(TAGGED.with(tag), List.of("a", "b"), 2)))
           .containsExactly("t[a, b]", "t[a, b]");
     }
     assertThat(blobs).isEmptyDirectory();
@@ -179,6 +184,49 @@ class StoredMapTest {
             .hasMessageContaining("needs a blob store");
       }
     }
+  }
+
+  @Test
+  void eachItemOfABatchFailsAndIsRetriedByItselfAndNoOtherRunsAgain() throws Exception {
+    BROKEN.add("b");
+
+    assertThat(ends(tasks.map(SMALL, List.of("flaky", "b", "c", "d"))))
+        .containsExactly("FLAKY", "IllegalStateException", "C", "D");
+    assertThat(RUNS.stream().flatMap(List::stream))
+        .containsExactlyInAnyOrder("flaky", "flaky", "b", "c", "d");
+  }
+
+  @Test
+  void anItemThatKillsTheChildOfItsBatchFailsAlone() throws Exception {
+    assertThat(ends(tasks.map(BatchWork.APART, List.of("a", "halt", "c", "d"))))
+        .map(end -> end.replaceAll("\\d", ""))
+        .containsExactly("A", "WorkerLostError", "C", "D");
+  }
+
+  @Test
+  void largeResultsFitUnlessTheyShareAChunkWhichThenSaysSo() throws Exception {
+    TaskRef<String> large = TaskRef.of("b.large", String.class);
+    List<Integer> lengths = Collections.nCopies(100, 12_000);
+
+    assertThat(tasks.map(large, lengths).results().stream().map(String::length)).isEqualTo(lengths);
+    assertThatThrownBy(() -> tasks.map(large.with(), lengths, 100).results().next(Deadline.TASK))
+        .hasMessageContaining("smaller chunk size");
+  }
+
+  @Test
+  void anErrorHidesTheSecretsOfASharedValueAndNamesItsClose() {
+    TaskRef<Object> login = TaskRef.of("b.login", Object.class);
+    Shared<?> closed = warren.pool().share(new BatchWork.Account("ann", "hunter22"));
+    closed.close();
+
+    try (Shared<?> account = warren.pool().share(new BatchWork.Account("ann", "hunter22"))) {
+      for (int i = 0; i < 2; i++) {
+        assertThatThrownBy(() -> warren.pool().applyAsync(login.with(account)).get(Deadline.TASK))
+            .hasMessageContaining("password=[secret]");
+      }
+    }
+    assertThatThrownBy(() -> warren.pool().applyAsync(login.with(closed)).get(Deadline.TASK))
+        .hasMessageContaining("close it only after");
   }
 
   @Test

@@ -5,12 +5,14 @@ import dev.warren.BulkResult;
 import dev.warren.Page;
 import dev.warren.Schedules;
 import dev.warren.Signal;
+import dev.warren.StoredMap;
 import dev.warren.StoredTasks;
 import dev.warren.StreamPage;
 import dev.warren.TaskCall;
 import dev.warren.TaskCount;
 import dev.warren.TaskId;
 import dev.warren.TaskQuery;
+import dev.warren.TaskRef;
 import dev.warren.TaskStatus;
 import dev.warren.TaskStream;
 import dev.warren.TaskValue;
@@ -26,6 +28,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.StreamSupport;
+import org.jspecify.annotations.Nullable;
 
 /** The stored tasks of a {@link ProbeWarren}. Thread-safe. */
 final class ProbeTasks extends ForwardingTasks implements Intake {
@@ -73,6 +77,30 @@ final class ProbeTasks extends ForwardingTasks implements Intake {
     ids.forEach(id -> rig.runs.submitted(id.toString()));
     rig.submitted();
     return ids;
+  }
+
+  @Override
+  public <T extends @Nullable Object, R> StoredMap<R> map(
+      TaskCall<R> call, Iterable<T> items, int chunkSize) {
+    Iterable<T> recorded =
+        () ->
+            StreamSupport.stream(items.spliterator(), false)
+                .peek(item -> record(call, item))
+                .iterator();
+    StoredMap<R> map = warren.mapping(() -> super.map(call, recorded, chunkSize));
+    rig.submitted();
+    return new ProbeMap<>(map, rig);
+  }
+
+  private void record(TaskCall<?> call, @Nullable Object item) {
+    List<@Nullable Object> arguments = new ArrayList<>(call.args());
+    arguments.add(item);
+    warren.record(call.task().with(arguments.toArray()), false);
+  }
+
+  @Override
+  public <R> Optional<StoredMap<R>> findMap(String id, TaskRef<R> task) {
+    return super.findMap(id, task).map(map -> new ProbeMap<>(map, rig));
   }
 
   // --- calls in transactions ---------------------------------------------------------------------

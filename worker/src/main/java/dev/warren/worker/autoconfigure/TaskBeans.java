@@ -3,6 +3,7 @@ package dev.warren.worker.autoconfigure;
 import dev.warren.ContextCarrier;
 import dev.warren.WarrenException.ConfigurationException;
 import dev.warren.wire.WireFormat;
+import dev.warren.worker.Batch;
 import dev.warren.worker.Durable;
 import dev.warren.worker.PoolInitializer;
 import dev.warren.worker.Task;
@@ -103,6 +104,7 @@ final class TaskBeans {
         .forEach(task -> tasks.put(task.method(), task));
     StoredMethod.of(type)
         .forEach(stored -> tasks.compute(stored.method(), (method, known) -> stored.task(known)));
+    DeclaredTask.requireTasks(AnnotatedMethods.of(type, Batch.class).keySet(), tasks.values());
     return tasks;
   }
 

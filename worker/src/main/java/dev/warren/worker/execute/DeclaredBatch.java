@@ -105,7 +105,7 @@ final class DeclaredBatch {
         : type;
   }
 
-  private static ConfigurationException wrong(Method method, String why) {
+  static ConfigurationException wrong(Method method, String why) {
     return new ConfigurationException(
         "@Batch on %s.%s: %s"
             .formatted(method.getDeclaringClass().getName(), method.getName(), why),

@@ -7,6 +7,7 @@ import dev.warren.WarrenException.ConfigurationException;
 import dev.warren.schedule.DurationText;
 import dev.warren.wire.Turn;
 import dev.warren.wire.TurnRule;
+import dev.warren.worker.Batch;
 import dev.warren.worker.DoNotRetry;
 import dev.warren.worker.Durable;
 import dev.warren.worker.Retry;
@@ -96,6 +97,15 @@ public record DeclaredTask(
       }
     }
     return List.copyOf(tasks.values());
+  }
+
+  /** Refuses a method with {@link Batch} that is none of these tasks. */
+  public static void requireTasks(Set<Method> batched, Collection<DeclaredTask> tasks) {
+    for (Method method : batched) {
+      if (tasks.stream().noneMatch(task -> task.method.getName().equals(method.getName()))) {
+        throw DeclaredBatch.wrong(method, "it needs @Task, too");
+      }
+    }
   }
 
   private static List<String> names(Calls.Declared declared, List<String> ofAnnotations) {

@@ -1,6 +1,7 @@
 package dev.warren.worker.execute;
 
 import dev.warren.WarrenException.ConfigurationException;
+import dev.warren.worker.Batch;
 import dev.warren.worker.Durable;
 import dev.warren.worker.Stored;
 import dev.warren.worker.Task;
@@ -46,7 +47,10 @@ public final class PlainTasks {
 
   /** Returns the tasks of a class. */
   public static List<DeclaredTask> of(Class<?> type) {
-    return DeclaredTask.of(type, annotated(type, Task.class), annotated(type, Durable.class));
+    List<DeclaredTask> tasks =
+        DeclaredTask.of(type, annotated(type, Task.class), annotated(type, Durable.class));
+    DeclaredTask.requireTasks(annotated(type, Batch.class).keySet(), tasks);
+    return tasks;
   }
 
   /** Returns the methods of a class and of its superclasses. */

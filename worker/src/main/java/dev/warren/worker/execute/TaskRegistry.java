@@ -97,7 +97,8 @@ public final class TaskRegistry {
       CeleryProperties.Results results) {
     this.mapper = mapper;
     this.payloads = payloads;
-    this.shared = new SharedValues(payloads, mapper);
+    this.shared =
+        new SharedValues(payloads, mapper, secrets -> SecretTexts.ofThisThread().add(secrets));
     this.pythonNames = new PythonNames(exceptions);
     this.pythonValues = new PythonValues(mapper, results);
     handlers.put(MapTask.MAP, new MapTask(this, false));

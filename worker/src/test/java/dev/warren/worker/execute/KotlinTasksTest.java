@@ -229,7 +229,9 @@ class KotlinTasksTest {
             .orElseThrow();
     List<JsonNode> values = Arrays.stream(args).map(MAPPER::readTree).toList();
     return new TaskMethod(
-            BeanMethod.of(tasks, method), MAPPER, new SharedValues(Payloads.none(), MAPPER))
+            BeanMethod.of(tasks, method),
+            MAPPER,
+            new SharedValues(Payloads.none(), MAPPER, secrets -> {}))
         .call(values, Map.of(), mock(TaskContext.class));
   }
 }
