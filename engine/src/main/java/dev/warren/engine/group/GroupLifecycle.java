@@ -15,12 +15,14 @@ import dev.warren.engine.task.AfterCommit;
 import dev.warren.engine.task.GroupRows;
 import dev.warren.engine.task.Idempotency;
 import dev.warren.engine.task.NewRow;
+import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskGroup;
 import dev.warren.engine.task.TaskOutcome;
 import dev.warren.engine.task.TaskReads;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -43,7 +45,7 @@ public final class GroupLifecycle {
 
   private static final Logger log = LoggerFactory.getLogger(GroupLifecycle.class);
 
-  private static final int BATCH = 2000;
+  private static final int RELEASED_AT_ONCE = 500; // on H2, other writers wait meanwhile
   private static final String NOT_OPEN =
       "the store has given up the map, because no item came for an hour; none of it runs";
 
@@ -222,8 +224,9 @@ public final class GroupLifecycle {
   }
 
   private void release(UUID group, Instant now) {
-    while (database.write(() -> releaseSome(group, now)) > 0) {
-      // continue with the next batch
+    for (int next = 0; next >= 0; ) {
+      int from = next;
+      next = database.write(() -> releaseSome(group, from, now));
     }
     database.write(
         () ->
@@ -237,36 +240,43 @@ public final class GroupLifecycle {
                 .update());
   }
 
-  private int releaseSome(UUID group, Instant now) {
+  /** Releases the next parts from an item on. Returns where to go on, or -1 if none was left. */
+  private int releaseSome(UUID group, int from, Instant now) {
     List<UUID> parts =
         database
             .sql(
                 "select id from task where "
                     + UNRELEASED
-                    + " order by first_item limit :limit for update")
+                    + " and first_item >= :from order by first_item limit :limit for update")
             .param("group", group)
-            .param("limit", BATCH)
+            .param("from", from)
+            .param("limit", RELEASED_AT_ONCE)
             .query(UUID.class)
             .list();
-    after.count(new TaskReads(database).counted(parts, TaskOutcome.SUBMITTED));
-    if (!parts.isEmpty()) {
-      after.wakeRelay();
+    if (parts.isEmpty()) {
+      return -1;
     }
-    if (!parts.isEmpty() && new TaskReads(database).find(parts.get(0)).orElseThrow().takesTurns()) {
+    after.count(new TaskReads(database).counted(parts, TaskOutcome.SUBMITTED));
+    after.wakeRelay();
+    StoredTask last = new TaskReads(database).find(parts.get(parts.size() - 1)).orElseThrow();
+    int next = Objects.requireNonNull(last.part()).first() + 1;
+    if (last.takesTurns()) {
       TurnRequests.add(
           database, after, parts.stream().map(part -> Request.of(part, Kind.TURN, null)).toList());
-      return database
+      database
           .sql("update task set accepted = true where id = any(:ids)")
           .param("ids", SqlValues.ids(parts))
           .update();
+      return next;
     }
-    return database
+    database
         .sql(
             "update task set publish_at = greatest(coalesce(due_at, :now), :now), accepted = true"
                 + " where id = any(:ids)")
         .param("now", SqlValues.time(now))
         .param("ids", SqlValues.ids(parts))
         .update();
+    return next;
   }
 
   /** Removes an open group. Pruning removes what remains. */
