@@ -156,8 +156,9 @@ record PoolBenchmark(Arguments arguments, Warren warren) {
         warren
             .stored()
             .map(
-                NothingWorker.NOTHING,
-                () -> IntStream.range(0, items).peek(each).<Object>mapToObj(i -> i).iterator());
+                NothingWorker.NOTHING.with(),
+                () -> IntStream.range(0, items).peek(each).<Object>mapToObj(i -> i).iterator(),
+                100); // as REST's default
     map.results().forEachRemaining(each::accept);
     return perSecond(items, began);
   }

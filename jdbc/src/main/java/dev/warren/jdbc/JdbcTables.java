@@ -8,6 +8,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Locale;
@@ -54,6 +55,9 @@ final class JdbcTables {
   private static void prepare(Connection connection, @Nullable Boolean create) throws SQLException {
     DatabaseMetaData database = connection.getMetaData();
     String vendor = vendor(database);
+    if (isEmbedded(database.getURL()) && !database.getURL().startsWith("jdbc:h2:mem:")) {
+      warnOfDelayedWrites(connection);
+    }
     SQLException missing = missing(connection);
     if (missing == null) {
       return;
@@ -71,6 +75,18 @@ final class JdbcTables {
     } catch (SQLException e) { // another instance may have been creating them, too
       log.debug("Failed to create Warren's tables; trying once more", e);
       create(connection, vendor);
+    }
+  }
+
+  private static void warnOfDelayedWrites(Connection connection) throws SQLException {
+    try (Statement statement = connection.createStatement();
+        ResultSet delay =
+            statement.executeQuery(
+                "select setting_value from information_schema.settings where setting_name = 'WRITE_DELAY'")) {
+      if (delay.next() && !"0".equals(delay.getString(1))) {
+        log.warn(
+            "A crash may lose the last commits to your H2, and their tasks. Add ;WRITE_DELAY=0 to its URL");
+      }
     }
   }
 

@@ -332,13 +332,13 @@ final class EngineLine implements ReplyListener.Handler, SharedRequests.Line, Au
   }
 
   private Throwable explained(Throwable why, String queue) {
-    if (why instanceof NoSuchQueueException && isInProcess()) {
+    if (why instanceof NoSuchQueueException && isInProcess() && !broker.ownEngine().exists()) {
       return new EngineUnavailableException(
           "stored tasks need an engine, and this process runs none; use warren-spring-boot-starter with a database, or RabbitMQ and a producer");
     }
     if (why instanceof NoSuchQueueException && broker.ownEngine().exists()) {
       return new EngineUnavailableException(
-          "the engine of this application has not declared queue '%s' yet; at the first start, call Warren after the beans are created, as in an ApplicationRunner"
+          "the engine of this application has not declared queue '%s' yet; call Warren after the beans are created, as in an ApplicationRunner"
               .formatted(queue));
     }
     if (why instanceof NoSuchQueueException) {

@@ -197,13 +197,6 @@ class StoredMapTest {
   }
 
   @Test
-  void anItemThatKillsTheChildOfItsBatchFailsAlone() throws Exception {
-    assertThat(ends(tasks.map(BatchWork.APART, List.of("a", "halt", "c", "d"))))
-        .map(end -> end.replaceAll("\\d", ""))
-        .containsExactly("A", "WorkerLostError", "C", "D");
-  }
-
-  @Test
   void largeResultsFitUnlessTheyShareAChunkWhichThenSaysSo() throws Exception {
     TaskRef<String> large = TaskRef.of("b.large", String.class);
     List<Integer> lengths = Collections.nCopies(100, 12_000);

@@ -219,6 +219,18 @@ class OneProcessCrashTest {
   }
 
   @Test
+  void aFileOfH2ThatDelaysItsWritesIsWarnedOf() throws Exception {
+    use("h2");
+    try (ShopProcess application = start()) {
+      assertThat(application.log()).doesNotContain("WRITE_DELAY=0 to its URL");
+    }
+    settings.put("spring.datasource.url", "jdbc:h2:file:" + folder.resolve("other"));
+    try (ShopProcess application = start()) {
+      assertThat(application.log()).contains("WRITE_DELAY=0 to its URL");
+    }
+  }
+
+  @Test
   void theSecondInstanceTakesOverFromAFrozenOneAndItsChildEnqueuesOnlyInATransaction()
       throws Exception {
     use("postgresql");
