@@ -3,6 +3,7 @@ package dev.warren.test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.warren.ProgressBar;
 import dev.warren.StoredMap;
 import dev.warren.StoredTasks;
 import dev.warren.TaskRef;
@@ -47,6 +48,13 @@ class MapProbeTest {
     assertThat(map.await(Duration.ofSeconds(1))).isEqualTo(new StoredMap.Status(2, 2, 1, true));
     assertThat(map.retryFailed().await(Duration.ofSeconds(1)))
         .isEqualTo(new StoredMap.Status(1, 1, 1, true));
+  }
+
+  @Test
+  void aProgressBarDoesNotWaitForATimeThatNeverComes() {
+    StoredMap<Integer> map = tasks.map(SHARE.with().countdown(Duration.ofHours(1)), List.of(2));
+
+    assertThatThrownBy(() -> ProgressBar.await(map)).hasMessageContaining("advance the probe");
   }
 
   @Test

@@ -3,11 +3,16 @@ package dev.warren.test.rig;
 import dev.warren.ResultStream;
 import dev.warren.StoredMap;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.NullMarked;
 
 /** A stored map that runs what is due when its reader waits. Thread-safe. */
 @NullMarked
 final class ProbeMap<R> implements StoredMap<R> {
+  /** Ends a loop that waits until the map has finished, as that of a progress bar. */
+  private static final int MOST_WAITS_IN_VAIN = 100;
+
+  private final AtomicInteger waitsInVain = new AtomicInteger();
   private final StoredMap<R> map;
   private final Rig rig;
 
@@ -28,10 +33,18 @@ final class ProbeMap<R> implements StoredMap<R> {
 
   @Override
   public Status await(Duration timeout) {
-    if (!timeout.isZero() && !timeout.isNegative()) {
-      rig.drain.until(() -> map.status().isFinished());
+    Status before = map.status();
+    if (before.isFinished() || timeout.isZero() || timeout.isNegative()) {
+      return before;
     }
-    return map.status();
+    rig.drain.until(() -> map.status().isFinished());
+    Status after = map.status();
+    if (waitsInVain.updateAndGet(n -> after.equals(before) ? n + 1 : 0) > MOST_WAITS_IN_VAIN) {
+      throw new AssertionError(
+          "map %s has not finished, and nothing is due: its tasks wait for a later time (advance the probe)"
+              .formatted(id()));
+    }
+    return after;
   }
 
   @Override
