@@ -10,6 +10,7 @@ import dev.warren.WarrenException.AccessRefusedException;
 import dev.warren.WarrenException.TopologyMismatchException;
 import dev.warren.WarrenSettings;
 import dev.warren.it.kit.AppProcess;
+import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.ProducerProcess;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.WorkerProcess;
@@ -44,7 +45,7 @@ class RefusedStartTest {
     String uri = TestBroker.shared().uri();
     declare(uri, new QueueSettings(7, QueueType.CLASSIC, null, null));
     try (AppProcess process = application.on(uri).queue(queue, CONFIGURED).start()) {
-      assertThat(process.awaitExit()).isNotZero();
+      assertThat(process.awaitExit(Deadline.APP_START)).isNotZero();
       assertThat(explanation(process))
           .contains(queue)
           .contains("x-max-length")
@@ -68,7 +69,7 @@ class RefusedStartTest {
   void aWrongPasswordIsRefusedWithoutBeingShown(Application application) {
     String uri = TestBroker.shared().uri(TestBroker.USER, WRONG);
     try (AppProcess process = application.on(uri).queue(queue, CONFIGURED).start()) {
-      assertThat(process.awaitExit()).isNotZero();
+      assertThat(process.awaitExit(Deadline.APP_START)).isNotZero();
       assertThat(explanation(process)).contains(TestBroker.USER).contains("ACCESS_REFUSED");
       assertThat(process.log()).doesNotContain(WRONG).doesNotContain("\tat ");
     }

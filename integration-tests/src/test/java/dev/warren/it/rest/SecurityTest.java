@@ -29,7 +29,7 @@ class SecurityTest {
   void withoutKeysAProducerThatOthersReachDoesNotStart() {
     try (ProducerProcess producer =
         ProducerProcess.on(uri).queue(queue).set("server.address", "0.0.0.0").start()) {
-      assertThat(producer.awaitExit()).isNotZero();
+      assertThat(producer.awaitExit(Deadline.APP_START)).isNotZero();
       assertThat(refusal(producer))
           .contains("server.address", "--new-api-key", "warren.producer.api-keys");
       assertThat(producer.log()).doesNotContain("\tat ");
