@@ -57,15 +57,16 @@ class MapProbeTest {
     assertThatThrownBy(() -> ProgressBar.await(map)).hasMessageContaining("advance the probe");
   }
 
+  static final class Forgetful {
+    @Batch
+    public List<String> push(List<String> orders) {
+      return orders;
+    }
+  }
+
   @Test
   void aBatchThatIsNoTaskStopsTheStart() {
-    Object forgetful =
-        new Object() {
-          @Batch
-          @SuppressWarnings("UnusedMethod") // the worker finds it
-          public void push(List<String> orders) {}
-        };
-
-    assertThatThrownBy(() -> WarrenProbe.of(forgetful).close()).hasMessageContaining("needs @Task");
+    assertThatThrownBy(() -> WarrenProbe.of(new Forgetful()).close())
+        .hasMessageContaining("needs @Task");
   }
 }
