@@ -180,10 +180,17 @@ final class Cluster implements Site, AutoCloseable {
     }
   }
 
-  /** Waits until something is in the queue that can be lost. */
-  void awaitBacklog() {
+  /**
+   * Does something to the queue when it is full. The workers are frozen until then, because they
+   * may keep up with the load.
+   */
+  void onFullQueue(Consumer<PlainAmqp> action) {
+    workers.forEach(WorkerProcess::sigstop);
     try (PlainAmqp amqp = PlainAmqp.to(broker.uri())) {
-      Deadline.await("tasks wait in the queue", Deadline.TASK, () -> amqp.count(queue) > 0);
+      Deadline.await("the queue is full", Deadline.TASK, () -> amqp.count(queue) >= maxLength);
+      action.accept(amqp);
+    } finally {
+      workers.forEach(WorkerProcess::sigcont);
     }
   }
 

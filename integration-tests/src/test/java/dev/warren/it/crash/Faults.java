@@ -265,16 +265,14 @@ final class Faults {
   }
 
   private double queueIsPurged() throws InterruptedException {
-    cluster.awaitBacklog();
-    return broken("queue purged", () -> cluster.onBroker(amqp -> amqp.purge(cluster.queue())));
+    return broken("queue purged", () -> cluster.onFullQueue(amqp -> amqp.purge(cluster.queue())));
   }
 
   private double queueIsDeleted() throws InterruptedException {
-    cluster.awaitBacklog();
     return broken(
         "queue deleted",
         () -> {
-          cluster.onBroker(amqp -> amqp.delete(cluster.queue()));
+          cluster.onFullQueue(amqp -> amqp.delete(cluster.queue()));
           cluster.awaitConsumers();
         });
   }
