@@ -26,6 +26,7 @@ import dev.warren.it.kit.ProducerProcess;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.WorkerProcess;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -213,6 +214,20 @@ class BatchTest {
     assertThat(ends(List.of(tasks.result(id)))).containsExactly("revoked");
     assertThat(ends(submit(UPPER, "a", "b", "c", "d"))).containsExactly("A", "B", "C", "D");
     assertThat(RUNS).singleElement().asInstanceOf(InstanceOfAssertFactories.LIST).hasSize(4);
+  }
+
+  @Test
+  void aCallThatExpiresInItsOpenBatchNeverRuns() throws Exception {
+    Instant expires = Instant.now().plusSeconds(3);
+    AsyncResult<String> direct = pool.applyAsync(UPPER.with("late").expiresAt(expires));
+    TaskId<String> stored = tasks.enqueue(UPPER.with("late").limits("four").expiresAt(expires));
+    List<AsyncResult<String>> all = new ArrayList<>(List.of(direct, tasks.result(stored)));
+    Deadline.await("they have expired", Deadline.TASK, () -> Instant.now().isAfter(expires));
+
+    all.addAll(submit(UPPER, "a", "b", "c", "d"));
+
+    assertThat(ends(all.subList(0, 4))).containsExactly("revoked", "revoked", "A", "B");
+    assertThat(RUNS).noneMatch(run -> run.contains("late"));
   }
 
   @Test

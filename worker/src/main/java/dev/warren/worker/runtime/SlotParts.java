@@ -61,7 +61,13 @@ record SlotParts(
             context.properties(),
             context.clock());
     Batches batches =
-        new Batches(registry, executor, threads, context.timer(), context.broker().isStepped());
+        new Batches(
+            registry,
+            executor,
+            threads,
+            context.timer(),
+            context.clock(),
+            context.broker().isStepped());
     TaskRunner runner =
         new TaskRunner(
             executor,

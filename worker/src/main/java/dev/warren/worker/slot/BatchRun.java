@@ -5,6 +5,7 @@ import dev.warren.worker.execute.BatchMessage;
 import dev.warren.worker.execute.Outcome;
 import dev.warren.worker.execute.TaskExecutor;
 import dev.warren.worker.execute.TaskLogContext;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -32,6 +33,14 @@ final class BatchRun {
 
     Call(TaskMessage task) {
       this.task = task;
+    }
+
+    /** Ends the call if its time to begin is over. Only for a call that does not run. */
+    void expireAt(Instant now) {
+      Instant expires = task.expires();
+      if (expires != null && !now.isBefore(expires)) {
+        outcome.complete(Outcome.expired());
+      }
     }
 
     void cancel() {

@@ -8,7 +8,9 @@ import dev.warren.worker.execute.Outcome;
 import dev.warren.worker.execute.TaskExecutor;
 import dev.warren.worker.execute.TaskRegistry;
 import dev.warren.worker.slot.BatchRun.Call;
+import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -61,6 +63,7 @@ public final class Batches {
   private final TaskExecutor executor;
   private final SlotThreads slots;
   private final ScheduledExecutorService timer;
+  private final Clock clock;
   private final boolean isStepped;
   private final ExecutorService threads =
       Executors.newCachedThreadPool(Threads.named("warren-call"));
@@ -79,11 +82,13 @@ public final class Batches {
       TaskExecutor executor,
       SlotThreads slots,
       ScheduledExecutorService timer,
+      Clock clock,
       boolean isStepped) {
     this.registry = registry;
     this.executor = executor;
     this.slots = slots;
     this.timer = timer;
+    this.clock = clock;
     this.isStepped = isStepped;
   }
 
@@ -167,7 +172,10 @@ public final class Batches {
   private void run(Open batch) {
     List<Call> again;
     try (SlotNumbers.Held held = slots.take(slotsOf(batch))) {
-      again = new BatchRun().run(taken(batch), executor, slots, held);
+      List<Call> calls = taken(batch);
+      Instant now = clock.instant();
+      calls.forEach(call -> call.expireAt(now));
+      again = new BatchRun().run(calls, executor, slots, held);
     } catch (InterruptedException e) {
       abandon(batch);
       return;
