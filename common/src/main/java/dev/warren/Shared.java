@@ -25,7 +25,7 @@ import org.jspecify.annotations.NullMarked;
 public interface Shared<T> extends AutoCloseable {
 
   /**
-   * Returns the value. In a worker, the first call blocks for the blob store.
+   * Returns the value. A worker has fetched it before the task began.
    *
    * @throws WarrenException.EncodingException if the value is gone, or does not fit the type
    */

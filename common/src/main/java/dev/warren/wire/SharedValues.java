@@ -8,6 +8,7 @@ import dev.warren.WarrenException.EncodingException;
 import dev.warren.payload.BlobCodec;
 import dev.warren.payload.FolderBlobStore;
 import dev.warren.wire.codec.SharedJson;
+import java.time.Duration;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -38,6 +39,9 @@ public final class SharedValues implements SharedJson.Source {
   /** Counted in bytes of JSON. The newest value stays even if it is larger. */
   private static final long MOST_BYTES = Runtime.getRuntime().maxMemory() / 8;
 
+  /** So long a failure for an absent store is repeated at once, which keeps the slots free. */
+  private static final Duration AWAY_FOR = Duration.ofSeconds(5);
+
   private record Reference<T>(JsonNode json, Supplier<T> value, Runnable delete)
       implements Shared<T> {
     @JsonValue
@@ -64,16 +68,32 @@ public final class SharedValues implements SharedJson.Source {
     private @Nullable Object value; // guarded by this
 
     private final ArrayNode secrets = mapper.createArrayNode(); // the same
+    private @Nullable EncodingException away; // the same
+    private long awayUntil; // the same; as System.nanoTime()
 
     synchronized Object get(Key key) {
       if (value == null) {
-        secrets.removeAll();
-        value = fetch(key, this::note);
+        value = load(key);
       }
       if (!secrets.isEmpty()) {
         hiding.accept(secrets);
       }
       return value;
+    }
+
+    private Object load(Key key) {
+      if (away != null && System.nanoTime() - awayUntil < 0) {
+        throw new EncodingException(String.valueOf(away.getMessage()), away.getCause());
+      }
+      secrets.removeAll();
+      try {
+        return fetch(key, this::note);
+      } catch (EncodingException e) {
+        // An interrupt is of one task, and says nothing of the store.
+        away = Payloads.mayPass(e) && !Thread.currentThread().isInterrupted() ? e : null;
+        awayUntil = System.nanoTime() + AWAY_FOR.toNanos();
+        throw e;
+      }
     }
 
     private void note(JsonNode secret) {
@@ -169,8 +189,10 @@ public final class SharedValues implements SharedJson.Source {
       return Objects.requireNonNull(mapper.treeToValue(codecs.decode(envelope, secrets), key.type));
     } catch (EncodingException e) {
       throw new EncodingException(
-          "a shared value cannot be read; close it only after its tasks have ended: "
-              + e.getMessage(),
+          "a shared value cannot be read%s: %s"
+              .formatted(
+                  Payloads.mayPass(e) ? "" : "; close it only after its tasks have ended",
+                  e.getMessage()),
           e.getCause());
     } catch (JacksonException e) { // its message may quote a secret
       throw new EncodingException(
@@ -180,10 +202,23 @@ public final class SharedValues implements SharedJson.Source {
     }
   }
 
+  /**
+   * Fetches the value ahead, so that no task begins which could not get it.
+   *
+   * @throws EncodingException only if its store is away; other failures wait for {@link Shared#get}
+   */
   @Override
   public @Nullable Shared<?> read(JsonNode reference, JavaType type) {
-    return isReference(reference)
-        ? new Reference<>(reference, () -> value(reference, type), () -> {})
-        : null;
+    if (!isReference(reference)) {
+      return null;
+    }
+    try {
+      value(reference, type);
+    } catch (EncodingException e) {
+      if (Payloads.mayPass(e)) {
+        throw e;
+      }
+    }
+    return new Reference<>(reference, () -> value(reference, type), () -> {});
   }
 }

@@ -2,6 +2,7 @@ package dev.warren.payload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.warren.PayloadCodec;
 import dev.warren.PayloadCodec.Owner;
@@ -9,6 +10,7 @@ import dev.warren.Secret;
 import dev.warren.WarrenException.ConfigurationException;
 import dev.warren.WarrenException.EncodingException;
 import dev.warren.wire.Payloads;
+import dev.warren.wire.SharedValues;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.codec.BlobName;
 import dev.warren.wire.codec.Envelope;
@@ -23,6 +25,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -158,6 +161,21 @@ class PayloadsTest {
     assertThatThrownBy(() -> payloads.decode(value))
         .hasMessageContaining("folder " + folder + " is unavailable")
         .matches(e -> Payloads.mayPass((EncodingException) e));
+  }
+
+  @Test
+  void tasksThatNeedASharedValueDoNotEachWaitForAStoreThatIsAway() throws IOException {
+    Path store = Files.createDirectory(folder.resolve("store"));
+    SharedValues values =
+        new SharedValues(with(new BlobCodec(new FolderBlobStore(store))), JSON, secrets -> {});
+    JsonNode reference = JSON.valueToTree(values.share("text", false));
+    Files.move(store, folder.resolve("away"));
+    ThrowingCallable read = () -> values.value(reference, JSON.constructType(String.class));
+
+    Throwable first = catchThrowable(read);
+
+    assertThat(first).hasMessageContaining("is unavailable").hasMessageNotContaining("close it");
+    assertThatThrownBy(read).cause().as("the failure of the first read").isSameAs(first.getCause());
   }
 
   @Test

@@ -10,6 +10,7 @@ import dev.warren.Callbacks;
 import dev.warren.Chain;
 import dev.warren.Chord;
 import dev.warren.Group;
+import dev.warren.Shared;
 import dev.warren.Signal;
 import dev.warren.StoredTasks;
 import dev.warren.TaskCall;
@@ -56,6 +57,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each value here is encrypted, and each long one is a blob. The engine has neither codec. */
 @SuppressWarnings("try") // a worker only has to run
@@ -298,10 +301,9 @@ class PayloadPathsTest {
     }
   }
 
-  @Test
-  void aTaskWaitsWhileTheBlobStoreIsAway() throws Exception {
+  /** Reads fail until they have counted down the latch. */
+  private BlobCodec blobsAfter(CountDownLatch refusals) {
     BlobStore real = new FolderBlobStore(folder);
-    CountDownLatch refusals = new CountDownLatch(4); // all tries of one delivery
     BlobStore away =
         new BlobStore() {
           @Override
@@ -329,10 +331,75 @@ class PayloadPathsTest {
           }
         };
 
-    try (Worker worker = worker(FIRST_KEY, new BlobCodec(away, 100, Duration.ofDays(1)))) {
+    return new BlobCodec(away, 100, Duration.ofDays(1));
+  }
+
+  @Test
+  void aTaskWaitsWhileTheBlobStoreIsAway() throws Exception {
+    CountDownLatch refusals = new CountDownLatch(4); // all tries of one delivery
+
+    try (Worker worker = worker(FIRST_KEY, blobsAfter(refusals))) {
       assertThat(get(pool.applyAsync(UPPER_CALL))).isEqualTo(UPPER);
       assertThat(refusals.getCount()).isZero();
     }
+  }
+
+  /** Each way to declare a shared value. */
+  public static class Readers {
+    @Task("plain")
+    public String plain(String text) {
+      return text;
+    }
+
+    @Task("reference")
+    public String reference(Shared<String> text) {
+      return text.get();
+    }
+
+    @Task("nested")
+    public String nested(List<Shared<String>> texts) {
+      return texts.get(0).get();
+    }
+
+    @Task("unread")
+    public String unread(Shared<String> text) {
+      return "unread";
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"plain", "reference", "nested"})
+  void aTaskWaitsWhileTheStoreOfItsSharedValueIsAway(String task) throws Exception {
+    CountDownLatch refusals = new CountDownLatch(4);
+    BlobCodec onlyLarge = new BlobCodec(new FolderBlobStore(folder)); // the reference is no blob
+
+    try (Warren caller = Warren.connect(uri).codec(FIRST_KEY).codec(onlyLarge);
+        Shared<String> text = caller.pool().share("text");
+        Worker worker = readers(blobsAfter(refusals))) {
+      Object argument = task.equals("nested") ? List.of(text) : text;
+
+      assertThat(get(caller.pool().applyAsync(TaskRef.of(task, String.class).with(argument))))
+          .isEqualTo("text");
+      assertThat(refusals.getCount()).isZero();
+    }
+  }
+
+  @Test
+  void aSharedValueThatIsGoneFailsOnlyTheTaskThatReadsIt() throws Exception {
+    Shared<String> closed = pool.share("text");
+    closed.close();
+
+    try (Worker worker = readers(blobs(Duration.ofDays(1)))) {
+      assertThat(get(pool.applyAsync(TaskRef.of("unread", String.class).with(closed))))
+          .isEqualTo("unread");
+      assertThatThrownBy(
+              () -> get(pool.applyAsync(TaskRef.of("reference", String.class).with(closed))))
+          .hasMessageContaining("close it only after");
+    }
+  }
+
+  private static Worker readers(BlobCodec blobs) {
+    return Worker.builder(uri).register(new Readers()).codec(FIRST_KEY).codec(blobs).start();
   }
 
   @Test

@@ -394,17 +394,18 @@ final class TaskMethod implements TaskHandler {
   }
 
   private @Nullable Object convert(Slot slot, JsonNode given) {
-    if (SharedValues.isReference(given) && !slot.type().hasRawClass(Shared.class)) {
-      try {
-        return shared.value(given, slot.type());
-      } catch (EncodingException e) {
-        throw new UndecodableException(e);
-      }
-    }
     try {
+      if (SharedValues.isReference(given) && !slot.type().hasRawClass(Shared.class)) {
+        return shared.value(given, slot.type());
+      }
       Object value = plain.read(given, slot.type());
       return value == null ? slot.reader().readValue(given) : value;
+    } catch (EncodingException e) {
+      throw new UndecodableException(e);
     } catch (JacksonException e) {
+      if (e.getCause() instanceof EncodingException nested) { // of a Shared inside the argument
+        throw new UndecodableException(nested);
+      }
       throw new TaskArgumentException(
           "argument '%s' cannot be a %s: %s"
               .formatted(
