@@ -9,6 +9,7 @@ import dev.warren.worker.slot.SlotPool;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -62,7 +63,8 @@ public final class Consumers {
     this.ahead =
         new PrefetchConsumers(
             retiring,
-            (queue, prefetch) -> SlotConsumer.ahead(broker, acks, queue, prefetch, this::receive));
+            (queue, prefetches) ->
+                SlotConsumer.ahead(broker, acks, queue, prefetches, this::receive));
     queues.all().forEach(queue -> perSlot.add(queue.name()));
     fill();
   }
@@ -134,11 +136,14 @@ public final class Consumers {
    * worker keeps the tasks that it has. Also continues changes that take time, so it is called
    * periodically.
    *
+   * @param alsoDue the queues whose deferred tasks are prefetched, too
    * @param idleSlots the number of slots that could begin a task at once
    */
-  public synchronized void adaptPrefetch(AdaptivePrefetch prefetching, int idleSlots) {
+  public synchronized void adaptPrefetch(
+      AdaptivePrefetch prefetching, Set<String> alsoDue, int idleSlots) {
     boolean hasChanged =
-        ahead.resize(stopped ? 0 : prefetching.ahead(perSlot.count().all(), ahead.prefetch()));
+        ahead.resize(
+            stopped ? 0 : prefetching.ahead(perSlot.count().all(), ahead.prefetch()), alsoDue);
     Predicate<String> isEmpty = new EmptyQueues(broker);
     hasChanged |= retiring.removeClosed(isEmpty);
     hasChanged |= ahead.startMissing(perSlot.queues());

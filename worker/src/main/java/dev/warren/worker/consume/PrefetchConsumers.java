@@ -1,5 +1,6 @@
 package dev.warren.worker.consume;
 
+import dev.warren.rabbit.connection.Topology;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,14 +18,17 @@ import org.jspecify.annotations.Nullable;
 final class PrefetchConsumers {
 
   private final RetiringConsumers retiring;
-  private final BiFunction<String, Integer, SlotConsumer> factory;
+  private final BiFunction<String, Map<String, Integer>, SlotConsumer> factory;
   private final Map<String, SlotConsumer> byQueue = new LinkedHashMap<>();
   private int prefetch;
+  private Set<String> alsoDue = Set.of();
 
   /**
-   * @param factory creates a consumer from its queue and its prefetch
+   * @param factory creates a consumer from its queue and the prefetch of each queue that it
+   *     consumes
    */
-  PrefetchConsumers(RetiringConsumers retiring, BiFunction<String, Integer, SlotConsumer> factory) {
+  PrefetchConsumers(
+      RetiringConsumers retiring, BiFunction<String, Map<String, Integer>, SlotConsumer> factory) {
     this.retiring = retiring;
     this.factory = factory;
   }
@@ -41,13 +45,15 @@ final class PrefetchConsumers {
   /**
    * Retires the consumers if the prefetch changes. {@link #startMissing} replaces them.
    *
+   * @param due the queues whose deferred tasks are prefetched, too
    * @return whether the prefetch has changed
    */
-  boolean resize(int wanted) {
-    if (wanted == prefetch) {
+  boolean resize(int wanted, Set<String> due) {
+    if (wanted == prefetch && due.equals(alsoDue)) {
       return false;
     }
     prefetch = wanted;
+    alsoDue = due;
     byQueue.values().forEach(retiring::add);
     byQueue.clear();
     return true;
@@ -75,12 +81,16 @@ final class PrefetchConsumers {
    * Starts a consumer, if possible on the channel of an ended one; null while two are still ending.
    */
   private @Nullable SlotConsumer start(String queue) {
+    Map<String, Integer> prefetches =
+        alsoDue.contains(queue)
+            ? Map.of(Topology.due(queue), prefetch, queue, prefetch)
+            : Map.of(queue, prefetch);
     List<SlotConsumer> before =
         retiring.consumers().stream()
             .filter(one -> one.isAhead() && one.queue().equals(queue))
             .toList();
     for (SlotConsumer one : before) {
-      if (one.restart(prefetch)) {
+      if (one.restart(prefetches)) {
         retiring.remove(one);
         return one;
       }
@@ -88,7 +98,7 @@ final class PrefetchConsumers {
     if (before.size() > 1) {
       return null;
     }
-    SlotConsumer one = factory.apply(queue, prefetch);
+    SlotConsumer one = factory.apply(queue, prefetches);
     one.start();
     return one;
   }

@@ -39,6 +39,7 @@ final class SlotConsumer {
 
   private final Broker broker;
   private final String queue;
+  private final boolean isAhead;
   private volatile Map<String, Integer> prefetches; // by the name of the consumed queue
   private final Acknowledgements acks;
   private final Consumer<Delivery> deliveries;
@@ -55,11 +56,13 @@ final class SlotConsumer {
       Broker broker,
       Acknowledgements acks,
       String queue,
+      boolean isAhead,
       Map<String, Integer> prefetches,
       Consumer<Delivery> deliveries) {
     this.acks = acks;
     this.broker = broker;
     this.queue = queue;
+    this.isAhead = isAhead;
     this.prefetches = prefetches;
     this.deliveries = deliveries;
   }
@@ -80,17 +83,17 @@ final class SlotConsumer {
     Map<String, Integer> prefetches = new LinkedHashMap<>();
     prefetches.put(Topology.due(queue), 1);
     prefetches.put(queue, prefetch);
-    return new SlotConsumer(broker, acks, queue, prefetches, deliveries);
+    return new SlotConsumer(broker, acks, queue, false, prefetches, deliveries);
   }
 
-  /** Creates a consumer that prefetches for all slots: new tasks only. */
+  /** Creates a consumer that prefetches for all slots: so many tasks of each queue. */
   static SlotConsumer ahead(
       Broker broker,
       Acknowledgements acks,
       String queue,
-      int prefetch,
+      Map<String, Integer> prefetches,
       Consumer<Delivery> deliveries) {
-    return new SlotConsumer(broker, acks, queue, Map.of(queue, prefetch), deliveries);
+    return new SlotConsumer(broker, acks, queue, true, prefetches, deliveries);
   }
 
   void start() {
@@ -230,7 +233,7 @@ final class SlotConsumer {
 
   /** Whether this consumer prefetches for all slots. */
   boolean isAhead() {
-    return prefetches.size() == 1;
+    return isAhead;
   }
 
   /**
@@ -239,12 +242,12 @@ final class SlotConsumer {
    *
    * @return false if this consumer cannot be restarted
    */
-  synchronized boolean restart(int prefetch) {
+  synchronized boolean restart(Map<String, Integer> wanted) {
     ConsumerChannel open = openChannel();
-    if (open == null || !isAhead() || !open.reuse(prefetch)) {
+    if (open == null || !isAhead() || !open.reuse(wanted.getOrDefault(queue, 1))) {
       return false;
     }
-    prefetches = Map.of(queue, prefetch);
+    prefetches = wanted;
     stopped = false;
     start();
     return true;

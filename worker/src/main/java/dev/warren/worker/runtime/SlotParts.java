@@ -67,7 +67,8 @@ record SlotParts(
             threads,
             context.timer(),
             context.clock(),
-            context.broker().isStepped());
+            context.broker().isStepped(),
+            context.properties().maxLostAttempts());
     TaskRunner runner =
         new TaskRunner(
             executor,

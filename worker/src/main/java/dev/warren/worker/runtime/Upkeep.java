@@ -93,8 +93,10 @@ final class Upkeep implements Executor, AutoCloseable {
       if (slot.runner().running().stream().anyMatch(running -> running.hasRunSince(longAgo))) {
         prefetching.isSlow();
       }
-      prefetching.atLeast(slot.batches().wanted(consumers.slotCount().all()));
-      consumers.adaptPrefetch(prefetching, slot.slots().idle());
+      int slots = consumers.slotCount().all();
+      prefetching.atLeast(slot.batches().wanted(slots));
+      consumers.adaptPrefetch(
+          prefetching, slot.batches().wantedWhenDue(slots), slot.slots().idle());
     } catch (RuntimeException e) {
       log.error("failed to adapt the prefetch; it stays as it is", e);
     }

@@ -276,8 +276,7 @@ public final class TaskRunner {
           task,
           () ->
               batches.gathers(task)
-                  ? revocations.run(
-                      task, revoked -> batches.join(task, delivery.message().body().length))
+                  ? revocations.run(task, revoked -> batches.join(delivery, task))
                   : revocations.run(executor, task, progress, stuck));
     } finally {
       progress.close();

@@ -9,6 +9,7 @@ import static org.mockito.Mockito.when;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -39,7 +40,7 @@ class PrefetchConsumersTest {
   @Test
   void theChannelOfAnEndedConsumerIsReused() {
     prefetch(10);
-    when(created.get(0).restart(50)).thenReturn(true);
+    when(created.get(0).restart(Map.of("q", 50))).thenReturn(true);
 
     prefetch(50);
 
@@ -63,11 +64,11 @@ class PrefetchConsumersTest {
   }
 
   private void prefetch(int tasks) {
-    ahead.resize(tasks);
+    ahead.resize(tasks, Set.of());
     ahead.startMissing(Set.of("q"));
   }
 
-  private SlotConsumer create(String queue, int prefetch) {
+  private SlotConsumer create(String queue, Map<String, Integer> prefetches) {
     SlotConsumer consumer = mock(SlotConsumer.class);
     when(consumer.isAhead()).thenReturn(true);
     when(consumer.queue()).thenReturn(queue);
