@@ -98,13 +98,17 @@ public final class TaskStateMachine {
     };
   }
 
-  /** A task may be published twice. What could not claim it must not end its run either. */
+  /**
+   * A task may be published twice. What could not claim it must not end its run either. An expiry
+   * with a start is of the run itself, which waited in a batch.
+   */
   private static boolean isExpiryOfACopy(StoredTask task, TaskUpdate update) {
     StepState.Run run = task.steps().run();
     Long ticket = update.extras().ticket();
     return revoked(update) == TaskState.EXPIRED
         && task.state() == TaskState.STARTED
         && run.owner() != null
+        && update.startedAt() == null
         && (update.worker() == null || (ticket != null && Ticket.of(ticket).turn() <= run.turn()));
   }
 

@@ -157,13 +157,17 @@ public abstract class StepStoreContract {
   }
 
   private void expire(@Nullable Ticket ticket) {
+    expire(ticket, null);
+  }
+
+  private void expire(@Nullable Ticket ticket, @Nullable Instant began) {
     TaskError why = new TaskError("TaskRevokedError", "expired", null);
     TaskUpdate.Extras extras =
         new TaskUpdate.Extras(null, null, false, ticket == null ? null : ticket.number(), null);
     String worker = ticket == null ? null : "w";
     tasks.apply(
         List.of(
-            new TaskUpdate(task, 0, TaskStatus.REVOKED, null, why, worker, 0, null, NOW, extras)),
+            new TaskUpdate(task, 0, TaskStatus.REVOKED, null, why, worker, 0, began, NOW, extras)),
         NOW);
   }
 
@@ -176,6 +180,15 @@ public abstract class StepStoreContract {
     assertThat(state(task)).isEqualTo(TaskState.STARTED);
 
     expire(new Ticket(0, 1)); // after the loss of its worker
+    assertThat(state(task)).isEqualTo(TaskState.EXPIRED);
+  }
+
+  @Test
+  void aClaimedCallThatExpiresInItsBatchEnds() {
+    claim(0, 0);
+
+    expire(new Ticket(0, 0), NOW);
+
     assertThat(state(task)).isEqualTo(TaskState.EXPIRED);
   }
 

@@ -246,14 +246,15 @@ class BatchTest {
   @Test
   void aCallThatExpiresInItsOpenBatchNeverRuns() throws Exception {
     Instant expires = Instant.now().plusSeconds(3);
-    AsyncResult<String> direct = pool.applyAsync(UPPER.with("late").expiresAt(expires));
-    TaskId<String> stored = tasks.enqueue(UPPER.with("late").limits("four").expiresAt(expires));
-    List<AsyncResult<String>> all = new ArrayList<>(List.of(direct, tasks.result(stored)));
+    List<AsyncResult<String>> all = new ArrayList<>();
+    all.add(tasks.result(tasks.enqueue(UPPER.with("late").limits("four").expiresAt(expires))));
+    all.add(tasks.result(tasks.enqueue(UPPER.with("late").expiresAt(expires))));
+    all.add(pool.applyAsync(UPPER.with("late").expiresAt(expires)));
     Deadline.await("they have expired", Deadline.TASK, () -> Instant.now().isAfter(expires));
 
-    all.addAll(submit(UPPER, "a", "b", "c", "d"));
+    all.add(submit(UPPER, "a", "b", "c", "d").get(0)); // fills a batch, whatever has reached it
 
-    assertThat(ends(all.subList(0, 4))).containsExactly("revoked", "revoked", "A", "B");
+    assertThat(ends(all)).containsExactly("revoked", "revoked", "revoked", "A");
     assertThat(RUNS).noneMatch(run -> run.contains("late"));
   }
 
