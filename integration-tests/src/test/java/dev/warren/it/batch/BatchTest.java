@@ -22,7 +22,6 @@ import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.EmbeddedProducer;
 import dev.warren.it.kit.EmbeddedWorker;
-import dev.warren.it.kit.PlainAmqp;
 import dev.warren.it.kit.ProducerProcess;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.WorkerProcess;
@@ -33,7 +32,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.AutoClose;
@@ -201,25 +199,6 @@ class BatchTest {
   void retriesFillTheirBatch() throws Exception {
     assertThat(ends(submit(UPPER, "flaky", "flaky", "flaky", "flaky"))).containsOnly("FLAKY");
     assertThat(RUNS).map(List::size).containsExactly(4, 4);
-  }
-
-  @Test
-  @SuppressWarnings("try") // the worker only has to run
-  void lostCallsRunAloneUntilTheyAreMoreThanOneWorkerHolds() throws Exception {
-    worker.close();
-    String[] texts = IntStream.range(0, 600).mapToObj(String::valueOf).toArray(String[]::new);
-    List<AsyncResult<String>> calls = submit(SMALL, texts);
-    try (PlainAmqp amqp = PlainAmqp.to(uri)) {
-      Deadline.await("all wait", Deadline.TASK, () -> amqp.count("tasks") == texts.length);
-      amqp.look("tasks", texts.length); // marks them as a crash of the broker does
-    }
-
-    try (EmbeddedWorker next = worker()) {
-      assertThat(ends(calls)).containsExactly(texts);
-    }
-
-    assertThat(RUNS.subList(0, 9)).map(List::size).containsOnly(1);
-    assertThat(RUNS.stream().map(List::size).distinct()).contains(4);
   }
 
   @Test

@@ -186,17 +186,10 @@ public final class PlainAmqp implements AutoCloseable {
 
   /** Takes one message out of a queue, and closes the channel without an acknowledgement. */
   public void look(String queue) {
-    look(queue, 1);
-  }
-
-  /** The same for many messages. */
-  public void look(String queue, int messages) {
     call(
         () -> {
           Channel own = connection.createChannel();
-          for (int i = 0; i < messages; i++) {
-            own.basicGet(queue, false);
-          }
+          own.basicGet(queue, false);
           own.close();
           return null;
         });

@@ -67,8 +67,7 @@ record SlotParts(
             threads,
             context.timer(),
             context.clock(),
-            context.broker().isStepped(),
-            context.properties().maxLostAttempts());
+            context.broker().isStepped());
     TaskRunner runner =
         new TaskRunner(
             executor,

@@ -10,6 +10,7 @@ import dev.warren.worker.settle.UnsettledDeliveries;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -93,10 +94,10 @@ final class Upkeep implements Executor, AutoCloseable {
       if (slot.runner().running().stream().anyMatch(running -> running.hasRunSince(longAgo))) {
         prefetching.isSlow();
       }
-      int slots = consumers.slotCount().all();
-      prefetching.atLeast(slot.batches().wanted(slots));
-      consumers.adaptPrefetch(
-          prefetching, slot.batches().wantedWhenDue(slots), slot.slots().idle());
+      prefetching.atLeast(slot.batches().wanted(consumers.slotCount().all()));
+      Set<String> due = slot.batches().withDeferredCalls();
+      boolean mayPrefetch = !due.isEmpty() && slot.slots().mayPrefetchDue();
+      consumers.adaptPrefetch(prefetching, mayPrefetch ? due : Set.of(), slot.slots().idle());
     } catch (RuntimeException e) {
       log.error("failed to adapt the prefetch; it stays as it is", e);
     }

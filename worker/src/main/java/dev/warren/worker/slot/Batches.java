@@ -26,7 +26,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,7 +39,6 @@ import org.slf4j.LoggerFactory;
  *   <li>B1: A batch asks for a slot when it is full or has waited, and takes more calls until it
  *       has one.
  *   <li>B2: A call that has lost a worker runs alone, so it takes no other call with it again.
- *       {@link DueCalls} has the exception.
  *   <li>B3: The prefetch bounds the calls, and so their threads.
  * </ul>
  */
@@ -68,7 +66,6 @@ public final class Batches {
   private final ScheduledExecutorService timer;
   private final Clock clock;
   private final boolean isStepped;
-  private final int mostLosses;
   private final ExecutorService threads =
       Executors.newCachedThreadPool(Threads.named("warren-call"));
 
@@ -76,12 +73,11 @@ public final class Batches {
   private final Map<Object, Open> growing = new HashMap<>();
   private final Set<Open> withoutSlot = new HashSet<>();
   private final Map<String, Deadline> inUse = new HashMap<>(); // by the tasks' names
-  private final Map<String, DueCalls> due = new HashMap<>(); // by the queues' names
+  private final Map<String, Deadline> deferred = new HashMap<>(); // by the queues' names
   private boolean waits = true;
 
   /**
    * @param isStepped whether a test passes one task at a time, so that none can wait for others
-   * @param mostLosses the number of lost workers at which a task ends
    */
   public Batches(
       TaskRegistry registry,
@@ -89,15 +85,13 @@ public final class Batches {
       SlotThreads slots,
       ScheduledExecutorService timer,
       Clock clock,
-      boolean isStepped,
-      int mostLosses) {
+      boolean isStepped) {
     this.registry = registry;
     this.executor = executor;
     this.slots = slots;
     this.timer = timer;
     this.clock = clock;
     this.isStepped = isStepped;
-    this.mostLosses = mostLosses;
   }
 
   boolean gathers(TaskMessage task) {
@@ -129,13 +123,7 @@ public final class Batches {
   private synchronized Open add(Call call, Delivery delivery, int bytes) {
     TaskMessage task = call.task;
     BatchRules rules = Objects.requireNonNull(registry.batchRules(task.task()));
-    Duration countsFor = IN_USE_FOR.plus(rules.maxWait());
-    boolean isAlone = // B2
-        delivery.isDue()
-            ? due.computeIfAbsent(
-                    delivery.queue(), queue -> new DueCalls(mostLosses, System::nanoTime))
-                .arrived(task.lostAttempts(), countsFor)
-            : task.lostAttempts() > 0;
+    boolean isAlone = task.lostAttempts() > 0; // B2
     Object key =
         isAlone
             ? call
@@ -144,7 +132,11 @@ public final class Batches {
                 task.softTimeLimit(),
                 task.timeLimit(),
                 rules.keyOf(task.args(), task.kwargs()));
-    inUse.put(task.task(), Deadline.in(countsFor));
+    Deadline recent = Deadline.in(IN_USE_FOR.plus(rules.maxWait()));
+    inUse.put(task.task(), recent);
+    if (delivery.isDue() && !isAlone) {
+      deferred.put(delivery.queue(), recent);
+    }
     Open before = growing.get(key);
     if (before != null && before.bytes + bytes > rules.maxBytes()) {
       close(before);
@@ -244,13 +236,10 @@ public final class Batches {
     return (int) Math.min(MOST_AHEAD, sizes * (slotCount + 1));
   }
 
-  /** The queues whose retries and other deferred calls are to be prefetched, too. */
-  public synchronized Set<String> wantedWhenDue(int slotCount) {
-    int held = wanted(slotCount) + slotCount;
-    return due.entrySet().stream()
-        .filter(queue -> queue.getValue().arePrefetched(held))
-        .map(Map.Entry::getKey)
-        .collect(Collectors.toSet());
+  /** The queues that have lately brought retries or delayed calls, which need a prefetch, too. */
+  public synchronized Set<String> withDeferredCalls() {
+    deferred.values().removeIf(Deadline::hasPassed);
+    return Set.copyOf(deferred.keySet());
   }
 
   /** Lets no batch wait for more calls, because the worker takes no more. */

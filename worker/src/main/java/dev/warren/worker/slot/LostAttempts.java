@@ -1,6 +1,7 @@
 package dev.warren.worker.slot;
 
 import dev.warren.control.Pace;
+import dev.warren.rabbit.connection.Deadline;
 import dev.warren.wire.WireFormat;
 import dev.warren.worker.settle.Delivery;
 import dev.warren.worker.settle.Republisher;
@@ -37,6 +38,8 @@ import org.slf4j.LoggerFactory;
  *       one, at most {@link #LONGEST_WAIT}.
  *   <li>L4: the last chance comes after {@link #PAUSE}. A fault of the broker or the network may
  *       cut several connections within seconds, while the workers that held the task still live.
+ *   <li>L5: no lost task runs while deferred tasks are prefetched, because it could take all other
+ *       lost ones with it again. It is sent away, and ends that prefetch.
  * </ul>
  */
 public final class LostAttempts {
@@ -53,6 +56,15 @@ public final class LostAttempts {
 
   /** The maximum wait for the end of other deliveries from the same queues. */
   private static final Duration LONGEST_WAIT = Duration.ofSeconds(10);
+
+  /** After this time, a prefetch that has ended delivers no more. */
+  private static final Duration PREFETCH_ENDS = Duration.ofSeconds(4);
+
+  /** How long after a lost task another one is likely to come. */
+  private static final Duration MORE_MAY_COME = Duration.ofSeconds(12);
+
+  private Deadline prefetched = Deadline.in(Duration.ZERO); // guarded by this
+  private Deadline lostOnesCome = prefetched; // guarded by this
 
   private final Duration pause = Pace.of(PAUSE);
 
@@ -94,13 +106,34 @@ public final class LostAttempts {
       present.add(delivery);
       delivery.done().whenComplete((done, failure) -> ended(delivery));
     }
-    if (!isLastChance(delivery)) {
+    if (meetsAPrefetch(delivery)) {
+      republisher.requeueLater(delivery);
+    } else if (!isLastChance(delivery)) {
       proceed.run();
     } else if (lastChance.compareAndSet(null, delivery)) {
       delivery.done().whenComplete((done, failure) -> lastChance.compareAndSet(delivery, null));
       proceedLater(delivery, proceed);
     } else {
       republisher.requeueLater(delivery);
+    }
+  }
+
+  /** Whether deferred tasks may be prefetched now (L5). Ask again and again while they are. */
+  synchronized boolean mayPrefetchDue() {
+    boolean may = lostOnesCome.hasPassed();
+    if (may) {
+      prefetched = Deadline.in(PREFETCH_ENDS);
+    }
+    return may;
+  }
+
+  private boolean meetsAPrefetch(Delivery delivery) {
+    if (!delivery.isDue() || delivery.countLost() == 0) {
+      return false;
+    }
+    synchronized (this) {
+      lostOnesCome = Deadline.in(MORE_MAY_COME);
+      return !delivery.isRedelivered() && !prefetched.hasPassed(); // L1 sends the others away
     }
   }
 

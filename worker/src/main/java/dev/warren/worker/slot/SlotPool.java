@@ -73,6 +73,11 @@ public final class SlotPool {
     runner.resize(slots);
   }
 
+  /** As {@link LostAttempts#mayPrefetchDue}. */
+  public boolean mayPrefetchDue() {
+    return lostAttempts.mayPrefetchDue();
+  }
+
   /** Takes a delivery at once. Its task runs when a slot is free. */
   public void accept(Delivery delivery) {
     lostAttempts.admit(delivery, () -> enqueue(delivery));

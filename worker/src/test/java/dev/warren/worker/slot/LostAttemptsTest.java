@@ -99,6 +99,29 @@ class LostAttemptsTest {
     verify(republisher).requeueAfter(Duration.ofSeconds(10), second);
   }
 
+  @Test
+  void aLostTaskDoesNotRunWhileDeferredTasksArePrefetchedAndEndsThatPrefetch() {
+    Republisher republisher = mock(Republisher.class);
+    LostAttempts guarded = new LostAttempts(MOST, republisher, timer);
+    Delivery lost = due(1, 2);
+    guarded.admit(due(0, 1), () -> {});
+    assertThat(guarded.mayPrefetchDue()).isTrue();
+
+    guarded.admit(lost, proceeds::release);
+
+    verify(republisher).requeueLater(lost);
+    assertThat(proceeds.availablePermits()).isZero();
+    assertThat(guarded.mayPrefetchDue()).isFalse();
+  }
+
+  @Test
+  void noPrefetchOfDeferredTasksBeginsBesideALostTask() {
+    attempts.admit(due(1, 1), proceeds::release);
+
+    assertThat(proceeds.availablePermits()).isOne();
+    assertThat(attempts.mayPrefetchDue()).isFalse();
+  }
+
   private static Delivery due(int lostAttempts, long arrival) {
     return TestDeliveries.delivery(
         "q", true, null, arrival, Map.of(WireFormat.LOST_ATTEMPTS, lostAttempts));
