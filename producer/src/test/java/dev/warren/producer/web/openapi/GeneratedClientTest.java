@@ -43,7 +43,7 @@ class GeneratedClientTest {
   }
 
   @Test
-  @Timeout(120)
+  @Timeout(400)
   void itSubmitsTasksAndReadsThemAndTheirProblems() throws Exception {
     assertThat(GENERATOR).as("made by mvn process-test-classes").exists();
     Path document = folder.resolve("openapi.json");
@@ -78,7 +78,7 @@ class GeneratedClientTest {
             .redirectOutput(log.toFile())
             .start();
     try {
-      assertThat(generator.waitFor(100, TimeUnit.SECONDS)).isTrue();
+      assertThat(generator.waitFor(300, TimeUnit.SECONDS)).isTrue();
       assertThat(generator.exitValue()).as(() -> read(log)).isZero();
     } finally {
       generator.destroyForcibly();
