@@ -157,11 +157,13 @@ final class Cluster implements Site, AutoCloseable {
 
   private List<String> lengths() {
     return broker
-        .ctl("list_queues", "--no-table-headers", "name", "messages")
+        .ctl("list_queues", "--no-table-headers", "name", "messages", "consumers")
         .lines()
         .map(line -> line.split("\t"))
-        .filter(column -> column.length == 2 && !column[1].equals("0"))
+        .filter(column -> column.length == 3 && !column[1].equals("0"))
         .filter(column -> !keepsMessages(column[0]))
+        // Workers' answers to a producer that was killed stay until their queue expires.
+        .filter(column -> !(column[0].startsWith("warren.reply.") && column[2].equals("0")))
         .map(column -> column[0] + ": " + column[1])
         .toList();
   }
