@@ -296,6 +296,7 @@ class SteeringTest {
     assertThat(tasks.find(during).orElseThrow().waitsFor().reason())
         .isEqualTo(TaskStatus.Wait.Reason.PAUSE);
     probe.advance(ofSeconds(30));
+    assertThat(probe.warren().pool().queue().size()).as("the store keeps the task").isZero();
     tasks.resumeQueue("tasks");
     probe.drain();
 

@@ -163,7 +163,8 @@ public final class OutboxRelay implements AutoCloseable {
     fullSince.clear();
     offers.clear();
     return broker.get() == Broker.State.UP
-        && publishAll(store.claimDue(clock.instant(), publisher.leaseEnd(), BATCH, Set.of())) > 0;
+        && publishAll(store.claimDue(clock.instant(), publisher.leaseEnd(), BATCH, paused.get()))
+            > 0;
   }
 
   /** Whether a task waits for the broker's answer. Never blocks. */
