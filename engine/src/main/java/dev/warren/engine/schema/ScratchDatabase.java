@@ -12,13 +12,17 @@ import org.springframework.util.function.SingletonSupplier;
 
 /** Stores in memory, for tests. A JVM migrates one, and copies it for each user. Thread-safe. */
 public final class ScratchDatabase {
-  /** What describes the store or its workers, and no task. */
+  /**
+   * What describes the store or its workers, and no task. A worker obeys the change of a queue with
+   * the highest version, so versions must go on growing when a test's clock returns to the present.
+   */
   private static final Set<String> KEPT =
       Set.of(
           "flyway_schema_history",
           "store_identity",
           "admission_lock",
           "engine_lease",
+          "queue_pause",
           "task_secret");
 
   private static final Supplier<List<String>> SCRIPT =

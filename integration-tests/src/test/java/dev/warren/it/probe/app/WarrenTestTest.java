@@ -22,6 +22,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.UUID;
+import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -247,6 +249,21 @@ class WarrenTestTest {
         tasks.enqueue(TaskRef.of("books.audit", Object.class).with().onQueue("books"));
 
     assertThat(warren.drain().attempts(id).get(0).log()).contains("a page is missing");
+  }
+
+  @RepeatedTest(2)
+  void aPauseHoldsAlthoughTheClockOfAnEarlierTestWasAhead(WarrenProbe warren) {
+    String what = UUID.randomUUID().toString();
+    tasks.pauseQueue("books", "a move");
+    tasks.enqueue(BOOKS.run(books -> books.book(what)));
+    warren.warren().pool("books").applyAsync(BOOKS.run(books -> books.book(what)));
+
+    warren.advance(Duration.ofMinutes(1));
+    assertThat(bookings(what)).isZero();
+
+    tasks.resumeQueue("books");
+    warren.drain();
+    assertThat(bookings(what)).isEqualTo(2);
   }
 
   @Test
