@@ -129,7 +129,8 @@ public final class QueuePauses implements AutoCloseable {
     return announce(store.resume(queue, by, clock.instant()));
   }
 
-  private void refresh() {
+  /** One at a time, so that an earlier reading never replaces a later one. */
+  private synchronized void refresh() {
     latest = store.all();
     paused.set(latest);
   }
