@@ -88,9 +88,6 @@ class BrokerPermissionsTest {
   private static final TaskRef<Double> SLEEP = TaskRef.of("demo.sleep", Double.class);
   private static final int BOUND = 10;
 
-  /** On a machine that runs other tests as well. */
-  private static final Duration PROCESS_START = Deadline.APP_START.multipliedBy(2);
-
   private static BrokerUsers users;
   private static EmbeddedWorker worker;
   private static EmbeddedProducer producer;
@@ -311,7 +308,7 @@ class BrokerPermissionsTest {
       assertThatAWorkerHasTheBrokerHoldTasks(warren);
       WorkerPool own =
           PackagedPool.of(warren, ProcessPoolSettings.of(1).running(ProcessTasks.class));
-      assertThat(own.applyAsync(PID, 0).get(PROCESS_START))
+      assertThat(own.applyAsync(PID, 0).get(Deadline.APP_START))
           .isPositive()
           .isNotEqualTo(ProcessHandle.current().pid());
       assertMoreDelayed("warren.delay.64s", () -> own.applyAsync(inMinutes(2)));
@@ -368,7 +365,7 @@ class BrokerPermissionsTest {
   void aProducerWithoutAPermissionOnItsQueueNamesThePermission() {
     try (ProducerProcess early =
         ProducerProcess.on(users.uri(PRODUCER)).queue("undeclared", BOUND).start()) {
-      assertThat(early.awaitExit()).isNotZero();
+      assertThat(early.awaitExit(Deadline.APP_START)).isNotZero();
       assertThat(early.log())
           .contains("Warren does not start: ")
           .contains("queue 'undeclared'", "give this user the permission 'write' on it");

@@ -25,12 +25,10 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** What can be done with dead letters, on a real broker. */
-@Timeout(180)
 class DeadLettersTest {
 
   private static final TestBroker BROKER = TestBroker.shared();

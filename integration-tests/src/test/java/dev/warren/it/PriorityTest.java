@@ -103,7 +103,7 @@ class PriorityTest {
   void aQueueThatWasMadeWithoutPrioritiesStopsTheStartAndIsNamed() {
     declare(QueueSettings.bounded(5));
     try (WorkerProcess worker = worker().set("warren.queues." + queue + ".max-length", 5).start()) {
-      assertThat(worker.awaitExit()).isNotZero();
+      assertThat(worker.awaitExit(Deadline.APP_START)).isNotZero();
       assertThat(worker.log())
           .contains("Warren does not start: ")
           .contains("queue '" + queue + "' exists with x-max-priority = none")
@@ -125,7 +125,7 @@ class PriorityTest {
   void aWrongHighestPriorityStopsTheStartAndNamesTheProperty() {
     String property = "warren.queues." + queue + ".max-priority";
     try (WorkerProcess worker = worker().set(property, 256).start()) {
-      assertThat(worker.awaitExit()).isNotZero();
+      assertThat(worker.awaitExit(Deadline.APP_START)).isNotZero();
       assertThat(worker.log())
           .contains("warren.queues." + queue)
           .contains("max-priority must be 1 to 255");

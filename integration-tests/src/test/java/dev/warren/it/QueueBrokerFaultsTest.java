@@ -26,10 +26,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** The broker restarts, crashes and freezes under ends of queues. */
-@Timeout(240)
 @Tag(Ci.NIGHTLY)
 class QueueBrokerFaultsTest {
 

@@ -23,10 +23,8 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Queues between processes. */
-@Timeout(240)
 @Tag(Ci.NIGHTLY)
 class QueueProcessesTest {
 

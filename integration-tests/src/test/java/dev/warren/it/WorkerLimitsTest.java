@@ -65,7 +65,7 @@ class WorkerLimitsTest {
             .set("warren.worker.initializer", "demo.fail")
             .set("warren.worker.initializer-args", "[\"no luck\"]")
             .start()) {
-      assertThat(worker.awaitExit()).isNotZero();
+      assertThat(worker.awaitExit(Deadline.APP_START)).isNotZero();
       assertThat(worker.log().lines().filter(line -> line.startsWith("Warren does not start: ")))
           .singleElement()
           .asString()

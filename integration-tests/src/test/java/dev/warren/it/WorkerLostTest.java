@@ -46,7 +46,7 @@ class WorkerLostTest {
   private static final JsonMapper JSON = new JsonMapper();
 
   /** For four workers to start and three of them to be lost. */
-  private static final Duration FOUR_WORKERS = Deadline.APP_START.multipliedBy(4);
+  private static final Duration FOUR_WORKERS = Deadline.APP_START.multipliedBy(2);
 
   private final String queue = TestBroker.uniqueName("lost");
 

@@ -38,11 +38,9 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Single calls that one slot runs together. */
 @Tag(Ci.EACH_BROKER)
-@Timeout(300)
 class BatchTest {
   private static String uri;
   @AutoClose private static EmbeddedProducer producer;

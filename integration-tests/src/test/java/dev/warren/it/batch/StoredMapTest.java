@@ -46,12 +46,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Maps that an engine on PostgreSQL keeps. */
 @Tag(Ci.EACH_BROKER)
-@Timeout(300)
 class StoredMapTest {
   @TempDir private static Path blobs;
   private static String uri;

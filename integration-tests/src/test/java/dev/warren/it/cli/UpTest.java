@@ -18,7 +18,6 @@ import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code ./warren up} keeps a stack alive, and leaves nothing behind. */
@@ -28,7 +27,6 @@ class UpTest {
   private final int port = FreePort.next();
 
   @Test
-  @Timeout(600) // two stacks and two of their parts start in turn, each with a deadline of its own
   void aStackSurvivesTheLossOfItsPartsStopsCompletelyAndStartsAgainElsewhere(@TempDir Path folder)
       throws IOException {
     Path checkout = StackLauncher.checkout(folder.resolve("a folder with späces"));

@@ -26,7 +26,6 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
@@ -34,7 +33,6 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The example shop on PostgreSQL, with and without the starters for engine and console. */
-@Timeout(300)
 class ShopTest {
   private static final String STARTERS =
       "warren-(engine|console|producer).*|lit-html.*|hibernate-validator.*|jakarta.validation.*|spring-boot-health.*";

@@ -18,11 +18,9 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Two applications with engines share a store, and the first engine alone loses the database. */
 @Tag(Ci.RABBITMQ)
-@Timeout(300)
 class GivingWayTest {
   private final String uri = TestBroker.shared().newVirtualHost();
   private final String url = TestPostgres.shared().newDatabase();

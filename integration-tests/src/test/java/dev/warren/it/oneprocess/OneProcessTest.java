@@ -24,12 +24,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** An application whose broker is in its own process. */
 @Tag(Ci.MAIN_JOB)
 @Tag(Ci.IN_PROCESS)
-@Timeout(300)
 class OneProcessTest {
   private final String database = Instance.newH2();
 

@@ -32,7 +32,6 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.scheduling.annotation.EnableScheduling;
@@ -40,7 +39,6 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.transaction.event.TransactionalEventListener;
 
 /** Several instances on one PostgreSQL, of which one at least has its broker in the process. */
-@Timeout(300)
 class OneStoreTest {
   private final String database = TestPostgres.shared().newDatabase();
 

@@ -18,11 +18,9 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** An application on RabbitMQ that has an engine of its own. */
 @Tag(Ci.RABBITMQ)
-@Timeout(300)
 class OwnDoorTest {
   private final String uri = TestBroker.shared().newVirtualHost();
   @AutoClose private final Instance one = new Instance(Instance.newH2()).onRabbit(uri).start();

@@ -35,7 +35,6 @@ import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
@@ -44,7 +43,6 @@ import tools.jackson.databind.JsonNode;
  * Plants a secret and an ordinary text at each door. No answer and no log has a secret. With a key,
  * neither is in a table or a queue.
  */
-@Timeout(180)
 class PlantedSecretsTest {
   private static final String KEY = "A".repeat(43) + "=";
   private static final String ORDINARY = "plugh-";

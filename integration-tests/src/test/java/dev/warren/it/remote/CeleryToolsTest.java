@@ -9,12 +9,10 @@ import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.WorkerProcess;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Celery's own tools beside a worker of Warren and one of Celery. */
-@Timeout(180)
 class CeleryToolsTest {
 
   private static final TaskRef<Integer> WORDS = TaskRef.of("text.word_count", Integer.class);

@@ -28,11 +28,9 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import tools.jackson.databind.JsonNode;
 
 /** What an operator can do over REST with messages that are no tasks, or that kill workers. */
-@Timeout(300)
 @Tag(Ci.IN_PROCESS)
 class DeadLettersApiTest {
 

@@ -26,12 +26,10 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Two producers on one database: whatever one of them takes or records, the other one tells. */
-@Timeout(180)
 @Tag(Ci.IN_PROCESS)
 class TwoProducersTest {
 

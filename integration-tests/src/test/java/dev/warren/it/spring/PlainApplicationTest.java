@@ -18,13 +18,11 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /** Engine and console in an application that has no Spring Security. */
-@Timeout(300)
 class PlainApplicationTest {
   private static final Pattern LEFT_OUT =
       Pattern.compile(
