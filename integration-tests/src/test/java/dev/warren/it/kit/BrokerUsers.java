@@ -24,6 +24,9 @@ public final class BrokerUsers implements AutoCloseable {
   private static final Path FILE = ProjectFiles.module("compose/broker-permissions.json");
   private static final String PASSWORD = "their-password";
 
+  /** Users outlast their virtual host, and a class that has failed runs again on its broker. */
+  private static final Set<TestBroker> WITH_USERS = ConcurrentHashMap.newKeySet();
+
   private final TestBroker broker;
   private final String virtualHost = TestBroker.uniqueName("users");
   private final Map<String, AmqpProxy> proxies = new HashMap<>();
@@ -33,13 +36,15 @@ public final class BrokerUsers implements AutoCloseable {
     this.broker = broker;
   }
 
-  /** Makes the users, once for a broker. */
+  /** Makes a virtual host, and the users if the broker lacks them. */
   public static BrokerUsers on(TestBroker broker) {
     BrokerUsers users = new BrokerUsers(broker);
     JsonNode definitions = new JsonMapper().readTree(FILE.toFile());
     broker.ctl("add_vhost", users.virtualHost);
-    for (JsonNode user : definitions.required("users")) {
-      broker.ctl("add_user", text(user, "name"), PASSWORD);
+    if (WITH_USERS.add(broker)) {
+      for (JsonNode user : definitions.required("users")) {
+        broker.ctl("add_user", text(user, "name"), PASSWORD);
+      }
     }
     for (JsonNode granted : definitions.required("permissions")) {
       broker.ctl(
