@@ -33,6 +33,7 @@ class AbsentBrokerTest {
     broker = TestBroker.own();
   }
 
+  @Tag(Ci.NIGHTLY)
   @Test
   void workerAndProducerStartWithoutABrokerAndHealWhenItComes() {
     broker.stop();

@@ -159,6 +159,7 @@ class OwnedPoolTest {
     return !entry.contains("warren-worker") && !entry.contains("worker/target/classes");
   }
 
+  @Tag(Ci.NIGHTLY)
   @Test
   void p6_anInitializerThatFailsThreeTimesBreaksThePool() throws Exception {
     WorkerPool pool = pool(of(1).initializedBy(NOTE, "nowhere", "fail"));
@@ -404,6 +405,7 @@ class OwnedPoolTest {
     assertThatThrownBy(() -> deadly.get(MANY_STARTS)).isInstanceOf(WorkerLostException.class);
   }
 
+  @Tag(Ci.NIGHTLY)
   @Test
   void aProcessThatMakesAPoolWhileItStartsIsRefused() {
     WorkerPool pool = pool(ProcessPoolSettings.of(1).running(PoolMaker.class));

@@ -9,6 +9,7 @@ import com.rabbitmq.client.ConnectionFactory;
 import dev.warren.QueueType;
 import dev.warren.WarrenException.TopologyMismatchException;
 import dev.warren.WarrenSettings;
+import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.PlainAmqp;
 import dev.warren.it.kit.TestBroker;
@@ -27,6 +28,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Replies in a queue that several processes share are each handled, and acked only then. */
@@ -264,6 +266,7 @@ class ReplyBatchesTest {
     assertThat(recorder.handled()).containsExactly("first", "0", "1", "2", "3", "4", "last");
   }
 
+  @Tag(Ci.NIGHTLY)
   @Test
   void repliesOutlastARestartOfTheBrokerAndAreHandledAgainIfTheirAckIsLost() throws Exception {
     TestBroker broker = TestBroker.own();

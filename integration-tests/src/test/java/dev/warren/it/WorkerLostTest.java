@@ -97,6 +97,7 @@ class WorkerLostTest {
     }
   }
 
+  @Tag(Ci.NIGHTLY)
   @Test
   void whatIsGivenBackByAWorkerThatStopsIsNotCharged() {
     String uri = TestBroker.shared().uri();

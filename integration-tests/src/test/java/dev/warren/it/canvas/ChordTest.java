@@ -80,6 +80,7 @@ class ChordTest {
     assertThat(journal.begun()).containsExactly("callback");
   }
 
+  @Tag(Ci.NIGHTLY)
   @Test
   void aWorkerThatIsKilledInTheMiddleOfManyTasksDoesNotMakeItRunTwice() throws Exception {
     try (WorkerProcess victim = worker().startReady()) {

@@ -119,6 +119,7 @@ class PoolFaultsTest {
 
   // --- the broker restarts -----------------------------------------------------------------------
 
+  @Tag(Ci.NIGHTLY)
   @Test
   void aMapOutlastsARestartOfTheBroker() throws Exception {
     Work work = new Work();
@@ -161,6 +162,7 @@ class PoolFaultsTest {
     }
   }
 
+  @Tag(Ci.NIGHTLY)
   @Test
   void aMapThatIsBegunWhileTheBrokerIsAwayEndsWhenItIsBack() throws Exception {
     WarrenSettings patient = WarrenSettings.defaults().withPublishTimeout(Deadline.HEALED);

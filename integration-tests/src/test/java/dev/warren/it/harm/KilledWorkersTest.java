@@ -36,6 +36,7 @@ class KilledWorkersTest {
 
   @TempDir private Path folder;
 
+  @Tag(Ci.NIGHTLY)
   @Test
   @Timeout(value = 30, unit = TimeUnit.MINUTES)
   void itsTaskStartsAgainInAnotherOne() throws Exception {

@@ -52,6 +52,7 @@ import org.jooq.SQLDialect;
 import org.jooq.impl.DSL;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -289,6 +290,7 @@ class OutboxTest {
     }
   }
 
+  @Tag(Ci.NIGHTLY)
   @ParameterizedTest
   @EnumSource
   void aPublishThatHangsHoldsNoLockAndAnotherInstanceTakesOver(UserDatabase database)
@@ -397,6 +399,7 @@ class OutboxTest {
     }
   }
 
+  @Tag(Ci.NIGHTLY)
   @Test
   void aBacklogThatIsLargerThanTheHeapDrains() {
     int rows = Ci.count(15_000, 1_000_000);

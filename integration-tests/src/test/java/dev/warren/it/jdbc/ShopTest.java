@@ -3,6 +3,7 @@ package dev.warren.it.jdbc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.it.kit.Browser;
+import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.EmbeddedProducer;
 import dev.warren.it.kit.ProducerProcess;
@@ -25,6 +26,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -288,6 +290,7 @@ class ShopTest {
     }
   }
 
+  @Tag(Ci.NIGHTLY)
   @Test
   void aSeparateProducerSharesItsStore() {
     String id = purchase("cocoa");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.it.journal.Journal;
 import dev.warren.it.journal.JournalWorker;
+import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.EmbeddedWorker;
 import dev.warren.it.kit.ProducerProcess;
@@ -34,6 +35,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -81,6 +83,7 @@ class GroupsTest {
     journal = Journal.in(folder);
   }
 
+  @Tag(Ci.NIGHTLY)
   @Test
   void aHundredThousandItemsInOneRequestGiveTheirResultsInOrder() throws Exception {
     int count = 100_000;
