@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Nothing needs the broker in order to start, or to stop. */
+@Tag(Ci.NIGHTLY)
 class AbsentBrokerTest {
 
   /** Nothing runs, so there is nothing to wait for but a broker that does not answer. */
@@ -33,7 +34,6 @@ class AbsentBrokerTest {
     broker = TestBroker.own();
   }
 
-  @Tag(Ci.NIGHTLY)
   @Test
   void workerAndProducerStartWithoutABrokerAndHealWhenItComes() {
     broker.stop();
@@ -62,7 +62,6 @@ class AbsentBrokerTest {
     }
   }
 
-  @Tag(Ci.NIGHTLY)
   @Test
   void workerAndProducerStopInTimeWhileTheBrokerHangs() {
     try (WorkerProcess worker =

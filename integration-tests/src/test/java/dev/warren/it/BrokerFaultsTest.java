@@ -32,6 +32,7 @@ import tools.jackson.databind.JsonNode;
  * The broker restarts, crashes, freezes and runs out of memory, one after the other, under the same
  * running applications; after each of it all goes on.
  */
+@Tag(Ci.NIGHTLY)
 class BrokerFaultsTest {
 
   private static final int TASKS = 20;
@@ -69,7 +70,6 @@ class BrokerFaultsTest {
     warren = Warren.connect(broker.uri());
   }
 
-  @Tag(Ci.NIGHTLY)
   @Test
   void allHandlesCompleteOverARestart() throws Exception {
     allComeBackAfter(() -> broker.restart());
@@ -93,7 +93,6 @@ class BrokerFaultsTest {
   }
 
   /** The broker would throw out the oldest tasks of a full queue, which are those that run. */
-  @Tag(Ci.NIGHTLY)
   @Test
   void aCrashThrowsNoTaskOutOfAFullQueue() throws Exception {
     String full = TestBroker.uniqueName("full");

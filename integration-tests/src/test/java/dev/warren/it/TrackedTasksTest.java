@@ -33,6 +33,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Tag(Ci.SECOND_PASS)
 @Execution(ExecutionMode.CONCURRENT)
 @ExtendWith(ShortWaits.class)
+@Tag(Ci.NIGHTLY)
 class TrackedTasksTest {
 
   private final String queue = TestBroker.uniqueName("tracked");

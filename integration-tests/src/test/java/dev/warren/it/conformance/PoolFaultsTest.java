@@ -40,6 +40,7 @@ import org.junit.jupiter.api.Test;
 
 /** Maps and streams end, and are right, whatever breaks under them. */
 @Tag(Ci.SECOND_PASS)
+@Tag(Ci.NIGHTLY)
 class PoolFaultsTest {
 
   @AutoClose private static TestBroker broker;
@@ -119,7 +120,6 @@ class PoolFaultsTest {
 
   // --- the broker restarts -----------------------------------------------------------------------
 
-  @Tag(Ci.NIGHTLY)
   @Test
   void aMapOutlastsARestartOfTheBroker() throws Exception {
     Work work = new Work();
@@ -137,7 +137,6 @@ class PoolFaultsTest {
     }
   }
 
-  @Tag(Ci.NIGHTLY)
   @Test
   void aStreamOutlastsARestartOfTheBroker() throws Exception {
     try (EmbeddedWorker running = worker.startEmbedded();
@@ -162,7 +161,6 @@ class PoolFaultsTest {
     }
   }
 
-  @Tag(Ci.NIGHTLY)
   @Test
   void aMapThatIsBegunWhileTheBrokerIsAwayEndsWhenItIsBack() throws Exception {
     WarrenSettings patient = WarrenSettings.defaults().withPublishTimeout(Deadline.HEALED);

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  * takes; {@code -Dwarren.worker.kills=50} for percentiles that mean something.
  */
 @Tag(Ci.SECOND_PASS)
+@Tag(Ci.NIGHTLY)
 class KilledWorkersTest {
 
   private static final int KILLS = Integer.getInteger("warren.worker.kills", 3);
@@ -36,7 +37,6 @@ class KilledWorkersTest {
 
   @TempDir private Path folder;
 
-  @Tag(Ci.NIGHTLY)
   @Test
   @Timeout(value = 30, unit = TimeUnit.MINUTES)
   void itsTaskStartsAgainInAnotherOne() throws Exception {

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tasks with an earliest start, while the broker stops and starts. */
 @Tag(Ci.SECOND_PASS)
+@Tag(Ci.NIGHTLY)
 class DelaysAcrossRestartsTest {
 
   private static final TaskRef<Long> NOW = TaskRef.of("retry.now", Long.class);
@@ -42,7 +43,6 @@ class DelaysAcrossRestartsTest {
 
   @AutoClose private final Warren warren = Warren.connect(broker.uri());
 
-  @Tag(Ci.NIGHTLY)
   @Test
   void areDueWithinSecondsOfAGracefulRestart() throws Exception {
     assertThatNoneIsLateFor(broker::restart);
