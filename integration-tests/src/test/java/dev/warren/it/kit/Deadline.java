@@ -17,7 +17,7 @@ public final class Deadline {
   public static final Duration APP_START = Duration.ofSeconds(240);
 
   /** For a RabbitMQ to start. */
-  public static final Duration BROKER_START = Duration.ofSeconds(120);
+  public static final Duration BROKER_START = Duration.ofSeconds(240);
 
   /** For an application to stop. */
   public static final Duration APP_STOP = Duration.ofSeconds(60);
