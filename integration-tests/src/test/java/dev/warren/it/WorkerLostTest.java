@@ -45,8 +45,8 @@ class WorkerLostTest {
   private static final TaskRef<String> KILL = TaskRef.of(Journal.KILL, String.class);
   private static final JsonMapper JSON = new JsonMapper();
 
-  /** For four workers to start and three of them to be lost. */
-  private static final Duration FOUR_WORKERS = Deadline.APP_START.multipliedBy(2);
+  /** For four workers to start and three of them to be lost; less than the limit of a test. */
+  private static final Duration FOUR_WORKERS = Duration.ofMinutes(7);
 
   private final String queue = TestBroker.uniqueName("lost");
 

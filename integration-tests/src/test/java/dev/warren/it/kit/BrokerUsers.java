@@ -25,7 +25,9 @@ public final class BrokerUsers implements AutoCloseable {
   private static final String PASSWORD = "their-password";
 
   /** Users outlast their virtual host, and a class that has failed runs again on its broker. */
-  private static final Set<TestBroker> WITH_USERS = ConcurrentHashMap.newKeySet();
+  private static final Set<Account> MADE = ConcurrentHashMap.newKeySet();
+
+  private record Account(TestBroker broker, String name) {}
 
   private final TestBroker broker;
   private final String virtualHost = TestBroker.uniqueName("users");
@@ -41,9 +43,11 @@ public final class BrokerUsers implements AutoCloseable {
     BrokerUsers users = new BrokerUsers(broker);
     JsonNode definitions = new JsonMapper().readTree(FILE.toFile());
     broker.ctl("add_vhost", users.virtualHost);
-    if (WITH_USERS.add(broker)) {
-      for (JsonNode user : definitions.required("users")) {
-        broker.ctl("add_user", text(user, "name"), PASSWORD);
+    for (JsonNode user : definitions.required("users")) {
+      Account account = new Account(broker, text(user, "name"));
+      if (!MADE.contains(account)) {
+        broker.ctl("add_user", account.name(), PASSWORD);
+        MADE.add(account);
       }
     }
     for (JsonNode granted : definitions.required("permissions")) {
