@@ -72,6 +72,7 @@ final class PartStateMachine {
     if (mayRunAgain && TaskStateMachine.isRetried(task, update, retries)) {
       if (moved) {
         sendAgain(draft, reached);
+        draft.attempts = 1; // that of the item that has failed
       }
       TaskStateMachine.retry(draft, update, retries, now, jitter);
       return draft.done();

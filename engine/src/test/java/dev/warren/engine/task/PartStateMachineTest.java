@@ -85,8 +85,10 @@ class PartStateMachineTest {
     assertThat(retrying.retries()).isEqualTo(1);
     assertThat(retrying.dueAt()).isEqualTo(NOW.plusSeconds(1));
     assertThat(retrying.part()).isEqualTo(new GroupPart(ID, 0, 3, 1, 0, 1, false));
+    assertThat(retrying.attempts()).isEqualTo(1);
 
-    StoredTask rest = after(retrying, 1, TaskStatus.FAILURE, "[]");
+    StoredTask rest =
+        TaskStateMachine.after(retrying, update(1, TaskStatus.FAILURE, "[]", 2), NOW, () -> 0.5);
     assertThat(rest.state()).isEqualTo(TaskState.QUEUED);
     assertThat(rest.retries()).isZero();
     assertThat(rest.part()).isEqualTo(new GroupPart(ID, 0, 3, 2, 1, 2, false));
@@ -194,6 +196,11 @@ class PartStateMachineTest {
   }
 
   private static TaskUpdate update(int generation, TaskStatus status, @Nullable String result) {
+    return update(generation, status, result, 1);
+  }
+
+  private static TaskUpdate update(
+      int generation, TaskStatus status, @Nullable String result, int attempt) {
     boolean failed = status == TaskStatus.FAILURE || status == TaskStatus.REVOKED;
     return new TaskUpdate(
         ID,
@@ -202,7 +209,7 @@ class PartStateMachineTest {
         result,
         failed ? ERROR : null,
         "w",
-        1,
+        attempt,
         null,
         null,
         TaskUpdate.Extras.NONE);

@@ -179,7 +179,7 @@ final class RunningTask implements TaskContext {
 
   @Override
   public int attempt() {
-    return task.attempt();
+    return task.attempt() - (task.retries() - retries());
   }
 
   @Override
@@ -210,7 +210,7 @@ final class RunningTask implements TaskContext {
 
   @Override
   public int retries() {
-    return task.retries();
+    return item == 0 ? task.retries() : 0; // a chunk is retried from the item that has failed
   }
 
   @Override
