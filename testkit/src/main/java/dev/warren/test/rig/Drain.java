@@ -126,7 +126,7 @@ final class Drain implements AutoCloseable {
 
   private void awaitQuiet() throws InterruptedException {
     for (Patience patience = new Patience(); ; ) {
-      boolean hasOutboxRows = !site.broker.isStopped() && client.hasOutboxRows();
+      boolean hasOutboxRows = !site.broker.isStopped() && client.outboxes.hasRows();
       while (!isQuiet()) {
         if (!patience.pause()) {
           throw stuck("all messages have arrived");

@@ -73,7 +73,13 @@ final class ProbeTasks extends ForwardingTasks implements Intake {
       Iterable<? extends TaskCall<R>> calls, Predicate<Entry> goesAnotherWay) {
     List<TaskCall<R>> all = new ArrayList<>();
     calls.forEach(call -> all.add(seen(call, false)));
-    List<TaskId<R>> ids = intake.enqueueAll(all, goesAnotherWay);
+    List<TaskId<R>> ids =
+        intake.enqueueAll(
+            all,
+            entry -> {
+              rig.underWay.outboxes.written(entry.id());
+              return goesAnotherWay.test(entry);
+            });
     ids.forEach(id -> rig.runs.submitted(id.toString()));
     rig.submitted();
     return ids;
@@ -108,6 +114,7 @@ final class ProbeTasks extends ForwardingTasks implements Intake {
   @Override
   public Entry write(TaskCall<?> call) {
     Entry entry = intake.write(seen(call, true));
+    rig.underWay.outboxes.written(entry.id());
     rig.runs.submitted(entry.id().toString());
     Transactions.whenOver(
         isCommitted -> {
@@ -131,7 +138,8 @@ final class ProbeTasks extends ForwardingTasks implements Intake {
   @Override
   public CompletableFuture<Void> commit(Entry entry) {
     return rig.brokerIsBack()
-        .thenCompose(back -> intake.commit(entry))
+        .thenRun(() -> rig.underWay.outboxes.requireOwn(entry.id()))
+        .thenCompose(own -> intake.commit(entry))
         .thenRun(
             () -> {
               rig.underWay.storedUnseen(entry.id());
@@ -141,7 +149,7 @@ final class ProbeTasks extends ForwardingTasks implements Intake {
 
   @Override
   public void fedBy(BooleanSupplier hasRows) {
-    rig.underWay.addOutbox(hasRows);
+    rig.underWay.outboxes.add(hasRows);
   }
 
   // --- tasks that exist --------------------------------------------------------------------------

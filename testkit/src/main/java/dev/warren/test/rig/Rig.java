@@ -315,7 +315,8 @@ public final class Rig implements AutoCloseable {
         () ->
             Patience.await(
                 "the tasks of the last test have ended",
-                () -> !underWay.hasOutboxRows() && site.isQuiet(0, () -> underWay.isBusy(true))));
+                () ->
+                    !underWay.outboxes.hasRows() && site.isQuiet(0, () -> underWay.isBusy(true))));
     site.broker.turnstile().clear(queue -> false);
   }
 

@@ -7,12 +7,10 @@ import dev.warren.engine.search.QueryStore;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.wire.IntakeFormat;
 import dev.warren.wire.TaskError;
-import java.util.List;
 import java.util.Queue;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 
 /** What the application's client has begun, and the broker does not show. Thread-safe. */
@@ -26,7 +24,7 @@ final class UnderWay {
   private final Site site;
   private final RabbitWarren client;
   private final Queue<Feed> feeds = new ConcurrentLinkedQueue<>();
-  private final List<BooleanSupplier> outboxes = new CopyOnWriteArrayList<>();
+  final OutboxGuard outboxes = new OutboxGuard();
   private final Queue<UUID> unanswered = new ConcurrentLinkedQueue<>();
 
   UnderWay(Site site, RabbitWarren client) {
@@ -66,15 +64,6 @@ final class UnderWay {
             .anyMatch(
                 feed ->
                     feed.isFeeding.getAsBoolean() && !site.broker.turnstile().isFilled(feed.queue));
-  }
-
-  void addOutbox(BooleanSupplier hasRows) {
-    outboxes.add(hasRows);
-  }
-
-  /** Blocks for the application's database. */
-  boolean hasOutboxRows() {
-    return outboxes.stream().anyMatch(BooleanSupplier::getAsBoolean);
   }
 
   /** Notes a stored task whose caller does not learn of a refusal. */

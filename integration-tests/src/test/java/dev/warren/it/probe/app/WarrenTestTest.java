@@ -1,6 +1,7 @@
 package dev.warren.it.probe.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.warren.CallInterceptor;
 import dev.warren.Calls;
@@ -17,6 +18,7 @@ import dev.warren.test.WarrenTest;
 import dev.warren.worker.Schedule;
 import dev.warren.worker.Task;
 import dev.warren.worker.TaskInterceptor;
+import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -166,6 +168,27 @@ class WarrenTestTest {
 
   private int bookings(String what) {
     return jdbc.queryForObject("select count(*) from booking where what = ?", Integer.class, what);
+  }
+
+  @Test
+  void aRowOfAnotherProcessStaysInTheOutboxAndFailsTheTest(WarrenProbe warren) {
+    String id = UUID.randomUUID().toString();
+    byte[] call =
+        "{\"id\":\"%s\",\"task\":\"books.close\",\"queue\":\"books\"}"
+            .formatted(id)
+            .getBytes(StandardCharsets.UTF_8);
+    jdbc.update(
+        "insert into warren_outbox (task_id, nonce, due_at, message) values (?, 1, 0, ?)",
+        id,
+        call);
+    try {
+      assertThatThrownBy(warren::drain).hasMessageContainingAll(id, "spring.datasource.url");
+      assertThat(jdbc.queryForList("select task_id from warren_outbox", String.class))
+          .containsExactly(id);
+    } finally {
+      jdbc.update("delete from warren_outbox");
+    }
+    warren.drain();
   }
 
   @RunTwice
