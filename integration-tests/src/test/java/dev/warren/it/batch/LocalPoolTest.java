@@ -172,6 +172,30 @@ class LocalPoolTest {
   }
 
   @Test
+  @SuppressWarnings("try") // the worker only has to run
+  void aCancelledHeavyTaskNoLongerHoldsUpTheTasksBehindIt() throws Exception {
+    Tasks work = new Tasks();
+    try (Worker worker =
+        Worker.builder(warren)
+            .register(work)
+            .properties(WorkerProperties.defaults().withConcurrency(4))
+            .start()) {
+      WorkerPool pool = warren.pool();
+      pool.applyAsync(LIGHT);
+      Deadline.await("one runs", Deadline.TASK, () -> work.running.get() == 1);
+      AsyncResult<Integer> heavy = pool.applyAsync(HEAVY);
+      Deadline.await("it waits for slots", Deadline.TASK, () -> waitingForSlots() == 1);
+      pool.applyAsync(LIGHT);
+
+      heavy.cancel();
+
+      Deadline.await(
+          "the next runs beside the first", Deadline.TASK, () -> work.running.get() == 2);
+      work.release.release(2);
+    }
+  }
+
+  @Test
   void aWorkerKeepsOnlyTheSharedValuesThatItHasUsedLast() throws Exception {
     WorkerPool pool = warren.pool(1, Tasks.class);
     List<Shared<Table>> tables =

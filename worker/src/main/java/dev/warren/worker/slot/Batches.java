@@ -179,7 +179,7 @@ public final class Batches {
 
   private void run(Open batch) {
     List<Call> again;
-    try (SlotNumbers.Held held = slots.take(slotsOf(batch))) {
+    try (SlotNumbers.Held held = slots.take(slotsOf(batch), () -> false)) {
       List<Call> calls = taken(batch);
       Instant now = clock.instant();
       calls.forEach(call -> call.expireAt(now));

@@ -5,6 +5,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -53,8 +54,8 @@ public final class SlotThreads {
   }
 
   /** As {@link SlotNumbers#take}, for the task that the calling slot runs next. */
-  SlotNumbers.Held take(int wanted) throws InterruptedException {
-    return numbers.take(wanted);
+  SlotNumbers.Held take(int wanted, BooleanSupplier isRevoked) throws InterruptedException {
+    return numbers.take(wanted, isRevoked);
   }
 
   /** The number of slots that run an action. */

@@ -167,7 +167,8 @@ public final class TaskRunner {
       batches.begin(() -> runApart(delivery, called));
       return;
     }
-    try (SlotNumbers.Held held = threads.take(slots.applyAsInt(called))) {
+    try (SlotNumbers.Held held =
+        threads.take(slots.applyAsInt(called), () -> revocations.isRevoked(called))) {
       holding.set(held);
       reserve(delivery, called);
     } catch (InterruptedException e) { // the worker stops
