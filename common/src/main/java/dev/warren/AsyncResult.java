@@ -91,7 +91,8 @@ public interface AsyncResult<R> {
 
   /**
    * Returns the result as a future. Completing or cancelling the returned future does not affect
-   * this handle. Dependent stages run on the thread that receives replies: they must not block.
+   * this handle. Dependent stages share one thread, so add those that block with an {@code Async}
+   * method. For a direct task, it is the thread that receives all results.
    */
   CompletableFuture<R> toCompletableFuture();
 }

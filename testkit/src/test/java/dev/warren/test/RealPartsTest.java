@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
@@ -40,6 +41,27 @@ class RealPartsTest {
   private final StoredTasks tasks = probe.warren().stored();
   private final WorkerPool pool = probe.warren().pool();
   private final Instant start = probe.clock().instant();
+
+  @Test
+  void drainWaitsForTheStagesOfResultsAndRunsTheTasksThatTheyWaitFor() {
+    CompletableFuture<String> second =
+        tasks
+            .result(tasks.enqueue(NOTE.with("first")))
+            .toCompletableFuture()
+            .thenApply(first -> resultOf(tasks.enqueue(NOTE.with("after " + first))));
+
+    probe.drain();
+
+    assertThat(second).isCompletedWithValue("after first");
+  }
+
+  private String resultOf(TaskId<String> id) {
+    try {
+      return tasks.result(id).get();
+    } catch (InterruptedException e) {
+      throw new IllegalStateException(e);
+    }
+  }
 
   final class Work {
     @Task("note")

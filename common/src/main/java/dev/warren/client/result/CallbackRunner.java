@@ -4,6 +4,8 @@ import dev.warren.rabbit.connection.Threads;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
@@ -24,6 +26,8 @@ import org.slf4j.LoggerFactory;
  * case (I7). A callback delays its own handle and the callbacks behind it by {@link #LIMIT} at
  * most. Until such a callback returns, all further callbacks are dropped, which bounds the number
  * of waiting callbacks.
+ *
+ * <p>A second thread runs the stages that users add to the futures of stored tasks, in order.
  */
 public final class CallbackRunner implements AutoCloseable {
 
@@ -45,11 +49,15 @@ public final class CallbackRunner implements AutoCloseable {
           timer.shutdown();
         }
       };
+  private final ExecutorService stages =
+      Executors.newSingleThreadExecutor(Threads.named("warren-stages"));
   private final long limitMillis;
   private final AtomicInteger open = new AtomicInteger();
 
   private volatile @Nullable Turn current; // written by the callbacks' thread
   private volatile @Nullable Turn overdue; // written by the timer; valid while equal to current
+
+  private volatile @Nullable Thread inStage; // written by the stages' thread
 
   public CallbackRunner(Duration limit) {
     this.limitMillis = limit.toMillis();
@@ -83,21 +91,43 @@ public final class CallbackRunner implements AutoCloseable {
     }
   }
 
+  /** Queues the completion of a user's future. After {@link #close}, it runs on this thread. */
+  void runStages(Runnable completion) {
+    open.incrementAndGet();
+    try {
+      stages.execute(
+          () -> {
+            inStage = Thread.currentThread();
+            try {
+              completion.run();
+            } finally {
+              inStage = null;
+              open.decrementAndGet();
+            }
+          });
+    } catch (RejectedExecutionException closed) {
+      open.decrementAndGet();
+      completion.run();
+    }
+  }
+
   /** Accepts no more callbacks; the waiting ones still run. Does not wait for them. */
   @Override
   public void close() {
     thread.shutdown();
+    stages.shutdown();
   }
 
-  /** Whether a handle waits for its callback. */
+  /** Whether a callback or a stage waits or runs. */
   public boolean isBusy() {
     return open.get() > 0;
   }
 
-  /** Whether this thread runs a callback. */
+  /** Whether this thread runs a callback or a stage. */
   public boolean isInCallback() {
     Turn turn = current;
-    return turn != null && Thread.currentThread().equals(turn.runner);
+    Thread self = Thread.currentThread();
+    return self.equals(inStage) || (turn != null && self.equals(turn.runner));
   }
 
   private boolean isStuck() {

@@ -310,6 +310,11 @@ final class AwaitedResults {
     }
 
     @Override
+    protected boolean isEndedByEngine() {
+      return true;
+    }
+
+    @Override
     protected String whereabouts() {
       return Objects.toString(latest, "task " + id() + " is stored, and has not finished");
     }
