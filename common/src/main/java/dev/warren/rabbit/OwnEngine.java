@@ -31,6 +31,7 @@ public final class OwnEngine {
   private volatile @Nullable Door door; // written by the thread that starts or stops the engine
   private volatile boolean hasStopped;
   private volatile boolean givesWay; // written by one thread of the engine
+  private volatile boolean isIntakeForeign; // written by the thread that claims the intake
   private volatile Deadline rests = Deadline.in(Duration.ZERO); // written by any caller
 
   /**
@@ -100,9 +101,17 @@ public final class OwnEngine {
     givesWay = does;
   }
 
-  /** As {@link #door}, but null while the engine {@link #givesWay}. */
+  /**
+   * Notes whether the intake is another store's. Some calls always take the intake, so then all do:
+   * otherwise the application's tasks would be split between two stores.
+   */
+  public void isIntakeForeign(boolean is) {
+    isIntakeForeign = is;
+  }
+
+  /** As {@link #door}, but null while the engine {@link #givesWay} or the intake is foreign. */
   public @Nullable Door workingDoor() {
-    return givesWay ? null : door;
+    return givesWay || isIntakeForeign ? null : door;
   }
 
   /** Notes that the engine has not done such work, perhaps because it alone lacks the database. */

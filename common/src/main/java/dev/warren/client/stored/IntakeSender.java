@@ -50,6 +50,8 @@ import tools.jackson.databind.node.MissingNode;
  *   <li><b>I6</b> The application's own engine gets the transient messages without the broker. Such
  *       a message overtakes the intake, so it has no ordered entry. Nor has it one of a
  *       transaction, because other engines look for those behind a mark in the intake.
+ *   <li><b>I7</b> Entries that may overtake have a {@link Lane} of their own, so they never wait
+ *       for a message that needs the broker. I2 holds for each lane.
  * </ol>
  */
 final class IntakeSender {
@@ -81,16 +83,21 @@ final class IntakeSender {
       Deadline deadline,
       CompletableFuture<Void> sent) {}
 
+  /** Entries that share messages. The sender's lock guards it. */
+  private static final class Lane {
+    final Gathering gathering = new Gathering(Gathering.FOR_CALLERS);
+    final Deque<Waiting> waiting = new ArrayDeque<>();
+    int inFlight;
+    boolean isOrderOpen;
+  }
+
   private final EngineLine line;
   private final WarrenSettings settings;
   private final OncePerMinute logLimit = new OncePerMinute();
   private final AtomicLong left = new AtomicLong(); // with the broker, since the last answer
-  private final Gathering gathering = new Gathering(Gathering.FOR_CALLERS); // guarded by this
-  private final Deque<Waiting> waiting =
-      new ArrayDeque<>(); // guarded by this, as are the next five
-  private int inFlight;
-  private boolean isOrderOpen;
-  private boolean isFull;
+  private final Lane common = new Lane();
+  private final Lane overtaking = new Lane();
+  private boolean isFull; // guarded by this, as are the next two
   private Deadline roomKnown = Deadline.in(Duration.ZERO);
   private @Nullable CompletableFuture<?> roomQuestion;
   // Both are written by the timer and by the thread of answers.
@@ -157,49 +164,57 @@ final class IntakeSender {
             origin == Origin.CALLER && !isOrdered && !entry.changesSchedule(),
             Deadline.in(settings.publishTimeout()),
             new CompletableFuture<>());
+    Lane lane = one.mayOvertake && line.hasSharedEngine() ? overtaking : common;
     synchronized (this) {
-      if (waiting.size() >= settings.maxPending()) {
+      int waiting = common.waiting.size() + overtaking.waiting.size();
+      if (waiting >= settings.maxPending()) {
         return CompletableFuture.failedFuture(
             new StoreFullException(
                 "%d tasks wait for the broker in this process (warren.max-pending): nothing was added"
-                    .formatted(waiting.size())));
+                    .formatted(waiting)));
       }
-      waiting.add(one);
+      lane.waiting.add(one);
     }
-    sendWaiting();
+    sendWaiting(lane);
     return one.sent;
   }
 
   /** Sends the entries whose turn it is. Once the line is closed, that fails them all. */
   void sendWaiting() {
-    for (List<Waiting> batch = nextBatch(); !batch.isEmpty(); batch = nextBatch()) {
-      publish(batch);
+    sendWaiting(common);
+    sendWaiting(overtaking);
+  }
+
+  private void sendWaiting(Lane lane) {
+    for (List<Waiting> batch = nextBatch(lane); !batch.isEmpty(); batch = nextBatch(lane)) {
+      publish(lane, batch);
     }
   }
 
-  private synchronized List<Waiting> nextBatch() {
+  private synchronized List<Waiting> nextBatch(Lane lane) {
+    Deque<Waiting> waiting = lane.waiting;
     if (waiting.isEmpty()
-        || inFlight >= (waiting.size() < MANY ? 1 : MOST_IN_FLIGHT)
-        || (isOrderOpen && waiting.element().isOrdered)
+        || lane.inFlight >= (waiting.size() < MANY ? 1 : MOST_IN_FLIGHT)
+        || (lane.isOrderOpen && waiting.element().isOrdered)
         || !(line.isClosed()
-            || gathering.isEnough(waiting.size(), line.timer(), this::sendWaiting))) {
+            || lane.gathering.isEnough(waiting.size(), line.timer(), () -> sendWaiting(lane)))) {
       return List.of();
     }
-    inFlight++;
+    lane.inFlight++;
     List<Waiting> batch = new ArrayList<>(List.of(waiting.remove()));
     long bytes = batch.get(0).entry.bytes().length;
     while (!waiting.isEmpty() && batch.size() < MOST_ENTRIES) {
       bytes += waiting.element().entry.bytes().length;
-      if (bytes > MOST_BYTES || (isOrderOpen && waiting.element().isOrdered)) {
+      if (bytes > MOST_BYTES || (lane.isOrderOpen && waiting.element().isOrdered)) {
         break;
       }
       batch.add(waiting.remove());
     }
-    isOrderOpen |= batch.stream().anyMatch(Waiting::isOrdered);
+    lane.isOrderOpen |= batch.stream().anyMatch(Waiting::isOrdered);
     return batch;
   }
 
-  private void publish(List<Waiting> batch) {
+  private void publish(Lane lane, List<Waiting> batch) {
     try {
       CompletableFuture<JsonNode> answer = line.future();
       CompletableFuture<JsonNode> commit = line.future();
@@ -233,7 +248,7 @@ final class IntakeSender {
       var unused =
           answer.whenComplete(
               (value, failure) -> {
-                ended(batch);
+                ended(lane, batch);
                 if (failure == null && value.isMissingNode()) {
                   left.addAndGet(batch.stream().filter(one -> !one.needsCommit).count());
                 }
@@ -247,11 +262,11 @@ final class IntakeSender {
                   line.after(
                       LONGEST_COMMIT, commit, () -> commit.completeExceptionally(uncommitted()));
                 }
-                sendWaiting();
+                sendWaiting(lane);
               });
       var unusedToo = commit.whenComplete((value, failure) -> settle(batch, true, value, failure));
     } catch (RuntimeException e) {
-      ended(batch);
+      ended(lane, batch);
       batch.forEach(one -> one.sent.completeExceptionally(e));
     }
   }
@@ -283,12 +298,15 @@ final class IntakeSender {
     return true;
   }
 
-  private WarrenException uncommitted() {
+  private synchronized WarrenException uncommitted() {
     return line.isInProcess()
         ? new OutcomeUnknownException(
             "the engine has not committed it",
             "",
-            new EngineUnavailableException("the database does not answer"))
+            new EngineUnavailableException(
+                isFull
+                    ? "the store has as many unfinished tasks as warren.producer.max-tasks allows"
+                    : "the database does not answer"))
         : line.silent();
   }
 
@@ -343,17 +361,17 @@ final class IntakeSender {
     if (logLimit.tryAcquire("silent")) {
       log.warn(
           line.isInProcess()
-              ? "The engine has not answered within {} s on queue '{}'; callers wait for its database"
+              ? "The engine has not answered within {} s on queue '{}'; callers wait for its database, or for room below warren.producer.max-tasks"
               : "No engine has answered within {} s; new tasks wait in queue '{}' until one stores them",
           PATIENCE.toSeconds(),
           settings.intake());
     }
   }
 
-  private synchronized void ended(List<Waiting> batch) {
-    inFlight--;
-    gathering.ended(batch.size(), waiting.size());
-    isOrderOpen &= batch.stream().noneMatch(Waiting::isOrdered);
+  private synchronized void ended(Lane lane, List<Waiting> batch) {
+    lane.inFlight--;
+    lane.gathering.ended(batch.size(), lane.waiting.size());
+    lane.isOrderOpen &= batch.stream().noneMatch(Waiting::isOrdered);
   }
 
   /** Completes either the entries that need a commit, or the others. */

@@ -87,6 +87,7 @@ public class IntakeConfiguration {
         queues,
         results,
         barrier,
+        broker.ownEngine(),
         rows::isEmpty,
         store ->
             List.of(

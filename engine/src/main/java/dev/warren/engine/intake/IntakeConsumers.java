@@ -7,6 +7,7 @@ import dev.warren.WarrenException.TopologyMismatchException;
 import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.engine.result.ResultQueue;
 import dev.warren.rabbit.Broker;
+import dev.warren.rabbit.OwnEngine;
 import dev.warren.rabbit.connection.ChannelErrors;
 import dev.warren.rabbit.connection.ErrorText;
 import dev.warren.rabbit.connection.Threads;
@@ -39,6 +40,7 @@ public final class IntakeConsumers implements AutoCloseable {
   private final IntakeQueues queues;
   private final ResultQueue results;
   private final IntakeBarrier barrier;
+  private final OwnEngine own;
   private final BooleanSupplier isNewStore;
   private final Function<String, List<BatchConsumer<?>>> consumers;
   private final ScheduledExecutorService starter = Threads.scheduler("warren-intake-start");
@@ -56,12 +58,14 @@ public final class IntakeConsumers implements AutoCloseable {
       IntakeQueues queues,
       ResultQueue results,
       IntakeBarrier barrier,
+      OwnEngine own,
       BooleanSupplier isNewStore,
       Function<String, List<BatchConsumer<?>>> consumers) {
     this.intake = intake;
     this.queues = queues;
     this.results = results;
     this.barrier = barrier;
+    this.own = own;
     this.isNewStore = isNewStore;
     this.consumers = consumers;
   }
@@ -74,7 +78,7 @@ public final class IntakeConsumers implements AutoCloseable {
     try {
       queues.declare(); // without the database too, so that clients can leave their tasks
       String store = results.name();
-      queues.claim(store, refusal == null && isNewStore.getAsBoolean());
+      claim(store);
       running = consumers.apply(store);
       awaitOpen();
       owner = store;
@@ -93,6 +97,16 @@ public final class IntakeConsumers implements AutoCloseable {
     } catch (BrokerUnavailableException | StoreUnavailableException e) {
       log.debug("Failed to consume queue '{}'; trying again", intake, e);
       Threads.later(starter, WHILE_AWAY.toMillis(), this::start);
+    }
+  }
+
+  private void claim(String store) {
+    try {
+      queues.claim(store, refusal == null && isNewStore.getAsBoolean());
+      own.isIntakeForeign(false);
+    } catch (TopologyMismatchException e) {
+      own.isIntakeForeign(true);
+      throw e;
     }
   }
 

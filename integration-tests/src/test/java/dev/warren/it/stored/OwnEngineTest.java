@@ -17,6 +17,7 @@ import dev.warren.TaskStatus.State;
 import dev.warren.TaskStream;
 import dev.warren.Warren;
 import dev.warren.WarrenException.RequestRefusedException;
+import dev.warren.client.stored.Intake;
 import dev.warren.engine.embed.WarrenEngineAutoConfiguration;
 import dev.warren.it.kit.AmqpProxy;
 import dev.warren.it.kit.Deadline;
@@ -30,6 +31,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.ZoneOffset;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -57,6 +59,7 @@ class OwnEngineTest {
 
   private static ConfigurableApplicationContext application;
   @AutoClose private static Warren stranger;
+  private static String uri;
   private static AmqpProxy proxy;
   private static JdbcTemplate database;
   private static StoredTasks tasks;
@@ -77,30 +80,34 @@ class OwnEngineTest {
 
   @BeforeAll
   static void start() throws IOException {
-    String uri = TestBroker.shared().newVirtualHost();
+    uri = TestBroker.shared().newVirtualHost();
     proxy = new AmqpProxy(TestBroker.shared());
+    application = withANewStore(proxy.before(uri), PoolWorker.class, Tasks.class);
+    database = new JdbcTemplate(application.getBean(HikariDataSource.class));
+    tasks = application.getBean(StoredTasks.class);
+    schedules = application.getBean(Schedules.class);
+    stranger = Warren.connect(uri);
+  }
+
+  private static ConfigurableApplicationContext withANewStore(String broker, Class<?>... parts) {
     HikariDataSource source = new HikariDataSource();
     source.setJdbcUrl(TestPostgres.shared().newDatabase());
     source.setUsername(TestPostgres.USER);
     source.setPassword(TestPostgres.PASSWORD);
-    database = new JdbcTemplate(source);
     new ResourceDatabasePopulator(
             new ClassPathResource("db/warren/postgresql/R__warren_tables_postgresql.sql"))
         .execute(source);
     AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext();
     TestPropertyValues.of(
-            "spring.rabbitmq.addresses=" + proxy.before(uri),
+            "spring.rabbitmq.addresses=" + broker,
             "warren.engine.schema=engine",
             "warren.producer.allow-clients=search,limits")
         .applyTo(context);
     context.registerBean(HikariDataSource.class, () -> source);
     context.registerBean(JdbcTransactionManager.class, () -> new JdbcTransactionManager(source));
-    context.register(PoolWorker.class, Tasks.class);
+    context.register(parts);
     context.refresh();
-    application = context;
-    tasks = context.getBean(StoredTasks.class);
-    schedules = context.getBean(Schedules.class);
-    stranger = Warren.connect(uri);
+    return context;
   }
 
   @AfterAll
@@ -112,6 +119,41 @@ class OwnEngineTest {
   @Test
   void aBeanPutsAScheduleWhileTheApplicationStarts() {
     assertThat(schedules.find("early")).isPresent();
+  }
+
+  @Test
+  void anApplicationWhoseIntakeIsAnotherStoresKeepsAllItsTasksThere() {
+    try (ConfigurableApplicationContext second =
+        withANewStore(uri, PoolWorker.class, Tasks.class)) {
+      StoredTasks its = second.getBean(StoredTasks.class);
+      TaskCall<Object> later = NOTE.with().countdown(Duration.ofDays(1));
+
+      for (TaskCall<Object> call : List.of(later, later.unique(id), later)) {
+        TaskId<Object> task = its.enqueue(call);
+
+        assertThat(its.find(task)).isPresent();
+        assertThat(tasks.cancel(task)).isTrue();
+      }
+    }
+  }
+
+  @Test
+  void aStageOfAResultMayWaitForAnotherResult() {
+    TaskId<Object> first = tasks.enqueue(NOTE.with().countdown(Duration.ofDays(1)));
+
+    CompletableFuture<Boolean> hasNext =
+        tasks.result(first).toCompletableFuture().handle((none, cancelled) -> runsATask());
+    tasks.cancel(first);
+
+    assertThat(hasNext).succeedsWithin(Deadline.TASK.multipliedBy(2)).isEqualTo(true);
+  }
+
+  private static boolean runsATask() {
+    try {
+      return tasks.result(tasks.enqueue(NOTE.with())).await(Deadline.TASK);
+    } catch (InterruptedException e) {
+      throw new IllegalStateException(e);
+    }
   }
 
   @Test
@@ -142,6 +184,35 @@ class OwnEngineTest {
         "the broker is back",
         Deadline.TASK,
         () -> application.getBean(Broker.class).state() == Broker.State.UP);
+  }
+
+  @Test
+  void aCallThatNeedsTheAbsentBrokerHoldsUpNoCallThatDoesNot() {
+    Broker broker = application.getBean(Broker.class);
+    TaskCall<Object> later = NOTE.with().label("tenant", id).countdown(Duration.ofDays(1));
+    Deadline.await(
+        "the engine takes its own calls",
+        Deadline.TASK,
+        () -> broker.ownEngine().shortcut() != null);
+    tasks.enqueue(later);
+    proxy.toBroker(
+        (frame, onward) -> {
+          throw new IOException("cut");
+        });
+    try {
+      Intake intake = Intake.of(tasks);
+      CompletableFuture<Void> ofATransaction = intake.send(intake.write(later));
+
+      assertThat(tasks.find(tasks.enqueue(later))).isPresent();
+      assertThat(ofATransaction).isNotDone();
+    } finally {
+      proxy.toBroker(AmqpProxy.changing(frame -> frame));
+    }
+    Deadline.await(
+        "all three are stored",
+        Deadline.TASK,
+        () -> tasks.count(TaskQuery.label("tenant", id)).value() == 3);
+    tasks.cancelAll(TaskQuery.label("tenant", id));
   }
 
   @Test
