@@ -37,8 +37,13 @@ public interface StoredMap<R> {
    * Returns a call that ends when all items of a map have ended, and takes no slot meanwhile. A
    * durable task awaits it as one step: {@code context.apply("embed", StoredMap.end(id))}.
    * Cancelling it leaves the map as it is.
+   *
+   * @throws IllegalArgumentException if this is no {@link #id}, but an idempotency key, for example
    */
   static TaskCall<Status> end(String id) {
+    if (!TaskId.isUuid(id)) {
+      throw new IllegalArgumentException("end takes the UUID that StoredMap.id() returns");
+    }
     return TaskRef.of(Workflows.TASK, Status.class)
         .with(new Workflows.Stage(List.of(), true, false))
         .kwarg(AWAITED, id);

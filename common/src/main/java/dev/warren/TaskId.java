@@ -46,9 +46,14 @@ public final class TaskId<R> {
     return new TaskId<>(parse(text), resultType);
   }
 
+  static boolean isUuid(String text) {
+    return UUID_TEXT.matcher(text).matches();
+  }
+
   static UUID parse(String text) {
-    if (!UUID_TEXT.matcher(text).matches()) {
-      throw new IllegalArgumentException("the id of a task is a UUID: '" + text + "'");
+    if (!isUuid(text)) {
+      throw new IllegalArgumentException(
+          "the id of a task is a UUID: '" + text + "'; for a name of your own, use idempotencyKey");
     }
     return UUID.fromString(text);
   }

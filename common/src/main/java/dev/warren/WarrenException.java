@@ -366,7 +366,9 @@ public class WarrenException extends RuntimeException {
 
     /** Creates an exception for an id. */
     public NoSuchTaskException(String taskId) {
-      super("no stored task has the id %s, or it finished too long ago".formatted(taskId));
+      super(
+          "no stored task has the id %s, or it finished too long ago; it may be of another store, or of a transaction that rolled back"
+              .formatted(taskId));
     }
   }
 }

@@ -94,7 +94,7 @@ public final class AesGcmCodec implements PayloadCodec {
       }
       fault = "has " + key.length + " bytes";
     } catch (IllegalArgumentException e) { // its message quotes a part of the key
-      fault = "is not Base64";
+      fault = text.startsWith("${") ? "is a placeholder that has no value" : "is not Base64";
     }
     throw new ConfigurationException(
         "key '%s' %s; it must be 32 bytes in Base64, as from: openssl rand -base64 32"

@@ -213,7 +213,7 @@ public final class Payloads {
       PayloadCodec codec = named(layer.name());
       if (codec == null) {
         throw new EncodingException(
-            "a value needs the codec '%s'; add it to this process, which has %s"
+            "a value needs the codec '%s'; add it to this process, which has %s. Under Spring, warren.payloads.keys adds encryption, and warren.payloads.blobs adds blobs"
                 .formatted(OneLine.of(layer.name()), hasCodecs() ? names() : "none"),
             null);
       }

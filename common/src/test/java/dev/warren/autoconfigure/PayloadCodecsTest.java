@@ -47,7 +47,8 @@ class PayloadCodecsTest {
       textBlock =
           """
           keys.a=c2hvcnQ=                     | warren.payloads.keys: key 'a' has 5 bytes
-          keys.a=${UNSET}                     | warren.payloads.keys: key 'a' is not Base64
+          keys.a=${UNSET}                     | warren.payloads.keys: key 'a' is a placeholder that has no value
+          keys.a=no-key!                      | warren.payloads.keys: key 'a' is not Base64
           keys.a=KEY keys.b=KEY               | set warren.payloads.active-key
           keys.a=KEY active-key=KEY           | the active key must be the id of a key, one of [a]
           active-key=a                        | the active key must be the id of a key, one of []

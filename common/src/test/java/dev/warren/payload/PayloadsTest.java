@@ -110,7 +110,8 @@ class PayloadsTest {
     assertThatThrownBy(() -> with(aes("k1", ONE)).decode(changed))
         .hasMessageContaining("or the value was changed");
     assertThatThrownBy(() -> with().decode(value))
-        .hasMessage("a value needs the codec 'aes-gcm'; add it to this process, which has none");
+        .hasMessage(
+            "a value needs the codec 'aes-gcm'; add it to this process, which has none. Under Spring, warren.payloads.keys adds encryption, and warren.payloads.blobs adds blobs");
   }
 
   @Test

@@ -9,6 +9,7 @@ import dev.warren.StoredTasks;
 import dev.warren.TaskRef;
 import dev.warren.worker.Batch;
 import dev.warren.worker.Task;
+import dev.warren.worker.TaskContext;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
@@ -55,6 +56,41 @@ class MapProbeTest {
     StoredMap<Integer> map = tasks.map(SHARE.with().countdown(Duration.ofHours(1)), List.of(2));
 
     assertThatThrownBy(() -> ProgressBar.await(map)).hasMessageContaining("advance the probe");
+  }
+
+  @Test
+  void aWholeListInOneCallAndAKeyInPlaceOfAnIdAreExplained() {
+    assertThatThrownBy(() -> probe.perform(SHARE.with(List.of(2, 4))))
+        .hasMessageContaining("each call of a batched task sends one element");
+    assertThatThrownBy(() -> StoredMap.end("books-2026")).hasMessageContaining("StoredMap.id()");
+  }
+
+  static final class Flaky {
+    @Task("attempts")
+    public String attempts(int failures, TaskContext context) {
+      if (context.retries() < failures) {
+        throw new IllegalStateException("not yet");
+      }
+      return context.attempt() + "/" + context.retries();
+    }
+  }
+
+  @Test
+  void eachItemOfAChunkCountsItsOwnAttempts() {
+    try (WarrenProbe flaky = WarrenProbe.of(new Flaky())) {
+      StoredMap<String> map =
+          flaky
+              .warren()
+              .stored()
+              .map(
+                  TaskRef.of("attempts", String.class).with().maxRetries(2),
+                  List.of(0, 1, 0, 2, 0, 1),
+                  6);
+
+      flaky.advance(Duration.ofMinutes(1));
+
+      assertThat(map.results().stream()).containsExactly("1/0", "2/1", "1/0", "3/2", "1/0", "2/1");
+    }
   }
 
   static final class Forgetful {

@@ -258,7 +258,7 @@ final class EngineLine implements ReplyListener.Handler, SharedRequests.Line, Au
 
   EngineUnavailableException silent() {
     return new EngineUnavailableException(
-        "no engine answers on queue '%s'; start the producer, or the application that has the engine"
+        "no engine answers on queue '%s'; start the producer, or the application that has the engine; if one runs, see that it reaches its database"
             .formatted(IntakeTopology.requests(intake)));
   }
 

@@ -37,6 +37,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -142,9 +143,11 @@ public final class RabbitStoredTasks implements StoredTasks, Intake, AutoCloseab
       Iterable<? extends TaskCall<R>> calls, Predicate<Entry> goesAnotherWay) {
     List<TaskId<R>> ids = new ArrayList<>();
     Deque<CompletableFuture<Void>> open = new ArrayDeque<>();
+    int begun = 0;
     try {
       for (TaskCall<R> call : calls) {
-        Entry entry = write(call);
+        begun++;
+        Entry entry = write(Objects.requireNonNull(call, "a call is null"));
         if (!entry.changesSchedule()) {
           sender.requireRoom();
         }
@@ -160,6 +163,14 @@ public final class RabbitStoredTasks implements StoredTasks, Intake, AutoCloseab
         EngineLine.await(sent);
       }
       return ids;
+    } catch (WarrenException e) {
+      if (begun > 1) {
+        e.addSuppressed(
+            new WarrenException(
+                "this is about one call of enqueueAll; any of its first %d calls may be stored. To repeat them safely, give each call an idempotencyKey"
+                    .formatted(ids.size())));
+      }
+      throw e;
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw ids.isEmpty()

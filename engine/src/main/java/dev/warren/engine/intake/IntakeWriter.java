@@ -212,7 +212,9 @@ final class IntakeWriter {
       NewRow row = arrival.row();
       IntakeRows.Known earlier = known.get(arrival.id());
       if (earlier != null && !rules.isSame(row, earlier)) {
-        String why = "its id, or its idempotency key, is that of another call: " + arrival.id();
+        String why =
+            "its id, or its idempotency key, is that of another call, with another task or other arguments: "
+                + arrival.id();
         others.add(underNewId(arrival, why, now));
         refused.put(offer, why);
       } else if (earlier == null && arrival.refusal() != null) {

@@ -128,6 +128,15 @@ class StoredTasksTest {
   }
 
   @Test
+  void theFailureOfOneOfManyCallsSaysThatTheOthersMayBeStored() {
+    List<TaskCall<Integer>> calls = List.of(COUNT.with(tag), COUNT.with(tag).limits("unknown"));
+
+    assertThatThrownBy(() -> tasks.enqueueAll(calls))
+        .isInstanceOf(TaskRefusedException.class)
+        .hasStackTraceContaining("any of its first 2 calls may be stored");
+  }
+
+  @Test
   void whileItsQueueIsFullATaskWaitsInTheStoreAndRestIsRefused() {
     List<TaskId<Integer>> ids =
         tasks.enqueueAll(Collections.nCopies(10, COUNT.with(tag).onQueue("idle")));

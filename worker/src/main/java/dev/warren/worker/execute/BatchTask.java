@@ -121,6 +121,12 @@ record BatchTask(
       try {
         new EncodedTask(binding, method.secrets(), payloads, false)
             .call(item.args, item.kwargs, item.context);
+      } catch (TaskArgumentException e) {
+        item.failure =
+            item.args.stream().anyMatch(JsonNode::isArray)
+                ? new TaskArgumentException(
+                    e.getMessage() + "; each call of a batched task sends one element of its list")
+                : e;
       } catch (Throwable e) { // a type's own code may throw anything
         item.failure = e;
       }

@@ -90,7 +90,7 @@ final class DeclaredBatch {
     if (!taken.equals(sent)) {
       throw wrong(
           method,
-          "it must have the parameters and the result of %s, each as it is or in a List"
+          "it must have the parameters and the result of %s, each as it is or in a List; that method declares the single call, as in @Batch(api = Embedder.class)"
               .formatted(single.toGenericString()));
     }
   }

@@ -20,7 +20,7 @@ record DurableMethod(TaskHandler method, DurableRules rules, Supplier<OnceTransa
     RunningTask running = (RunningTask) context;
     if (line == null || running.isPart()) {
       throw new DoNotRetry(
-          "task %s is durable, so it must be a stored task of its own: submit it with StoredTasks.enqueue or POST /api/v1/tasks, and not to a pool or as an item"
+          "task %s is durable, so it must be a stored task of its own: submit it with StoredTasks.enqueue or POST /api/v1/tasks, and not to a pool; in a map or a group, use a chunk size of 1"
               .formatted(context.name()));
     }
     StepJournal journal =

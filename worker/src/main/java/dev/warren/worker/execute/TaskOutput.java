@@ -150,7 +150,7 @@ final class TaskOutput {
   private boolean isHeard(boolean isInAStep) {
     if (line == null) {
       throw new DoNotRetry(
-          "values and streams need a stored task of its own: submit it with StoredTasks.enqueue or POST /api/v1/tasks, to an engine of this release, and not to a pool, as an item or as a replacement");
+          "values and streams need a stored task of its own: submit it with StoredTasks.enqueue or POST /api/v1/tasks, to an engine of this release, and not to a pool, as an item or as a replacement; a @Batch task has none");
     }
     return !(line instanceof RehearsalLine) && (isInAStep || !isMuted.getAsBoolean());
   }
