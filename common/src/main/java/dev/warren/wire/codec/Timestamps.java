@@ -3,7 +3,9 @@ package dev.warren.wire.codec;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
+import java.time.Month;
 import java.time.OffsetDateTime;
+import java.time.Year;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -162,13 +164,17 @@ public final class Timestamps {
     int hour = two(text, 11);
     int minute = two(text, 14);
     int second = two(text, SECONDS_AT);
-    if (nanos < 0 || month < 1 || month > 12 || day < 1 || day > 28) {
-      return null; // days after the 28th need a calendar: left to java.time
+    int year = two(text, 0) * 100 + two(text, 2);
+    if (nanos < 0 || month < 1 || month > 12 || day < 1) {
+      return null;
+    }
+    if (day > Month.of(month).length(Year.isLeap(year))) {
+      return null;
     }
     if (hour > 23 || minute > 59 || second > 59) {
       return null;
     }
-    return LocalDate.of(two(text, 0) * 100 + two(text, 2), month, day)
+    return LocalDate.of(year, month, day)
         .atTime(hour, minute, second, nanos)
         .toInstant(ZoneOffset.UTC);
   }
