@@ -1,6 +1,7 @@
 package dev.warren.it.model;
 
 import dev.warren.Chain;
+import dev.warren.Shared;
 import dev.warren.TaskCall;
 import dev.warren.TaskId;
 import dev.warren.Workflows;
@@ -9,6 +10,7 @@ import dev.warren.it.model.Program.Kind;
 import dev.warren.it.model.Program.Line;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A call or a retry, and what its program has done with its id. Times are ticks of the journal. */
@@ -18,6 +20,7 @@ final class Call {
   final Line line;
   final @Nullable Call retryOf;
   final long madeAt = Journal.tick();
+  final Supplier<Shared<String>> shared;
   private final String program;
 
   @Nullable TaskId<Long> id;
@@ -39,7 +42,8 @@ final class Call {
   boolean isSignalled;
   boolean isFailedByHand;
 
-  Call(String program, Line line, @Nullable Call retryOf) {
+  Call(String program, Line line, @Nullable Call retryOf, Supplier<Shared<String>> shared) {
+    this.shared = shared;
     this.program = program;
     this.line = line;
     this.retryOf = retryOf;
@@ -62,6 +66,14 @@ final class Call {
       if (Option.OF_THE_METHOD.contains(option) == ofTheMethod) {
         call = option.apply(call, this);
       }
+    }
+    return call;
+  }
+
+  TaskCall<Long> buildForMap() {
+    TaskCall<Long> call = ModelTasks.ECHO.with();
+    for (Option option : line.options()) {
+      call = Option.OF_A_MAP.contains(option) ? option.apply(call, this) : call;
     }
     return call;
   }

@@ -2,6 +2,7 @@ package dev.warren.it.model;
 
 import dev.warren.TaskStream;
 import dev.warren.it.model.Program.Line;
+import dev.warren.worker.DoNotRetry;
 import dev.warren.worker.TaskContext;
 import java.util.List;
 import java.util.Map;
@@ -67,8 +68,11 @@ final class Journal {
         && mended.add(number);
   }
 
-  long run(int number, TaskContext context, LongConsumer effect) {
+  long run(int number, Object payload, TaskContext context, LongConsumer effect) {
     Line call = Objects.requireNonNull(calls.get(number));
+    if (call.options().contains(Option.SHARED) && !(payload instanceof String)) {
+      throw new DoNotRetry("it has got the reference, not the shared value: " + payload);
+    }
     boolean isFirst = runs.stream().noneMatch(run -> run.number == number);
     Run run =
         new Run(

@@ -42,13 +42,13 @@ public class ModelTasks {
 
   @Task(value = "m.PLAIN", backoff = "30ms")
   public long plain(String program, int number, Object payload, TaskContext context) {
-    return journal(program).run(number, context, run -> {});
+    return journal(program).run(number, payload, context, run -> {});
   }
 
   @Task(value = "m.ONCE", backoff = "30ms", once = true)
   public long once(String program, int number, Object payload, TaskContext context) {
     return journal(program)
-        .run(number, context, run -> jdbc.update("insert into effect values (?)", run));
+        .run(number, payload, context, run -> jdbc.update("insert into effect values (?)", run));
   }
 
   @Task(value = "m.BATCH", backoff = "30ms")
@@ -58,7 +58,8 @@ public class ModelTasks {
     List<Long> results = new ArrayList<>();
     for (TaskContext call : batch.calls()) {
       try {
-        results.add(plain(program, number.get(results.size()), "", call));
+        int place = results.size();
+        results.add(plain(program, number.get(place), payload.get(place), call));
       } catch (IllegalStateException flaky) {
         batch.fail(results.size(), flaky);
         results.add(0L);

@@ -178,6 +178,14 @@ enum Operation {
     }
   },
 
+  /** Stores a map whose items take turns with the call, if that has a key. */
+  MAP {
+    @Override
+    void perform(Trial trial, Call call, Door door) {
+      trial.map(call.buildForMap());
+    }
+  },
+
   /** Lets time pass: half of a debounce, and all of a delay or a time limit. */
   PAUSE {
     @Override

@@ -24,6 +24,7 @@ enum Option {
   STREAM((call, its) -> call),
   BLOB((call, its) -> call.kwarg("payload", "x".repeat(2 * Site.BLOB_BYTES))),
   SET((call, its) -> call.kwarg("payload", setInAnyOrder())),
+  SHARED((call, its) -> call.kwarg("payload", its.shared.get())),
   ORDER((call, its) -> call.key(its.key()).inOrder()),
   STRICT((call, its) -> call.key(its.key()).strictlyInOrder()),
   LIMIT((call, its) -> call.key(its.key()).limits(Site.ONE_PER_KEY)),
@@ -45,7 +46,10 @@ enum Option {
   EMPTY_LABEL((call, its) -> call.label("empty", ""));
 
   /** In a workflow, these belong to the member, and all others to the workflow. */
-  static final Set<Option> OF_THE_METHOD = EnumSet.of(HELD, FLAKY, BUG, STREAM, BLOB, SET);
+  static final Set<Option> OF_THE_METHOD = EnumSet.of(HELD, FLAKY, BUG, STREAM, BLOB, SET, SHARED);
+
+  /** A map takes these from a call, so that its items meet the program's tasks. */
+  static final Set<Option> OF_A_MAP = EnumSet.of(ORDER, STRICT, LIMIT, OTHER_KEY, RETRIES, LABEL);
 
   @SuppressWarnings("ImmutableEnumChecker") // the functions have no state
   private final BiFunction<TaskCall<Long>, Call, TaskCall<Long>> change;
@@ -69,7 +73,7 @@ enum Option {
 
   /** Whether a workflow may refuse these options. If it takes them, it must apply them. */
   static boolean mayNotFitAWorkflow(Set<Option> options) {
-    return !Set.of(HELD, FLAKY, BUG, STREAM, BLOB, SET, IDEMPOTENT, HEADER, LABEL)
+    return !Set.of(HELD, FLAKY, BUG, STREAM, BLOB, SET, SHARED, IDEMPOTENT, HEADER, LABEL)
         .containsAll(options);
   }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.warren.StoredTasks;
+import dev.warren.Warren;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.EmbeddedProducer;
 import dev.warren.it.kit.ProducerProcess;
@@ -41,6 +42,7 @@ final class Site implements AutoCloseable {
   static class Application {}
 
   final Rest rest;
+  final Warren warren;
   final StoredTasks tasks;
   final ModelTasks worker;
   final TransactionTemplate transaction;
@@ -93,6 +95,7 @@ final class Site implements AutoCloseable {
     beans.registerBean("manager", PlatformTransactionManager.class, () -> manager);
     beans.register(Application.class);
     beans.refresh();
+    warren = beans.getBean(Warren.class);
     tasks = beans.getBean(StoredTasks.class);
     worker = beans.getBean(ModelTasks.class);
     Deadline.awaitAsserted( // a busy broker declares it later than a call waits

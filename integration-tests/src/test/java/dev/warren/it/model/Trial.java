@@ -1,5 +1,7 @@
 package dev.warren.it.model;
 
+import dev.warren.Shared;
+import dev.warren.StoredMap;
 import dev.warren.TaskCall;
 import dev.warren.TaskId;
 import dev.warren.WarrenException.EngineUnavailableException;
@@ -34,6 +36,7 @@ import tools.jackson.databind.JsonNode;
 /** One execution of a program, on one thread and with keys of its own. */
 final class Trial {
   private static final Duration POLL = Duration.ofMillis(20);
+  private static final List<Long> ITEMS = List.of(3L, 1L, 2L);
 
   /** The rules that were broken, each with its first case. */
   final Map<String, String> broken = new LinkedHashMap<>();
@@ -51,6 +54,8 @@ final class Trial {
   private final List<Call> accepted = new ArrayList<>();
   private final List<Life> lives = new ArrayList<>();
   private final Set<TaskId<Long>> underway = new HashSet<>();
+  private final List<StoredMap<Long>> maps = new ArrayList<>();
+  private @Nullable Shared<String> shared;
 
   /**
    * Does not run it yet.
@@ -105,7 +110,18 @@ final class Trial {
   }
 
   Call newCall(Line line, @Nullable Call retryOf) {
-    return new Call(name, line, retryOf);
+    return new Call(name, line, retryOf, this::shared);
+  }
+
+  private Shared<String> shared() {
+    if (shared == null) {
+      shared = site.warren.pool().share(name);
+    }
+    return shared;
+  }
+
+  void map(TaskCall<Long> call) {
+    maps.add(site.tasks.map(call, ITEMS));
   }
 
   void enqueue(Call call, TaskCall<Long> task) {
@@ -273,6 +289,13 @@ final class Trial {
       String outcome = outcome(call, patience);
       if (!result.equals(outcome)) {
         broken("a handle agrees with the store", "%s: %s and %s", call, outcome, result);
+      }
+    }
+    for (StoredMap<Long> map : maps) {
+      if (!map.await(patience).isFinished()) {
+        broken("each map ends", "%s", map.status());
+      } else if (!map.results().stream().toList().equals(ITEMS)) {
+        broken("a map has the result of each item, in order", "%s", map.id());
       }
     }
     while (!living().isEmpty()) {
