@@ -148,11 +148,7 @@ class LocalPoolTest {
   @SuppressWarnings("try") // the worker only has to run
   void aHeavyTaskRunsAloneAndNoLaterTaskOvertakesIt() throws Exception {
     Tasks work = new Tasks();
-    try (Worker worker =
-        Worker.builder(warren)
-            .register(work)
-            .properties(WorkerProperties.defaults().withConcurrency(4))
-            .start()) {
+    try (Worker worker = withFourSlots(work)) {
       WorkerPool pool = warren.pool();
       List<AsyncResult<Integer>> before = List.of(pool.applyAsync(LIGHT), pool.applyAsync(LIGHT));
       Deadline.await("two run", Deadline.TASK, () -> work.running.get() == 2);
@@ -175,11 +171,7 @@ class LocalPoolTest {
   @SuppressWarnings("try") // the worker only has to run
   void aCancelledHeavyTaskNoLongerHoldsUpTheTasksBehindIt() throws Exception {
     Tasks work = new Tasks();
-    try (Worker worker =
-        Worker.builder(warren)
-            .register(work)
-            .properties(WorkerProperties.defaults().withConcurrency(4))
-            .start()) {
+    try (Worker worker = withFourSlots(work)) {
       WorkerPool pool = warren.pool();
       pool.applyAsync(LIGHT);
       Deadline.await("one runs", Deadline.TASK, () -> work.running.get() == 1);
@@ -207,6 +199,13 @@ class LocalPoolTest {
     assertThat(pool.apply(READ, tables.get(1), 0)).isEqualTo("a 33");
     assertThat(ProgressBar.await(pool.starmapAsync(READ, List.of(List.of(tables.get(0), 0)))))
         .containsExactly("a 34");
+  }
+
+  private Worker withFourSlots(Tasks work) {
+    return Worker.builder(warren)
+        .register(work)
+        .properties(WorkerProperties.defaults().withConcurrency(4))
+        .start();
   }
 
   private static long waitingForSlots() {
