@@ -24,7 +24,8 @@ import org.springframework.boot.context.properties.bind.ConstructorBinding;
  *     unavailable or its confirm was lost. Also how long a submission waits for room under
  *     maxPending. The REST API does not wait: it answers 503 at once. Default: 30s
  * @param confirmTimeout how long one publish waits for the publisher confirm before its outcome
- *     counts as unknown. Default: 10s
+ *     counts as unknown. It restarts with each confirm of an earlier message to the same queue.
+ *     Default: 10s
  * @param maxPending how many unfinished tasks one Warren may have, which bounds the client's
  *     memory. Default: 100000
  * @param maxMessageBytes largest body of a task or a reply, in bytes. Keep it at or below the

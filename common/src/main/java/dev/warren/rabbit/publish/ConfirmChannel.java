@@ -115,7 +115,7 @@ final class ConfirmChannel implements ConfirmListener {
   }
 
   /** Completes messages that got no answer in time with UNKNOWN. */
-  void expire(long now) {
+  void expire(long now, PublishWindow window) {
     synchronized (this) {
       Outgoing unwritten = onTrial;
       if (unwritten != null && unwritten.isLate(now)) {
@@ -124,6 +124,9 @@ final class ConfirmChannel implements ConfirmListener {
     }
     unconfirmed.forEach(
         (sequence, message) -> {
+          if (message.isLate(now)) {
+            window.extendTimeout(message);
+          }
           if (message.isLate(now) && unconfirmed.remove(sequence, message)) {
             message.complete(PublishOutcome.UNKNOWN);
           }

@@ -39,7 +39,8 @@ import org.slf4j.LoggerFactory;
  *       refused.
  *   <li>C5: An idle publisher learns within about a second that the broker is blocked, because it
  *       publishes an empty message that is returned.
- *   <li>C6: The confirm timeout begins when a message enters its {@link PublishWindow}.
+ *   <li>C6: The confirm timeout begins when a message enters its {@link PublishWindow}, and again
+ *       with each answer to an earlier message in that window.
  * </ul>
  *
  * Futures are completed on the connection's reader thread: their dependents must not block.
@@ -323,7 +324,7 @@ public final class ConfirmedPublisher implements AutoCloseable {
     }
     ConfirmChannel open = channel;
     if (open != null) {
-      open.expire(now);
+      open.expire(now, window);
     }
   }
 

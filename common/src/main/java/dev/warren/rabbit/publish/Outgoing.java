@@ -18,8 +18,8 @@ final class Outgoing {
   private final byte[] body;
   private final long timeoutNanos;
   private final boolean isPersistent;
-  private volatile long deadlineNanos; // written when it enters its window
-  private volatile boolean isInWindow;
+  private volatile long deadlineNanos; // written by its window
+  private volatile long position; // written by its window
   private final Answer outcome = new Answer();
   private final AtomicBoolean claimed = new AtomicBoolean();
 
@@ -55,15 +55,27 @@ final class Outgoing {
     this.timeoutNanos = timeoutNanos;
   }
 
-  void entersWindow() {
-    long now = System.nanoTime();
-    outcome.waitedUntil(now);
-    deadlineNanos = now + timeoutNanos;
-    isInWindow = true;
+  void entersWindow(long position) {
+    startTimeout(System.nanoTime());
+    this.position = position;
+  }
+
+  void startTimeout(long nanoTime) {
+    outcome.waitedUntil(nanoTime);
+    deadlineNanos = nanoTime + timeoutNanos;
+  }
+
+  boolean startedAfter(long nanoTime) {
+    return deadlineNanos - timeoutNanos - nanoTime > 0;
+  }
+
+  /** Returns its number among the messages that have entered its window, from 1. */
+  long position() {
+    return position;
   }
 
   boolean isInWindow() {
-    return isInWindow;
+    return position > 0;
   }
 
   boolean isPersistent() {

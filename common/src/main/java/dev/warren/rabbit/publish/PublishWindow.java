@@ -16,6 +16,8 @@ import java.util.function.Consumer;
  *   <li>W1: Each queue has its own window, so a queue that does not answer holds up no other.
  *   <li>W2: A line waits only while the broker answers. When a message ends without an answer, all
  *       that wait behind it are refused.
+ *   <li>W3: A message in the window does not time out while the broker answers those before it. A
+ *       retry would put it into a slow queue twice.
  * </ul>
  */
 final class PublishWindow {
@@ -30,6 +32,8 @@ final class PublishWindow {
     final Deque<Outgoing> waiting = new ArrayDeque<>(1);
     int messages;
     long bytes;
+    long lastPosition;
+    long maxAnsweredPosition;
     long lastAnswer = System.nanoTime();
 
     boolean hasRoom() {
@@ -57,8 +61,18 @@ final class PublishWindow {
   private void enter(Lane lane, Outgoing message) {
     lane.messages++;
     lane.bytes += message.body().length;
-    message.entersWindow();
+    message.entersWindow(++lane.lastPosition);
     admit.accept(message);
+  }
+
+  /** Restarts the timeout of a late message at the last answer, unless an answer has passed it. */
+  synchronized void extendTimeout(Outgoing message) {
+    Lane lane = lanes.get(message.routingKey());
+    if (lane != null
+        && lane.maxAnsweredPosition < message.position()
+        && !message.startedAfter(lane.lastAnswer)) {
+      message.startTimeout(lane.lastAnswer);
+    }
   }
 
   /** Makes room after a message that had entered its window has ended. */
@@ -74,6 +88,7 @@ final class PublishWindow {
       lane.bytes -= message.body().length;
       if (isAnswered) {
         lane.lastAnswer = System.nanoTime();
+        lane.maxAnsweredPosition = Math.max(lane.maxAnsweredPosition, message.position());
       } else if (!lane.waiting.isEmpty()) {
         refused = new ArrayList<>(lane.waiting);
         lane.waiting.clear();
