@@ -67,17 +67,22 @@
 
   <properties>
     <java.version>17</java.version>
-    <!-- Tests run for seconds: the second compiler costs more than it gives. -->
-    <argLine>-XX:TieredStopAtLevel=1 -XX:-UseDynamicNumberOfCompilerThreads -XX:ReservedCodeCacheSize=128m -XX:+UseSerialGC ${test.pages}</argLine>
+    <!-- Tests run for seconds: the second compiler costs more than it gives. Tutorials and the compose stack verify the bytecode. -->
+    <argLine>-XX:TieredStopAtLevel=1 -XX:-UseDynamicNumberOfCompilerThreads -XX:ReservedCodeCacheSize=128m -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote ${test.pages}</argLine>
     <test.pages/>
     <module.name>dev.warren.application</module.name>
     <surefire.skip>${skipTests}</surefire.skip>
     <skipTests>false</skipTests>
+    <maven.test.skip>${skipTests}</maven.test.skip><!-- what is not run is not compiled -->
+    <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
+    <!-- Tags of the unit tests to run, and of those to leave out. -->
+    <unit.groups/>
+    <unit.excludedGroups/>
     <maven.deploy.skip>false</maven.deploy.skip>
     <project.build.outputTimestamp>2026-11-22T00:00:00Z</project.build.outputTimestamp>
     <archunit.version>1.5.1</archunit.version>
     <aws-sdk.version>2.59.7</aws-sdk.version>
-    <!-- The newest that runs on JDK 17. -->
+    <!-- For .ci/lint; the newest that runs on JDK 17. -->
     <error-prone.version>2.42.0</error-prone.version>
     <nullaway.version>0.12.10</nullaway.version>
     <picocli.version>4.7.7</picocli.version>
@@ -226,6 +231,8 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <skipTests>${surefire.skip}</skipTests>
+          <groups>${unit.groups}</groups>
+          <excludedGroups>${unit.excludedGroups}</excludedGroups>
         </configuration>
       </plugin>
       <plugin>
@@ -285,6 +292,35 @@
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
+            <!-- Only .ci/lint runs this. Each of the two checkers needs its own copy of the dataflow library. -->
+            <id>lint-tools</id>
+            <configuration>
+              <artifactItems>
+                <artifactItem>
+                  <groupId>com.google.errorprone</groupId>
+                  <artifactId>error_prone_core</artifactId>
+                  <version>${error-prone.version}</version>
+                  <classifier>with-dependencies</classifier>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>io.github.eisop</groupId>
+                  <artifactId>dataflow-errorprone</artifactId>
+                  <version>3.41.0-eisop1</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>com.uber.nullaway</groupId>
+                  <artifactId>nullaway</artifactId>
+                  <version>${nullaway.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.checkerframework</groupId>
+                  <artifactId>dataflow-nullaway</artifactId>
+                  <version>3.49.2</version>
+                </artifactItem>
+              </artifactItems>
+            </configuration>
+          </execution>
+          <execution>
             <id>no-unused-dependencies</id>
             <goals>
               <goal>analyze-only</goal>
@@ -311,15 +347,6 @@
             </googleJavaFormat>
           </java>
         </configuration>
-        <executions>
-          <execution>
-            <id>format-check</id>
-            <phase>validate</phase>
-            <goals>
-              <goal>check</goal>
-            </goals>
-          </execution>
-        </executions>
       </plugin>
     </plugins>
   </build>
@@ -342,6 +369,19 @@
       <properties>
         <surefire.skip>true</surefire.skip>
         <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
+      </properties>
+    </profile>
+    <profile>
+      <!-- ./warren test -Dtest=WireFormatTest: one unit test, in whichever module it is. -->
+      <id>one-unit-test</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <skipITs>true</skipITs>
+        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
       </properties>
     </profile>
     <profile>
@@ -443,48 +483,6 @@
       <properties>
         <gpg.skip>false</gpg.skip>
       </properties>
-    </profile>
-    <profile>
-      <!-- NullAway finds what may be null. It needs the options in .mvn/jvm.config, which a copy of the
-           sources in an image lacks. -->
-      <id>null-checks</id>
-      <activation>
-        <file>
-          <exists>${maven.multiModuleProjectDirectory}/.mvn/jvm.config</exists>
-        </file>
-      </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-compiler-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>default-compile</id>
-                <configuration>
-                  <annotationProcessorPaths combine.children="append">
-                    <path>
-                      <groupId>com.google.errorprone</groupId>
-                      <artifactId>error_prone_core</artifactId>
-                      <version>${error-prone.version}</version>
-                    </path>
-                    <path>
-                      <groupId>com.uber.nullaway</groupId>
-                      <artifactId>nullaway</artifactId>
-                      <version>${nullaway.version}</version>
-                    </path>
-                  </annotationProcessorPaths>
-                  <compilerArgs combine.children="append">
-                    <arg>-XDcompilePolicy=simple</arg>
-                    <arg>--should-stop=ifError=FLOW</arg>
-                    <arg>-Xplugin:ErrorProne -XepDisableAllChecks -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.Mixin,picocli.CommandLine.Spec</arg>
-                  </compilerArgs>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
     </profile>
     <profile>
       <!-- Page faults are slow in virtual machines. Only the JVM for Linux knows this option. -->

@@ -5,6 +5,5 @@ x-in-ci: &in-ci
   environment: { JAVA_TOOL_OPTIONS: "-XX:TieredStopAtLevel=1" }
 
 services:
-  rabbitmq: { image: "${CI_RABBITMQ_IMAGE:?.ci/run sets it}" }
   producer: *in-ci
   worker: *in-ci

@@ -19,10 +19,10 @@
     <maven.install.skip>true</maven.install.skip>
     <!-- They read the code of all modules, and start nothing. -->
     <unit.tests>**/ArchitectureTest.java,**/CodeSizeTest.java,**/ReleasedJavaApiTest.java,**/ReleasedNamesTest.java</unit.tests>
-    <!-- Tags of the tests to run, and of those to leave out: -Dit.groups=each-pass -->
+    <!-- Tags of the tests to run, and of those to leave out: -Dit.groups=each-version -->
     <it.groups/>
-    <it.forks>5</it.forks><!-- classes at a time; they often wait for what must not happen -->
-    <it.timeout>3600</it.timeout><!-- seconds for all classes of a JVM -->
+    <it.forks>3</it.forks><!-- classes at a time; they often wait for what must not happen -->
+    <it.timeout>7200</it.timeout><!-- seconds for all classes of a JVM -->
     <it.excludedGroups>none</it.excludedGroups>
   </properties>
 
@@ -225,8 +225,11 @@
             <exclude>${unit.tests}</exclude>
           </excludes>
           <groups>${it.groups}</groups>
-          <!-- Unit tests, tutorials and the compose stack verify the same classes. -->
-          <argLine>${argLine} -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</argLine>
+          <excludedGroups>${it.excludedGroups}</excludedGroups>
+          <forkCount>${it.forks}</forkCount>
+          <!-- Longest first, by the file that .ci/test writes. -->
+          <runOrder>balanced</runOrder>
+          <runOrderStatisticsFileChecksum>order</runOrderStatisticsFileChecksum>
           <systemPropertyVariables>
             <!-- Applications in the JVM of the tests leave its logging as it is. -->
             <org.springframework.boot.logging.LoggingSystem>none</org.springframework.boot.logging.LoggingSystem>
@@ -235,28 +238,6 @@
           </systemPropertyVariables>
           <forkedProcessTimeoutInSeconds>${it.timeout}</forkedProcessTimeoutInSeconds>
         </configuration>
-        <executions>
-          <execution>
-            <id>default</id><!-- the parent's, which verifies the results of both as well -->
-            <configuration>
-              <excludedGroups>campaign,${it.excludedGroups}</excludedGroups>
-              <forkCount>${it.forks}</forkCount>
-            </configuration>
-          </execution>
-          <execution>
-            <id>campaign</id>
-            <goals>
-              <goal>integration-test</goal>
-            </goals>
-            <configuration>
-              <groups>campaign</groups>
-              <excludedGroups>${it.excludedGroups}</excludedGroups>
-              <forkCount>2</forkCount>
-              <!-- What a campaign finds is rare, so a second try would hide it. -->
-              <rerunFailingTestsCount>0</rerunFailingTestsCount>
-            </configuration>
-          </execution>
-        </executions>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

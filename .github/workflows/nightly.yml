@@ -33,7 +33,9 @@ jobs:
         if: failure()
         with:
           name: logs
-          path: integration-tests/target/it-logs/
+          path: |
+            integration-tests/target/failsafe-reports/
+            integration-tests/target/it-logs/
 
   upgrade:
     runs-on: ubuntu-latest

@@ -75,5 +75,6 @@ jobs:
         with:
           name: logs-java${{ matrix.java }}-rabbitmq${{ matrix.rabbitmq }}
           path: |
+            target/test.log
             **/target/*-reports/*.txt
             integration-tests/target/it-logs/

@@ -15,12 +15,14 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Generated expressions have the same times as in the schedulers that they come from. {@code
  * -Dwarren.fuzz.seed} and {@code -Dwarren.fuzz.dialects} choose other and more expressions.
  */
+@Tag("slow")
 class CronDialectsTest {
   private static final int EXPRESSIONS = Integer.getInteger("warren.fuzz.dialects", 3_000);
   private static final int TIMES = 8;

@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -37,6 +38,7 @@ import tools.jackson.databind.node.ObjectNode;
  * Each input gives a value or a clear refusal. {@code CronTicksFuzzTest} does the same for cron
  * expressions, and {@code StepStoreContract} for the requests of steps.
  */
+@Tag("slow")
 class ParserFuzzTest {
 
   private static final Instant NOW = Instant.parse("2030-01-01T00:00:00Z");

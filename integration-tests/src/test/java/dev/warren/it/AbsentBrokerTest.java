@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Nothing needs the broker in order to start, or to stop. */
-@Tag(Ci.NIGHTLY)
+@Tag(Ci.SLOW)
 class AbsentBrokerTest {
 
   /** Nothing runs, so there is nothing to wait for but a broker that does not answer. */

@@ -15,6 +15,7 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
@@ -26,6 +27,7 @@ import dev.warren.Warren;
 import dev.warren.WarrenSettings;
 import dev.warren.engine.db.Database;
 import dev.warren.engine.task.AfterCommit;
+import dev.warren.it.kit.Ci;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
@@ -34,6 +36,7 @@ import org.jspecify.annotations.NullMarked;
 @AnalyzeClasses(
     packages = "dev.warren",
     importOptions = {DoNotIncludeTests.class, ArchitectureTest.NoTestJars.class})
+@ArchTag(Ci.SLOW)
 class ArchitectureTest {
 
   /** The engine shares its fixtures as a jar. */

@@ -32,7 +32,7 @@ import tools.jackson.databind.JsonNode;
  * The broker restarts, crashes, freezes and runs out of memory, one after the other, under the same
  * running applications; after each of it all goes on.
  */
-@Tag(Ci.NIGHTLY)
+@Tag(Ci.SLOW)
 class BrokerFaultsTest {
 
   private static final int TASKS = 20;

@@ -29,8 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tasks that are cancelled where no worker was, on a broker that goes away meanwhile. */
-@Tag(Ci.SECOND_PASS)
-@Tag(Ci.NIGHTLY)
+@Tag(Ci.SLOW)
 class CancelAheadTest {
 
   private static final TaskRef<String> WORK = TaskRef.of(Journal.TASK, String.class);

@@ -11,7 +11,6 @@ import dev.warren.Warren;
 import dev.warren.WarrenException.TaskFailedException;
 import dev.warren.WarrenSettings;
 import dev.warren.WorkerPool;
-import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.EmbeddedWorker;
 import dev.warren.it.kit.PlainAmqp;
@@ -27,13 +26,11 @@ import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Several results in one message, for a Warren client that is ready for them, and for nobody else.
  */
-@Tag(Ci.SECOND_PASS)
 class CoalescedRepliesTest {
 
   private static final String URI = TestBroker.shared().uri();

@@ -7,16 +7,13 @@ import dev.warren.TaskRef;
 import dev.warren.Warren;
 import dev.warren.WorkerPool;
 import dev.warren.it.kit.AppJar;
-import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.WorkerProcess;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.core.type.TypeReference;
 
 /** The example of a user's own worker does what its README says. */
-@Tag(Ci.MAIN_JOB)
 class ExampleWorkerTest {
 
   record WordCount(String word, int count) {}

@@ -7,16 +7,19 @@ import dev.warren.TaskRef;
 import dev.warren.Warren;
 import dev.warren.it.journal.Journal;
 import dev.warren.it.journal.JournalWorker;
+import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.WorkerProcess;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A worker that hangs loses its tasks to the others, and is one of them again when it wakes up. */
+@Tag(Ci.SLOW)
 class FrozenWorkerTest {
 
   private static final TaskRef<String> WORK = TaskRef.of(Journal.TASK, String.class);

@@ -43,7 +43,6 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.MapPropertySource;
 
 /** Pools, workers and queues without RabbitMQ. */
-@Tag(Ci.MAIN_JOB)
 @Tag(Ci.IN_PROCESS)
 @ExtendWith(OutputCaptureExtension.class)
 class LocalWarrenTest {

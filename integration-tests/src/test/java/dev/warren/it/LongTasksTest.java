@@ -25,7 +25,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Tasks that run for longer than the broker lets a message be unsettled. */
 @Execution(ExecutionMode.CONCURRENT)
-@Tag(Ci.NIGHTLY)
+@Tag(Ci.SLOW)
 class LongTasksTest {
 
   private static final TaskRef<Object> WORK = TaskRef.of(Journal.TASK, Object.class);
@@ -42,10 +42,9 @@ class LongTasksTest {
   static void startBroker() {
     broker = TestBroker.own();
     // A channel looks at its time-out once in a tick, which is a minute otherwise.
-    broker.ctl("eval", "application:set_env(rabbit, channel_tick_interval, 1000).");
-    broker.ctl(
-        "eval",
-        "application:set_env(rabbit, consumer_timeout, " + CONSUMER_TIMEOUT.toMillis() + ").");
+    broker.eval("application:set_env(rabbit, channel_tick_interval, 1000)");
+    broker.eval(
+        "application:set_env(rabbit, consumer_timeout, " + CONSUMER_TIMEOUT.toMillis() + ")");
   }
 
   @AfterAll

@@ -10,6 +10,7 @@ import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.PlainAmqp;
 import dev.warren.it.kit.TestBroker;
+import dev.warren.it.kit.Turn;
 import dev.warren.it.kit.WorkerProcess;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
@@ -28,11 +29,11 @@ import tools.jackson.databind.json.JsonMapper;
  * No message whatever stops a worker. {@code -Dwarren.mutations=N} sets how many are tried, {@code
  * -Dwarren.mutations.seed=S} which.
  */
-@Tag(Ci.NIGHTLY)
+@Tag(Ci.SLOW)
 class MutatedMessagesTest {
 
-  private static final int COUNT = Integer.getInteger("warren.mutations", 10_000);
-  private static final long SEED = Long.getLong("warren.mutations.seed", System.nanoTime());
+  private static final int COUNT = Integer.getInteger("warren.mutations", Ci.count(3_000, 10_000));
+  private static final long SEED = Turn.seed("warren.mutations.seed");
   private static final Set<String> ENDS = Set.of("SUCCESS", "FAILURE", "REVOKED");
   private static final JsonMapper JSON = new JsonMapper();
 

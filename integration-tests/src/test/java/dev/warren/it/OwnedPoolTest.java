@@ -52,7 +52,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Pools that own their worker processes. */
-@Tag(Ci.SECOND_PASS)
+@Tag(Ci.SLOW)
 class OwnedPoolTest {
 
   /** For a dozen processes to start, some one after the other, on a busy machine. */
@@ -159,7 +159,6 @@ class OwnedPoolTest {
     return !entry.contains("warren-worker") && !entry.contains("worker/target/classes");
   }
 
-  @Tag(Ci.NIGHTLY)
   @Test
   void p6_anInitializerThatFailsThreeTimesBreaksThePool() throws Exception {
     WorkerPool pool = pool(of(1).initializedBy(NOTE, "nowhere", "fail"));
@@ -194,7 +193,6 @@ class OwnedPoolTest {
         .hasMessageContaining("was not ready within");
   }
 
-  @Tag(Ci.NIGHTLY)
   @Test
   void p9_closeLetsWhatWasSubmittedFinishAlsoWithProcessesOfALimitedLife() throws Exception {
     WorkerPool pool = pool(of(2).withMaxTasksPerChild(1));
@@ -289,7 +287,6 @@ class OwnedPoolTest {
     }
   }
 
-  @Tag(Ci.NIGHTLY)
   @Test
   void p15_aPoolCanBeUsedInAProgramThatIsOneExecutableJar() throws Exception {
     String queue = TestBroker.uniqueName("jar");
@@ -302,7 +299,6 @@ class OwnedPoolTest {
     }
   }
 
-  @Tag(Ci.NIGHTLY)
   @Test
   void aClassPathTooLongForACommandLineIsNoObstacle() {
     List<String> more = Collections.nCopies(500, folder.resolve("no such \"folder").toString());
@@ -405,7 +401,6 @@ class OwnedPoolTest {
     assertThatThrownBy(() -> deadly.get(MANY_STARTS)).isInstanceOf(WorkerLostException.class);
   }
 
-  @Tag(Ci.NIGHTLY)
   @Test
   void aProcessThatMakesAPoolWhileItStartsIsRefused() {
     WorkerPool pool = pool(ProcessPoolSettings.of(1).running(PoolMaker.class));

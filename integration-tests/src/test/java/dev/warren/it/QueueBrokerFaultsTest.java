@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The broker restarts, crashes and freezes under ends of queues. */
-@Tag(Ci.NIGHTLY)
+@Tag(Ci.SLOW)
 class QueueBrokerFaultsTest {
 
   /** How long a put or poll goes on while the broker is away. */

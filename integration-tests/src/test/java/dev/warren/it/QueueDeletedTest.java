@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Queues that somebody deletes under running applications come back by themselves. */
-@Tag(Ci.EACH_PASS)
+@Tag(Ci.EACH_VERSION)
 class QueueDeletedTest {
 
   private static final String QUEUE = TestBroker.uniqueName("deleted");

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Queues between processes. */
-@Tag(Ci.NIGHTLY)
+@Tag(Ci.SLOW)
 class QueueProcessesTest {
 
   private static final int PROCESSES = 4;

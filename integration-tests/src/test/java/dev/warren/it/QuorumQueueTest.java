@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
 /** A quorum queue is bounded, too, though not to the task. */
-@Tag(Ci.EACH_PASS)
+@Tag(Ci.EACH_VERSION)
 @Tag(Ci.MAIN_JOB)
 class QuorumQueueTest {
 

@@ -266,7 +266,7 @@ class ReplyBatchesTest {
     assertThat(recorder.handled()).containsExactly("first", "0", "1", "2", "3", "4", "last");
   }
 
-  @Tag(Ci.NIGHTLY)
+  @Tag(Ci.SLOW)
   @Test
   void repliesOutlastARestartOfTheBrokerAndAreHandledAgainIfTheirAckIsLost() throws Exception {
     TestBroker broker = TestBroker.own();

@@ -34,7 +34,7 @@ class ReplyQueueFirstTest {
   /** A client whose reply queue cannot be declared. */
   @BeforeEach
   void addUser() {
-    BROKER.ctl("add_user", user, PASSWORD);
+    BROKER.addAccount(user, PASSWORD);
     mayConfigure("^$");
     amqp.declare(queue, Map.of());
     for (String beside : new String[] {".due", ".delay", ".dead"}) {
@@ -43,7 +43,7 @@ class ReplyQueueFirstTest {
   }
 
   private void mayConfigure(String queues) {
-    BROKER.ctl("set_permissions", "-p", "/", user, queues, ".*", ".*");
+    BROKER.grant("/", user, queues, ".*", ".*");
   }
 
   private Warren client(Duration publishTimeout) {

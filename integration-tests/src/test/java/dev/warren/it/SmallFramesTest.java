@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A broker whose frames are as small as they may be, and tasks whose headers fill one. */
-@Tag(Ci.NIGHTLY)
+@Tag(Ci.SLOW)
 class SmallFramesTest {
 
   private static final int FRAME_MAX = 8_192;
@@ -36,7 +36,7 @@ class SmallFramesTest {
   @BeforeAll
   static void start() {
     broker = TestBroker.own();
-    broker.ctl("eval", "application:set_env(rabbit, frame_max, " + FRAME_MAX + ").");
+    broker.eval("application:set_env(rabbit, frame_max, " + FRAME_MAX + ")");
     worker = WorkerProcess.on(broker.uri()).queue(QUEUE).startEmbedded();
     amqp = PlainAmqp.to(broker.uri());
   }

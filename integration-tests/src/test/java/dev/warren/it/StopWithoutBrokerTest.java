@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A worker that is asked to end while the broker is away. */
-@Tag(Ci.NIGHTLY)
+@Tag(Ci.SLOW)
 class StopWithoutBrokerTest {
 
   private static final TaskRef<String> WORK = TaskRef.of(Journal.TASK, String.class);

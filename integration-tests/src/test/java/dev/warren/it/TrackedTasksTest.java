@@ -30,10 +30,9 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Who keeps track of tasks without handles, as the producer does, hears which of them are lost. */
-@Tag(Ci.SECOND_PASS)
 @Execution(ExecutionMode.CONCURRENT)
 @ExtendWith(ShortWaits.class)
-@Tag(Ci.NIGHTLY)
+@Tag(Ci.SLOW)
 class TrackedTasksTest {
 
   private final String queue = TestBroker.uniqueName("tracked");

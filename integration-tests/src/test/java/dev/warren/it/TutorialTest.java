@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Python's tutorial and ours print the same. */
-@Tag(Ci.SECOND_PASS)
+@Tag(Ci.SLOW)
 class TutorialTest {
 
   private static final Path EXAMPLE = ProjectFiles.module("examples/tutorial");

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A reply queue that takes no replies holds up nobody but its own caller. */
-@Tag(Ci.NIGHTLY)
+@Tag(Ci.SLOW)
 class UnavailableReplyQueueTest {
 
   private static final TestBroker BROKER = TestBroker.shared();

@@ -18,8 +18,8 @@ import org.junit.jupiter.api.condition.EnabledForJreRange;
 import org.junit.jupiter.api.condition.JRE;
 
 /** Slots that are virtual threads, which JDKs from 21 on have. */
-@Tag(Ci.SECOND_PASS)
 @EnabledForJreRange(min = JRE.JAVA_21)
+@Tag(Ci.EACH_VERSION)
 class VirtualThreadsTest {
 
   @Test

@@ -8,7 +8,6 @@ import dev.warren.Warren;
 import dev.warren.WorkerPool;
 import dev.warren.it.journal.Journal;
 import dev.warren.it.journal.JournalWorker;
-import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.EmbeddedProducer;
 import dev.warren.it.kit.EmbeddedWorker;
@@ -19,13 +18,11 @@ import dev.warren.it.kit.WorkerProcess;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /** A worker that is killed in the middle of tasks takes none of them with it. */
-@Tag(Ci.MAIN_JOB)
 class WorkerLossTest {
 
   private static final int TASKS = 30;

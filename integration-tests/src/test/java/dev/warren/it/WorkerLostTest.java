@@ -37,8 +37,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** A task that kills its workers takes a few of them, and no other task, with it. */
-@Tag(Ci.SECOND_PASS)
 @ExtendWith(ShortWaits.class)
+@Tag(Ci.SLOW)
 class WorkerLostTest {
 
   private static final TaskRef<String> WORK = TaskRef.of(Journal.TASK, String.class);
@@ -97,7 +97,6 @@ class WorkerLostTest {
     }
   }
 
-  @Tag(Ci.NIGHTLY)
   @Test
   void whatIsGivenBackByAWorkerThatStopsIsNotCharged() {
     String uri = TestBroker.shared().uri();
@@ -126,7 +125,6 @@ class WorkerLostTest {
     }
   }
 
-  @Tag(Ci.NIGHTLY)
   @Test
   void aBrokerThatCrashesAgainAndAgainCondemnsNoTaskThatWaits() {
     Journal journal = Journal.in(folder);

@@ -26,6 +26,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.Test;
  * and then a careful one take them over. {@code -Dwarren.changes.seeds} sets the number of
  * programs.
  */
+@Tag("slow")
 class ChangingCodeTest {
   private static final Signal<Integer> GO = Signal.of("go", Integer.class);
   private static final TaskRef<Object> RUN = TaskRef.of("run", Object.class);

@@ -34,9 +34,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Progress, values, streams and labels of a running task, with encryption. */
+@Tag("slow")
 class OutputProbeTest {
   private static final TaskStream<String> LOG = TaskStream.of("log", String.class);
   private static final TaskValue<String> STAGE = TaskValue.of("stage", String.class);

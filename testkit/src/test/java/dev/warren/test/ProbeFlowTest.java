@@ -20,9 +20,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Flow control follows the kit's clock. */
+@Tag("slow")
 class ProbeFlowTest {
 
   private static final TaskRef<Object> NOTE = TaskRef.of("note", Object.class);

@@ -27,9 +27,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The kit gives the results of a real engine and worker, by the test's time. */
+@Tag("slow")
 class RealPartsTest {
   private static final TaskRef<String> NOTE = TaskRef.of("note", String.class);
   private static final Signal<String> PAID = Signal.of("paid", String.class);

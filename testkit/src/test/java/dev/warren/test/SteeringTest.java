@@ -53,6 +53,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -60,6 +61,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** An application searches, watches and changes its own tasks. */
+@Tag("slow")
 class SteeringTest {
   private static final TaskRef<String> ECHO = TaskRef.of("echo", String.class);
   private static final TaskRef<Object> FLAKY = TaskRef.of("flaky", Object.class);

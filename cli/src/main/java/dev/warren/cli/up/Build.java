@@ -71,8 +71,7 @@ final class Build {
                 "producer,examples/demo-worker",
                 "-am",
                 "package",
-                "-DskipTests",
-                "-Dspotless.check.skip=true")
+                "-DskipTests")
             .directory(code.root().toFile())
             .redirectInput(new File("/dev/null"))
             .redirectErrorStream(true)

@@ -25,6 +25,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * However often the broker stalls, leases are renewed and answers are lost: a task is published
  * once, and once more for each fault.
  */
+@Tag("slow")
 class PublishesPerFaultTest {
 
   private static final int TASKS = 12;

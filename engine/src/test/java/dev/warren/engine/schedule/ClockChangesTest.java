@@ -17,6 +17,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,6 +27,7 @@ import org.springframework.scheduling.support.CronExpression;
  * All clock changes of the world from 2020 to 2035. Equal changes of several zones are tested once;
  * {@code -Dwarren.schedules.all-zones=true} tests each zone.
  */
+@Tag("slow")
 class ClockChangesTest {
 
   private static final Instant FIRST = Instant.parse("2020-01-01T00:00:00Z");

@@ -7,8 +7,10 @@ import dev.warren.schedule.CronFields;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class CronTicksFuzzTest {
 
   private static final Instant NOW = Instant.parse("2026-06-01T00:00:00Z");

@@ -11,6 +11,7 @@ import dev.warren.test.WarrenTest;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -21,6 +22,7 @@ import org.springframework.test.context.TestPropertySource;
 @WarrenTest
 @TestPropertySource(
     properties = {"spring.datasource.url=jdbc:h2:mem:shop", "shop.revenue-every=1d"})
+@Tag("slow")
 class PurchasesTest {
 
   @Autowired private PurchaseController shop;

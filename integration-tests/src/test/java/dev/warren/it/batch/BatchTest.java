@@ -40,7 +40,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Single calls that one slot runs together. */
-@Tag(Ci.EACH_BROKER)
+@Tag(Ci.IN_PROCESS)
+@Tag(Ci.EACH_VERSION)
 class BatchTest {
   private static String uri;
   @AutoClose private static EmbeddedProducer producer;

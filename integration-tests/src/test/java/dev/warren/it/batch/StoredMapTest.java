@@ -49,7 +49,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Maps that an engine on PostgreSQL keeps. */
-@Tag(Ci.EACH_BROKER)
+@Tag(Ci.IN_PROCESS)
+@Tag(Ci.EACH_VERSION)
 class StoredMapTest {
   @TempDir private static Path blobs;
   private static String uri;

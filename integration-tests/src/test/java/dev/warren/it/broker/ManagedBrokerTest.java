@@ -15,6 +15,7 @@ import dev.warren.WarrenException.TaskFailedException;
 import dev.warren.WarrenSettings;
 import dev.warren.WorkerPool;
 import dev.warren.it.kit.BrokerUsers;
+import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.EmbeddedProducer;
 import dev.warren.it.kit.EmbeddedWorker;
@@ -31,12 +32,14 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * The shipped accounts on a broker with the default limits of Amazon MQ: ten consumers on a
  * channel, messages of 512 KiB, and no streams.
  */
+@Tag(Ci.SLOW)
 class ManagedBrokerTest {
 
   private static final int LARGEST = 524_288;
@@ -66,7 +69,7 @@ class ManagedBrokerTest {
 
   /** Brokers before 3.13 have no such limit, and would refuse it in their configuration. */
   private static void limitConsumers(int most) {
-    broker.ctl("eval", "application:set_env(rabbit, consumer_max_per_channel, " + most + ").");
+    broker.eval("application:set_env(rabbit, consumer_max_per_channel, " + most + ")");
   }
 
   private static EmbeddedWorker worker() {

@@ -42,7 +42,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Policies that an operator has set for all queues of a virtual host. */
 @ExtendWith(ShortWaits.class)
-@Tag(Ci.NIGHTLY)
+@Tag(Ci.SLOW)
 class PoliciesTest {
 
   private static final int LIMIT = 2;
@@ -54,7 +54,7 @@ class PoliciesTest {
 
   @AfterEach
   void removeTheVirtualHost() {
-    server.ctl("delete_vhost", virtualHost);
+    server.deleteVirtualHost(virtualHost);
   }
 
   @ParameterizedTest(name = "the reader knows the type: {0}")

@@ -8,6 +8,7 @@ import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.ConnectionFactory;
 import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.TestBroker;
+import dev.warren.it.kit.Turn;
 import dev.warren.rabbit.inprocess.InProcessBroker;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +24,7 @@ class SameAsRabbitTest {
   private static final int STEPS = 60;
 
   static IntStream seeds() {
-    int first = Integer.getInteger("warren.fuzz.seed", 1);
+    int first = Math.toIntExact(Turn.seed("warren.fuzz.seed"));
     return IntStream.range(
         first, first + Integer.getInteger("warren.fuzz.times", Ci.count(24, 200)));
   }

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A broker that is slow, or that answers heartbeats and leaves other things unanswered. */
-@Tag(Ci.NIGHTLY)
+@Tag(Ci.SLOW)
 class SlowBrokerTest {
 
   private final TestBroker server = TestBroker.shared();
@@ -52,11 +52,19 @@ class SlowBrokerTest {
 
   @Test
   void aBurstThatTakesLongerThanAllTimeOutsIsAcceptedOnce() {
-    int tasks = Ci.count(16_000, 100_000);
+    assertAcceptedOnce(Ci.count(16_000, 100_000), 100);
+  }
+
+  @Test
+  void aBrokerThatNeedsLongerThanTheTimeOutForOneWindowGetsEachTaskOnce() {
+    assertAcceptedOnce(160, 1);
+  }
+
+  private void assertAcceptedOnce(int tasks, int tasksPerPause) {
     AtomicInteger publishes = new AtomicInteger();
     proxy.toBroker(
         (frame, onward) -> {
-          if (frame.is(Method.BASIC_PUBLISH) && publishes.incrementAndGet() % 100 == 0) {
+          if (frame.is(Method.BASIC_PUBLISH) && publishes.incrementAndGet() % tasksPerPause == 0) {
             Thread.sleep(50);
           }
           onward.send(frame);

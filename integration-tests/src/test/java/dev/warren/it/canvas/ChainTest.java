@@ -13,7 +13,6 @@ import dev.warren.WarrenException.TaskFailedException;
 import dev.warren.WarrenException.TaskRevokedException;
 import dev.warren.WorkerPool;
 import dev.warren.it.journal.Journal;
-import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.EmbeddedWorker;
 import dev.warren.it.kit.PlainAmqp;
@@ -26,13 +25,10 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tasks one after the other, and side by side. */
-@Tag(Ci.MAIN_JOB)
-@Tag(Ci.IN_PROCESS)
 class ChainTest {
 
   private static final TaskRef<Integer> ADD = TaskRef.of(CanvasTasks.ADD, Integer.class);
@@ -128,7 +124,6 @@ class ChainTest {
   }
 
   @Test
-  @Tag(Ci.RABBITMQ)
   void aChainGoesOnWhenTheWorkerOfAStepIsKilled() throws Exception {
     String other = TestBroker.uniqueName("killed");
     try (WorkerProcess killed = workerOf(other).startReady()) {

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.core.type.TypeReference;
 
 /** A chord is submitted while the broker, or the connection to it, is not there. */
-@Tag(Ci.NIGHTLY)
+@Tag(Ci.SLOW)
 class ChordFaultsTest {
 
   private static final TaskRef<Integer> ADD = TaskRef.of(CanvasTasks.ADD, Integer.class);

@@ -36,7 +36,6 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** A callback gets all results of a group, once, whatever becomes of workers and callers. */
-@Tag(Ci.SECOND_PASS)
 class ChordTest {
 
   private static final int MANY = Integer.getInteger("warren.chord.tasks", 1_000);
@@ -80,7 +79,7 @@ class ChordTest {
     assertThat(journal.begun()).containsExactly("callback");
   }
 
-  @Tag(Ci.NIGHTLY)
+  @Tag(Ci.SLOW)
   @Test
   void aWorkerThatIsKilledInTheMiddleOfManyTasksDoesNotMakeItRunTwice() throws Exception {
     try (WorkerProcess victim = worker().startReady()) {

@@ -6,7 +6,6 @@ import dev.warren.QueueSettings;
 import dev.warren.Warren;
 import dev.warren.WarrenSettings;
 import dev.warren.it.kit.Celery;
-import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.PlainAmqp;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.WorkerProcess;
@@ -18,7 +17,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,7 +24,6 @@ import org.junit.jupiter.api.io.TempDir;
  * What Celery's clients do with a Warren worker: the cases of {@code client.py} in Python, and of
  * {@code client.js} in JavaScript.
  */
-@Tag(Ci.SECOND_PASS)
 class CeleryClientTest {
 
   private static final String QUEUE = TestBroker.uniqueName("interop");

@@ -164,7 +164,7 @@ class ObservedTasksTest {
   }
 
   @Test
-  @Tag(Ci.NIGHTLY)
+  @Tag(Ci.SLOW)
   void aKilledProducerLosesNoEvent() throws Exception {
     producer.stop();
     List<String> ids = new ArrayList<>();

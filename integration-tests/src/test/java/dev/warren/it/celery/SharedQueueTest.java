@@ -12,7 +12,6 @@ import dev.warren.WarrenException.QueueFullException;
 import dev.warren.WarrenException.TaskFailedException;
 import dev.warren.WorkerPool;
 import dev.warren.it.kit.CeleryWorker;
-import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.WorkerProcess;
@@ -24,11 +23,9 @@ import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A queue that Celery has declared in its own way, without arguments. */
-@Tag(Ci.SECOND_PASS)
 class SharedQueueTest {
 
   private static final TaskRef<Integer> ADD = TaskRef.of("t.add", Integer.class);

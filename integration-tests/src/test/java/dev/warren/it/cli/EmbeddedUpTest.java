@@ -20,7 +20,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code ./warren up --embedded} does the main job with only a JDK. */
-@Tag(Ci.MAIN_JOB)
 @Tag(Ci.IN_PROCESS)
 class EmbeddedUpTest {
 

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code ./warren up} keeps a stack alive, and leaves nothing behind. */
-@Tag(Ci.SECOND_PASS)
+@Tag(Ci.SLOW)
 class UpTest {
 
   private final int port = FreePort.next();
@@ -71,7 +71,6 @@ class UpTest {
     }
   }
 
-  @Tag(Ci.NIGHTLY)
   @Test
   void nothingOutlivesALauncherThatIsKilled(@TempDir Path folder) throws IOException {
     Path checkout = StackLauncher.checkout(folder);

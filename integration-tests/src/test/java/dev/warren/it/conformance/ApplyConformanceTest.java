@@ -41,7 +41,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** {@code apply}, {@code apply_async} and {@code AsyncResult}: rows A1 to A12. */
-@Tag(Ci.EACH_PASS)
+@Tag(Ci.EACH_VERSION)
 @Tag(Ci.MAIN_JOB)
 class ApplyConformanceTest {
 

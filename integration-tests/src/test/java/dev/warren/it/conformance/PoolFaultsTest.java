@@ -39,8 +39,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Maps and streams end, and are right, whatever breaks under them. */
-@Tag(Ci.SECOND_PASS)
-@Tag(Ci.NIGHTLY)
+@Tag(Ci.SLOW)
 class PoolFaultsTest {
 
   @AutoClose private static TestBroker broker;

@@ -42,7 +42,7 @@ import org.junit.jupiter.api.Test;
  * to W3 are about pools that own their processes.
  */
 @Tag(Ci.MAIN_JOB)
-@Tag(Ci.EACH_BROKER)
+@Tag(Ci.IN_PROCESS)
 class PoolLifeCycleConformanceTest {
 
   private static final String QUEUE = TestBroker.uniqueName("life");
@@ -299,7 +299,6 @@ class PoolLifeCycleConformanceTest {
   // --- W4 ----------------------------------------------------------------------------------------
 
   @Test
-  @Tag(Ci.RABBITMQ)
   void w4_aWorkerThatIsToldToEndFinishesItsTasksAndTakesNoMore() throws Exception {
     Work work = new Work();
     WorkerPool own = warren.pool(nobodys);

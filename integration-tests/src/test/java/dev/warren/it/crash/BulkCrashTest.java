@@ -24,7 +24,7 @@ import tools.jackson.databind.JsonNode;
  *
  * <p>{@code -Dwarren.bulk.tasks=50000 -Dwarren.bulk.kills=20} makes it long.
  */
-@Tag(Ci.NIGHTLY)
+@Tag(Ci.SLOW)
 class BulkCrashTest {
 
   private static final int TASKS = Integer.getInteger("warren.bulk.tasks", 1_000);

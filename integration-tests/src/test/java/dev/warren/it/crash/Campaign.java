@@ -5,6 +5,7 @@ import dev.warren.it.crash.Faults.Fault;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.ProjectFiles;
 import dev.warren.it.kit.TestPostgres;
+import dev.warren.it.kit.Turn;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
-import java.util.regex.Pattern;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,8 +33,7 @@ import org.jspecify.annotations.Nullable;
 final class Campaign {
 
   private static final int TASKS = Integer.getInteger("warren.crash.tasks", 400);
-  private static final long SEED = Long.getLong("warren.crash.seed", System.currentTimeMillis());
-  private static final @Nullable String FAULTS = System.getProperty("warren.crash.faults");
+  private static final long SEED = Turn.seed("warren.crash.seed");
 
   /** So few that the queue is full now and then. */
   private static final int MAX_LENGTH = 50;
@@ -51,19 +51,26 @@ final class Campaign {
   private final String name;
   private final int producers;
   private final @Nullable TestPostgres database;
-  private final Pattern breaks;
+  private final UnaryOperator<List<String>> choice;
   private final List<String> report = new ArrayList<>();
 
+  /** Injects the faults of this turn. */
+  Campaign(String name, int producers, @Nullable TestPostgres database) {
+    this(name, producers, database, all -> Turn.faults("warren.crash.faults", all, 3));
+  }
+
   /**
-   * @param inShort which faults there are, as a regular expression, unless somebody asks for others
-   *     or for many tasks
+   * @param choice chooses among the names of all faults
    */
-  Campaign(String name, int producers, @Nullable TestPostgres database, String inShort) {
+  Campaign(
+      String name,
+      int producers,
+      @Nullable TestPostgres database,
+      UnaryOperator<List<String>> choice) {
     this.name = name;
     this.producers = producers;
     this.database = database;
-    boolean isShort = System.getProperty("warren.crash.tasks") == null;
-    this.breaks = Pattern.compile(FAULTS != null ? FAULTS : isShort ? inShort : ".*");
+    this.choice = choice;
   }
 
   /** Runs it; fails with what the checker found. */
@@ -98,7 +105,7 @@ final class Campaign {
       throws InterruptedException {
     try (Load load = new Load(history, cluster, journal.file(), SUBMITTERS)) {
       Faults faults = new Faults(cluster, history, load, journal, new Random(SEED));
-      List<Fault> round = faults.matching(breaks);
+      List<Fault> round = faults.choose(choice);
       cluster.start();
       CampaignSchedule schedule = CampaignSchedule.create(cluster, journal.file());
       load.start();

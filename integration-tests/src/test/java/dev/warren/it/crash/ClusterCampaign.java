@@ -4,6 +4,7 @@ import dev.warren.it.crash.ClusterFaults.Fault;
 import dev.warren.it.crash.Event.Kind;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.ProjectFiles;
+import dev.warren.it.kit.Turn;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -14,7 +15,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -30,13 +30,7 @@ final class ClusterCampaign {
 
   private static final int SECONDS = Integer.getInteger("warren.cluster.seconds", 0);
   private static final int TASKS = Integer.getInteger("warren.cluster.tasks", 500);
-  private static final long SEED = Long.getLong("warren.cluster.seed", System.currentTimeMillis());
-
-  /** What a short run breaks. */
-  private static final String IN_SHORT = "node killed";
-
-  private static final Pattern FAULTS =
-      Pattern.compile(System.getProperty("warren.cluster.faults", SECONDS == 0 ? IN_SHORT : ".*"));
+  private static final long SEED = Turn.seed("warren.cluster.seed");
 
   private static final int MAX_LENGTH = 100;
   private static final int CALLERS = 2;
@@ -106,7 +100,7 @@ final class ClusterCampaign {
     awaitMore(callers);
     Map<Long, Use> first = uses(site);
     Map<String, List<Double>> healed = new LinkedHashMap<>();
-    List<Fault> round = faults.matching(FAULTS);
+    List<Fault> round = Turn.faults("warren.cluster.faults", faults.all(), 4);
     do {
       for (Fault fault : round) {
         healed.computeIfAbsent(fault.name(), n -> new ArrayList<>()).add(faults.inject(fault));

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** What callers were told is what happened, on three brokers, whatever is broken. */
-@Tag(Ci.CAMPAIGN)
+@Tag(Ci.SLOW)
 class ClusterCampaignTest {
 
   @Test

@@ -9,8 +9,6 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * What is broken in a cluster, in turn. A fault lasts from the first blow until all is ready again;
@@ -46,38 +44,40 @@ final class ClusterFaults {
   }
 
   /** One thing to break. */
-  record Fault(String name, Breakage breakage) {}
+  record Fault(String name, Breakage breakage) {
+    @Override
+    public String toString() {
+      return name;
+    }
+  }
 
   /** Something that breaks, and heals. */
   interface Breakage {
     void run() throws InterruptedException;
   }
 
-  /** Those whose names match, in turn. */
-  List<Fault> matching(Pattern name) {
-    return Stream.of(
-            new Fault("node killed", this::nodeKilled),
-            new Fault("worker killed", this::workerKilled),
-            new Fault("node cut off", this::nodeCutOff),
-            new Fault("caller killed", callers::killOne),
-            new Fault("node stopped", this::nodeStopped),
-            new Fault("worker stopped", this::workerStopped),
-            new Fault("connections closed", this::connectionsClosed),
-            new Fault("child killed", this::childKilled),
-            new Fault("node frozen", this::nodeFrozen),
-            new Fault("worker frozen", () -> frozen(site.workers().get(0))),
-            new Fault("queue full", this::queueFull),
-            new Fault("producer killed", site::killProducer),
-            new Fault("queue purged", () -> site.onBroker(amqp -> amqp.purge(site.queue()))),
-            new Fault("memory alarm", () -> alarm("set_vm_memory_high_watermark", "0", "0.4")),
-            new Fault("caller frozen", () -> frozen(callers.first())),
-            new Fault("nodes restarted in turn", this::rollingRestart),
-            new Fault("disk alarm", () -> alarm("set_disk_free_limit", "1000GB", "50MB")),
-            new Fault("queue deleted", () -> site.onBroker(amqp -> amqp.delete(site.queue()))),
-            new Fault("reply queues deleted", this::replyQueuesDeleted),
-            new Fault("all nodes killed", this::allNodesKilled))
-        .filter(fault -> name.matcher(fault.name).matches())
-        .toList();
+  List<Fault> all() {
+    return List.of(
+        new Fault("node killed", this::nodeKilled),
+        new Fault("worker killed", this::workerKilled),
+        new Fault("node cut off", this::nodeCutOff),
+        new Fault("caller killed", callers::killOne),
+        new Fault("node stopped", this::nodeStopped),
+        new Fault("worker stopped", this::workerStopped),
+        new Fault("connections closed", this::connectionsClosed),
+        new Fault("child killed", this::childKilled),
+        new Fault("node frozen", this::nodeFrozen),
+        new Fault("worker frozen", () -> frozen(site.workers().get(0))),
+        new Fault("queue full", this::queueFull),
+        new Fault("producer killed", site::killProducer),
+        new Fault("queue purged", () -> site.onBroker(amqp -> amqp.purge(site.queue()))),
+        new Fault("memory alarm", () -> alarm("set_vm_memory_high_watermark", "0", "0.4")),
+        new Fault("caller frozen", () -> frozen(callers.first())),
+        new Fault("nodes restarted in turn", this::rollingRestart),
+        new Fault("disk alarm", () -> alarm("set_disk_free_limit", "1000GB", "50MB")),
+        new Fault("queue deleted", () -> site.onBroker(amqp -> amqp.delete(site.queue()))),
+        new Fault("reply queues deleted", this::replyQueuesDeleted),
+        new Fault("all nodes killed", this::allNodesKilled));
   }
 
   /** Breaks it; returns how many seconds it took until all was ready again. */

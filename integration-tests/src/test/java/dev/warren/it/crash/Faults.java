@@ -1,5 +1,8 @@
 package dev.warren.it.crash;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.warren.engine.FailPoint;
 import dev.warren.it.crash.Event.Kind;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.TestPostgres;
@@ -9,7 +12,8 @@ import java.util.Random;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.regex.Pattern;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,19 +24,10 @@ final class Faults {
 
   /** The places in the producer at which it kills itself, in the order of a task's way. */
   private static final List<String> POINTS =
-      List.of(
-          "S0_BEFORE_COMMIT",
-          "S0_COMMITTED",
-          "S1_RECEIVED",
-          "S1_BEFORE_COMMIT",
-          "S2_COMMITTED",
-          "S3_PUBLISHED",
-          "S4_CONFIRMED",
-          "S4_MARKED",
-          "S11_RECEIVED",
-          "S12_BEFORE_COMMIT",
-          "S12_COMMITTED",
-          "S14_ANSWERING");
+      Stream.of(FailPoint.values())
+          .map(FailPoint::name)
+          .filter(name -> name.matches("S\\d+_.*"))
+          .toList();
 
   /** A place must be passed so often within this time. */
   private static final long REACHED_SECONDS = 90;
@@ -77,18 +72,21 @@ final class Faults {
   }
 
   /**
-   * Those whose names match, in turn. The producer is made ready to die at the first place: to be
-   * called before it starts.
+   * Returns the chosen faults in their order. The producer is made ready to die at the first place:
+   * to be called before it starts.
    */
-  List<Fault> matching(Pattern name) {
+  List<Fault> choose(UnaryOperator<List<String>> choice) {
+    List<String> names =
+        choice.apply(Stream.concat(POINTS.stream(), others().stream().map(Fault::name)).toList());
     List<Fault> all = new ArrayList<>();
-    points = POINTS.stream().filter(name.asMatchPredicate()).toList();
+    points = POINTS.stream().filter(names::contains).toList();
     for (int i = 0; i < points.size(); i++) {
       String point = points.get(i);
       String next = i + 1 < points.size() ? points.get(i + 1) : null;
       all.add(new Fault(point, () -> producerDiesAt(point, next)));
     }
-    others().stream().filter(fault -> name.matcher(fault.name).matches()).forEach(all::add);
+    others().stream().filter(fault -> names.contains(fault.name)).forEach(all::add);
+    assertThat(all).as("the faults of %s", names).hasSameSizeAs(names);
     arm();
     return all;
   }

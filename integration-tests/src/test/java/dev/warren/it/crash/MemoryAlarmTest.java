@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
  * The broker's memory alarm under load: it stops reading from whoever publishes. {@code
  * -Dwarren.alarm.seconds=30} makes it long; how fast the refusals were is printed.
  */
-@Tag(Ci.CAMPAIGN)
+@Tag(Ci.SLOW)
 class MemoryAlarmTest {
 
   private static final Duration ALARM =

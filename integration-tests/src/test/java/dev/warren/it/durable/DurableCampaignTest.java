@@ -16,12 +16,14 @@ import dev.warren.it.kit.ProducerProcess;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.TestPostgres;
 import dev.warren.it.kit.TestServer;
+import dev.warren.it.kit.Turn;
 import dev.warren.it.kit.WorkerProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -40,7 +42,7 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
  * Durable tasks run while workers, children, the engine, the broker and the database fail. {@code
  * -Dwarren.durable.tasks=2000} asks for the long form, with all faults round after round.
  */
-@Tag(Ci.CAMPAIGN)
+@Tag(Ci.SLOW)
 class DurableCampaignTest {
   private static final String QUEUE = "sagas";
   private static final int WANTED = Integer.getInteger("warren.durable.tasks", 0);
@@ -124,32 +126,26 @@ class DurableCampaignTest {
   }
 
   private List<Runnable> faults() {
-    List<Runnable> faults =
-        new ArrayList<>(
-            List.of(
-                () -> {
-                  threads.kill9();
-                  threads = worker("thread", 4).startReady();
-                },
-                () -> broker.ctl("close_all_connections", "a fault")));
-    if (WANTED > 0) {
-      faults.addAll(
-          List.of(
-              () ->
-                  ProcessHandle.of(children.pid())
-                      .orElseThrow()
-                      .descendants()
-                      .forEach(ProcessHandle::destroyForcibly),
-              () -> killEngineAt("STEP_COMMITTED"),
-              () -> freeze(threads),
-              () -> killEngineAt("STEP_BEFORE_COMMIT"),
-              () -> restart(broker),
-              () -> freeze(engine),
-              this::freezeChildren,
-              () -> killEngineAt("S12_BEFORE_COMMIT"),
-              () -> restart(database)));
+    Map<String, Runnable> all = new LinkedHashMap<>();
+    all.put(
+        "worker killed",
+        () -> {
+          threads.kill9();
+          threads = worker("thread", 4).startReady();
+        });
+    all.put("connections closed", () -> broker.ctl("close_all_connections", "a fault"));
+    all.put("children killed", () -> children.signalDescendants("KILL"));
+    for (String point : List.of("STEP_COMMITTED", "STEP_BEFORE_COMMIT", "S12_BEFORE_COMMIT")) {
+      all.put(point, () -> killEngineAt(point));
     }
-    return faults;
+    all.put("worker frozen", () -> freeze(threads));
+    all.put("engine frozen", () -> freeze(engine));
+    all.put("children frozen", this::freezeChildren);
+    all.put("broker killed", () -> restart(broker));
+    all.put("database killed", () -> restart(database));
+    return Turn.faults("warren.durable.faults", List.copyOf(all.keySet()), 3).stream()
+        .map(all::get)
+        .toList();
   }
 
   /** Submits tasks, breaks something while they run, and then sends their signals. */

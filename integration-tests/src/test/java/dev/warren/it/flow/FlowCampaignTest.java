@@ -34,7 +34,7 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
  * and die, and the broker and the database are killed. {@code -Dwarren.crash.rounds=5} repeats the
  * faults.
  */
-@Tag(Ci.CAMPAIGN)
+@Tag(Ci.SLOW)
 class FlowCampaignTest {
 
   private static final int LIMIT = 4;

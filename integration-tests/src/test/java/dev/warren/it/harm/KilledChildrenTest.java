@@ -10,6 +10,7 @@ import dev.warren.WorkerPool;
 import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.TestBroker;
+import dev.warren.it.kit.Turn;
 import dev.warren.it.kit.WorkerProcess;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -29,11 +30,11 @@ import org.junit.jupiter.api.Timeout;
  * Children are killed at random while tasks run: all handles complete, and the pool keeps its size.
  * {@code -Dwarren.children.tasks=5000} makes it long.
  */
-@Tag(Ci.NIGHTLY)
+@Tag(Ci.SLOW)
 class KilledChildrenTest {
 
   private static final int TASKS = Integer.getInteger("warren.children.tasks", 300);
-  private static final long SEED = Long.getLong("warren.children.seed", System.nanoTime());
+  private static final long SEED = Turn.seed("warren.children.seed");
   private static final int SLOTS = 2;
   private static final int TASK_MILLIS = 20;
   private static final long KILL_EVERY_MILLIS = 2_000;

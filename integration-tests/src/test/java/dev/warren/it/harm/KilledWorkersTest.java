@@ -25,8 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A worker is killed while it runs a task, which then starts in another one. Prints how long that
  * takes; {@code -Dwarren.worker.kills=50} for percentiles that mean something.
  */
-@Tag(Ci.SECOND_PASS)
-@Tag(Ci.NIGHTLY)
+@Tag(Ci.SLOW)
 class KilledWorkersTest {
 
   private static final int KILLS = Integer.getInteger("warren.worker.kills", 3);

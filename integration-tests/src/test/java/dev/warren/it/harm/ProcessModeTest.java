@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A worker of two slots with {@code isolation=process}: whatever a task does, it goes on. */
-@Tag(Ci.SECOND_PASS)
+@Tag(Ci.SLOW)
 class ProcessModeTest {
 
   private static final String QUEUE = TestBroker.uniqueName("harm");
@@ -159,7 +159,6 @@ class ProcessModeTest {
   }
 
   /** A JVM that crashes ends with exit code 1, and says why before. */
-  @Tag(Ci.NIGHTLY)
   @Test
   void whyAChildHasCrashedIsInTheDeadLetter() throws Exception {
     AsyncResult<Void> handle = pool.applyAsync(TaskRef.of("harm.signal", Void.class), "SEGV");
@@ -272,7 +271,6 @@ class ProcessModeTest {
     }
   }
 
-  @Tag(Ci.NIGHTLY)
   @Test
   void aTaskMayPrintAsMuchAsItLikes() throws Exception {
     assertThat(pool.applyAsync(TaskRef.of("harm.stdout", Integer.class), 200).get(Deadline.HEALED))

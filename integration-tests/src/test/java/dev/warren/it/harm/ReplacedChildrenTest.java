@@ -21,7 +21,7 @@ import tools.jackson.core.type.TypeReference;
 
 /** A child that has reached one of its limits is replaced; each is prepared once. */
 @Execution(ExecutionMode.CONCURRENT)
-@Tag(Ci.NIGHTLY)
+@Tag(Ci.SLOW)
 class ReplacedChildrenTest {
 
   private static final TaskRef<List<Long>> PREPARED =

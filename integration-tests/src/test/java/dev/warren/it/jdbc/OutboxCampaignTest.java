@@ -26,7 +26,7 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
  * {@code -Dwarren.outbox.transactions=20000} asks for the long form, with all faults round after
  * round.
  */
-@Tag(Ci.CAMPAIGN)
+@Tag(Ci.SLOW)
 class OutboxCampaignTest {
   private static final String QUEUE = "ledger";
   private static final int WANTED = Integer.getInteger("warren.outbox.transactions", 0);

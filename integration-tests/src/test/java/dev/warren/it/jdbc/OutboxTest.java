@@ -290,7 +290,7 @@ class OutboxTest {
     }
   }
 
-  @Tag(Ci.NIGHTLY)
+  @Tag(Ci.SLOW)
   @ParameterizedTest
   @EnumSource
   void aPublishThatHangsHoldsNoLockAndAnotherInstanceTakesOver(UserDatabase database)
@@ -399,7 +399,7 @@ class OutboxTest {
     }
   }
 
-  @Tag(Ci.NIGHTLY)
+  @Tag(Ci.SLOW)
   @Test
   void aBacklogThatIsLargerThanTheHeapDrains() {
     int rows = Ci.count(15_000, 1_000_000);

@@ -17,7 +17,6 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -28,13 +27,13 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The example shop on PostgreSQL, with and without the starters for engine and console. */
+@Tag(Ci.SLOW)
 class ShopTest {
   private static final String STARTERS =
       "warren-(engine|console|producer).*|lit-html.*|hibernate-validator.*|jakarta.validation.*|spring-boot-health.*";
@@ -45,7 +44,6 @@ class ShopTest {
 
   private static final HttpClient STRANGER = HttpClient.newHttpClient();
 
-  @TempDir private static Path folder;
   @AutoClose private static ShopProcess with;
   @AutoClose private static ShopProcess without;
   private static String uri;
@@ -62,24 +60,18 @@ class ShopTest {
     databaseWithout = TestPostgres.shared().newDatabase();
     String user = TestBroker.uniqueName("shop").replace('-', '_');
     jdbc(databaseWith).execute("create user " + user + " password 'shop'");
-    with = start("with", "h2-.*", uri, databaseWith, user);
+    with = start("h2-.*", uri, databaseWith, user);
     without =
-        start(
-            "without",
-            "h2-.*|" + STARTERS,
-            TestBroker.shared().newVirtualHost(),
-            databaseWithout,
-            user);
+        start("h2-.*|" + STARTERS, TestBroker.shared().newVirtualHost(), databaseWithout, user);
     with.awaitReady();
     without.awaitReady();
   }
 
-  private static ShopProcess start(
-      String name, String leftOut, String broker, String url, String user) throws IOException {
+  private static ShopProcess start(String leftOut, String broker, String url, String user)
+      throws IOException {
     jdbc(url)
         .execute("alter database " + url.substring(url.lastIndexOf('/') + 1) + " owner to " + user);
     return ShopProcess.start(
-        folder.resolve(name),
         Pattern.compile(leftOut),
         Map.of(
             "spring.rabbitmq.addresses", broker,
@@ -290,7 +282,6 @@ class ShopTest {
     }
   }
 
-  @Tag(Ci.NIGHTLY)
   @Test
   void aSeparateProducerSharesItsStore() {
     String id = purchase("cocoa");
@@ -323,7 +314,6 @@ class ShopTest {
   void aCustomerFollowsAnOrderInTheBrowser() throws IOException {
     try (ShopProcess shop =
         ShopProcess.start(
-            folder.resolve("alone"),
             Pattern.compile("warren-console.*"),
             Map.of("warren.embedded", "true", "spring.datasource.url", "jdbc:h2:mem:shop"))) {
       shop.awaitReady();

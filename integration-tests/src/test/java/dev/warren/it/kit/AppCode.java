@@ -31,7 +31,7 @@ final class AppCode {
 
   private AppCode() {}
 
-  /** The code of the worker or the producer; the first caller of a build waits some seconds. */
+  /** The code of worker, producer or shop; the first caller of a build waits some seconds. */
   static synchronized ExtractedJar of(AppJar app) {
     if (!KNOWN.containsKey(app)) {
       prepare(app);
@@ -50,7 +50,8 @@ final class AppCode {
       lock.lock();
       ExtractedJar code = ExtractedJar.of(app.file(), apps.resolve(app.name()));
       KNOWN.put(app, code); // the training run asks for it
-      if (!Files.exists(code.archive())) {
+      // Tests choose among the libraries of the shop, so each choice has a ClassArchive.
+      if (app != AppJar.EXAMPLE_SHOP && !Files.exists(code.archive())) {
         train(app, code.archive());
       }
     } catch (IOException e) {

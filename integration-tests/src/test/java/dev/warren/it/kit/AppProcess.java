@@ -13,6 +13,8 @@ import java.util.regex.Pattern;
 /** One of Warren's applications as a JVM of its own; dead when it is closed. */
 public abstract class AppProcess implements AutoCloseable {
 
+  static final String JAVA = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+
   /** A small heap on purpose: what a process takes must be bounded whatever comes in. */
   private static final String HEAP = "-Xmx192m";
 
@@ -23,7 +25,7 @@ public abstract class AppProcess implements AutoCloseable {
 
   AppProcess(String name, List<String> program, Map<String, String> settings) {
     List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.add(JAVA);
     command.addAll(List.of(ShortLivedJvm.options(HEAP)));
     command.addAll(program);
     settings.forEach((property, value) -> command.add("--" + property + "=" + value));
@@ -35,6 +37,7 @@ public abstract class AppProcess implements AutoCloseable {
         .removeIf(
             v -> v.startsWith("WARREN_") || v.startsWith("SPRING_") || v.equals("SERVER_PORT"));
     this.process = LoggedProcess.start(name, builder);
+    ClassCosts.countStart("JVM");
   }
 
   /** The options and the jar of a packaged application. */

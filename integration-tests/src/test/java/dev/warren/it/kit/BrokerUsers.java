@@ -24,7 +24,7 @@ public final class BrokerUsers implements AutoCloseable {
   private static final Path FILE = ProjectFiles.module("compose/broker-permissions.json");
   private static final String PASSWORD = "their-password";
 
-  /** Users outlast their virtual host, and a class that has failed runs again on its broker. */
+  /** Users outlast their virtual host, and several classes use one broker. */
   private static final Set<Account> MADE = ConcurrentHashMap.newKeySet();
 
   private record Account(TestBroker broker, String name) {}
@@ -42,18 +42,16 @@ public final class BrokerUsers implements AutoCloseable {
   public static BrokerUsers on(TestBroker broker) {
     BrokerUsers users = new BrokerUsers(broker);
     JsonNode definitions = new JsonMapper().readTree(FILE.toFile());
-    broker.ctl("add_vhost", users.virtualHost);
+    broker.addVirtualHost(users.virtualHost);
     for (JsonNode user : definitions.required("users")) {
       Account account = new Account(broker, text(user, "name"));
       if (!MADE.contains(account)) {
-        broker.ctl("add_user", account.name(), PASSWORD);
+        broker.addAccount(account.name(), PASSWORD);
         MADE.add(account);
       }
     }
     for (JsonNode granted : definitions.required("permissions")) {
-      broker.ctl(
-          "set_permissions",
-          "-p",
+      broker.grant(
           users.virtualHost,
           text(granted, "user"),
           text(granted, "configure"),
@@ -112,7 +110,7 @@ public final class BrokerUsers implements AutoCloseable {
   /** Removes the virtual host, with all that is in it. */
   @Override
   public void close() {
-    broker.ctl("delete_vhost", virtualHost);
+    broker.deleteVirtualHost(virtualHost);
     try {
       for (AmqpProxy proxy : proxies.values()) {
         proxy.close();

@@ -1,52 +1,36 @@
 package dev.warren.it.kit;
 
 /**
- * Tags that say where a test runs. CI makes two passes: JDK 17 with the newest RabbitMQ, and JDK 25
- * with the oldest. A test without a tag runs in the first pass, and with {@code ./warren test
- * --all}.
+ * Tags that say where an integration test runs. A test without one runs in each {@code .ci/run}, on
+ * JDK 17 and the newest RabbitMQ.
  */
 public final class Ci {
 
-  /**
-   * Runs with a plain {@code ./warren test}. It is quick, and needs nothing but a JDK and a broker.
-   */
+  /** Runs with a plain {@code ./warren test}. It is quick, and needs only a JDK and a broker. */
   public static final String MAIN_JOB = "main-job";
 
   /**
-   * Needs no RabbitMQ, so the first pass runs it on the broker in the tests' JVM. {@code ./warren
-   * test} does the same on a machine without RabbitMQ.
+   * Needs no RabbitMQ, so CI runs it on the broker in the tests' JVM. With {@link #MAIN_JOB} or
+   * {@link #EACH_VERSION}, it runs on RabbitMQ as well.
    */
   public static final String IN_PROCESS = "in-process";
 
   /**
-   * As {@link #IN_PROCESS}, and on RabbitMQ as well, so that the two brokers do not drift apart.
+   * Depends on the JDK or the broker, so one share repeats it on JDK 25 and the oldest RabbitMQ.
    */
-  public static final String EACH_BROKER = "each-broker";
-
-  /** Marks a test of such a class that does need RabbitMQ, and stays on it. */
-  public static final String RABBITMQ = "rabbitmq";
-
-  /** Runs in the second pass only. */
-  public static final String SECOND_PASS = "second-pass";
-
-  /** Runs in both passes, because it depends on the JDK or on the broker's version. */
-  public static final String EACH_PASS = "each-pass";
-
-  /** Runs after the other classes, two at a time, and gets no second try; first pass. */
-  public static final String CAMPAIGN = "campaign";
+  public static final String EACH_VERSION = "each-version";
 
   /**
-   * Proves at greater cost, or with other faults, what a cheaper test of the same run proves; or
-   * takes minutes for a rare fault of direct tasks or of queues of items. {@code .ci/run} leaves it
-   * out. {@code ./warren test --all} and each nightly run include it.
+   * Runs only in the share that {@code .ci/tiers} gives its package. On a unit test, this tag only
+   * keeps it out of a plain {@code ./warren test}.
    */
-  public static final String NIGHTLY = "nightly";
+  public static final String SLOW = "slow";
 
   private Ci() {}
 
   /**
    * How often a test repeats something. {@code .ci/run} asks for the short form, with {@code
-   * -Dwarren.test.short}. {@code ./warren test --all} and each nightly run use the full one.
+   * -Dwarren.test.short}. {@code ./warren test --all} uses the full one.
    */
   public static int count(int inShort, int inFull) {
     return Boolean.getBoolean("warren.test.short") ? inShort : inFull;

@@ -14,10 +14,10 @@ import org.jspecify.annotations.Nullable;
 public final class Deadline {
 
   /** For a Java application to start, on a busy machine with two cores. */
-  public static final Duration APP_START = Duration.ofSeconds(240);
+  public static final Duration APP_START = Duration.ofSeconds(120);
 
   /** For a RabbitMQ to start. */
-  public static final Duration BROKER_START = Duration.ofSeconds(240);
+  public static final Duration BROKER_START = Duration.ofSeconds(120);
 
   /** For an application to stop. */
   public static final Duration APP_STOP = Duration.ofSeconds(60);

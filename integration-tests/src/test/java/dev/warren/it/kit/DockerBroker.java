@@ -43,6 +43,7 @@ final class DockerBroker implements TestBroker {
 
   /** The first start: makes the container. */
   void launch() {
+    ClassCosts.countStart("broker");
     container.start();
   }
 
@@ -53,6 +54,7 @@ final class DockerBroker implements TestBroker {
 
   @Override
   public String ctl(String... arguments) {
+    ClassCosts.countStart("rabbitmqctl");
     String[] command = new String[arguments.length + 2];
     command[0] = "rabbitmqctl";
     command[1] = "--quiet";
@@ -79,6 +81,7 @@ final class DockerBroker implements TestBroker {
 
   @Override
   public void start() {
+    ClassCosts.countStart("broker");
     docker.startContainerCmd(container.getContainerId()).exec();
     Deadline.await("broker answers on port " + port, Deadline.BROKER_START, this::answers);
   }

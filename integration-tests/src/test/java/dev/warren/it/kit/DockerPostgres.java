@@ -41,6 +41,7 @@ final class DockerPostgres implements TestPostgres {
 
   /** Not before it is set up: until then it does not listen on the network. */
   private void awaitAnswers() {
+    ClassCosts.countStart("PostgreSQL");
     Deadline.await("PostgreSQL answers on port " + port, Deadline.BROKER_START, this::answers);
   }
 

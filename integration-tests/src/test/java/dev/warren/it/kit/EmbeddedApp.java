@@ -44,6 +44,7 @@ public abstract class EmbeddedApp implements AutoCloseable {
 
   EmbeddedApp(String name, Supplier<ConfigurableApplicationContext> start) {
     this.name = name;
+    ClassCosts.countStart(getClass().getSimpleName());
     LOG.set(log);
     try {
       this.context = start.get();

@@ -2,6 +2,7 @@ package dev.warren.it.kit;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -26,6 +27,7 @@ final class LocalBroker implements TestBroker {
 
   private static final int CTL_SECONDS = 60;
   private static final String STARTED = "Server startup complete";
+  private static final String EVALUATED = "{ok,";
   private static final String LAUNCHER = System.getProperty("warren.test.rabbitmq-server", "");
 
   private final Path home = launcherHome();
@@ -203,6 +205,7 @@ final class LocalBroker implements TestBroker {
 
   /** Starts it, and does not wait: a node of a cluster may need the others before it is ready. */
   void launch() {
+    ClassCosts.countStart("broker");
     node =
         LoggedProcess.start(
             "broker", environment(new ProcessBuilder(home.resolve("rabbitmq-server").toString())));
@@ -223,6 +226,45 @@ final class LocalBroker implements TestBroker {
     command.add(home.resolve("rabbitmqctl").toString());
     command.add("--quiet");
     command.addAll(List.of(arguments));
+    ClassCosts.countStart("rabbitmqctl");
+    return run(command, "");
+  }
+
+  @Override
+  public String eval(String expressions) {
+    Path erlCall = erlCall();
+    if (!Files.isExecutable(erlCall)) {
+      return TestBroker.super.eval(expressions);
+    }
+    String answer =
+        run(
+                List.of(
+                    erlCall.toString(),
+                    "-address",
+                    "127.0.0.1:" + distributionPort,
+                    "-c",
+                    distribution.cookie(),
+                    "-h",
+                    TestBroker.uniqueName("kit"),
+                    "-e"),
+                expressions + ".\n")
+            .strip();
+    if (!answer.startsWith(EVALUATED)) {
+      throw new IllegalStateException(expressions + ": " + answer);
+    }
+    return answer.substring(EVALUATED.length(), answer.length() - 1).strip();
+  }
+
+  /** Finds Erlang's small client, which packages keep beside {@code erl} but off the path. */
+  private static Path erlCall() {
+    try {
+      return Path.of(onPath("erl")).toRealPath().resolveSibling("erl_call");
+    } catch (IOException noErlangOnThePath) {
+      return Path.of(onPath("erl_call"));
+    }
+  }
+
+  private String run(List<String> command, String input) {
     try {
       Path output = Files.createTempFile(base, "ctl", ".out");
       Process process =
@@ -230,6 +272,9 @@ final class LocalBroker implements TestBroker {
               .redirectErrorStream(true)
               .redirectOutput(output.toFile())
               .start();
+      try (Writer in = process.outputWriter()) {
+        in.write(input);
+      }
       boolean ended = process.waitFor(CTL_SECONDS, TimeUnit.SECONDS);
       String text = Files.readString(output);
       if (!ended || process.exitValue() != 0) {

@@ -11,15 +11,14 @@ final class LocalCluster implements TestCluster {
 
   private LocalCluster() {
     for (int i = 0; i < SIZE; i++) {
-      nodes.add(new LocalBroker(distribution, name(i), configuration()));
+      nodes.add(new LocalBroker(distribution, name(i), configuration(i)));
     }
   }
 
   static TestCluster started() {
     LocalCluster cluster = new LocalCluster();
     try {
-      cluster.nodes.get(0).start(); // the others join it
-      cluster.start(cluster.nodes.subList(1, SIZE));
+      cluster.nodes.forEach(LocalBroker::start); // one joins at a time
       cluster.awaitWhole();
     } catch (RuntimeException | Error e) {
       cluster.close();
@@ -32,14 +31,17 @@ final class LocalCluster implements TestCluster {
     return "warren-" + (node + 1) + "@localhost";
   }
 
-  private static String configuration() {
-    StringBuilder lines =
-        new StringBuilder("cluster_partition_handling = pause_minority\n")
-            .append("cluster_formation.peer_discovery_backend = classic_config\n");
-    for (int i = 0; i < SIZE; i++) {
-      lines.append("cluster_formation.classic_config.nodes.%d = %s%n".formatted(i + 1, name(i)));
-    }
-    return lines.toString();
+  /** The first node knows no peers, or RabbitMQ 4 would search for them thirty times. */
+  private static String configuration(int node) {
+    String partitions = "cluster_partition_handling = pause_minority\n";
+    String peers =
+        """
+        cluster_formation.peer_discovery_backend = classic_config
+        cluster_formation.classic_config.nodes.1 = %s
+        cluster_formation.classic_config.nodes.2 = %s
+        """
+            .formatted(name(0), name(node));
+    return node == 0 ? partitions : partitions + peers;
   }
 
   @Override

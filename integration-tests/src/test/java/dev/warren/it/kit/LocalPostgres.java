@@ -137,6 +137,7 @@ final class LocalPostgres implements TestPostgres {
 
   @Override
   public void start() {
+    ClassCosts.countStart("PostgreSQL");
     String number = String.valueOf(port);
     LoggedProcess started =
         LoggedProcess.start(

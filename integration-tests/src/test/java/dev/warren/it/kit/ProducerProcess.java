@@ -56,13 +56,15 @@ public final class ProducerProcess extends AppProcess implements TestProducer {
 
     private final int port = FreePort.next();
     private final int managementPort = FreePort.next();
+    private final Path ownData =
+        LoggedProcess.folder().resolve(TestBroker.uniqueName("producer-data"));
     private String failAt = "";
 
     private Spec(String uri) {
       super(uri);
       set("server.port", port);
       set("management.server.port", managementPort);
-      data(LoggedProcess.folder().resolve(TestBroker.uniqueName("producer-data")));
+      data(ownData);
     }
 
     /** Keeps its H2 files in a folder; one of its own unless set otherwise. */
@@ -92,6 +94,14 @@ public final class ProducerProcess extends AppProcess implements TestProducer {
       return this;
     }
 
+    /** Spares the producer its migration, unless the test has chosen a folder or a database. */
+    private void prepareStore() {
+      if (settings.containsValue(ownData.toString())
+          && settings.keySet().stream().noneMatch(name -> name.startsWith("spring.datasource."))) {
+        MigratedStore.copyTo(ownData);
+      }
+    }
+
     private List<String> program() {
       List<String> program = new ArrayList<>(jvmOptions);
       program.add("-Dwarren.fail-at=" + failAt);
@@ -101,6 +111,7 @@ public final class ProducerProcess extends AppProcess implements TestProducer {
 
     @Override
     public ProducerProcess start() {
+      prepareStore();
       return new ProducerProcess(this);
     }
 
@@ -117,6 +128,7 @@ public final class ProducerProcess extends AppProcess implements TestProducer {
 
     @Override
     public EmbeddedProducer startEmbedded() {
+      prepareStore();
       return EmbeddedApp.ready(new EmbeddedProducer(Endpoints.on(port, managementPort), settings));
     }
 

@@ -1,21 +1,20 @@
 package dev.warren.it.kit;
 
-import java.io.File;
 import java.io.IOException;
-import java.nio.file.FileSystem;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The example shop, with those of its libraries that a test chooses. */
 public final class ShopProcess extends AppProcess {
   private static final Pattern STARTED = Pattern.compile("Started \\w+Application");
+  private static final Map<List<String>, ClassArchive> ARCHIVES = new ConcurrentHashMap<>();
 
   private final Rest rest;
 
@@ -27,58 +26,45 @@ public final class ShopProcess extends AppProcess {
   /**
    * Starts it on a free port, and does not wait.
    *
-   * @param folder takes its libraries
    * @param leftOut matches the names of the libraries that it lacks
    */
-  public static ShopProcess start(Path folder, Pattern leftOut, Map<String, String> settings)
+  public static ShopProcess start(Pattern leftOut, Map<String, String> settings)
       throws IOException {
     return start(
-        "examples/shop/target/classes",
-        "com.example.shop.ShopApplication",
-        folder,
-        leftOut,
-        settings);
+        "examples/shop/target/classes", "com.example.shop.ShopApplication", leftOut, settings);
   }
 
   /** As above, for an application of these tests that has the shop's libraries. */
   public static ShopProcess start(
-      Class<?> main,
-      Path folder,
-      Pattern leftOut,
-      Map<String, String> settings,
-      String... jvmOptions)
+      Class<?> main, Pattern leftOut, Map<String, String> settings, String... jvmOptions)
       throws IOException {
     return start(
-        "integration-tests/target/test-classes",
-        main.getName(),
-        folder,
-        leftOut,
-        settings,
-        jvmOptions);
+        "integration-tests/target/test-classes", main.getName(), leftOut, settings, jvmOptions);
   }
 
   private static ShopProcess start(
       String classes,
       String main,
-      Path folder,
       Pattern leftOut,
       Map<String, String> settings,
       String... jvmOptions)
       throws IOException {
-    try (FileSystem jar = FileSystems.newFileSystem(AppJar.EXAMPLE_SHOP.file());
-        Stream<Path> libraries = Files.list(jar.getPath("BOOT-INF/lib"))) {
-      for (Path library : libraries.toList()) {
-        String name = library.getFileName().toString();
-        if (!leftOut.matcher(name).matches() && !Files.exists(folder.resolve(name))) {
-          Files.copy(library, Files.createDirectories(folder).resolve(name));
-        }
-      }
+    List<String> jars;
+    try (Stream<Path> libraries =
+        Files.list(AppCode.of(AppJar.EXAMPLE_SHOP).jar().resolveSibling("lib"))) {
+      jars =
+          libraries
+              .filter(jar -> !leftOut.matcher(jar.getFileName().toString()).matches())
+              .map(Path::toString)
+              .sorted()
+              .toList();
     }
     Map<String, String> all = new HashMap<>(settings);
     all.put("server.port", String.valueOf(FreePort.next()));
-    String classPath = ProjectFiles.module(classes) + File.pathSeparator + folder.resolve("*");
     List<String> program = new ArrayList<>(List.of(jvmOptions));
-    program.addAll(List.of("-cp", classPath, main));
+    program.addAll(
+        ARCHIVES.computeIfAbsent(jars, ClassArchive::new).jvmOptions(ProjectFiles.module(classes)));
+    program.add(main);
     return new ShopProcess(program, all);
   }
 

@@ -32,7 +32,7 @@ public final class StackLauncher implements AutoCloseable {
   /** Starts a stack and does not wait. */
   public static StackLauncher start(Path checkout, String... options) {
     List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.add(AppProcess.JAVA);
     command.add("-Dwarren.checkout=" + checkout);
     command.addAll(List.of("-jar", AppJar.CLI.file().toString(), "up"));
     command.addAll(List.of(options));

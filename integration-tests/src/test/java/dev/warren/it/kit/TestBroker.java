@@ -1,6 +1,8 @@
 package dev.warren.it.kit;
 
 import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A real RabbitMQ: a container where a Docker engine answers, else a private node of the {@code
@@ -55,6 +57,14 @@ public interface TestBroker extends TestServer {
   /** Runs {@code rabbitmqctl} on the node and returns what it printed; throws if it fails. */
   String ctl(String... arguments);
 
+  /**
+   * Evaluates Erlang expressions on the node, and returns the last value; throws if one fails. On a
+   * private node this takes milliseconds, where {@link #ctl} takes a second of processor time.
+   */
+  default String eval(String expressions) {
+    return ctl("eval", expressions + ".").strip();
+  }
+
   /** Where to connect to, in the default virtual host. */
   default String uri() {
     return uri(USER, PASSWORD);
@@ -67,8 +77,37 @@ public interface TestBroker extends TestServer {
 
   /** Makes a user who may do everything in the default virtual host. */
   default void addUser(String user, String password) {
-    ctl("add_user", user, password);
-    ctl("set_permissions", "-p", "/", user, ".*", ".*", ".*");
+    addAccount(user, password);
+    grant("/", user, ".*", ".*", ".*");
+  }
+
+  /** Makes a user without permissions. */
+  default void addAccount(String user, String password) {
+    administer("rabbit_auth_backend_internal:add_user", user, password);
+  }
+
+  /** Sets a user's permissions in a virtual host, as regular expressions. */
+  default void grant(String virtualHost, String user, String configure, String write, String read) {
+    administer(
+        "rabbit_auth_backend_internal:set_permissions", user, virtualHost, configure, write, read);
+  }
+
+  /** Makes a virtual host in which nobody has permissions. */
+  default void addVirtualHost(String name) {
+    administer("rabbit_vhost:add", name);
+  }
+
+  /** Deletes a virtual host with its queues. */
+  default void deleteVirtualHost(String name) {
+    administer("rabbit_vhost:delete", name);
+  }
+
+  /** Calls one of the functions behind {@code rabbitmqctl}, which take the acting user last. */
+  private void administer(String function, String... arguments) {
+    eval(
+        Stream.concat(Stream.of(arguments), Stream.of(USER))
+            .map(text -> "<<\"" + text.replace("\\", "\\\\") + "\">>")
+            .collect(Collectors.joining(", ", "ok = " + function + "(", ")")));
   }
 
   /**
@@ -77,18 +116,21 @@ public interface TestBroker extends TestServer {
    */
   default String newVirtualHost() {
     String name = uniqueName("vhost");
-    ctl("add_vhost", name);
-    ctl("set_permissions", "-p", name, USER, ".*", ".*", ".*");
+    addVirtualHost(name);
+    grant(name, USER, ".*", ".*", ".*");
     return uri() + "/" + name;
   }
 
   /** Messages of a queue, unacknowledged ones included; 0 if there is no such queue. */
   default long messages(String virtualHost, String queue) {
-    return ctl("list_queues", "-p", virtualHost, "name", "messages")
-        .lines()
-        .filter(line -> line.startsWith(queue + "\t"))
-        .mapToLong(line -> Long.parseLong(line.substring(queue.length() + 1).strip()))
-        .sum();
+    return Long.parseLong(
+        eval(
+            """
+        case rabbit_amqqueue:lookup(rabbit_misc:r(<<"%s">>, queue, <<"%s">>)) of
+          {ok, Queue} -> proplists:get_value(messages, rabbit_amqqueue:info(Queue, [messages]));
+          {error, not_found} -> 0
+        end"""
+                .formatted(virtualHost, queue)));
   }
 
   /** Stops and starts the node. */

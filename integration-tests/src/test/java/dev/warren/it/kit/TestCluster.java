@@ -46,7 +46,7 @@ public interface TestCluster extends TestServers.Closable {
             .filter(other -> other != node)
             .mapToObj(other -> expression.formatted(nodeName(other)))
             .collect(Collectors.joining(", "));
-    nodes().get(node).ctl("eval", all + ".");
+    nodes().get(node).eval(all);
   }
 
   /** Where to connect to: the nodes' addresses, in turn. */
@@ -86,7 +86,7 @@ public interface TestCluster extends TestServers.Closable {
    * wait for one that is cut off.
    */
   static int others(TestBroker node) {
-    return Integer.parseInt(node.ctl("eval", "length(nodes()).").strip());
+    return Integer.parseInt(node.eval("length(nodes())"));
   }
 
   @Override

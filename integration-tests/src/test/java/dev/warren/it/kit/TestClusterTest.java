@@ -9,7 +9,7 @@ import org.junit.jupiter.api.TestInstance;
 
 /** The kit's own cluster can be cut and comes together again. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag(Ci.NIGHTLY)
+@Tag(Ci.SLOW)
 class TestClusterTest {
 
   private final TestCluster cluster = TestCluster.own();

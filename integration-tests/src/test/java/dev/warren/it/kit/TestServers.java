@@ -97,10 +97,6 @@ final class TestServers<T extends TestServers.Closable> {
     return server;
   }
 
-  synchronized boolean isShared(@Nullable Object server) {
-    return server == shared;
-  }
-
   T own() {
     return own(inDocker, locally);
   }

@@ -35,7 +35,7 @@ import tools.jackson.databind.JsonNode;
  * Money is conserved under time limits, cancels, a freeze and three releases, one of them broken.
  * {@code -Dwarren.ledger.transfers} sets how many transfers each release begins.
  */
-@Tag(Ci.CAMPAIGN)
+@Tag(Ci.SLOW)
 class LedgerCampaignTest {
   private static final int OF_A_RELEASE = Integer.getInteger("warren.ledger.transfers", 12);
 

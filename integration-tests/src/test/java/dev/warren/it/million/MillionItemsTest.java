@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * A client's memory does not grow with the number of items. Short here; all of the million with
  * {@code -Dwarren.test.items=1000000}, which prints the figures.
  */
-@Tag(Ci.SECOND_PASS)
+@Tag(Ci.SLOW)
 class MillionItemsTest {
 
   private static final int ITEMS = Integer.getInteger("warren.test.items", 20_000);

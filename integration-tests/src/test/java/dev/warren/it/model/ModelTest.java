@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.TestPostgres;
+import dev.warren.it.kit.Turn;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -22,19 +23,17 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Runs the programs of many seeds side by side. For each rule that they break, it shrinks one
- * program and reports it. CONTRIBUTING.md names the properties.
+ * program and reports it. docs/explanation/campaigns.md names the properties.
  */
-@Tag(Ci.CAMPAIGN)
 @Timeout(value = 6, unit = TimeUnit.HOURS)
 class ModelTest {
-  private static final long FIRST_SEED = Long.getLong("warren.model.seed", 1);
+  private static final long FIRST_SEED = Turn.seed("warren.model.seed");
   private static final int SEEDS = Integer.getInteger("warren.model.seeds", Ci.count(250, 1_000));
   private static final Duration PATIENCE =
       Duration.ofSeconds(Long.getLong("warren.model.patience", Deadline.HEALED.toSeconds()));

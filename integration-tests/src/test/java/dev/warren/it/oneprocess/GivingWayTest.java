@@ -9,18 +9,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.warren.TaskId;
 import dev.warren.WarrenException.EngineUnavailableException;
 import dev.warren.engine.result.ResultConsumer;
-import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.TestPostgres;
 import java.time.Duration;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Two applications with engines share a store, and the first engine alone loses the database. */
-@Tag(Ci.RABBITMQ)
 class GivingWayTest {
   private final String uri = TestBroker.shared().newVirtualHost();
   private final String url = TestPostgres.shared().newDatabase();

@@ -9,6 +9,7 @@ import dev.warren.it.kit.Rest;
 import dev.warren.it.kit.ShopProcess;
 import dev.warren.it.kit.TaskApi;
 import dev.warren.it.kit.TestPostgres;
+import dev.warren.it.kit.Turn;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -28,7 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 /** An application with its broker in the process is killed and frozen, and loses no stored task. */
-@Tag(Ci.CAMPAIGN)
+@Tag(Ci.SLOW)
 @Timeout(value = 30, unit = TimeUnit.MINUTES)
 class OneProcessCrashTest {
   private static final Pattern LEFT_OUT =
@@ -36,8 +37,6 @@ class OneProcessCrashTest {
           "spring-security-config.*|spring-boot.*-(security|hibernate|jpa|flyway)-.*|spring-data.*|spring-boot-data.*|hibernate-core.*");
   private static final String API = "/warren/api/v1";
   private static final String TASKS = API + "/tasks";
-  private static final List<FailPoint> IN_SHORT =
-      List.of(FailPoint.INTAKE_COMMITTED, FailPoint.S12_BEFORE_COMMIT);
 
   @TempDir private Path folder;
   private final Map<String, String> settings = new HashMap<>();
@@ -69,8 +68,7 @@ class OneProcessCrashTest {
   }
 
   private ShopProcess launch(String... jvmOptions) throws IOException {
-    return ShopProcess.start(
-        ChoresApplication.class, folder.resolve("lib"), LEFT_OUT, settings, jvmOptions);
+    return ShopProcess.start(ChoresApplication.class, LEFT_OUT, settings, jvmOptions);
   }
 
   private ShopProcess start() throws IOException {
@@ -84,8 +82,8 @@ class OneProcessCrashTest {
   void whereverItIsKilledEachAcceptedTaskSucceedsAndHasItsEffectOnce(String database)
       throws Exception {
     use(database);
-    List<FailPoint> points = Ci.count(0, 1) == 0 ? IN_SHORT : List.of(FailPoint.values());
-    for (FailPoint point : points) {
+    for (FailPoint point :
+        Turn.faults("warren.one-process.faults", List.of(FailPoint.values()), 4)) {
       int hit = point.name().matches("S0_.*|BULK_.*") ? 1 : 12;
       try (ShopProcess application = launch("-Dwarren.fail-at=" + point + ":" + hit)) {
         loadUntilDead(application, point);

@@ -26,7 +26,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** An application whose broker is in its own process. */
-@Tag(Ci.MAIN_JOB)
 @Tag(Ci.IN_PROCESS)
 class OneProcessTest {
   private final String database = Instance.newH2();

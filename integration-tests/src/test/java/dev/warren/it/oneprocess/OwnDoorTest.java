@@ -9,18 +9,15 @@ import dev.warren.StoredTasks;
 import dev.warren.TaskId;
 import dev.warren.WarrenException.TaskRefusedException;
 import dev.warren.engine.intake.IntakeConsumers;
-import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.PlainAmqp;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.rabbit.OwnEngine;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** An application on RabbitMQ that has an engine of its own. */
-@Tag(Ci.RABBITMQ)
 class OwnDoorTest {
   private final String uri = TestBroker.shared().newVirtualHost();
   @AutoClose private final Instance one = new Instance(Instance.newH2()).onRabbit(uri).start();

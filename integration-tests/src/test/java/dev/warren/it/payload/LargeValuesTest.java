@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import software.amazon.awssdk.services.s3.S3Client;
 
 @SuppressWarnings("try") // a worker only has to run
+@Tag(Ci.SLOW)
 class LargeValuesTest {
 
   /** The heap that the docs state, for the caller and for the worker. */
@@ -83,7 +84,6 @@ class LargeValuesTest {
     }
   }
 
-  @Tag(Ci.NIGHTLY)
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void aHundredMegabytesGoThereAndBackWithinTheStatedHeap(boolean inS3, @TempDir Path folder) {

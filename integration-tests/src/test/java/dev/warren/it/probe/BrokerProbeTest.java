@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.TaskRef;
 import dev.warren.Warren;
-import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.CommandLine;
 import dev.warren.it.kit.EmbeddedProducer;
 import dev.warren.it.kit.ProducerProcess;
@@ -20,11 +19,9 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Its worker is one without Spring's application context. */
-@Tag(Ci.MAIN_JOB)
 class BrokerProbeTest extends ProbeContract {
 
   private final String uri = TestBroker.shared().newVirtualHost();

@@ -5,7 +5,6 @@ import dev.warren.test.WarrenProbe;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 
-@Tag(Ci.MAIN_JOB)
 @Tag(Ci.IN_PROCESS)
 class MemoryProbeTest extends ProbeContract {
 

@@ -3,6 +3,7 @@ package dev.warren.it.released;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.ProjectFiles;
 import japicmp.cmp.JApiCmpArchive;
 import japicmp.cmp.JarArchiveComparator;
@@ -24,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.spi.ToolProvider;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -32,6 +34,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * A program that was written against a release compiles and links today, as japicmp judges it. The
  * release's side is compiled from Git's history.
  */
+@Tag(Ci.SLOW)
 class ReleasedJavaApiTest {
 
   /** The packages that programs may use, without those below them. All others are internal. */

@@ -16,7 +16,6 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The OpenAPI document only grows. */
-@Tag(Ci.MAIN_JOB)
 @Tag(Ci.IN_PROCESS)
 class ReleasedRestApiTest {
 

@@ -123,8 +123,8 @@ class TaskEventsTest {
   void tasksGoOnWhereEventsAreNotAllowed() throws Exception {
     TestBroker broker = TestBroker.shared();
     String user = TestBroker.uniqueName("mute");
-    broker.ctl("add_user", user, "silence");
-    broker.ctl("set_permissions", "-p", "/", user, "^(?!celeryev).*$", "^(?!celeryev).*$", ".*");
+    broker.addAccount(user, "silence");
+    broker.grant("/", user, "^(?!celeryev).*$", "^(?!celeryev).*$", ".*");
     try (EmbeddedWorker worker =
             spec(broker.uri(user, "silence")).set("warren.worker.events", true).startEmbedded();
         Warren warren = Warren.connect(broker.uri())) {

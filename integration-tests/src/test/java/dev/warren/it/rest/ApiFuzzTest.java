@@ -8,6 +8,7 @@ import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.EmbeddedProducer;
 import dev.warren.it.kit.PlainAmqp;
 import dev.warren.it.kit.TestBroker;
+import dev.warren.it.kit.Turn;
 import dev.warren.it.kit.WorkerProcess;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -40,7 +41,7 @@ class ApiFuzzTest {
 
   private static final int REQUESTS =
       Integer.getInteger("warren.fuzz.requests", Ci.count(600, 2_000));
-  private static final long SEED = Long.getLong("warren.fuzz.seed", 1);
+  private static final long SEED = Turn.seed("warren.fuzz.seed");
   private static final String QUEUE = TestBroker.uniqueName("fuzz");
   private static final Duration TIMEOUT = Duration.ofSeconds(40);
 

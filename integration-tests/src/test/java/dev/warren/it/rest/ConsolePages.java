@@ -5,7 +5,6 @@ import static org.openqa.selenium.Keys.ESCAPE;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.it.kit.Browser;
-import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.PlainAmqp;
 import dev.warren.it.kit.ProducerProcess;
@@ -27,7 +26,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -247,13 +245,11 @@ abstract class ConsolePages {
   }
 
   @Test
-  @Tag(Ci.NIGHTLY)
   void everyPageIsAccessibleInTheOtherThemes() {
     assertEveryPage("dark", "light");
   }
 
   @Test
-  @Tag(Ci.NIGHTLY)
   void everyDeepLinkOutlivesAReloadWithAContextPathAndBehindAPrefixProxy() throws IOException {
     try (PrefixProxy proxy = new PrefixProxy(address)) {
       for (String root : List.of(address, proxy.address())) {

@@ -8,6 +8,7 @@ import static org.openqa.selenium.Keys.TAB;
 import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.TaskRef;
 import dev.warren.Warren;
+import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.PlainAmqp;
 import dev.warren.it.kit.TestBroker;
@@ -16,9 +17,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What an operator does in the console, in a real browser. */
+@Tag(Ci.SLOW)
 class ConsoleTest extends ConsolePages {
 
   @Test

@@ -83,7 +83,7 @@ class GroupsTest {
     journal = Journal.in(folder);
   }
 
-  @Tag(Ci.NIGHTLY)
+  @Tag(Ci.SLOW)
   @Test
   void aHundredThousandItemsInOneRequestGiveTheirResultsInOrder() throws Exception {
     int count = 100_000;

@@ -2,6 +2,7 @@ package dev.warren.it.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.EmbeddedProducer;
 import dev.warren.it.kit.EmbeddedWorker;
@@ -13,10 +14,12 @@ import dev.warren.it.kit.TestProducer;
 import dev.warren.it.kit.WorkerProcess;
 import java.time.Instant;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
 /** A pause outlives every process that knows of it. */
+@Tag(Ci.SLOW)
 class PauseTest {
 
   private static final String QUEUE = "tasks";

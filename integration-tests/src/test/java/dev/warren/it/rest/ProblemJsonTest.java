@@ -18,7 +18,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Whatever is wrong with a request, and whoever finds it first (the container, a filter, Spring, a
  * controller), the answer is a problem document, on both ports.
  */
-@Tag(Ci.MAIN_JOB)
 @Tag(Ci.IN_PROCESS)
 class ProblemJsonTest {
 

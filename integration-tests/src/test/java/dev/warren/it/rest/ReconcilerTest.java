@@ -6,7 +6,6 @@ import dev.warren.TaskRef;
 import dev.warren.Warren;
 import dev.warren.it.journal.Journal;
 import dev.warren.it.journal.JournalWorker;
-import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.EmbeddedProducer;
 import dev.warren.it.kit.EmbeddedWorker;
@@ -22,7 +21,6 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,7 +30,6 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /** Tasks that the broker had, and lost, are published again: 202 is kept. */
 @Execution(ExecutionMode.CONCURRENT)
 @ExtendWith(ShortWaits.class)
-@Tag(Ci.MAIN_JOB)
 class ReconcilerTest {
 
   /** A lost task is found some 10 s after its queue is empty. */

@@ -23,8 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tasks with an earliest start, while the broker stops and starts. */
-@Tag(Ci.SECOND_PASS)
-@Tag(Ci.NIGHTLY)
+@Tag(Ci.SLOW)
 class DelaysAcrossRestartsTest {
 
   private static final TaskRef<Long> NOW = TaskRef.of("retry.now", Long.class);

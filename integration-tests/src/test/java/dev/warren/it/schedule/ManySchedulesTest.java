@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.warren.engine.schedule.ScheduleProgram;
 import dev.warren.engine.schema.StoreFixture;
+import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.ClientProcess;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.TestPostgres;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
@@ -16,6 +18,7 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
  * Many schedules of one second fire, and idle ones cost little. {@code -Dwarren.schedules.due=10000
  * -Dwarren.schedules.idle=100000} measures; the output has the numbers.
  */
+@Tag(Ci.SLOW)
 class ManySchedulesTest {
 
   private static final int DUE = Integer.getInteger("warren.schedules.due", 500);

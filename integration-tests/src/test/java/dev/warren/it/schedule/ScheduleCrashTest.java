@@ -28,10 +28,10 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
  *
  * <p>{@code -Dwarren.schedules.kills=200} makes it long.
  */
-@Tag(Ci.NIGHTLY)
+@Tag(Ci.SLOW)
 class ScheduleCrashTest {
 
-  private static final int KILLS = Integer.getInteger("warren.schedules.kills", 6);
+  private static final int KILLS = Integer.getInteger("warren.schedules.kills", Ci.count(3, 6));
   private static final int PRODUCERS = 2;
   private static final List<String> POINTS = List.of("S0_BEFORE_COMMIT", "S0_COMMITTED");
   private static final Duration REACHED = Duration.ofSeconds(120);

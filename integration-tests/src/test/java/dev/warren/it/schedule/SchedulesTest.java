@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.warren.ProcessPoolSettings;
 import dev.warren.TaskRef;
 import dev.warren.Warren;
-import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.EmbeddedProducer;
 import dev.warren.it.kit.EmbeddedWorker;
@@ -17,7 +16,6 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import tools.jackson.core.type.TypeReference;
@@ -25,7 +23,6 @@ import tools.jackson.databind.JsonNode;
 
 /** Schedules in the code of a worker: the producer finds them, and the task knows its tick. */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
-@Tag(Ci.IN_PROCESS)
 class SchedulesTest {
 
   private static final String PATH = "/api/v1/schedules/";
@@ -64,7 +61,6 @@ class SchedulesTest {
   }
 
   @Test
-  @Tag(Ci.RABBITMQ)
   void onlyAWorkerDeclaresSchedulesAndNoProcessOfAPool() throws InterruptedException {
     try (Warren warren = Warren.connect(broker)) {
       assertThat(warren.pool("tasks").apply(DECLARED)).contains("every-second", "nightly");

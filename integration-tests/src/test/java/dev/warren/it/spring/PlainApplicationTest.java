@@ -3,6 +3,7 @@ package dev.warren.it.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.it.kit.Browser;
+import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.Rest;
 import dev.warren.it.kit.ShopProcess;
@@ -10,19 +11,19 @@ import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.TestNginx;
 import dev.warren.it.kit.TestPostgres;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /** Engine and console in an application that has no Spring Security. */
+@Tag(Ci.SLOW)
 class PlainApplicationTest {
   private static final Pattern LEFT_OUT =
       Pattern.compile(
@@ -33,7 +34,6 @@ class PlainApplicationTest {
   private static final String USER = TestBroker.uniqueName("plain").replace('-', '_');
   private static final Map<String, String> TASK = Map.of("task", "plain.report");
 
-  @TempDir private static Path folder;
   @AutoClose private static ShopProcess application;
   private static JdbcTemplate database;
 
@@ -49,7 +49,6 @@ class PlainApplicationTest {
     application =
         ShopProcess.start(
             PlainApplication.class,
-            folder,
             LEFT_OUT,
             Map.of(
                 "server.address",

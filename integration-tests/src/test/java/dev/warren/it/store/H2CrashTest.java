@@ -6,6 +6,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.warren.engine.TaskStore;
 import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.engine.schema.StoreFixture;
+import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.ClientProcess;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.ProjectFiles;
@@ -16,10 +17,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Properties;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A producer that is killed has lost no task that it had accepted (A3). */
+@Tag(Ci.SLOW)
 class H2CrashTest {
 
   private static final int COMMITS = 300;

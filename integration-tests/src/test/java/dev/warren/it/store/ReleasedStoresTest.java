@@ -51,7 +51,7 @@ class ReleasedStoresTest {
   @TempDir private Path folder;
 
   static Stream<Arguments> stores() {
-    return Stream.of("90ec123", "1699a8be", "b9dd35bb")
+    return Stream.of("90ec123", "1699a8be", "b9dd35bb", "6e656701")
         .flatMap(name -> Stream.of(Arguments.of(name, "h2"), Arguments.of(name, "postgresql")));
   }
 
@@ -199,7 +199,7 @@ class ReleasedStoresTest {
   /** Large arguments make a backlog that is larger than the heap; small ones make a long one. */
   @ParameterizedTest
   @MethodSource("stores")
-  @Tag(Ci.NIGHTLY)
+  @Tag(Ci.SLOW)
   @Timeout(value = 10, unit = TimeUnit.MINUTES)
   void aBacklogThatIsLargerThanTheHeapDrains(String release, String vendor) throws IOException {
     int large = Ci.count(200, 400);

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** What the engines of a store tell each other. */
-@Tag(Ci.EACH_PASS)
+@Tag(Ci.EACH_VERSION)
 @Timeout(120)
 class EngineNewsTest {
   private final WireFormat wire = new WireFormat(1_000_000);

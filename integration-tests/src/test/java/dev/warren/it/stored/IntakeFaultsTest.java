@@ -23,7 +23,6 @@ import dev.warren.WarrenSettings;
 import dev.warren.Workflows;
 import dev.warren.client.stored.Intake;
 import dev.warren.it.kit.AmqpProxy;
-import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.EmbeddedProducer;
 import dev.warren.it.kit.EmbeddedWorker;
@@ -38,11 +37,9 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What {@code enqueue} does when the engine is missing, away, full, or another store's. */
-@Tag(Ci.SECOND_PASS)
 class IntakeFaultsTest {
 
   private static final TaskRef<Integer> COUNT = TaskRef.of("s.count", Integer.class);
@@ -232,8 +229,8 @@ class IntakeFaultsTest {
     String user = TestBroker.uniqueName("old");
     String others = "^(?!warren\\.intake)";
     String virtualHost = uri.substring(uri.lastIndexOf('/') + 1);
-    broker.ctl("add_user", user, "secret");
-    broker.ctl("set_permissions", "-p", virtualHost, user, others, others, others);
+    broker.addAccount(user, "secret");
+    broker.grant(virtualHost, user, others, others, others);
     producer =
         ProducerProcess.on(uri.replaceFirst("//[^@]*@", "//" + user + ":secret@"))
             .queue("tasks")

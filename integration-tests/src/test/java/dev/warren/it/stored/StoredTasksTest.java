@@ -53,8 +53,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 /** A task from Java is the same stored task as one over REST. */
-@Tag(Ci.MAIN_JOB)
-@Tag(Ci.EACH_BROKER)
+@Tag(Ci.IN_PROCESS)
+@Tag(Ci.EACH_VERSION)
 class StoredTasksTest {
 
   private static final TaskRef<StoredWork.Receipt> CONFIRM =
@@ -448,7 +448,6 @@ class StoredTasksTest {
   }
 
   @Test
-  @Tag(Ci.RABBITMQ)
   void aCeleryClientStoresTasksForWorkersOfBothKinds() {
     try (CeleryWorker python = CeleryWorker.startReady(uri, "python", "tasks", "one@stored", 1)) {
       String output =

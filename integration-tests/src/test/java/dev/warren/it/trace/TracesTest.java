@@ -8,6 +8,7 @@ import dev.warren.Warren;
 import dev.warren.WarrenSettings;
 import dev.warren.WorkerPool;
 import dev.warren.it.kit.CeleryWorker;
+import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.FreePort;
 import dev.warren.it.kit.ProducerProcess;
@@ -37,6 +38,7 @@ import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -44,6 +46,7 @@ import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.JsonNode;
 
 /** Spans of real processes, which a collector receives over HTTP. */
+@Tag(Ci.SLOW)
 class TracesTest {
 
   private static final TaskRef<String> ECHO = TaskRef.of("traced.echo", String.class);

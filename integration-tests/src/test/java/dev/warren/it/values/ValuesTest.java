@@ -18,6 +18,7 @@ import dev.warren.it.kit.EmbeddedProducer;
 import dev.warren.it.kit.ProducerProcess;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.TestPostgres;
+import dev.warren.it.kit.Turn;
 import dev.warren.it.kit.WorkerProcess;
 import dev.warren.it.values.app.EchoWorker;
 import dev.warren.it.values.app.Echoes;
@@ -49,7 +50,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @SuppressWarnings("UnusedVariable") // the workers only have to run
 class ValuesTest {
 
-  private static final long SEED = Long.getLong("warren.fuzz.seed", 1);
+  private static final long SEED = Turn.seed("warren.fuzz.seed");
   private static final int ROUNDS = Integer.getInteger("warren.fuzz.values", 3);
   private static final AesGcmCodec KEY = new AesGcmCodec("k1", Map.of("k1", "A".repeat(43) + "="));
   private static final Calls<Echoes.Accounts> ACCOUNTS = Calls.of(Echoes.Accounts.class);

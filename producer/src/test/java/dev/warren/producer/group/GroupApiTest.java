@@ -35,6 +35,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -62,6 +63,7 @@ import tools.jackson.databind.json.JsonMapper;
       "warren.producer.heartbeat=50ms",
     })
 @Timeout(60)
+@Tag("slow")
 class GroupApiTest {
 
   private static final String GROUPS = "/api/v1/groups";

@@ -5,6 +5,7 @@ import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -38,6 +39,7 @@ import org.springframework.test.context.junit.jupiter.SpringExtension;
 @Import(ScriptedDispatch.Configuration.class)
 @Timeout(60)
 @ExtendWith(ApiTest.Reset.class)
+@Tag("slow")
 public @interface ApiTest {
 
   /** Undoes what earlier tests have scripted, because classes run in any order. */

@@ -16,6 +16,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,6 +50,7 @@ import org.springframework.test.context.DynamicPropertySource;
     })
 @Import(ScriptedDispatch.Configuration.class)
 @Timeout(60)
+@Tag("slow")
 class SecurityApiTest {
 
   private static final String ALL = "wrn_" + "a".repeat(43);

@@ -15,6 +15,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,6 +42,7 @@ import org.springframework.test.context.DynamicPropertySource;
     })
 @Import(ScriptedDispatch.Configuration.class)
 @Timeout(60)
+@Tag("slow")
 class SessionApiTest {
 
   private static final List<String> SCOPES =

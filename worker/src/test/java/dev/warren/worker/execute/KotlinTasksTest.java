@@ -22,12 +22,14 @@ import java.util.Map;
 import org.jetbrains.kotlin.cli.common.ExitCode;
 import org.jetbrains.kotlin.cli.jvm.K2JVMCompiler;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Tasks in Kotlin behave as Kotlin's own callers expect. */
+@Tag("slow")
 class KotlinTasksTest {
 
   private static final String SOURCE =

@@ -17,12 +17,14 @@ import java.util.List;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** With processes that only sleep; this test says in their place that they are ready. */
 @Timeout(60)
+@Tag("slow")
 class ChildPoolTest {
 
   private static final int MOST_BYTES = 1024;

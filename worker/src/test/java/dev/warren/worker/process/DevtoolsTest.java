@@ -15,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
@@ -22,6 +23,7 @@ import org.springframework.boot.devtools.restart.Restarter;
 
 /** The restart of spring-boot-devtools runs a main method twice, which a process's is not for. */
 @Timeout(120)
+@Tag("slow")
 class DevtoolsTest {
 
   private static final int MOST_BYTES = 100_000;

@@ -58,7 +58,6 @@ import org.springframework.transaction.event.TransactionalEventListener;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** Spring's listeners, asynchronous methods and schedules as stored tasks. */
-@Tag(Ci.MAIN_JOB)
 @Tag(Ci.IN_PROCESS)
 @Timeout(60)
 @WarrenTest

@@ -50,7 +50,6 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** The kit in a Spring application with a database, as its users write tests. */
-@Tag(Ci.MAIN_JOB)
 @Timeout(
     value = 60,
     threadMode = Timeout.ThreadMode.SAME_THREAD) // a test's transaction is its thread's

@@ -1,0 +1,52 @@
+package dev.warren.it.kit;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Class-data sharing for a program that tests start many times and end with {@code kill -9}. The
+ * first start lists the classes that it loads, and later starts use an archive of them.
+ */
+final class ClassArchive {
+
+  private final String libraries;
+  private final Path classList = LoggedProcess.folder().resolve(TestBroker.uniqueName("classes"));
+  private final Path archive = Path.of(classList + ".jsa");
+
+  ClassArchive(List<String> jars) {
+    libraries = String.join(File.pathSeparator, jars);
+    archive.toFile().deleteOnExit();
+  }
+
+  /** Returns the options of the next start, with the jars and then this folder as class path. */
+  synchronized List<String> jvmOptions(Path classes) throws IOException {
+    String classPath = libraries + File.pathSeparator + classes;
+    if (!Files.exists(classList)) {
+      return List.of("-XX:DumpLoadedClassList=" + classList, "-cp", classPath);
+    }
+    if (!Files.exists(archive)) {
+      dump();
+    }
+    return List.of("-XX:SharedArchiveFile=" + archive, "-cp", classPath);
+  }
+
+  private void dump() throws IOException {
+    String listed = Files.readString(classList);
+    Path wholeLines =
+        Files.writeString(
+            Path.of(classList + ".whole"), listed.substring(0, listed.lastIndexOf('\n') + 1));
+    CommandLine.output(
+        List.of(
+            AppProcess.JAVA,
+            "-Xshare:dump",
+            "-XX:SharedClassListFile=" + wholeLines,
+            "-XX:SharedArchiveFile=" + archive,
+            "-cp",
+            libraries),
+        Map.of());
+  }
+}
