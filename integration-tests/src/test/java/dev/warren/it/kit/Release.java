@@ -64,6 +64,11 @@ public final class Release {
     return Files.exists(checkout.resolve("jdbc/pom.xml"));
   }
 
+  /** Whether this release has stored maps, and with them held tasks and streams. */
+  public boolean hasStoredMaps() {
+    return Files.exists(checkout.resolve("common/src/main/java/dev/warren/StoredMap.java"));
+  }
+
   /** As {@link #start}, with the release's warren-jdbc and what that needs for PostgreSQL. */
   public AppProcess startWithDatabase(String name, Class<?> main, Map<String, String> settings)
       throws IOException {

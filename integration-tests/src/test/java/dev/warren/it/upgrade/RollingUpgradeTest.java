@@ -3,6 +3,7 @@ package dev.warren.it.upgrade;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.it.kit.AppProcess;
+import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.FreePort;
 import dev.warren.it.kit.ProjectFiles;
@@ -25,6 +26,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -36,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
  * kind of {@link SiteApplication#LOAD}. {@code .ci/rolling-upgrade} runs this.
  */
 @EnabledIfSystemProperty(named = Release.EARLIER, matches = ".+")
+@Tag(Ci.SLOW)
 class RollingUpgradeTest {
 
   private static final Pattern RESULT = Pattern.compile("(?m)^result (\\S+) of (\\S+)$");
@@ -80,6 +83,9 @@ class RollingUpgradeTest {
     AppProcess oldWorker = worker(earlier, "old");
     Producer oldProducer = producer(earlier, "old");
     whilePosting("the old producer is ready", () -> isReady(oldProducer));
+    if (earlier.hasStoredMaps()) {
+      site.beginDogwoodTasks(oldProducer.rest(), SiteApplication.SHORT_WAIT);
+    }
     AppProcess oldClient = client(earlier, "old");
     posting.add(oldProducer);
     whilePosting("the old release works", () -> runs("old").size() >= 50);
@@ -119,6 +125,9 @@ class RollingUpgradeTest {
     System.out.printf(
         "[upgrade] %d tasks, %d of them over REST, ran once each: %d on the old worker, %d on the new%n",
         ran.size(), postedTags.size(), runs("old").size(), runs("new").size());
+    if (earlier.hasStoredMaps()) {
+      site.finishStream(uri);
+    }
     if (hasSite) {
       site.assertAllSucceed(newProducer.rest(), STEP);
       System.out.printf(

@@ -2,7 +2,11 @@ package dev.warren.it.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.warren.StoredTasks;
+import dev.warren.StreamEvent;
 import dev.warren.TaskCall;
+import dev.warren.TaskId;
+import dev.warren.Warren;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.Rest;
 import dev.warren.it.kit.TaskApi;
@@ -29,6 +33,7 @@ final class Site {
   static final String LIMIT_SETTING = "warren.limits." + SiteCall.LIMIT + ".concurrent";
 
   private static final String TASKS = "/api/v1/tasks";
+  private static final String STREAMED = "streamed-rest-1";
 
   final String url = TestPostgres.shared().newDatabase();
   final SiteJournal journal =
@@ -51,6 +56,8 @@ final class Site {
             TestPostgres.PASSWORD,
             "warren.jdbc.create-tables",
             "true",
+            "spring.application.version",
+            side,
             "site.side",
             side));
   }
@@ -73,6 +80,50 @@ final class Site {
                     call.storedOptions())));
     journal.accept(tag, id);
     return id;
+  }
+
+  /** Brings each of the {@link DogwoodTasks} to the point at which it needs the new side. */
+  void beginDogwoodTasks(Rest rest, Duration wait) {
+    String held = post(rest, "held-rest-1", wait);
+    post(rest, STREAMED, wait);
+    post(rest, "mapped-rest-1", wait);
+    Deadline.awaitAsserted(
+        "a task is held, and a stream and a map are half done",
+        Deadline.HEALED,
+        () -> {
+          assertThat(rest.get(TASKS + "/" + held).json().at("/waitingFor/reason").asString(""))
+              .isEqualTo("repair");
+          assertThat(states(rest, "site.streamed")).containsExactly("SCHEDULED");
+          assertThat(states(rest, "site.mapped")).containsExactly("SCHEDULED");
+          assertThat(states(rest, "site.item")).containsExactlyInAnyOrder("SUCCEEDED", "RETRYING");
+        });
+  }
+
+  private static List<String> states(Rest rest, String task) {
+    return rest.get(TASKS + "?task=" + task)
+        .json()
+        .path("tasks")
+        .valueStream()
+        .map(one -> one.path("state").asString())
+        .toList();
+  }
+
+  /** Lets the stream end, and checks that it has what both sides wrote. */
+  void finishStream(String broker) throws Exception {
+    String text =
+        journal
+            .jdbc()
+            .queryForObject("select id from accepted where tag = ?", String.class, STREAMED);
+    TaskId<Object> id = TaskId.of(text);
+    try (Warren warren = Warren.connect(broker)) {
+      StoredTasks tasks = warren.stored();
+      tasks.signal(id, SiteTasks.APPROVED, STREAMED);
+      tasks.result(id).get(Deadline.HEALED);
+      assertThat(tasks.value(id, DogwoodTasks.TAG)).contains(STREAMED);
+      assertThat(tasks.follow(id, DogwoodTasks.WORDS, 0))
+          .extracting(event -> ((StreamEvent.Chunk<String>) event).value())
+          .containsExactly("before", "after");
+    }
   }
 
   static void signal(Rest rest, String id, String tag) {

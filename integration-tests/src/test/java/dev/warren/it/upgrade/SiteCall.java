@@ -15,7 +15,10 @@ enum SiteCall {
   LIMITED(SiteTasks.TURN),
   DEBOUNCED(SiteTasks.TURN),
   ONCE(SiteTasks.ONCE),
-  KEYED_ONCE(SiteTasks.ONCE);
+  KEYED_ONCE(SiteTasks.ONCE),
+  HELD(TaskRef.of("site.held", String.class)),
+  STREAMED(TaskRef.of("site.streamed", String.class)),
+  MAPPED(TaskRef.of("site.mapped", String.class));
 
   /** A limit of one task at a time, which each engine must have in its settings. */
   static final String LIMIT = "single";
@@ -43,9 +46,9 @@ enum SiteCall {
   /** The call with this tag. A durable task sleeps for this time, and a debounced one waits. */
   TaskCall<String> call(String tag, Duration wait) {
     return switch (this) {
-      case DURABLE -> task.with(tag, wait.toSeconds());
+      case DURABLE, MAPPED -> task.with(tag, wait.toSeconds());
       case KEYED -> DURABLE.call(tag, wait).idempotencyKey(tag);
-      case SIGNALLED -> task.with(tag);
+      case SIGNALLED, HELD, STREAMED -> task.with(tag);
       case ORDERED -> task.with(tag).key(series(tag)).inOrder();
       case LIMITED -> task.with(tag).limits(LIMIT);
       case DEBOUNCED -> task.with(tag).debounce(series(tag), wait, wait);
@@ -57,7 +60,7 @@ enum SiteCall {
   List<String> effects() {
     return switch (this) {
       case DURABLE, KEYED -> List.of("before", "booked", "pay", "pay", "begin", "end", "after");
-      case SIGNALLED -> List.of("before", "after");
+      case SIGNALLED, HELD, STREAMED, MAPPED -> List.of("before", "after");
       case ORDERED, LIMITED, DEBOUNCED -> List.of("begin", "end");
       case ONCE, KEYED_ONCE -> List.of("once");
     };

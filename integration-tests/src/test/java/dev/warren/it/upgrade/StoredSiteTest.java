@@ -24,9 +24,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
@@ -53,7 +55,7 @@ class StoredSiteTest {
   @TempDir private Path folder;
 
   @ParameterizedTest
-  @CsvSource({"b9dd35bb, h2", "b9dd35bb, postgresql"})
+  @CsvSource({"b9dd35bb, h2", "b9dd35bb, postgresql", "6e656701, h2", "6e656701, postgresql"})
   void whatSleptOrWaitedRunsOnceAndInItsOrder(String release, String vendor) throws Exception {
     String name = release + "-site";
     ReleasedStore store = new ReleasedStore(name, vendor, folder, DOWNTIME);
@@ -78,11 +80,17 @@ class StoredSiteTest {
           .filter(call -> SiteCall.of(call.tag()) == SiteCall.SIGNALLED)
           .forEach(call -> Site.signal(producer.rest(), call.id(), call.tag()));
       worker.awaitReady();
+      Set<SiteCall> kinds = EnumSet.allOf(SiteCall.class);
+      if (release.equals("b9dd35bb")) {
+        kinds.removeAll(Set.of(SiteCall.HELD, SiteCall.STREAMED, SiteCall.MAPPED));
+      } else {
+        site.finishStream(uri);
+      }
 
       site.assertAllSucceed(producer.rest(), Deadline.HEALED);
       assertThat(site.journal.calls())
           .extracting(call -> SiteCall.of(call.tag()))
-          .contains(SiteCall.values());
+          .containsAll(kinds);
       assertThat(site.journal.count("effect where tag = 'debounced-rest-1'"))
           .as("runs of the call that a later one has replaced")
           .isZero();
@@ -147,6 +155,7 @@ class StoredSiteTest {
   private void fillTheStore(Rest rest, AppProcess worker, PlainAmqp amqp) {
     Duration wait = SiteApplication.LONG_WAIT;
     TaskApi tasks = new TaskApi(rest);
+    site.beginDogwoodTasks(rest, wait);
     for (String tag : List.of("durable-rest-1", "keyed-rest-1", "signalled-rest-1")) {
       String id = site.post(rest, tag, wait);
       Deadline.await(tag + " waits", Deadline.TASK, () -> tasks.state(id).equals("SCHEDULED"));
