@@ -29,10 +29,21 @@ public final class OneLine {
 
   /** Returns the text without harmful characters, in full length. */
   public static String clean(String text) {
-    return HARMFUL.matcher(text).replaceAll("?");
+    return isPrintableAscii(text) ? text : HARMFUL.matcher(text).replaceAll("?");
   }
 
   static boolean isClean(String text) {
-    return !HARMFUL.matcher(text).find();
+    return isPrintableAscii(text) || !HARMFUL.matcher(text).find();
+  }
+
+  /** Spares most text the pattern, which is slow enough to hold up a child that prints a lot. */
+  private static boolean isPrintableAscii(String text) {
+    for (int i = 0; i < text.length(); i++) {
+      char c = text.charAt(i);
+      if (c < ' ' || c > '~') {
+        return false;
+      }
+    }
+    return true;
   }
 }
