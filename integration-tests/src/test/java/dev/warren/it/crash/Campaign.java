@@ -33,7 +33,6 @@ import org.jspecify.annotations.Nullable;
 final class Campaign {
 
   private static final int TASKS = Integer.getInteger("warren.crash.tasks", 400);
-  private static final long SEED = Turn.seed("warren.crash.seed");
 
   /** So few that the queue is full now and then. */
   private static final int MAX_LENGTH = 50;
@@ -48,6 +47,7 @@ final class Campaign {
   /** After the last fault is over, so long may a task need to come to its end. */
   private static final Duration QUIET = Duration.ofSeconds(60);
 
+  private final long seed = Turn.seed("warren.crash.seed");
   private final String name;
   private final int producers;
   private final @Nullable TestPostgres database;
@@ -77,8 +77,8 @@ final class Campaign {
   void run() throws IOException, InterruptedException {
     Path folder =
         Files.createDirectories(
-            ProjectFiles.module("integration-tests/target/crash/" + name + "-" + SEED));
-    say("crash matrix %s: %d tasks, %d producer(s), seed %d", name, TASKS, producers, SEED);
+            ProjectFiles.module("integration-tests/target/crash/" + name + "-" + seed));
+    say("crash matrix %s: %d tasks, %d producer(s), seed %d", name, TASKS, producers, seed);
     try (History history = new History(folder.resolve("history.jsonl"))) {
       try (Cluster cluster = new Cluster(producers, MAX_LENGTH, database);
           JournalTail journal = new JournalTail(history, folder.resolve("executions"))) {
@@ -104,7 +104,7 @@ final class Campaign {
   private Set<String> breakUnderLoad(Cluster cluster, History history, JournalTail journal)
       throws InterruptedException {
     try (Load load = new Load(history, cluster, journal.file(), SUBMITTERS)) {
-      Faults faults = new Faults(cluster, history, load, journal, new Random(SEED));
+      Faults faults = new Faults(cluster, history, load, journal, new Random(seed));
       List<Fault> round = faults.choose(choice);
       cluster.start();
       CampaignSchedule schedule = CampaignSchedule.create(cluster, journal.file());
