@@ -3,6 +3,7 @@ package dev.warren.it.rest;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -11,8 +12,10 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.util.Set;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 
-/** A reverse proxy that offers a producer below {@value #PREFIX}. It passes on no streams. */
+/** A reverse proxy that offers a producer below {@value #PREFIX}. */
 final class PrefixProxy implements AutoCloseable {
 
   private static final String PREFIX = "/ops/jobs";
@@ -23,8 +26,12 @@ final class PrefixProxy implements AutoCloseable {
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
   private final HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
 
+  /** A stream of events keeps its thread for as long as its page is open. */
+  private final ExecutorService threads = Executors.newCachedThreadPool();
+
   PrefixProxy(String producer) throws IOException {
     server.createContext(PREFIX, exchange -> forward(exchange, producer));
+    server.setExecutor(threads);
     server.start();
   }
 
@@ -44,19 +51,25 @@ final class PrefixProxy implements AutoCloseable {
     exchange.getRequestHeaders().entrySet().stream()
         .filter(header -> !OWN_HEADERS.contains(header.getKey()))
         .forEach(header -> request.header(header.getKey(), header.getValue().get(0)));
-    HttpResponse<byte[]> answer =
-        client.sendAsync(request.build(), BodyHandlers.ofByteArray()).join();
-    try (exchange) {
+    HttpResponse<InputStream> answer =
+        client.sendAsync(request.build(), BodyHandlers.ofInputStream()).join();
+    try (exchange;
+        InputStream body = answer.body()) {
       answer.headers().map().forEach(exchange.getResponseHeaders()::put);
       OWN_HEADERS.forEach(exchange.getResponseHeaders()::remove);
-      int length = answer.body().length;
-      exchange.sendResponseHeaders(answer.statusCode(), length == 0 ? -1 : length);
-      exchange.getResponseBody().write(answer.body());
+      boolean hasBody = answer.statusCode() != 204 && answer.statusCode() != 304;
+      exchange.sendResponseHeaders(answer.statusCode(), hasBody ? 0 : -1);
+      byte[] buffer = new byte[8192];
+      for (int count = body.read(buffer); count > 0; count = body.read(buffer)) {
+        exchange.getResponseBody().write(buffer, 0, count);
+        exchange.getResponseBody().flush();
+      }
     }
   }
 
   @Override
   public void close() {
     server.stop(0);
+    threads.shutdownNow();
   }
 }
