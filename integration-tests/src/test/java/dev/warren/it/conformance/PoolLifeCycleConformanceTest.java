@@ -203,8 +203,15 @@ class PoolLifeCycleConformanceTest {
     pool.terminate();
 
     Deadline.await("nothing waits", Deadline.TASK, () -> amqp.count(QUEUE) == 0);
-    assertThat(warren.pool(QUEUE).applyAsync(SQUARE, 3).get(Deadline.TASK)).isEqualTo(9);
+    // terminate() does not wait for the workers, and one of them alone can empty the queue.
+    Work next = new Work();
+    AsyncResult<List<String>> following =
+        warren.pool(QUEUE).mapAsync(WORK, next.held(0, 40), 2, Callbacks.none());
+    Deadline.await(
+        "all slots run the next map", Deadline.TASK, () -> next.journal().begun().size() == SLOTS);
     work.release();
+    next.release();
+    assertThat(following.get(Deadline.TASK)).hasSize(40);
     assertThat(work.journal().begun()).hasSize(SLOTS);
     assertThat(work.journal().ended()).isEmpty();
   }
