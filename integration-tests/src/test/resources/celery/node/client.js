@@ -104,7 +104,9 @@ async function main() {
     console.log(JSON.stringify(Object.fromEntries(sentences)));
     return;
   }
-  client = celery.createClient(process.env.BROKER, process.env.BROKER, process.env.NODE_QUEUE);
+  // Its AMQP library asks for frames of 4,096 bytes, which newer brokers refuse.
+  const broker = `${process.env.BROKER}?frameMax=8192`;
+  client = celery.createClient(broker, broker, process.env.NODE_QUEUE);
   for await (const line of readline.createInterface({ input: process.stdin })) {
     const name = line.trim();
     let failure = null;
