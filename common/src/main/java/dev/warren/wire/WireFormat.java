@@ -44,6 +44,12 @@ public final class WireFormat {
   /** The header with the number of attempts that lost their worker. */
   public static final String LOST_ATTEMPTS = "warren_lost_attempts";
 
+  /** Header with the time at which a worker wrote {@link #LOST_ATTEMPTS}, in epoch milliseconds. */
+  public static final String COUNTED_AT = "warren_counted_at";
+
+  /** Header of a last attempt whose start cannot be recorded, so that each redelivery counts. */
+  public static final String UNRECORDED = "warren_unrecorded";
+
   /** The header with the time since when no worker knows the task, as ISO-8601. */
   public static final String UNKNOWN_SINCE = "warren_unknown_since";
 

@@ -16,9 +16,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +39,8 @@ public final class StepClient implements AutoCloseable {
   /** Enough to meet an upgraded engine among earlier ones. */
   private static final int MOST_REFUSALS = 5;
 
+  private static final Duration LOOKUP_TIMEOUT = Duration.ofSeconds(2);
+  private static final Duration LOOKUP_PAUSE = Duration.ofSeconds(10);
   private static final Duration FIRST_PAUSE = Duration.ofMillis(100);
   private static final Duration LONGEST_PAUSE = Duration.ofSeconds(2);
 
@@ -46,6 +50,7 @@ public final class StepClient implements AutoCloseable {
   private final Function<String, EngineLine> opener;
   private final Map<String, EngineLine> lines = new ConcurrentHashMap<>();
   private final EngineLine line;
+  private volatile Deadline noLookups = Deadline.in(Duration.ZERO); // written when one has failed
 
   /** Touches the broker only when it is first used. */
   public StepClient(Broker broker, WireFormat wire, ScheduledExecutorService timer) {
@@ -60,12 +65,7 @@ public final class StepClient implements AutoCloseable {
    * @param intake that of the task's store; null for the one in this worker's settings
    */
   public StepAnswer ask(@Nullable String intake, Operation operation, StepRequest request) {
-    EngineLine its =
-        intake == null
-            ? line
-            : lines.size() < MOST_INTAKES
-                ? lines.computeIfAbsent(intake, opener)
-                : lines.getOrDefault(intake, line);
+    EngineLine its = lineOf(intake);
     Map<String, RawValue> members =
         Map.of("request", new RawValue(JsonMapper.shared().writeValueAsString(request)));
     Deadline end = Deadline.in(Pace.of(PATIENCE));
@@ -137,6 +137,34 @@ public final class StepClient implements AutoCloseable {
         }
       }
     }
+  }
+
+  /**
+   * Asks whether a task has succeeded. Never blocks. The result is false if no engine answers soon,
+   * and for a while after that.
+   */
+  public CompletableFuture<Boolean> hasSucceeded(@Nullable String intake, UUID task) {
+    if (!noLookups.hasPassed()) {
+      return CompletableFuture.completedFuture(false);
+    }
+    return CompletableFuture.completedFuture(Map.of("id", task.toString()))
+        .thenCompose(members -> lineOf(intake).ask(Operation.FIND, members))
+        .thenApply(status -> status.path("state").asString("").equals("SUCCEEDED"))
+        .orTimeout(LOOKUP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+        .exceptionally(
+            failure -> {
+              noLookups = Deadline.in(LOOKUP_PAUSE);
+              return false;
+            });
+  }
+
+  private EngineLine lineOf(@Nullable String intake) {
+    if (intake == null) {
+      return line;
+    }
+    return lines.size() < MOST_INTAKES
+        ? lines.computeIfAbsent(intake, opener)
+        : lines.getOrDefault(intake, line);
   }
 
   private static StepAnswer silent(Throwable why) {

@@ -74,6 +74,7 @@ public final class BrokerLink implements AutoCloseable {
   private volatile @Nullable Connection current; // written by the supervisor
   private volatile @Nullable String blockedReason; // written by the connection's reader
   private volatile boolean closed;
+  private volatile long lastOutageMillis; // written by the supervisor
   private final Backoff backoff = new Backoff(FIRST_PAUSE, LONGEST_PAUSE); // supervisor only
   private Deadline proven = Deadline.in(Duration.ZERO); // supervisor only: of the connection
   private boolean lostEarly; // supervisor only: the connection before was not proven
@@ -180,6 +181,11 @@ public final class BrokerLink implements AutoCloseable {
   /** Removes an opener. Its open channel stays open. */
   public void forget(Opener opener) {
     kept.removeIf(entry -> entry.opener == opener);
+  }
+
+  /** When this link last failed to replace a lost connection, in epoch milliseconds; 0 if never. */
+  public long lastOutageMillis() {
+    return lastOutageMillis;
   }
 
   /** Whether the connection is open right now. */
@@ -294,6 +300,9 @@ public final class BrokerLink implements AutoCloseable {
       return null;
     } catch (Throwable e) {
       WarrenException failure = ConnectionFailures.explain(factory, addresses, e);
+      if (current != null) {
+        lastOutageMillis = System.currentTimeMillis();
+      }
       if (!isFailureLogged) {
         log.warn("{}: {}; trying again until it answers", name, failure.getMessage());
         isFailureLogged = true;

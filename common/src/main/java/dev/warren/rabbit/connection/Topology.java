@@ -107,6 +107,7 @@ public final class Topology {
   private static final Duration LOST_AFTER = Duration.ofSeconds(1);
 
   private static final Duration RUNNING_QUEUE_EXPIRY = Duration.ofMinutes(5);
+  private static final String RUNNING = "warren.running.";
 
   /**
    * RabbitMQ from 4.0 on drops a message after 20 deliveries, and a reply is redelivered while its
@@ -277,7 +278,12 @@ public final class Topology {
 
   /** A name for a queue of the messages of long-running tasks. */
   public static String newRunningQueue() {
-    return "warren.running." + UUID.randomUUID();
+    return RUNNING + UUID.randomUUID();
+  }
+
+  /** Whether a name is one of {@link #newRunningQueue}. */
+  public static boolean isRunningQueue(String queue) {
+    return queue.startsWith(RUNNING);
   }
 
   /**

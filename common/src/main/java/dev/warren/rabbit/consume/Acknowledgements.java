@@ -227,6 +227,11 @@ public final class Acknowledgements implements AutoCloseable {
       }
     }
 
+    /** Whether an acknowledgement still has to be written. */
+    public synchronized boolean isPending(long tag) {
+      return done.contains(tag);
+    }
+
     /** Requeues a delivery at once. */
     public void requeue(long tag) throws IOException {
       channel.basicNack(tag, false, true);

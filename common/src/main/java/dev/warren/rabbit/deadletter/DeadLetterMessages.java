@@ -122,6 +122,8 @@ final class DeadLetterMessages {
         || header.equals("expires")
         || header.equals(WireFormat.UNKNOWN_SINCE) // else it would be dead-lettered again
         || header.equals(WireFormat.LOST_ATTEMPTS) // the same
+        || header.equals(WireFormat.COUNTED_AT)
+        || header.equals(WireFormat.UNRECORDED)
         || header.equals(RetryBudget.HEADER) // the store has finished with the task
         || header.equals("was-message-id")
         || header.equals("x-death")

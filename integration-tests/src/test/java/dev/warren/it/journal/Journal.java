@@ -29,6 +29,9 @@ public final class Journal {
    */
   public static final String NOTE = "journal.note";
 
+  /** As {@link #NOTE}, in batches of 20; its result is the size of its batch. */
+  public static final String BATCH = "journal.batch";
+
   private static final String BEGIN = "begin";
   private static final String END = "end";
 

@@ -1,8 +1,11 @@
 package dev.warren.it.journal;
 
+import dev.warren.worker.Batch;
 import dev.warren.worker.Task;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
 import org.springframework.stereotype.Component;
 
 /** Tasks that write down when they begin and when they end, and others to try faults with. */
@@ -42,5 +45,17 @@ class JournalTasks {
   @Task(Journal.REPEAT)
   public String repeat(String text, int times) {
     return text.repeat(times);
+  }
+
+  /** Writes down that each call begins, and returns the size of its batch to each. */
+  @Task(Journal.BATCH)
+  @Batch(size = 20, maxWait = "200ms")
+  public List<Integer> batch(String file, List<String> keys, long millis)
+      throws IOException, InterruptedException {
+    for (String key : keys) {
+      note(file, key, 0);
+    }
+    Thread.sleep(millis);
+    return Collections.nCopies(keys.size(), keys.size());
   }
 }

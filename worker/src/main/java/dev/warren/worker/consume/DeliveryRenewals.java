@@ -6,6 +6,8 @@ import com.rabbitmq.client.DefaultConsumer;
 import com.rabbitmq.client.Envelope;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.connection.Channels;
+import dev.warren.rabbit.connection.Deadline;
+import dev.warren.rabbit.connection.ErrorText;
 import dev.warren.rabbit.connection.Topology;
 import dev.warren.rabbit.publish.PublishOutcome;
 import dev.warren.wire.WireFormat;
@@ -13,11 +15,13 @@ import dev.warren.worker.settle.Delivery;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -31,7 +35,8 @@ import org.slf4j.LoggerFactory;
  * <p>The worker publishes a copy of the message to a queue that only this worker consumes. When the
  * copy arrives, it replaces the old delivery, which the worker acknowledges. The broker has at
  * least one of the two at any time. If the worker is lost, its queue loses its consumer, and the
- * broker moves the copies to the task queue's {@code .due}. Each copy counts the lost worker.
+ * broker moves the copies to the task queue's {@code .due}. Each copy counts the lost worker. The
+ * same move records the start of a last attempt. Thread-safe.
  *
  * @see <a href="https://www.rabbitmq.com/docs/consumers#acknowledgement-timeout">RabbitMQ: delivery
  *     acknowledgement timeout</a>
@@ -43,14 +48,19 @@ public final class DeliveryRenewals {
   /** Header of a copy that identifies its delivery. */
   private static final String TICKET = "warren_renewal";
 
+  private static final Duration FLUSH_POLL = Duration.ofMillis(10);
+
   private final Broker broker;
   private final Duration after;
-  private final Map<String, OwnQueue> queues = new HashMap<>(); // used by the calling thread only
+  private final Map<String, OwnQueue> queues = new HashMap<>(); // guarded by this
 
   /** A queue that only this worker consumes, for copies of the messages of one task queue. */
   private record OwnQueue(String name, Channel channel) {}
 
-  private final Map<String, Delivery> expected = new ConcurrentHashMap<>();
+  /** A copy on its way. {@code moved} completes with whether it has replaced the delivery. */
+  private record Move(Delivery delivery, Channel channel, CompletableFuture<Boolean> moved) {}
+
+  private final Map<String, Move> expected = new ConcurrentHashMap<>();
 
   /** Unsettled deliveries whose message left the task queue. Written by the channels' threads. */
   private final Set<Delivery> renewed = ConcurrentHashMap.newKeySet();
@@ -63,16 +73,13 @@ public final class DeliveryRenewals {
     this.after = after;
   }
 
-  /**
-   * Renews the deliveries that are old enough. Blocks for calls to the broker. Call it from one
-   * thread only.
-   */
-  public void renew(Iterable<Delivery> running) {
+  /** Renews the deliveries that are old enough. Blocks for calls to the broker. */
+  public synchronized void renew(Iterable<Delivery> running) {
     queues.forEach(this::expectNothingOfTheClosed);
     for (Delivery delivery : running) {
       if (delivery.isHeldFor(after)
           && delivery.canBeCopied()
-          && !expected.containsValue(delivery)) {
+          && expected.values().stream().noneMatch(move -> move.delivery == delivery)) {
         try {
           renew(delivery);
         } catch (IOException | TimeoutException | RuntimeException e) {
@@ -91,25 +98,63 @@ public final class DeliveryRenewals {
           "Failed to pause the consumer of task {}; the broker may deliver one more task",
           taskId(delivery));
     }
+    var unused =
+        move(delivery)
+            .moved
+            .thenAccept(
+                isMoved -> {
+                  if (isMoved) {
+                    log.info("Renewed the delivery of long-running task {}", taskId(delivery));
+                  } else if (delivery.isOpen()) {
+                    log.warn(
+                        "Failed to renew the delivery of task {}; trying again later",
+                        taskId(delivery));
+                  }
+                });
+  }
+
+  /**
+   * Moves a message to this worker's queue, and waits until the broker has only that copy. Returns
+   * false if it has failed.
+   */
+  public boolean recordStart(Delivery delivery) throws InterruptedException {
+    Deadline end = Deadline.in(broker.settings().confirmTimeout());
+    try {
+      Move move = move(delivery);
+      if (!move.moved.get(end.leftNanos(), TimeUnit.NANOSECONDS)) {
+        return false;
+      }
+      while (!delivery.flushMove() && !end.hasPassed()) {
+        Thread.sleep(FLUSH_POLL.toMillis());
+      }
+      move.channel.basicQos(0); // a round trip behind the acknowledgement, on the same connection
+      return true;
+    } catch (IOException | TimeoutException | ExecutionException | RuntimeException e) {
+      log.warn(
+          "Failed to move task {} to this worker's queue warren.running.*: {}",
+          taskId(delivery),
+          ErrorText.of(e));
+      return false;
+    }
+  }
+
+  private synchronized Move move(Delivery delivery) throws IOException, TimeoutException {
     OwnQueue own = queue(delivery.queue());
     String ticket = UUID.randomUUID().toString();
-    Map<String, Object> headers = new LinkedHashMap<>();
+    Map<String, Object> headers = delivery.lossHeaders(1);
     headers.put(TICKET, ticket);
-    headers.put(WireFormat.LOST_ATTEMPTS, delivery.countLost() + 1);
-    expected.put(ticket, delivery);
+    Move move = new Move(delivery, own.channel(), new CompletableFuture<>());
+    expected.put(ticket, move);
     broker
         .publisher()
         .publish(own.name(), delivery.copy(headers), delivery.message().body())
         .whenComplete(
             (outcome, failure) -> {
-              if (outcome != PublishOutcome.ACCEPTED) {
-                expected.remove(ticket);
-                log.warn(
-                    "Failed to renew the delivery of task {}; trying again later: {}",
-                    taskId(delivery),
-                    outcome);
+              if (outcome != PublishOutcome.ACCEPTED && expected.remove(ticket) != null) {
+                move.moved.complete(false);
               }
             });
+    return move;
   }
 
   /** The unsettled deliveries whose message is in a queue of this worker. Thread-safe. */
@@ -122,14 +167,14 @@ public final class DeliveryRenewals {
    */
   private void expectNothingOfTheClosed(String taskQueue, OwnQueue own) {
     if (!own.channel().isOpen()) {
-      expected.values().removeIf(delivery -> delivery.queue().equals(taskQueue));
+      expected.values().removeIf(move -> move.delivery.queue().equals(taskQueue));
     }
   }
 
   private OwnQueue queue(String taskQueue) throws IOException, TimeoutException {
     OwnQueue own = queues.get(taskQueue);
     if (own == null || !own.channel().isOpen()) {
-      expected.values().removeIf(delivery -> delivery.queue().equals(taskQueue));
+      expected.values().removeIf(move -> move.delivery.queue().equals(taskQueue));
       own = open(taskQueue);
       queues.put(taskQueue, own);
     }
@@ -167,14 +212,18 @@ public final class DeliveryRenewals {
     public void handleDelivery(
         String consumerTag, Envelope envelope, BasicProperties properties, byte[] body)
         throws IOException {
-      Delivery delivery = expected.remove(String.valueOf(properties.getHeaders().get(TICKET)));
-      if (delivery != null && delivery.moveTo(getChannel(), envelope)) {
-        log.info("Renewed the delivery of long-running task {}", taskId(delivery));
+      Move move = expected.remove(String.valueOf(properties.getHeaders().get(TICKET)));
+      boolean isMoved = move != null && move.delivery.moveTo(getChannel(), envelope);
+      if (move != null && isMoved) {
+        Delivery delivery = move.delivery;
         if (renewed.add(delivery)) {
           delivery.done().whenComplete((done, failure) -> renewed.remove(delivery));
         }
       } else {
         getChannel().basicAck(envelope.getDeliveryTag(), false); // settled, or still held
+      }
+      if (move != null) {
+        move.moved.complete(isMoved);
       }
     }
 

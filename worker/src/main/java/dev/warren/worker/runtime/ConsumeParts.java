@@ -45,7 +45,7 @@ record ConsumeParts(
         queues,
         new Consumers(broker, slot.slots(), unsettled, queues, properties.concurrency()),
         unsettled,
-        new DeliveryRenewals(broker, properties.renewAfter()),
+        settle.renewals(),
         mover,
         celeryDelays(context));
   }

@@ -91,7 +91,7 @@ public final class HeartbeatFields {
   private Map<String, Object> queues() {
     Map<String, Long> running = count(slot.runner().running());
     Map<String, Long> held = count(consume.unsettled().unsettled());
-    Map<String, Long> renewed = count(consume.renewals().renewed());
+    Map<String, Long> renewed = count(slot.renewals().renewed());
     Map<String, Object> queues = new LinkedHashMap<>();
     consume.queues().all().stream()
         .limit(MOST_QUEUES)

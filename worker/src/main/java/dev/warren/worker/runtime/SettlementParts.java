@@ -1,5 +1,6 @@
 package dev.warren.worker.runtime;
 
+import dev.warren.worker.consume.DeliveryRenewals;
 import dev.warren.worker.event.TaskEvents;
 import dev.warren.worker.settle.Chords;
 import dev.warren.worker.settle.Continuations;
@@ -21,7 +22,8 @@ record SettlementParts(
     Republisher republisher,
     Settlement settlement,
     Chords chords,
-    SharedQueues shared) {
+    SharedQueues shared,
+    DeliveryRenewals renewals) {
 
   static SettlementParts assemble(WorkerContext context, TaskEvents events) {
     Replies replies =
@@ -57,6 +59,12 @@ record SettlementParts(
     Chords chords =
         new Chords(
             context.broker(), context.wire(), settlement, republisher, replies, context.clock());
-    return new SettlementParts(replies, republisher, settlement, chords, shared);
+    return new SettlementParts(
+        replies,
+        republisher,
+        settlement,
+        chords,
+        shared,
+        new DeliveryRenewals(context.broker(), context.properties().renewAfter()));
   }
 }

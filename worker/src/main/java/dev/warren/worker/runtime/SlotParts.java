@@ -48,9 +48,11 @@ record SlotParts(
     Revocations revocations = new Revocations();
     LostAttempts lostAttempts =
         new LostAttempts(
-            context.properties().maxLostAttempts(), settle.republisher(), context.timer());
+            context.properties().maxLostAttempts(),
+            settle.republisher(),
+            context.broker(),
+            settle.renewals()::recordStart);
     lostAttempts.exempt(registry::isDurable);
-    lostAttempts.arriveAlone(context.broker().isStepped());
     DurableRuns durable =
         new DurableRuns(
             registry,

@@ -10,6 +10,7 @@ import dev.warren.worker.settle.UnsettledDeliveries;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
@@ -33,6 +34,7 @@ final class Upkeep implements Executor, AutoCloseable {
   private final SlotParts slot;
   private final Consumers consumers;
   private final DeliveryRenewals renewals;
+  private final RedeliveryThrottle throttle;
   private final UnsettledDeliveries unsettled;
   private final Duration renewAfter;
   private final Clock clock;
@@ -43,7 +45,8 @@ final class Upkeep implements Executor, AutoCloseable {
     this.broker = context.broker();
     this.slot = slot;
     this.consumers = consume.consumers();
-    this.renewals = consume.renewals();
+    this.renewals = slot.renewals();
+    this.throttle = new RedeliveryThrottle(broker, slot.slots());
     this.unsettled = consume.unsettled();
     this.renewAfter = context.properties().renewAfter();
     this.clock = context.clock();
@@ -72,6 +75,7 @@ final class Upkeep implements Executor, AutoCloseable {
   private void offerWaitingLong() {
     try {
       slot.slots().requeueHeldFor(renewAfter);
+      slot.slots().requeuePassedOver();
       slot.slots().offerWaitingLong(this::mayHaveIdleWorker);
     } catch (RuntimeException e) {
       log.debug("failed to offer waiting tasks to other workers: {}", e.toString());
@@ -95,9 +99,9 @@ final class Upkeep implements Executor, AutoCloseable {
         prefetching.isSlow();
       }
       prefetching.atLeast(slot.batches().wanted(consumers.slotCount().all()));
-      Set<String> due = slot.batches().withDeferredCalls();
-      boolean mayPrefetch = !due.isEmpty() && slot.slots().mayPrefetchDue();
-      consumers.adaptPrefetch(prefetching, mayPrefetch ? due : Set.of(), slot.slots().idle());
+      Set<String> due = new HashSet<>(slot.batches().withDeferredCalls());
+      due.addAll(throttle.update());
+      consumers.adaptPrefetch(prefetching, due, slot.slots().idle());
     } catch (RuntimeException e) {
       log.error("failed to adapt the prefetch; it stays as it is", e);
     }

@@ -7,6 +7,7 @@ import dev.warren.rabbit.connection.AmqpMessages;
 import dev.warren.rabbit.connection.Topology;
 import dev.warren.rabbit.consume.Acknowledgements;
 import dev.warren.rabbit.publish.Republishing;
+import dev.warren.wire.WireFormat;
 import dev.warren.wire.codec.WireMessage;
 import dev.warren.wire.step.Ticket;
 import dev.warren.worker.execute.Outcome;
@@ -44,11 +45,14 @@ public final class Delivery implements Comparable<Delivery>, ReplySending.Holder
   private final long arrival;
   private DeliveryTag tag; // guarded by this
   private boolean settled; // guarded by this
+  private volatile @Nullable DeliveryTag replaced; // written under this lock
   private final CompletableFuture<Void> done = new CompletableFuture<>();
   private volatile boolean comesAgain;
   private volatile boolean hasClaimed;
   private volatile boolean holdsFailures; // written by the slot, before the task runs
   private volatile int forgiven;
+  private volatile boolean isExcused; // written at the arrival, as is the next
+  private volatile boolean isLastAttempt;
   private volatile @Nullable Instant begunAt;
   private volatile @Nullable Source source;
 
@@ -109,7 +113,7 @@ public final class Delivery implements Comparable<Delivery>, ReplySending.Holder
   /** Records that the task is claimed with this delivery, and returns its ticket. */
   public Ticket claims() {
     hasClaimed = true;
-    return Ticket.of(message.headers(), countLost());
+    return Ticket.of(message.headers(), countWithExcused());
   }
 
   /** Notes that the task has {@code @Durable}, so that a failure holds it. */
@@ -132,7 +136,7 @@ public final class Delivery implements Comparable<Delivery>, ReplySending.Holder
     return hasClaimed
             || message.headers().containsKey(Ticket.DISPATCH)
             || message.headers().containsKey(Ticket.CLAIM)
-        ? Long.valueOf(Ticket.of(message.headers(), countLost()).number())
+        ? Long.valueOf(Ticket.of(message.headers(), countWithExcused()).number())
         : null;
   }
 
@@ -213,8 +217,48 @@ public final class Delivery implements Comparable<Delivery>, ReplySending.Holder
     return RequestProperties.of(properties, queue, priority(), redelivered);
   }
 
+  /** Records that the latest loss of this message does not count against its task. */
+  public void excuse() {
+    isExcused = true;
+  }
+
+  public boolean isExcused() {
+    return isExcused;
+  }
+
+  /** Whether the headers must be brought up to date, by a copy, before the task may run. */
+  public boolean needsRecount() {
+    return redelivered || isExcused;
+  }
+
+  /** The headers with which a copy counts this delivery's losses, and some more. */
+  public Map<String, Object> lossHeaders(int more) {
+    Map<String, Object> headers = new LinkedHashMap<>();
+    if (more > 0 || needsRecount()) {
+      headers.put(WireFormat.LOST_ATTEMPTS, countLost() + more);
+      headers.put(WireFormat.COUNTED_AT, System.currentTimeMillis());
+    }
+    if (isExcused) { // the ticket still has to rise
+      headers.put(Ticket.COPIES, Ticket.count(message.headers(), Ticket.COPIES) + 1);
+    }
+    return headers;
+  }
+
+  /** Records that the task fails if it loses one more worker. */
+  public void markLastAttempt() {
+    isLastAttempt = true;
+  }
+
+  public boolean isLastAttempt() {
+    return isLastAttempt;
+  }
+
   /** How often the task's worker was lost, including the loss that a redelivery implies. */
   public int countLost() {
+    return countWithExcused() - (isExcused ? 1 : 0);
+  }
+
+  private int countWithExcused() {
     int counted = history().lostAttempts();
     Integer byBroker = history().deliveryCount();
     if (byBroker != null && byBroker > counted && redelivered && !canBeCopied()) {
@@ -247,11 +291,21 @@ public final class Delivery implements Comparable<Delivery>, ReplySending.Holder
         return false;
       }
       old = tag;
+      replaced = old;
       tag = new DeliveryTag(channel, envelope.getDeliveryTag(), System.nanoTime(), null);
     }
     source = null;
     old.ack();
     return true;
+  }
+
+  /**
+   * Writes the acknowledgement of {@link #moveTo} now. Returns false while its channel holds it
+   * back.
+   */
+  public boolean flushMove() {
+    DeliveryTag old = replaced;
+    return old == null || old.flush();
   }
 
   /** Acknowledges the message: the broker deletes it. */

@@ -2,10 +2,13 @@ package dev.warren.worker.settle;
 
 import dev.warren.rabbit.connection.AmqpMessages;
 import dev.warren.rabbit.connection.Backoff;
+import dev.warren.rabbit.connection.Topology;
 import dev.warren.rabbit.delay.DelayMover;
+import dev.warren.wire.TaskIds;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.codec.WireMessage;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -53,6 +56,31 @@ public record DeliveryHistory(WireMessage message, String queue) {
   /** The number of lost attempts that the message itself records. */
   public int lostAttempts() {
     return count(WireFormat.LOST_ATTEMPTS);
+  }
+
+  /** Whether the message comes straight from the running queue of a worker, and counts its loss. */
+  public boolean isFromRunningQueue() {
+    Map<?, ?> death = AmqpMessages.lastDeath(message);
+    return death != null
+        && lostAttempts() > 0
+        && Topology.isRunningQueue(String.valueOf(death.get("queue")));
+  }
+
+  /**
+   * Whether the task was created, and its losses were last counted, before a time. False if
+   * unknown.
+   */
+  public boolean isOlderThan(long epochMillis) {
+    if (message.headers().get(WireFormat.COUNTED_AT) instanceof Number countedAt) {
+      return countedAt.longValue() < epochMillis;
+    }
+    Instant createdAt = TaskIds.createdAt(String.valueOf(WireFormat.taskId(message)));
+    return createdAt != null && createdAt.toEpochMilli() < epochMillis;
+  }
+
+  /** As {@link WireFormat#UNRECORDED}. */
+  public boolean isUnrecorded() {
+    return message.headers().containsKey(WireFormat.UNRECORDED);
   }
 
   /** Whether the task was revoked while it was delayed. */

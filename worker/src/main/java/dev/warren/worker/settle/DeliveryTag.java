@@ -24,6 +24,15 @@ record DeliveryTag(
     settle(false);
   }
 
+  /** Returns whether the acknowledgement is written. */
+  boolean flush() {
+    if (acks == null) {
+      return true;
+    }
+    acks.flush();
+    return !acks.isPending(number);
+  }
+
   void requeue() {
     settle(true);
   }

@@ -7,10 +7,8 @@ import dev.warren.rabbit.connection.Deadline;
 import dev.warren.rabbit.connection.ErrorText;
 import dev.warren.rabbit.connection.Topology;
 import dev.warren.rabbit.publish.PublishOutcome;
-import dev.warren.wire.WireFormat;
 import dev.warren.worker.slot.LostAttempts;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
@@ -28,8 +26,8 @@ import org.slf4j.LoggerFactory;
  * {@link LostAttempts}). For the same reason:
  *
  * <ul>
- *   <li>F1: the copy of a redelivered task counts one more lost attempt, because the copy itself is
- *       no longer marked as redelivered.
+ *   <li>F1: the copy of a redelivered task has its {@link Delivery#lossHeaders}, because the copy
+ *       itself is no longer marked as redelivered.
  *   <li>F2: requeuing and offering stop when the delivery's channel closes. The broker then
  *       redelivers the task itself, and a copy would be a duplicate.
  * </ul>
@@ -52,25 +50,28 @@ public final class Republisher {
 
   /** Requeues a task for any worker at once, ahead of new tasks. */
   public void requeue(Delivery delivery) {
-    requeue(delivery, Topology.due(delivery.queue()), charge(delivery));
+    requeue(delivery, delivery.lossHeaders(0));
+  }
+
+  /** As above, with these headers in the copy. */
+  public void requeue(Delivery delivery, Map<String, Object> headers) {
+    requeue(delivery, Topology.due(delivery.queue()), headers);
   }
 
   /** Requeues a task for any worker after {@link #PAUSE}. */
   public void requeueLater(Delivery delivery) {
-    requeue(delivery, Topology.delay(delivery.queue()), charge(delivery));
+    requeue(delivery, Topology.delay(delivery.queue()), delivery.lossHeaders(0));
   }
 
   /** Requeues a task for any worker after a pause. */
   public void requeueAfter(Duration pause, Delivery delivery) {
-    Map<String, Object> headers = charge(delivery);
+    Map<String, Object> headers = delivery.lossHeaders(0);
     requeue(delivery, () -> publishLater(delivery, pause, headers));
   }
 
   /** Requeues a task for any worker at once, with one more lost attempt. */
   void requeueLost(Delivery delivery) {
-    Map<String, Object> headers = new LinkedHashMap<>();
-    headers.put(WireFormat.LOST_ATTEMPTS, delivery.countLost() + 1);
-    requeue(delivery, Topology.due(delivery.queue()), headers);
+    requeue(delivery, delivery.lossHeaders(1));
   }
 
   /**
@@ -88,7 +89,7 @@ public final class Republisher {
     if (!canBeCopied(delivery)) {
       return CompletableFuture.completedFuture(false);
     }
-    Map<String, Object> headers = charge(delivery);
+    Map<String, Object> headers = delivery.lossHeaders(0);
     headers.put(DeliveryHistory.OFFERS, delivery.history().offers() + 1);
     return publish(delivery, delivery.source(), headers)
         .handle(
@@ -161,14 +162,6 @@ public final class Republisher {
     delivery.ackAfter(
         RetryingRepublish.requeue(
             delivery, publish, () -> broker.redeclare(delivery.queue()), timer));
-  }
-
-  private static Map<String, Object> charge(Delivery delivery) {
-    Map<String, Object> headers = new LinkedHashMap<>();
-    if (delivery.isRedelivered()) {
-      headers.put(WireFormat.LOST_ATTEMPTS, delivery.countLost());
-    }
-    return headers;
   }
 
   /**

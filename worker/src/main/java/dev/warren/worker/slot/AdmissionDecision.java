@@ -33,9 +33,7 @@ public record AdmissionDecision(
     SETTLE_LOST,
     /** Hand the task to the broker until its timestamp. */
     DEFER,
-    /** Wait for a short time, then decide again. */
-    WAIT,
-    /** Requeue the task with one more lost attempt. */
+    /** Requeue the task with its new count of lost attempts. */
     REQUEUE_LOST,
     /** Forward the message to the queue that was full. */
     FORWARD,

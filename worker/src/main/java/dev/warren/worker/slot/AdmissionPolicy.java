@@ -21,13 +21,12 @@ import java.time.Instant;
  *   <li>A2: the broker dead-lettered the message, but not because its queue was full or its task
  *       expired: dead-letter it.
  *   <li>A3: the message was redelivered, and its task may be lost once more: requeue it, counted.
- *   <li>A4: the task has its last chance, and is not alone in this worker: wait.
- *   <li>A5: the message is on its way to another queue, which was full: forward it.
- *   <li>A6: the message cannot be read: dead-letter it.
- *   <li>A7: the task has expired: settle it.
- *   <li>A8: the task was revoked: settle it.
- *   <li>A9: the task's {@code eta} is in the future: defer it.
- *   <li>A10: the task lost too many workers: settle it as lost.
+ *   <li>A4: the message is on its way to another queue, which was full: forward it.
+ *   <li>A5: the message cannot be read: dead-letter it.
+ *   <li>A6: the task has expired: settle it.
+ *   <li>A7: the task was revoked: settle it.
+ *   <li>A8: the task's {@code eta} is in the future: defer it.
+ *   <li>A9: the task lost too many workers: settle it as lost.
  * </ul>
  *
  * <p>An admitted task still needs the reservations that {@link TaskRunner} makes.
@@ -60,15 +59,12 @@ public final class AdmissionPolicy {
     if (lostAttempts.mayRunAgain(delivery)) { // A3
       return AdmissionDecision.of(AdmissionDecision.Kind.REQUEUE_LOST);
     }
-    if (lostAttempts.mustWait(delivery)) { // A4
-      return AdmissionDecision.of(AdmissionDecision.Kind.WAIT);
-    }
-    if (ContinuationOverflow.target(delivery) != null) { // A5
+    if (ContinuationOverflow.target(delivery) != null) { // A4
       return AdmissionDecision.of(AdmissionDecision.Kind.FORWARD);
     }
     Decoded<TaskMessage> decoded = wire.readTask(delivery.message());
     TaskMessage task = decoded.value();
-    if (task == null) { // A6
+    if (task == null) { // A5
       Decoded.Reason reason = decoded.reason();
       return AdmissionDecision.deadLetter(
           reason == null ? "unknown" : reason.code(), String.valueOf(decoded.detail()));
@@ -79,17 +75,17 @@ public final class AdmissionPolicy {
   private AdmissionDecision admit(Delivery delivery, TaskMessage task) {
     Instant now = clock.instant();
     Instant expires = task.expires();
-    if (delivery.history().hasExpired() || expires != null && !now.isBefore(expires)) { // A7
+    if (delivery.history().hasExpired() || expires != null && !now.isBefore(expires)) { // A6
       return AdmissionDecision.settle(task, Outcome.expired());
     }
-    if (revocations.isRevoked(task) || delivery.history().isRevoked()) { // A8
+    if (revocations.isRevoked(task) || delivery.history().isRevoked()) { // A7
       return AdmissionDecision.settle(task, Outcome.revoked());
     }
     Instant eta = task.eta();
-    if (eta != null && now.isBefore(eta)) { // A9
+    if (eta != null && now.isBefore(eta)) { // A8
       return AdmissionDecision.defer(task, eta);
     }
-    return lostAttempts.isTooOften(delivery) // A10
+    return lostAttempts.isTooOften(delivery) // A9
         ? AdmissionDecision.of(AdmissionDecision.Kind.SETTLE_LOST, task)
         : AdmissionDecision.of(AdmissionDecision.Kind.RUN, task);
   }

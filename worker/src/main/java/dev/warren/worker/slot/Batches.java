@@ -3,6 +3,7 @@ package dev.warren.worker.slot;
 import dev.warren.rabbit.connection.Deadline;
 import dev.warren.rabbit.connection.Threads;
 import dev.warren.wire.TaskMessage;
+import dev.warren.worker.Isolation;
 import dev.warren.worker.execute.BatchRules;
 import dev.warren.worker.execute.Outcome;
 import dev.warren.worker.execute.TaskExecutor;
@@ -38,7 +39,8 @@ import org.slf4j.LoggerFactory;
  * <ul>
  *   <li>B1: A batch asks for a slot when it is full or has waited, and takes more calls until it
  *       has one.
- *   <li>B2: A call that has lost a worker runs alone, so it takes no other call with it again.
+ *   <li>B2: A call runs alone on its last attempt, and in a child once it has lost one. So no other
+ *       call fails with it.
  *   <li>B3: The prefetch bounds the calls, and so their threads.
  * </ul>
  */
@@ -123,7 +125,9 @@ public final class Batches {
   private synchronized Open add(Call call, Delivery delivery, int bytes) {
     TaskMessage task = call.task;
     BatchRules rules = Objects.requireNonNull(registry.batchRules(task.task()));
-    boolean isAlone = task.lostAttempts() > 0; // B2
+    boolean isAlone =
+        delivery.isLastAttempt()
+            || (task.lostAttempts() > 0 && executor.isolation(task) == Isolation.PROCESS); // B2
     Object key =
         isAlone
             ? call

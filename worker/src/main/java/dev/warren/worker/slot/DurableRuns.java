@@ -4,6 +4,7 @@ import dev.warren.WarrenSettings;
 import dev.warren.client.stored.StepClient;
 import dev.warren.telemetry.WarrenTelemetry;
 import dev.warren.wire.IntakeFormat.Operation;
+import dev.warren.wire.ItemPlace;
 import dev.warren.wire.TaskIds;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.WireFormat;
@@ -24,6 +25,7 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -106,6 +108,19 @@ public final class DurableRuns implements AutoCloseable {
         Objects.requireNonNullElse(Life.of(task.headers()), Life.NONE),
         registry.isDurable(task.task()) ? null : task.attempt(),
         registry.codeOf(task.task()));
+  }
+
+  /** Whether the task is known to have succeeded in its store. Never blocks, and never fails. */
+  CompletableFuture<Boolean> hasSucceeded(Delivery delivery) {
+    Map<String, @Nullable Object> headers = delivery.message().headers();
+    UUID id = TaskIds.parse(String.valueOf(WireFormat.taskId(delivery.message())));
+    // A claim asks anyway, and the store does not know the id in the message of a group's part.
+    return id == null
+            || Life.of(headers) == null
+            || headers.containsKey(Ticket.CLAIM)
+            || headers.containsKey(ItemPlace.HEADER)
+        ? CompletableFuture.completedFuture(false)
+        : engine.hasSucceeded(intake(headers), id);
   }
 
   /** The message as it runs: only the store knows how often a durable task has waited. */

@@ -7,7 +7,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.PriorityQueue;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +19,9 @@ import org.jspecify.annotations.Nullable;
  * of the queue's weight with every task that leaves. The queue with the lowest pass is next. So
  * tasks begin in proportion to the weights while queues have tasks. A queue that was empty for a
  * while gets no extra turns. Within a queue the order is that of {@link Delivery#compareTo}.
+ *
+ * <p>Two kinds of deliveries let others pass: a last attempt while another one is unsettled, and a
+ * redelivered task while its queue is {@link #throttle throttled}.
  */
 final class FairQueue {
 
@@ -34,11 +39,17 @@ final class FairQueue {
   private static final class Line {
     private final double stride;
     private final PriorityQueue<Waiting> waiting = new PriorityQueue<>();
+    private final List<Waiting> passedOver = new ArrayList<>();
+    private boolean isThrottled;
     private double pass;
     private Gate gate = Gate.OPEN;
 
     Line(int weight) {
       this.stride = 1.0 / weight;
+    }
+
+    Stream<Waiting> all() {
+      return Stream.concat(waiting.stream(), passedOver.stream());
     }
   }
 
@@ -52,6 +63,7 @@ final class FairQueue {
 
   private final Map<String, Line> lines = new LinkedHashMap<>();
   private double now; // the pass of the queue whose task left last
+  private @Nullable Delivery lastAttempt; // the latest one that has left
 
   FairQueue(List<ConsumedQueue> queues) {
     queues.forEach(queue -> lines.put(queue.name(), new Line(queue.weight())));
@@ -103,6 +115,9 @@ final class FairQueue {
   synchronized @Nullable Delivery next() {
     Line first = null;
     for (Line line : lines.values()) {
+      while (!line.waiting.isEmpty() && mustWait(line, line.waiting.element().delivery())) {
+        line.passedOver.add(line.waiting.remove());
+      }
       boolean isReady = line.gate == Gate.OPEN && !line.waiting.isEmpty();
       if (isReady && (first == null || line.pass < first.pass)) {
         first = line;
@@ -114,12 +129,48 @@ final class FairQueue {
   private Delivery next(Line line) {
     now = line.pass;
     line.pass += line.stride;
-    return line.waiting.remove().delivery();
+    Delivery next = line.waiting.remove().delivery();
+    if (next.isLastAttempt()) {
+      lastAttempt = next;
+    }
+    return next;
+  }
+
+  private boolean mustWait(Line line, Delivery delivery) {
+    return delivery.isLastAttempt()
+        ? lastAttempt != null && !lastAttempt.done().isDone()
+        : line.isThrottled && delivery.isRedelivered() && !delivery.isDue();
+  }
+
+  /** Sets whether the redelivered tasks of a queue have to wait. Call {@link #reconsider} next. */
+  synchronized void throttle(String queue, boolean isThrottled) {
+    Objects.requireNonNull(lines.get(queue)).isThrottled = isThrottled;
+  }
+
+  /** Gives the deliveries that were passed over their places back, and returns their number. */
+  synchronized int reconsider() {
+    int count = 0;
+    for (Line line : lines.values()) {
+      count += line.passedOver.size();
+      line.waiting.addAll(line.passedOver);
+      line.passedOver.clear();
+    }
+    return count;
+  }
+
+  /** The deliveries that were passed over; does not remove them. */
+  synchronized List<Delivery> passedOver() {
+    return lines.values().stream()
+        .flatMap(line -> line.passedOver.stream())
+        .map(Waiting::delivery)
+        .toList();
   }
 
   /** Removes a delivery; false if it no longer waits. */
   synchronized boolean remove(Delivery delivery) {
-    return line(delivery).waiting.removeIf(one -> one.delivery() == delivery);
+    Line line = line(delivery);
+    return line.waiting.removeIf(one -> one.delivery() == delivery)
+        || line.passedOver.removeIf(one -> one.delivery() == delivery);
   }
 
   /** Removes and returns all deliveries. */
@@ -130,8 +181,9 @@ final class FairQueue {
   }
 
   private static List<Delivery> drain(Line line) {
-    List<Delivery> all = line.waiting.stream().map(Waiting::delivery).toList();
+    List<Delivery> all = line.all().map(Waiting::delivery).toList();
     line.waiting.clear();
+    line.passedOver.clear();
     return all;
   }
 
@@ -142,7 +194,7 @@ final class FairQueue {
   synchronized List<Delivery> overdue() {
     long at = System.nanoTime();
     return lines.values().stream()
-        .flatMap(line -> line.waiting.stream())
+        .flatMap(Line::all)
         .filter(one -> at - one.since() >= one.delivery().history().maxWait().toNanos())
         .map(Waiting::delivery)
         .toList();
@@ -153,7 +205,7 @@ final class FairQueue {
    */
   synchronized List<Delivery> heldFor(Duration time) {
     return lines.values().stream()
-        .flatMap(line -> line.waiting.stream())
+        .flatMap(Line::all)
         .map(Waiting::delivery)
         .filter(delivery -> delivery.isHeldFor(time))
         .toList();

@@ -1,180 +1,120 @@
 package dev.warren.worker.slot;
 
 import dev.warren.control.Pace;
+import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.connection.Deadline;
+import dev.warren.rabbit.inprocess.InProcessBroker;
 import dev.warren.wire.WireFormat;
 import dev.warren.worker.settle.Delivery;
 import dev.warren.worker.settle.Republisher;
 import java.time.Duration;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.Map;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Ends a task that repeatedly takes down its workers. Thread-safe; never blocks.
+ * Ends a task that repeatedly takes down its workers, and no other task. Thread-safe.
  *
- * <p>The broker reports only that a message is redelivered, because a channel that held it has
- * closed. The task may have run, waited for a slot, or been marked so by a crash of the broker.
- * Hence:
+ * <p>The broker reports only that a message is redelivered. The task may have run, waited for a
+ * slot, or been marked so by a crash of the broker. Hence:
  *
  * <ul>
  *   <li>L1: a redelivered message does not run. The worker requeues a copy whose header counts the
- *       loss. Only tasks that are about to run are counted, so that a crash of the broker charges
- *       no task that waits in its queues.
- *   <li>L2: a task that was lost as often as is allowed ends. If its headers have no room for a
- *       count, the count of a quorum queue is used. A classic queue has no count, so there the task
- *       ends at the first loss.
- *   <li>L3: a task that would end with one more loss gets a last chance. It runs in a worker that
- *       has no other such task: none that waits, and none that is sent away but not yet
- *       acknowledged. So an innocent task is not charged again when another task kills the worker.
- *       To keep others from arriving as it begins, it waits until no other delivery makes room for
- *       one, at most {@link #LONGEST_WAIT}.
- *   <li>L4: the last chance comes after {@link #PAUSE}. A fault of the broker or the network may
- *       cut several connections within seconds, while the workers that held the task still live.
- *   <li>L5: no lost task runs while deferred tasks are prefetched, because it could take all other
- *       lost ones with it again. It is sent away, and ends that prefetch.
+ *       loss, unless {@link BrokerOutages} explains it.
+ *   <li>L2: redeliveries take a task no further than to its last attempt. The start of that attempt
+ *       is recorded, and only the record counts the final loss. So no task fails that has not
+ *       begun.
+ *   <li>L3: a worker runs one last attempt at a time; see {@link FairQueue}. So the task that kills
+ *       it fails alone.
+ *   <li>L4: a task reaches its last attempt after {@link #PAUSE}. A fault of the network may cut
+ *       several connections within seconds, while the workers that held the task still live.
+ *   <li>L5: if the headers have no room for a count, the count of a quorum queue is used. A classic
+ *       queue has no count, so there the task ends at the first loss.
  * </ul>
  */
 public final class LostAttempts {
-
   private static final Logger log = LoggerFactory.getLogger(LostAttempts.class);
-
-  /**
-   * How long a last chance waits in the worker before it begins. Others that arrived at the same
-   * time are sent away meanwhile.
-   */
-  private static final Duration QUIET = Duration.ofMillis(500);
-
   private static final Duration PAUSE = Duration.ofSeconds(10);
-
-  /** The maximum wait for the end of other deliveries from the same queues. */
-  private static final Duration LONGEST_WAIT = Duration.ofSeconds(10);
-
-  /** After this time, a prefetch that has ended delivers no more. */
-  private static final Duration PREFETCH_ENDS = Duration.ofSeconds(4);
-
-  /** How long after a lost task another one is likely to come. */
-  private static final Duration MORE_MAY_COME = Duration.ofSeconds(12);
-
-  private Deadline prefetched = Deadline.in(Duration.ZERO); // guarded by this
-  private Deadline lostOnesCome = prefetched; // guarded by this
-
-  private final Duration pause = Pace.of(PAUSE);
+  private static final Duration REPLIES_TIMEOUT = Duration.ofSeconds(5);
 
   /** Ends a durable task that takes its workers down before it can even claim. */
   private static final int MOST_OF_A_DURABLE = 1000;
 
+  /** Records on the broker that a task begins. */
+  public interface StartRecorder {
+    /** Blocks, and returns whether the start is recorded. */
+    boolean record(Delivery delivery) throws InterruptedException;
+  }
+
+  private final Duration pause = Pace.of(PAUSE);
   private volatile Predicate<String> isDurable = task -> false;
-  private volatile boolean areAlone;
   private final int most;
   private final Republisher republisher;
-  private final ScheduledExecutorService timer;
-  private final AtomicReference<@Nullable Delivery> lastChance = new AtomicReference<>();
-
-  /**
-   * Deliveries in this worker from the queues that lost tasks come from. The end of one makes room
-   * for another.
-   */
-  private final Set<Delivery> present = ConcurrentHashMap.newKeySet();
-
-  private volatile long lastEnd = System.nanoTime(); // when one of them was settled last
+  private final Broker broker;
+  private final StartRecorder starts;
+  private final BrokerOutages outages;
 
   /**
    * @param most the number of lost workers at which a task ends, at least 2
    */
-  public LostAttempts(int most, Republisher republisher, ScheduledExecutorService timer) {
+  public LostAttempts(int most, Republisher republisher, Broker broker, StartRecorder starts) {
     this.most = most;
     this.republisher = republisher;
-    this.timer = timer;
+    this.broker = broker;
+    this.starts = starts;
+    this.outages = new BrokerOutages(broker.consuming()::lastOutageMillis);
+  }
+
+  /** Decides whether the loss of a new delivery counts, and whether it is a last attempt. */
+  void classify(Delivery delivery) {
+    boolean isAtLimit = delivery.history().lostAttempts() >= most - 1;
+    if (outages.explains(delivery)
+        || (isAtLimit && delivery.isRedelivered() && needsRecord(delivery))) {
+      if (delivery.canBeCopied()) {
+        delivery.excuse();
+      }
+    } else if (isAtLimit
+        && !delivery.isRedelivered()
+        && !isTooOften(delivery)
+        && !broker.isStepped()) {
+      delivery.markLastAttempt();
+    }
+  }
+
+  /** A broker in this process ends with it. There, the claim in the store is the record. */
+  private boolean needsRecord(Delivery delivery) {
+    return broker.inProcess() == null
+        && !delivery.history().isUnrecorded()
+        && delivery.canBeCopied();
   }
 
   /**
-   * Lets a delivery wait for a slot: at once, or after {@link #QUIET} if it is a last chance. If
-   * another task has its last chance here, defers the delivery instead.
-   *
-   * @param proceed makes the delivery wait for a slot
+   * Prepares the run of a last attempt. Blocks. Returns false if it has requeued the task instead.
    */
-  void admit(Delivery delivery, Runnable proceed) {
-    if (delivery.isDue()) {
-      present.add(delivery);
-      delivery.done().whenComplete((done, failure) -> ended(delivery));
-    }
-    if (meetsAPrefetch(delivery)) {
-      republisher.requeueLater(delivery);
-    } else if (!isLastChance(delivery)) {
-      proceed.run();
-    } else if (lastChance.compareAndSet(null, delivery)) {
-      delivery.done().whenComplete((done, failure) -> lastChance.compareAndSet(delivery, null));
-      proceedLater(delivery, proceed);
-    } else {
-      republisher.requeueLater(delivery);
-    }
-  }
-
-  /** Whether deferred tasks may be prefetched now (L5). Ask again and again while they are. */
-  synchronized boolean mayPrefetchDue() {
-    boolean may = lostOnesCome.hasPassed();
-    if (may) {
-      prefetched = Deadline.in(PREFETCH_ENDS);
-    }
-    return may;
-  }
-
-  private boolean meetsAPrefetch(Delivery delivery) {
-    if (!delivery.isDue() || delivery.countLost() == 0) {
-      return false;
-    }
-    synchronized (this) {
-      lostOnesCome = Deadline.in(MORE_MAY_COME);
-      return !delivery.isRedelivered() && !prefetched.hasPassed(); // L1 sends the others away
-    }
-  }
-
-  private void ended(Delivery delivery) {
-    lastEnd = System.nanoTime();
-    present.remove(delivery);
-  }
-
-  /**
-   * Whether a last chance that has a slot must wait again, because another such task may be here or
-   * about to arrive. Use {@link #proceedLater} to check again.
-   */
-  boolean mustWait(Delivery delivery) {
-    return lastChance.get() == delivery && !isAlone(delivery) && !delivery.isHeldFor(LONGEST_WAIT);
-  }
-
-  private boolean isAlone(Delivery delivery) {
-    return present.stream().allMatch(delivery::equals)
-        && System.nanoTime() - lastEnd >= QUIET.toNanos();
-  }
-
-  /**
-   * Lets a delivery proceed after {@link #QUIET}.
-   *
-   * @param proceed makes the delivery wait for a slot
-   */
-  void proceedLater(Delivery delivery, Runnable proceed) {
+  boolean beginLastAttempt(Delivery delivery) {
     try {
-      timer.schedule(proceed, QUIET.toMillis(), TimeUnit.MILLISECONDS);
-    } catch (RejectedExecutionException e) {
-      delivery.abandon(); // the worker stops; the broker redelivers the message
+      awaitRecordedReplies();
+      if (!needsRecord(delivery) || starts.record(delivery)) {
+        return true;
+      }
+      republisher.requeue(delivery, Map.of(WireFormat.UNRECORDED, true));
+    } catch (InterruptedException e) { // the worker stops
+      republisher.requeue(delivery);
     }
+    return false;
   }
 
-  private boolean isLastChance(Delivery delivery) {
-    return !areAlone && !delivery.isRedelivered() && delivery.history().lostAttempts() >= most - 1;
-  }
-
-  /** Sets whether tasks arrive one at a time, so that a last chance need not wait to be alone. */
-  public void arriveAlone(boolean oneAtATime) {
-    areAlone = oneAtATime;
+  /** In one process, a crash would also lose the result of the last attempt before this one. */
+  private void awaitRecordedReplies() throws InterruptedException {
+    InProcessBroker inProcess = broker.inProcess();
+    Deadline end = Deadline.in(REPLIES_TIMEOUT);
+    while (inProcess != null
+        && !end.hasPassed()
+        && inProcess.queues(name -> name.startsWith(WireFormat.STORE_REPLIES)).stream()
+            .anyMatch(replies -> replies.ready() + replies.unacknowledged() > 0)) {
+      Thread.sleep(1);
+    }
   }
 
   /** Whether a delivery was lost, and its task may run once more. */
@@ -182,8 +122,12 @@ public final class LostAttempts {
     return isLost(delivery) && !isTooOften(delivery);
   }
 
-  /** Requeues a delivery that was lost, with one more lost attempt. */
+  /** Requeues a delivery that was lost, with its new count. */
   void requeue(Delivery delivery) {
+    if (delivery.isExcused()) {
+      republisher.requeue(delivery);
+      return;
+    }
     log.info(
         "task {} lost its worker (loss {} of {}); requeuing it",
         WireFormat.taskId(delivery.message()),
@@ -226,6 +170,6 @@ public final class LostAttempts {
    * without being requeued, unless it was lost too often.
    */
   private boolean isLost(Delivery delivery) {
-    return delivery.isRedelivered() && republisher.canBeCopied(delivery);
+    return delivery.needsRecount() && republisher.canBeCopied(delivery);
   }
 }

@@ -9,6 +9,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -25,12 +27,15 @@ public final class SlotPool {
 
   private static final Logger log = LoggerFactory.getLogger(SlotPool.class);
 
+  private static final Duration MAX_PASSED_OVER = Duration.ofSeconds(2);
+
   private final SlotThreads threads;
   private final FairQueue waiting;
   private final LostAttempts lostAttempts;
   private final AdmissionPolicy policy;
   private final TaskRunner runner;
   private final Settlement settlement;
+  private final Set<String> withRedeliveries = ConcurrentHashMap.newKeySet();
   private volatile boolean stopping;
 
   public SlotPool(
@@ -73,14 +78,32 @@ public final class SlotPool {
     runner.resize(slots);
   }
 
-  /** As {@link LostAttempts#mayPrefetchDue}. */
-  public boolean mayPrefetchDue() {
-    return lostAttempts.mayPrefetchDue();
+  /**
+   * The queues whose redelivered tasks were requeued since their names were last removed from this
+   * set.
+   */
+  public Set<String> withRedeliveries() {
+    return withRedeliveries;
+  }
+
+  /** Sets whether the redelivered tasks of a queue have to wait. */
+  public void throttle(String queue, boolean isThrottled) {
+    waiting.throttle(queue, isThrottled);
+    if (!isThrottled) {
+      reconsider();
+    }
+  }
+
+  private void reconsider() {
+    for (int left = waiting.reconsider(); left > 0 && !stopping; left--) {
+      threads.execute(this::takeNext);
+    }
   }
 
   /** Takes a delivery at once. Its task runs when a slot is free. */
   public void accept(Delivery delivery) {
-    lostAttempts.admit(delivery, () -> enqueue(delivery));
+    lostAttempts.classify(delivery);
+    enqueue(delivery);
   }
 
   private void enqueue(Delivery delivery) {
@@ -100,6 +123,9 @@ public final class SlotPool {
     if (delivery == null) {
       return;
     }
+    if (delivery.isLastAttempt()) {
+      delivery.done().thenRun(this::reconsider);
+    }
     try {
       handle(delivery, policy.admit(delivery));
     } catch (Throwable e) {
@@ -117,21 +143,53 @@ public final class SlotPool {
       runner.received(delivery, task);
     }
     switch (admission.kind()) {
-      case RUN -> runner.run(delivery, Objects.requireNonNull(task));
+      case RUN -> {
+        if (!delivery.isLastAttempt() || lostAttempts.beginLastAttempt(delivery)) {
+          runner.run(delivery, Objects.requireNonNull(task));
+        }
+      }
       case SETTLE ->
           runner.endUnrun(
               delivery, Objects.requireNonNull(task), Objects.requireNonNull(admission.outcome()));
       case SETTLE_LOST -> settlement.workerLost(delivery, Objects.requireNonNull(task));
       case DEFER -> settlement.delay(delivery, Objects.requireNonNull(admission.until()));
-      case WAIT -> lostAttempts.proceedLater(delivery, () -> enqueue(delivery));
-      case REQUEUE_LOST -> {
-        runner.lost(delivery);
-        lostAttempts.requeue(delivery);
-      }
+      case REQUEUE_LOST -> requeueLost(delivery);
       case FORWARD -> settlement.forward(delivery);
       case DEAD_LETTER -> settlement.deadLetter(delivery, admission.reason(), admission.detail());
       case ABANDON -> delivery.abandon();
     }
+  }
+
+  /** A broker that crashes also forgets its latest acknowledgements, so the task may be done. */
+  private void requeueLost(Delivery delivery) {
+    withRedeliveries.add(delivery.queue());
+    runner
+        .hasSucceeded(delivery)
+        .thenAccept(
+            hasSucceeded -> {
+              if (hasSucceeded) {
+                delivery.ack();
+              } else {
+                runner.lost(delivery);
+                lostAttempts.requeue(delivery);
+              }
+            })
+        .exceptionally(
+            fault -> {
+              settlement.failed(delivery, fault);
+              return null;
+            });
+  }
+
+  /**
+   * Requeues the tasks that have let others pass for long, and use up the prefetch of idle slots.
+   */
+  public void requeuePassedOver() {
+    waiting.passedOver().stream()
+        .filter(delivery -> delivery.isHeldFor(MAX_PASSED_OVER))
+        .limit(idle())
+        .filter(waiting::remove)
+        .forEach(settlement::requeue);
   }
 
   /** The number of slots that could begin a task at once. */

@@ -19,6 +19,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
@@ -142,7 +143,14 @@ public final class TaskRunner {
 
   /** Reports that a worker was lost with a task, which runs again. */
   void lost(Delivery delivery) {
-    reports.lost(delivery);
+    if (!delivery.isExcused()) {
+      reports.lost(delivery);
+    }
+  }
+
+  /** As {@link DurableRuns#hasSucceeded}. */
+  CompletableFuture<Boolean> hasSucceeded(Delivery delivery) {
+    return durable.hasSucceeded(delivery);
   }
 
   /** Settles a task that has expired or was revoked before it began. */

@@ -42,12 +42,12 @@ class AdmissionPolicyTest {
     A1_CHANNEL_ENDED(Kind.ABANDON),
     A2_DEAD_LETTERED(Kind.DEAD_LETTER),
     A3_REDELIVERED(Kind.REQUEUE_LOST),
-    A5_ON_ITS_WAY(Kind.FORWARD),
-    A6_UNREADABLE(Kind.DEAD_LETTER),
-    A7_EXPIRED(Kind.SETTLE),
-    A8_REVOKED(Kind.SETTLE),
-    A9_NOT_DUE(Kind.DEFER),
-    A10_LOST_TOO_OFTEN(Kind.SETTLE_LOST);
+    A4_ON_ITS_WAY(Kind.FORWARD),
+    A5_UNREADABLE(Kind.DEAD_LETTER),
+    A6_EXPIRED(Kind.SETTLE),
+    A7_REVOKED(Kind.SETTLE),
+    A8_NOT_DUE(Kind.DEFER),
+    A9_LOST_TOO_OFTEN(Kind.SETTLE_LOST);
 
     private final Kind decision;
 
@@ -70,7 +70,10 @@ class AdmissionPolicyTest {
   private final Revocations revocations = new Revocations();
   private final LostAttempts lostAttempts =
       new LostAttempts(
-          MOST_LOST, new Republisher(broker, timer, new SharedQueues(broker, List.of())), timer);
+          MOST_LOST,
+          new Republisher(broker, timer, new SharedQueues(broker, List.of())),
+          broker,
+          delivery -> true);
   private final AdmissionPolicy policy =
       new AdmissionPolicy(
           new WireFormat(10_000), revocations, lostAttempts, Clock.fixed(NOW, ZoneOffset.UTC));
@@ -86,7 +89,7 @@ class AdmissionPolicyTest {
   @ParameterizedTest
   @EnumSource
   void theFirstGateThatClosesDecides(Gate first) {
-    Set<Gate> closed = EnumSet.range(first, Gate.A10_LOST_TOO_OFTEN);
+    Set<Gate> closed = EnumSet.range(first, Gate.A9_LOST_TOO_OFTEN);
 
     assertThat(policy.admit(closing(closed)).kind()).isEqualTo(first.decision);
   }
@@ -94,7 +97,7 @@ class AdmissionPolicyTest {
   @Test
   void aTaskThatHasExpiredAndWasRevokedEndsAsExpired() {
     AdmissionDecision admission =
-        policy.admit(closing(EnumSet.of(Gate.A7_EXPIRED, Gate.A8_REVOKED)));
+        policy.admit(closing(EnumSet.of(Gate.A6_EXPIRED, Gate.A7_REVOKED)));
 
     assertThat(admission.outcome().kind()).isEqualTo(Outcome.Kind.EXPIRED);
   }
@@ -109,20 +112,20 @@ class AdmissionPolicyTest {
   /** One that closes exactly these gates. */
   private Delivery closing(Set<Gate> gates) {
     Map<String, Object> headers = gates.contains(Gate.A2_DEAD_LETTERED) ? dead("rejected") : task();
-    if (gates.contains(Gate.A5_ON_ITS_WAY)) {
+    if (gates.contains(Gate.A4_ON_ITS_WAY)) {
       headers.put(ContinuationOverflow.TARGET, "other");
     }
-    if (gates.contains(Gate.A7_EXPIRED)) {
+    if (gates.contains(Gate.A6_EXPIRED)) {
       headers.put("expires", NOW.minusSeconds(1).toString());
     }
-    if (gates.contains(Gate.A8_REVOKED)) {
+    if (gates.contains(Gate.A7_REVOKED)) {
       revocations.revoke(List.of(ID), false);
     }
-    if (gates.contains(Gate.A9_NOT_DUE)) {
+    if (gates.contains(Gate.A8_NOT_DUE)) {
       headers.put("eta", NOW.plusSeconds(60).toString());
     }
     boolean isRedelivered = gates.contains(Gate.A3_REDELIVERED);
-    if (gates.contains(Gate.A10_LOST_TOO_OFTEN) && !isRedelivered) {
+    if (gates.contains(Gate.A9_LOST_TOO_OFTEN) && !isRedelivered) {
       headers.put(WireFormat.LOST_ATTEMPTS, MOST_LOST);
     }
     return TestDeliveries.task(
@@ -130,7 +133,7 @@ class AdmissionPolicyTest {
         !gates.contains(Gate.A1_CHANNEL_ENDED),
         isRedelivered,
         headers,
-        gates.contains(Gate.A6_UNREADABLE) ? "no task" : "[[], {}, {}]");
+        gates.contains(Gate.A5_UNREADABLE) ? "no task" : "[[], {}, {}]");
   }
 
   private static Map<String, Object> task() {

@@ -6,120 +6,128 @@ import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.when;
 
-import com.rabbitmq.client.Address;
-import com.rabbitmq.client.ConnectionFactory;
-import dev.warren.WarrenSettings;
 import dev.warren.rabbit.Broker;
-import dev.warren.rabbit.connection.Threads;
+import dev.warren.rabbit.connection.BrokerLink;
+import dev.warren.rabbit.connection.Topology;
 import dev.warren.wire.WireFormat;
+import dev.warren.worker.ConsumedQueue;
 import dev.warren.worker.settle.Delivery;
 import dev.warren.worker.settle.Republisher;
-import dev.warren.worker.settle.SharedQueues;
 import dev.warren.worker.settle.TestDeliveries;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class LostAttemptsTest {
 
   private static final int MOST = 3;
+  private static final long OUTAGE = 1_000;
 
-  @AutoClose
-  private final Broker broker =
-      new Broker(
-          new ConnectionFactory(),
-          List.of(new Address("127.0.0.1", 1)),
-          WarrenSettings.defaults(),
-          "test");
+  private final Broker broker = mock(Broker.class);
+  private final BrokerLink link = mock(BrokerLink.class);
+  private final Republisher republisher = mock(Republisher.class);
+  private boolean canRecord = true;
+  private LostAttempts attempts;
 
-  @AutoClose("shutdownNow")
-  private final ScheduledExecutorService timer = Threads.scheduler("test");
+  @BeforeEach
+  void create() {
+    when(broker.consuming()).thenReturn(link);
+    when(republisher.canBeCopied(any())).thenReturn(true);
+    attempts = new LostAttempts(MOST, republisher, broker, delivery -> canRecord);
+  }
 
-  private final LostAttempts attempts =
-      new LostAttempts(
-          MOST, new Republisher(broker, timer, new SharedQueues(broker, List.of())), timer);
+  private Delivery classified(Delivery delivery) {
+    attempts.classify(delivery);
+    return delivery;
+  }
 
-  private final Semaphore proceeds = new Semaphore(0);
-
-  @Test
-  void whatWasNeverLostWaitsForASlotAtOnce() {
-    Delivery fresh = due(0, 1);
-
-    attempts.admit(fresh, proceeds::release);
-
-    assertThat(proceeds.availablePermits()).isOne();
-    assertThat(attempts.mustWait(fresh)).isFalse();
+  private Delivery redelivered(Map<String, Object> headers) {
+    return classified(TestDeliveries.redelivered("q", headers));
   }
 
   @Test
-  void aLastChanceThatIsAloneBeginsAfterAMoment() throws Exception {
-    Delivery last = due(MOST - 1, 1);
-    attempts.admit(last, proceeds::release);
-
-    assertThat(proceeds.tryAcquire(30, TimeUnit.SECONDS)).isTrue();
-    assertThat(attempts.mustWait(last)).isFalse();
+  void redeliveriesAloneNeverEndATaskButRaiseItsTicket() {
+    Map<String, Object> headers = new HashMap<>();
+    for (int crash = 1; crash <= 10; crash++) {
+      Delivery delivery = redelivered(headers);
+      assertThat(attempts.mayRunAgain(delivery)).isTrue();
+      headers.putAll(delivery.lossHeaders(0));
+      assertThat(headers).containsEntry(WireFormat.LOST_ATTEMPTS, Math.min(crash, MOST - 1));
+      assertThat(TestDeliveries.delivery("q", true, null, 1, headers).claims().turn())
+          .isEqualTo(crash);
+    }
   }
 
   @Test
-  void aLastChanceDoesNotBeginWhileTheEndOfAnotherMayMakeRoomForOneMore() throws Exception {
-    Delivery other = due(1, 1);
-    Delivery last = due(MOST - 1, 2);
-    attempts.admit(other, () -> {});
-    attempts.admit(last, proceeds::release);
-    assertThat(proceeds.tryAcquire(30, TimeUnit.SECONDS)).isTrue();
+  void anOutageOfTheBrokerExcusesOnlyTheLossesBeforeItsEnd() {
+    when(link.lastOutageMillis()).thenReturn(OUTAGE);
+    Delivery marked = redelivered(Map.of(WireFormat.COUNTED_AT, OUTAGE - 1));
 
-    assertThat(attempts.mustWait(last)).isTrue();
-    other.ack();
-    assertThat(attempts.mustWait(last)).as("the next may come now").isTrue();
+    assertThat(marked.countLost()).isZero();
+    assertThat(redelivered(marked.lossHeaders(0)).countLost()).isOne();
+  }
 
-    do {
-      attempts.proceedLater(last, proceeds::release);
-      assertThat(proceeds.tryAcquire(30, TimeUnit.SECONDS)).isTrue();
-    } while (attempts.mustWait(last));
+  @Test
+  void theRecordOfALastAttemptEndsItsTaskUnlessTheBrokerWasAway() {
+    Map<String, Object> record =
+        Map.of(
+            WireFormat.LOST_ATTEMPTS,
+            MOST,
+            WireFormat.COUNTED_AT,
+            OUTAGE - 1,
+            "x-death",
+            List.of(Map.of("queue", Topology.newRunningQueue(), "reason", "expired")));
+    assertThat(attempts.isTooOften(classified(TestDeliveries.delivery("q", true, null, 1, record))))
+        .isTrue();
+
+    when(link.lastOutageMillis()).thenReturn(OUTAGE);
+    assertThat(
+            attempts.mayRunAgain(classified(TestDeliveries.delivery("q", true, null, 1, record))))
+        .isTrue();
+  }
+
+  @Test
+  void aLastAttemptThatCannotBeRecordedEndsAtItsNextRedelivery() {
+    canRecord = false;
+    Delivery last = classified(due(MOST - 1, 1));
+
+    assertThat(attempts.beginLastAttempt(last)).isFalse();
+    verify(republisher).requeue(last, Map.of(WireFormat.UNRECORDED, true));
+    Map<String, Object> copy =
+        Map.of(WireFormat.UNRECORDED, true, WireFormat.LOST_ATTEMPTS, MOST - 1);
+    assertThat(attempts.beginLastAttempt(TestDeliveries.delivery("q", true, null, 1, copy)))
+        .isTrue();
+    assertThat(attempts.isTooOften(redelivered(copy))).isTrue();
+  }
+
+  @Test
+  void lastAttemptsRunOneAfterTheOtherAndLetOtherTasksPass() {
+    FairQueue queue = new FairQueue(List.of(new ConsumedQueue("q", 1)));
+    List<Delivery> all = List.of(due(MOST - 1, 1), due(MOST - 1, 2), due(1, 3));
+    all.forEach(delivery -> queue.add(classified(delivery)));
+
+    assertThat(queue.next()).isSameAs(all.get(0));
+    assertThat(queue.next()).isSameAs(all.get(2));
+    assertThat(queue.next()).isNull();
+    all.get(0).ack();
+    assertThat(queue.reconsider()).isOne();
+    assertThat(queue.next()).isSameAs(all.get(1));
   }
 
   /** A fault of the network may cut several connections within seconds, and no worker is lost. */
   @Test
   void aLastChanceComesAfterAPauseAndEarlierOnesAtOnce() {
-    Republisher republisher = mock(Republisher.class);
-    when(republisher.canBeCopied(any())).thenReturn(true);
-    LostAttempts counting = new LostAttempts(MOST, republisher, timer);
-    Delivery first = TestDeliveries.redelivered("q", Map.of());
-    Delivery second = TestDeliveries.redelivered("q", Map.of(WireFormat.LOST_ATTEMPTS, 1));
+    Delivery first = redelivered(Map.of());
+    Delivery second = redelivered(Map.of(WireFormat.LOST_ATTEMPTS, 1));
 
-    counting.requeue(first);
-    counting.requeue(second);
+    attempts.requeue(first);
+    attempts.requeue(second);
 
     verify(republisher).requeue(first);
     verify(republisher).requeueAfter(Duration.ofSeconds(10), second);
-  }
-
-  @Test
-  void aLostTaskDoesNotRunWhileDeferredTasksArePrefetchedAndEndsThatPrefetch() {
-    Republisher republisher = mock(Republisher.class);
-    LostAttempts guarded = new LostAttempts(MOST, republisher, timer);
-    Delivery lost = due(1, 2);
-    guarded.admit(due(0, 1), () -> {});
-    assertThat(guarded.mayPrefetchDue()).isTrue();
-
-    guarded.admit(lost, proceeds::release);
-
-    verify(republisher).requeueLater(lost);
-    assertThat(proceeds.availablePermits()).isZero();
-    assertThat(guarded.mayPrefetchDue()).isFalse();
-  }
-
-  @Test
-  void noPrefetchOfDeferredTasksBeginsBesideALostTask() {
-    attempts.admit(due(1, 1), proceeds::release);
-
-    assertThat(proceeds.availablePermits()).isOne();
-    assertThat(attempts.mayPrefetchDue()).isFalse();
   }
 
   private static Delivery due(int lostAttempts, long arrival) {

@@ -1,9 +1,7 @@
 package dev.warren.worker.slot;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.ArgumentMatchers.eq;
-import static org.mockito.Mockito.doAnswer;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.never;
 import static org.mockito.Mockito.timeout;
@@ -23,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Slots take deliveries in turn, and do what the admission says. */
@@ -39,17 +36,6 @@ class SlotPoolTest {
   private final SlotPool slots =
       new SlotPool(
           threads, List.of(new ConsumedQueue("q", 1)), lostAttempts, policy, runner, settlement);
-
-  @BeforeEach
-  void letAllWaitForASlot() {
-    doAnswer(
-            call -> {
-              call.<Runnable>getArgument(1).run();
-              return null;
-            })
-        .when(lostAttempts)
-        .admit(any(), any());
-  }
 
   @Test
   void aDeliveryThatIsAdmittedRunsInASlot() {
