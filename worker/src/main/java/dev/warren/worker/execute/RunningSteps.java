@@ -310,6 +310,7 @@ final class RunningSteps implements Steps {
         Callable<String> value =
             () -> {
               String result = written(name, code.call());
+              running.requireNotStopped();
               running.output().succeeded();
               return result;
             };

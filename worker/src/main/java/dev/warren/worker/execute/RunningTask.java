@@ -57,6 +57,7 @@ final class RunningTask implements TaskContext {
   private volatile Steps steps = NO_STEPS; // set before a durable method is called
   private volatile @Nullable StepJournal journal; // as steps
   private volatile Predicate<Boolean> counts = isLast -> true; // set before the task is called
+  private volatile BooleanSupplier isStopped = () -> false;
   private volatile int item; // written by the task's thread, before each item of a chunk
   private volatile @Nullable Thread thread = Thread.currentThread(); // null once the task has ended
 
@@ -132,6 +133,21 @@ final class RunningTask implements TaskContext {
   void requireCounting(boolean isLastCommit) throws InterruptedException {
     if (!counts.test(isLastCommit)) {
       throw givenUp();
+    }
+  }
+
+  /** Sets what tells whether a stopping worker has interrupted this run. */
+  void stopsIf(BooleanSupplier isInterruptedByStop) {
+    isStopped = isInterruptedByStop;
+  }
+
+  /**
+   * Code that returns after such an interrupt may have left its work undone, so its value does not
+   * count.
+   */
+  void requireNotStopped() throws InterruptedException {
+    if (isStopped.getAsBoolean()) {
+      throw new InterruptedException("the worker stops, and the task runs again");
     }
   }
 

@@ -111,11 +111,16 @@ public final class ThreadExecutor implements TaskExecutor {
         new RunningTask(
             task, reports, () -> stopping || limits.havePassed() || revoked.getAsBoolean());
     context.commitsIf(
-        isLast -> !revoked.getAsBoolean() && (isLast ? limits.mayCommit() : limits.hard() == null));
+        isLast ->
+            !stopping
+                && !revoked.getAsBoolean()
+                && (isLast ? limits.mayCommit() : limits.hard() == null));
     context.callsAt(registry.clock());
+    context.stopsIf(() -> stopping);
     CurrentTask.set(context);
     try {
       Object value = registry.call(task.task(), args(task), kwargs(task), context);
+      context.requireNotStopped();
       context.output().succeeded();
       Duration exceeded = limits.hard();
       return exceeded == null
@@ -192,7 +197,8 @@ public final class ThreadExecutor implements TaskExecutor {
     if (hard != null) {
       return Outcome.timeLimitExceeded(hard, thrown, partial);
     }
-    if (interrupted && stopping) {
+    if (stopping) { // a task may turn its interrupt into any exception
+
       return Outcome.abandoned();
     }
     if (interrupted && soft != null) {

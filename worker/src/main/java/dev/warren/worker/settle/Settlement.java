@@ -98,7 +98,7 @@ public final class Settlement {
       }
       case ABANDONED -> {
         events.ended(delivery.queue(), task, outcome, startedAt);
-        republisher.requeue(delivery);
+        republisher.requeue(delivery, retries.interrupted(delivery, task, outcome, startedAt));
       }
       case REPLACED -> {
         events.ended(delivery.queue(), task, outcome, startedAt);

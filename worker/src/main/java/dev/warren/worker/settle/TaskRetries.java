@@ -6,6 +6,7 @@ import dev.warren.wire.TaskStatus;
 import dev.warren.wire.TraceHeaders;
 import dev.warren.wire.codec.Timestamps;
 import dev.warren.wire.step.EndNote;
+import dev.warren.wire.step.Life;
 import dev.warren.worker.event.TaskEvents;
 import dev.warren.worker.execute.Outcome;
 import dev.warren.worker.execute.RetryPolicy;
@@ -107,6 +108,22 @@ final class TaskRetries {
         replies
             .announceConfirmed(delivery, task, report)
             .thenCompose(reported -> delays.publish(delivery, eta, headers)));
+  }
+
+  /**
+   * Tells the store of a task that a stop has ended its attempt. Returns the headers of the next
+   * attempt, which uses up no retry.
+   */
+  Map<String, Object> interrupted(
+      Delivery delivery, TaskMessage task, Outcome outcome, @Nullable Instant startedAt) {
+    if (Life.of(task.headers()) == null || !delivery.isOpen() || !delivery.canBeCopied()) {
+      return Map.of();
+    }
+    var unused =
+        replies.announceConfirmed(
+            delivery, task, TaskReport.of(TaskStatus.RETRY, outcome, startedAt));
+    return Map.of(
+        "retries", task.retries() + 1, RetryBudget.SNOOZES, RetryBudget.snoozes(task) + 1);
   }
 
   /** The errors of the last attempts, for an operator who reads the dead-letter queue. */

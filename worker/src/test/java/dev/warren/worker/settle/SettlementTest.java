@@ -97,7 +97,7 @@ class SettlementTest {
   void aTaskThatTheWorkersStopInterruptedIsRequeuedWithoutAReply() {
     settlement.settle(delivery, task, Outcome.abandoned(), NOW);
 
-    verify(republisher).requeue(delivery);
+    verify(republisher).requeue(delivery, Map.of());
     verify(continuations, never()).end(any(), any(), any());
   }
 
