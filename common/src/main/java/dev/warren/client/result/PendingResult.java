@@ -61,6 +61,7 @@ public final class PendingResult<R> extends FutureResult<R> {
     this.resultType = resultType;
     this.reader = reader;
     this.revoker = revoker;
+    OpenHandles.add(future(), this::queue);
   }
 
   // --- blobs -----------------------------------------------------------------------------------

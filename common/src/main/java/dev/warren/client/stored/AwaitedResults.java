@@ -11,6 +11,7 @@ import dev.warren.WarrenException.NoSuchTaskException;
 import dev.warren.WarrenException.PoolClosedException;
 import dev.warren.WarrenException.TaskRevokedException;
 import dev.warren.client.result.FutureResult;
+import dev.warren.client.result.OpenHandles;
 import dev.warren.client.result.PendingResult;
 import dev.warren.client.submit.ClientContext;
 import dev.warren.rabbit.connection.Deadline;
@@ -86,6 +87,7 @@ final class AwaitedResults {
     }
     var unused = handle.future().whenComplete((value, failure) -> forget(handle));
     watchSoon(handle.id());
+    OpenHandles.add(handle.future(), handle::queue);
     return handle;
   }
 
@@ -221,6 +223,7 @@ final class AwaitedResults {
     private volatile @Nullable Deadline mayStillArrive;
     private volatile @Nullable TaskStatus<R> latest;
     private volatile boolean isDecoding;
+    private volatile @Nullable CompletableFuture<String> queue; // written by a worker's upkeep
 
     Handle(TaskId<R> task, BooleanSupplier isOnItsWay, @Nullable Follower<R> follower) {
       super(task.toString(), Callbacks.none(), warren.callbacks());
@@ -232,6 +235,18 @@ final class AwaitedResults {
 
     private Deadline patience() {
       return Deadline.in(warren.broker().settings().publishTimeout().plus(IntakeFormat.WATCH_FOR));
+    }
+
+    /** Asks an engine; null until it has answered. */
+    @Nullable String queue() {
+      CompletableFuture<String> asked = queue;
+      if (asked == null || asked.isCompletedExceptionally()) {
+        asked =
+            line.ask(Operation.FIND, Map.of("id", id()))
+                .thenApply(status -> status.path("queue").asString(""));
+        queue = asked;
+      }
+      return asked.isDone() && !asked.isCompletedExceptionally() ? asked.join() : null;
     }
 
     void isWatched() {

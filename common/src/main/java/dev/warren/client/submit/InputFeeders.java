@@ -2,6 +2,7 @@ package dev.warren.client.submit;
 
 import dev.warren.WarrenException;
 import dev.warren.WarrenException.PoolClosedException;
+import dev.warren.client.result.OpenHandles;
 import dev.warren.rabbit.connection.ErrorText;
 import dev.warren.rabbit.connection.Nanos;
 import dev.warren.rabbit.connection.Threads;
@@ -54,7 +55,7 @@ public final class InputFeeders implements Executor {
   /** Runs other work that may block. */
   @Override
   public void execute(Runnable work) {
-    threads.execute(telemetry.wrap(work));
+    threads.execute(OpenHandles.wrap(telemetry.wrap(work)));
   }
 
   /** Ends all maps and streams that have not ended, and those that start later. */

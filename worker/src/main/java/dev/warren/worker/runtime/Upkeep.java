@@ -35,6 +35,7 @@ final class Upkeep implements Executor, AutoCloseable {
   private final Consumers consumers;
   private final DeliveryRenewals renewals;
   private final RedeliveryThrottle throttle;
+  private final SpareSlots spare;
   private final UnsettledDeliveries unsettled;
   private final Duration renewAfter;
   private final Clock clock;
@@ -47,6 +48,7 @@ final class Upkeep implements Executor, AutoCloseable {
     this.consumers = consume.consumers();
     this.renewals = slot.renewals();
     this.throttle = new RedeliveryThrottle(broker, slot.slots());
+    this.spare = new SpareSlots(slot.threads(), consumers);
     this.unsettled = consume.unsettled();
     this.renewAfter = context.properties().renewAfter();
     this.clock = context.clock();
@@ -94,6 +96,7 @@ final class Upkeep implements Executor, AutoCloseable {
 
   private void adaptPrefetch() {
     try {
+      spare.update();
       Instant longAgo = clock.instant().minus(AdaptivePrefetch.LONG);
       if (slot.runner().running().stream().anyMatch(running -> running.hasRunSince(longAgo))) {
         prefetching.isSlow();

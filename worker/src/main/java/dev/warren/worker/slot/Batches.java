@@ -183,7 +183,7 @@ public final class Batches {
 
   private void run(Open batch) {
     List<Call> again;
-    try (SlotNumbers.Held held = slots.take(slotsOf(batch), () -> false)) {
+    try (SlotNumbers.Held held = slots.take(slotsOf(batch), () -> isUnwanted(batch))) {
       List<Call> calls = taken(batch);
       Instant now = clock.instant();
       calls.forEach(call -> call.expireAt(now));
@@ -203,6 +203,15 @@ public final class Batches {
       runAgain(again.subList(0, again.size() / 2));
       runAgain(again.subList(again.size() / 2, again.size()));
     }
+  }
+
+  /** Whether all its calls have ended. It then takes no more. */
+  private synchronized boolean isUnwanted(Open batch) {
+    boolean isUnwanted = batch.calls.stream().allMatch(call -> call.outcome.isDone());
+    if (isUnwanted) {
+      growing.remove(batch.key, batch);
+    }
+    return isUnwanted;
   }
 
   private synchronized int slotsOf(Open batch) {

@@ -1,11 +1,18 @@
 package dev.warren.worker.slot;
 
+import dev.warren.client.result.OpenHandles;
 import dev.warren.rabbit.connection.OncePerMinute;
 import dev.warren.worker.execute.SlotNumber;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.BitSet;
+import java.util.Collection;
 import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.NullMarked;
 import org.slf4j.Logger;
@@ -22,20 +29,32 @@ final class SlotNumbers {
   private static final Logger log = LoggerFactory.getLogger(SlotNumbers.class);
 
   private final OncePerMinute warnings = new OncePerMinute();
-  private final BitSet taken = new BitSet(); // guarded by this, as are the next two
+  private final BitSet taken = new BitSet(); // guarded by this, as are all below
   private final Deque<Thread> waiting = new ArrayDeque<>();
+  private final Set<Held> runs = new HashSet<>();
   private int slots;
+  private int spare; // so many of the slots stand in for blocked ones
 
   /** The slots of one run. */
   final class Held implements AutoCloseable {
     private final BitSet own = new BitSet(); // guarded by the SlotNumbers
+    private final Thread thread = Thread.currentThread();
+    private final OpenHandles handles = OpenHandles.begin();
+    private final long since = System.nanoTime();
+
+    /** A thread that sleeps or reads a socket has no blocker. */
+    private boolean waitsForTaskOf(Collection<String> queues) {
+      return LockSupport.getBlocker(thread) != null && handles.needsAny(queues);
+    }
 
     /** Frees them. A second call does nothing. */
     @Override
     public void close() {
+      handles.clear();
       synchronized (SlotNumbers.this) {
         taken.andNot(own);
         own.clear();
+        runs.remove(this);
         SlotNumbers.this.notifyAll();
       }
     }
@@ -60,7 +79,7 @@ final class SlotNumbers {
     long began = System.nanoTime();
     waiting.add(me);
     try {
-      while (!me.equals(waiting.peek()) || taken.cardinality() + Math.min(wanted, slots) > slots) {
+      while (!me.equals(waiting.peek()) || taken.cardinality() + needed(wanted) > slots) {
         if (isRevoked.getAsBoolean()) {
           return new Held();
         }
@@ -75,19 +94,45 @@ final class SlotNumbers {
     }
     SlotNumber.set(taken.nextClearBit(0));
     Held held = new Held();
-    for (int i = 0; i < Math.min(wanted, slots); i++) {
+    for (int i = 0; i < needed(wanted); i++) {
       held.own.set(taken.nextClearBit(0));
       taken.or(held.own);
     }
+    runs.add(held);
     return held;
+  }
+
+  private int needed(int wanted) {
+    return Math.min(wanted, regular());
+  }
+
+  /** The number of slots without the spare ones. */
+  synchronized int regular() {
+    return Math.max(1, slots - spare);
+  }
+
+  synchronized void setSpare(int count) {
+    spare = count;
+  }
+
+  /** Counts the slots whose run has some age, and waits for another task of these queues. */
+  int countBlocked(Collection<String> queues, Duration age) {
+    Map<Held, Integer> old = new HashMap<>();
+    long now = System.nanoTime();
+    synchronized (this) {
+      runs.stream()
+          .filter(run -> now - run.since >= age.toNanos())
+          .forEach(run -> old.put(run, run.own.cardinality()));
+    }
+    old.keySet().removeIf(run -> !run.waitsForTaskOf(queues));
+    return old.values().stream().mapToInt(Integer::intValue).sum();
   }
 
   private void warnIfFirst(int wanted) {
     if (Thread.currentThread().equals(waiting.peek()) && warnings.tryAcquire("slots")) {
       log.warn(
-          "A task has waited for {} slots for over {} s, and no later task begins before it. If a running"
-              + " task waits for a later one, cancel one of the two, and give tasks with several"
-              + " slots a worker of their own",
+          "A task has waited for {} slots for over {} s, and no later task begins before it. Give"
+              + " tasks with several slots a worker of their own",
           wanted,
           LONG_WAIT.toSeconds());
     }

@@ -1,6 +1,7 @@
 package dev.warren.worker.slot;
 
 import java.time.Duration;
+import java.util.Collection;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -56,6 +57,21 @@ public final class SlotThreads {
   /** As {@link SlotNumbers#take}, for the task that the calling slot runs next. */
   SlotNumbers.Held take(int wanted, BooleanSupplier isRevoked) throws InterruptedException {
     return numbers.take(wanted, isRevoked);
+  }
+
+  /** As {@link SlotNumbers#countBlocked}. */
+  public int countBlocked(Collection<String> queues, Duration age) {
+    return numbers.countBlocked(queues, age);
+  }
+
+  /** Sets how many of the slots stand in for blocked ones. Call it before their number changes. */
+  public void setSpare(int count) {
+    numbers.setSpare(count);
+  }
+
+  /** As {@link SlotNumbers#regular}. */
+  int regular() {
+    return numbers.regular();
   }
 
   /** The number of slots that run an action. */

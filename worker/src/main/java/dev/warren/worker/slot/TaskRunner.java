@@ -130,8 +130,8 @@ public final class TaskRunner {
 
   /** Changes the number of slots. A slot with a task ends after that task. */
   void resize(int slots) {
-    executor.resize(slots);
     threads.resize(slots);
+    executor.resize(threads.regular());
   }
 
   /** Reports that a slot has read the task's message. */

@@ -1,0 +1,76 @@
+package dev.warren.it.oneprocess;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.warren.StoredTasks;
+import dev.warren.TaskId;
+import dev.warren.TaskRef;
+import dev.warren.Warren;
+import dev.warren.it.kit.Ci;
+import dev.warren.it.kit.Deadline;
+import dev.warren.worker.Task;
+import dev.warren.worker.runtime.WorkerRuntime;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tasks that wait for other tasks of the same worker. */
+@Tag(Ci.IN_PROCESS)
+class NestedTasksTest {
+  private static final TaskRef<Integer> OUTER = TaskRef.of("outer", Integer.class);
+  private static final TaskRef<Integer> HEAVY = TaskRef.of("heavy", Integer.class);
+
+  @AutoClose
+  private static final Instance ONE =
+      new Instance(Instance.newH2()).set("warren.worker.concurrency", 2);
+
+  static class Nested {
+    private final Warren warren;
+
+    Nested(Warren warren) {
+      this.warren = warren;
+    }
+
+    @Task("outer")
+    public int outer(String how) throws InterruptedException {
+      StoredTasks tasks = warren.stored();
+      return switch (how) {
+        case "direct" -> warren.pool().apply(Chores.LENGTH, how);
+        case "map" -> warren.pool().map(Chores.LENGTH, List.of(how)).get(0);
+        case "imap" -> warren.pool().imap(Chores.LENGTH, List.of(how)).next();
+        case "heavy" -> warren.pool().apply(HEAVY, how);
+        default ->
+            tasks.result(tasks.enqueue(Chores.LENGTH.with(how))).toCompletableFuture().join();
+      };
+    }
+
+    @Task(value = "heavy", slots = 2)
+    public int heavy(String text) {
+      return text.length();
+    }
+  }
+
+  @BeforeAll
+  static void start() {
+    ONE.start(Nested.class);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"direct", "map", "imap", "heavy", "stored"})
+  void moreWaitingTasksThanSlotsAllEndAndTheSpareSlotsGo(String how) throws Exception {
+    List<TaskId<Integer>> ids =
+        Stream.generate(() -> ONE.tasks().enqueue(OUTER.with(how))).limit(12).toList();
+
+    for (TaskId<Integer> id : ids) {
+      assertThat(ONE.result(id)).isEqualTo(how.length());
+    }
+    Deadline.await(
+        "two slots are left",
+        Deadline.TASK,
+        () -> ONE.beans.getBean(WorkerRuntime.class).slotCount().all() == 2);
+  }
+}
