@@ -1,11 +1,13 @@
 package dev.warren.jdbc;
 
+import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.Predicate;
 
 /** The statements on {@code warren_once}. */
@@ -14,27 +16,67 @@ final class OnceMarkers {
   static final int BATCH = 500;
 
   /** A driver's wait for a lock ignores interrupts, so it ends after this time. */
-  private static final int WAIT_SECONDS = 5;
+  private static final int WAIT_SECONDS = 2;
+
+  private static final String POSTGRESQL = "PostgreSQL";
+  private static final String INSERT =
+      "insert into warren_once (task_id, task_name, item, expires_at) ";
+
+  /** A shared advisory lock blocks nobody. It only shows which session holds a marker. */
+  private static final String WITH_LABEL =
+      "select ?, ?, ?, ? where pg_try_advisory_xact_lock_shared(?) is not null";
+
+  private static final String END_HOLDER =
+      """
+      select pg_terminate_backend(pid) from pg_locks join pg_stat_activity using (pid)
+      where locktype = 'advisory' and objsubid = 1 and (classid::bigint << 32 | objid::bigint) = ?
+        and datname = current_database() and wait_event_type = 'Client'
+        and state_change < clock_timestamp() - interval '5 seconds'
+      """;
 
   private static final String OF_KEY = " where task_id = ? and task_name = ? and item = ?";
 
-  record Marker(String id, String name, int item) {}
+  record Marker(String id, String name, int item) {
+    long label() {
+      return UUID.nameUUIDFromBytes((id + " " + name + " " + item).getBytes(StandardCharsets.UTF_8))
+          .getMostSignificantBits();
+    }
+  }
 
   private OnceMarkers() {}
 
   /** Waits while another transaction has inserted the same marker, and fails if that commits. */
   static void insert(Connection connection, Marker marker, long expiresAt) throws SQLException {
-    // H2 limits its waits itself, and would keep a timeout for all statements of the connection.
-    boolean isH2 = connection.getMetaData().getDatabaseProductName().equals("H2");
+    String product = connection.getMetaData().getDatabaseProductName();
+    boolean isPostgres = product.equals(POSTGRESQL);
     try (PreparedStatement insert =
-        connection.prepareStatement(
-            "insert into warren_once (task_id, task_name, item, expires_at) values (?, ?, ?, ?)")) {
-      if (!isH2) {
+        connection.prepareStatement(INSERT + (isPostgres ? WITH_LABEL : "values (?, ?, ?, ?)"))) {
+      // H2 limits its waits itself, and would keep a timeout for all statements of the connection.
+      if (!product.equals("H2")) {
         insert.setQueryTimeout(WAIT_SECONDS);
       }
       bind(insert, 1, marker);
       insert.setLong(4, expiresAt);
+      if (isPostgres) {
+        insert.setLong(5, marker.label());
+      }
       insert.executeUpdate();
+    }
+  }
+
+  /**
+   * On PostgreSQL, ends a session that holds a marker and stands still. Returns whether there was
+   * one.
+   */
+  static boolean endHolder(Connection connection, Marker marker) throws SQLException {
+    if (!connection.getMetaData().getDatabaseProductName().equals(POSTGRESQL)) {
+      return false;
+    }
+    try (PreparedStatement end = connection.prepareStatement(END_HOLDER)) {
+      end.setLong(1, marker.label());
+      try (ResultSet ended = end.executeQuery()) {
+        return ended.next();
+      }
     }
   }
 

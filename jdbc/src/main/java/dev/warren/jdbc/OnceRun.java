@@ -6,6 +6,7 @@ import dev.warren.rabbit.connection.Backoff;
 import dev.warren.rabbit.connection.Deadline;
 import dev.warren.rabbit.connection.ErrorText;
 import dev.warren.wire.codec.Causes;
+import dev.warren.worker.execute.OnceDeferredException;
 import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
 import java.sql.SQLTransactionRollbackException;
@@ -27,7 +28,7 @@ import org.springframework.transaction.TransactionStatus;
  * the result. That may be the transaction of another copy. Used by the task's thread only.
  */
 final class OnceRun {
-  /** How long conflicts and an absent database repeat the transaction before the attempt fails. */
+  /** How long conflicts and lost connections repeat the transaction before the attempt fails. */
   private static final Duration PATIENCE = Duration.ofMinutes(1);
 
   private static final Backoff PAUSES = new Backoff(Duration.ofMillis(10), Duration.ofSeconds(1));
@@ -50,6 +51,7 @@ final class OnceRun {
   private final Marker marker;
   private final Duration retention;
   private Stage stage = Stage.MARKING;
+  private boolean hasLostConnection; // that of this transaction, and no other that the method uses
 
   OnceRun(
       SpringTransactions transactions,
@@ -67,7 +69,6 @@ final class OnceRun {
   /** Returns the result that is committed. */
   byte[] run(Callable<byte[]> method, Predicate<byte[]> isStale) throws Exception {
     Deadline patience = null;
-    Deadline quiet = Deadline.in(PATIENCE);
     for (int failures = 1; ; failures++) {
       try {
         byte[] result = firstOrStored(method, isStale);
@@ -75,26 +76,47 @@ final class OnceRun {
           return result;
         }
       } catch (Exception e) {
-        if (stage == Stage.MARKING && has(e, OnceRun::isLockTimeout)) {
-          if (quiet.hasPassed()) { // the task's time limit ends this wait
-            quiet = Deadline.in(PATIENCE);
-            log.warn("Task {} waits for the open transaction of another copy of it", marker.id());
-          }
-        } else {
-          patience = patience == null ? Deadline.in(PATIENCE) : patience;
-          if (!isPassing(e) || patience.hasPassed()) {
-            throw e;
-          }
-          log.debug("Repeating the transaction of task {}: {}", marker.id(), ErrorText.of(e));
+        if (stage == Stage.MARKING) {
+          deferIfBlocked(e);
         }
+        patience = patience == null ? Deadline.in(PATIENCE) : patience;
+        if (!isPassing(e) || patience.hasPassed()) {
+          throw e;
+        }
+        log.debug("Repeating the transaction of task {}: {}", marker.id(), ErrorText.of(e));
       }
       Thread.sleep(1 + ThreadLocalRandom.current().nextLong(PAUSES.after(failures).toMillis()));
     }
   }
 
+  private void deferIfBlocked(Exception e) {
+    if (has(e, OnceRun::isLockTimeout)) {
+      throw new OnceDeferredException(
+          "another run of it has an open transaction", e, this::endBlocker);
+    }
+    if (has(e, OnceRun::isAbsence)) {
+      throw new OnceDeferredException("its database does not answer: " + ErrorText.of(e), e, null);
+    }
+  }
+
+  private void endBlocker() {
+    try {
+      if (SqlWork.apart(
+          transactions.source(), connection -> OnceMarkers.endHolder(connection, marker))) {
+        log.warn("Ended the open transaction of a superseded run of task {}", marker.id());
+      }
+    } catch (SQLException e) {
+      log.warn(
+          "Failed to end the open transaction of a superseded run of task {}; stop its process: {}",
+          marker.id(),
+          ErrorText.of(e));
+    }
+  }
+
   /** A lost connection leaves the outcome of a commit open. The marker then tells it. */
   private boolean isPassing(Exception e) {
-    return has(e, OnceRun::isConflict) || (stage != Stage.RUNNING && has(e, OnceRun::isAbsence));
+    return has(e, OnceRun::isConflict)
+        || ((stage != Stage.RUNNING || hasLostConnection) && has(e, OnceRun::isAbsence));
   }
 
   /** Returns null if the marker has expired meanwhile, or was that of an earlier task. */
@@ -123,6 +145,7 @@ final class OnceRun {
 
   private byte[] first(Callable<byte[]> method) throws Exception {
     stage = Stage.MARKING;
+    hasLostConnection = false;
     TransactionStatus transaction = manager.getTransaction(definition);
     byte[] result;
     try {
@@ -146,6 +169,7 @@ final class OnceRun {
         manager.rollback(transaction);
       } catch (RuntimeException broken) {
         e.addSuppressed(broken);
+        hasLostConnection = true;
       }
       throw e;
     }

@@ -28,6 +28,7 @@ public interface OnceTransactions {
      * @param item the place of an item in its chunk; 0 for a single task
      * @param isStale whether a committed result is that of an earlier task with this id
      * @return the result that was committed
+     * @throws OnceDeferredException if the database is away, or another run holds the marker
      */
     byte[] run(String id, int item, Callable<byte[]> method, Predicate<byte[]> isStale)
         throws Exception;

@@ -169,7 +169,7 @@ public record Outcome(
     SUSPENDED,
     /** The child process was lost while the task ran. */
     LOST,
-    /** Did not run: no child process could be started. */
+    /** Did not run, and comes again: it lacks a child process, a database or a blob store. */
     NOT_STARTED
   }
 
@@ -234,7 +234,7 @@ public record Outcome(
             kind, value, new TaskError(error.type(), error.message(), null), retryAfter, log);
   }
 
-  /** No child could be started. */
+  /** The task cannot begin now. */
   public static Outcome notStarted(@Nullable String why) {
     return new Outcome(
         Kind.NOT_STARTED,

@@ -64,6 +64,8 @@ final class RunningSteps implements Steps {
   /** A step backs off in its slot only for less than this. */
   private static final Duration IN_THE_SLOT = Duration.ofMillis(500);
 
+  private static final Duration ONCE_PAUSE = Duration.ofSeconds(2);
+
   private static final int LONGEST_SCHEMA = 8 * 1024;
 
   /** A step whose code runs, and the name from which its idempotency key follows. */
@@ -362,19 +364,19 @@ final class RunningSteps implements Steps {
   private String inTransaction(String name, int tries, Callable<String> code) throws Exception {
     String marker = idempotencyKey();
     Instant startedAt = wire.clock().now();
-    return new String(
-        once.get()
-            .run(
-                marker,
-                0,
-                () -> {
-                  String value = code.call();
-                  journal.committing(name, new FailedStep(tries - 1, marker, null), startedAt);
-                  running.requireCounting(false);
-                  return value.getBytes(StandardCharsets.UTF_8);
-                },
-                stored -> false),
-        StandardCharsets.UTF_8);
+    Callable<byte[]> work =
+        () -> {
+          String value = code.call();
+          journal.committing(name, new FailedStep(tries - 1, marker, null), startedAt);
+          running.requireCounting(false);
+          return value.getBytes(StandardCharsets.UTF_8);
+        };
+    try {
+      return new String(once.get().run(marker, 0, work, stored -> false), StandardCharsets.UTF_8);
+    } catch (OnceDeferredException e) {
+      e.endSuperseded(StepLine.current());
+      throw Snooze.of(ONCE_PAUSE);
+    }
   }
 
   private static boolean paused(Duration time) {

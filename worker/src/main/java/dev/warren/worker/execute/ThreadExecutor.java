@@ -134,7 +134,13 @@ public final class ThreadExecutor implements TaskExecutor {
           : Outcome.replaced(e.steps());
     } catch (UndecodableException e) {
       return e.outcome();
+    } catch (OnceDeferredException e) {
+      e.endSuperseded(StepLine.current());
+      return e.outcome();
     } catch (ChunkFailedException e) {
+      if (e.failure() instanceof OnceDeferredException deferred) {
+        return deferred.outcome();
+      }
       if (e.failure() instanceof UndecodableException item) {
         return item.outcome();
       }
