@@ -6,9 +6,9 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.SmartLifecycle;
 
 /**
- * Ends watches and the readers of streams between the worker's drain and the web server's. They
- * serve requests that may last for days, so the server would wait for as long as it may. In one
- * process, no other instance runs tasks meanwhile.
+ * Ends watches and the readers of streams before the web server's drain, except those of running
+ * tasks. They serve requests that may last for days, so the server would wait for as long as it
+ * may. In one process, no other instance runs tasks meanwhile.
  */
 final class FollowersLifecycle implements SmartLifecycle {
   private final ConfigurableListableBeanFactory beans;
@@ -36,7 +36,7 @@ final class FollowersLifecycle implements SmartLifecycle {
     return isRunning;
   }
 
-  /** A worker has the default phase, and the graceful shutdown of a web server 1024 less. */
+  /** The graceful shutdown of a web server has 1024 less than the default. */
   @Override
   public int getPhase() {
     return DEFAULT_PHASE - 512;

@@ -30,6 +30,7 @@ public final class OwnEngine {
   private volatile @Nullable Runnable starter; // set once
   private volatile @Nullable Door door; // written by the thread that starts or stops the engine
   private volatile boolean hasStopped;
+  private volatile boolean lacksWorker; // written before the engine starts
   private volatile boolean givesWay; // written by one thread of the engine
   private volatile boolean isIntakeForeign; // written by the thread that claims the intake
   private volatile Deadline rests = Deadline.in(Duration.ZERO); // written by any caller
@@ -49,6 +50,15 @@ public final class OwnEngine {
   /** Whether the application has an engine, which may not run. */
   public boolean exists() {
     return starter != null;
+  }
+
+  /** Notes whether the application has an engine, but no worker. */
+  public void lacksWorker(boolean does) {
+    lacksWorker = does;
+  }
+
+  public boolean lacksWorker() {
+    return lacksWorker;
   }
 
   /** Notes that the engine runs. */

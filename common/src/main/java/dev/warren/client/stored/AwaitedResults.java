@@ -92,7 +92,9 @@ final class AwaitedResults {
   }
 
   void endFollowers(WarrenException why) {
-    all().stream().filter(handle -> handle.follower != null).forEach(handle -> handle.fail(why));
+    all().stream()
+        .filter(handle -> handle.follower != null && !handle.isOfTask)
+        .forEach(handle -> handle.fail(why));
   }
 
   /**
@@ -219,6 +221,7 @@ final class AwaitedResults {
     private final TaskId<R> task;
     private final BooleanSupplier isOnItsWay;
     private final @Nullable Follower<R> follower;
+    private final boolean isOfTask = OpenHandles.isInSlot();
     private volatile Deadline patience = patience(); // these four are written when an answer comes
     private volatile @Nullable Deadline mayStillArrive;
     private volatile @Nullable TaskStatus<R> latest;

@@ -23,6 +23,7 @@ import dev.warren.WarrenException.EngineUnavailableException;
 import dev.warren.WarrenException.NoSuchTaskException;
 import dev.warren.WarrenException.OutcomeUnknownException;
 import dev.warren.WarrenException.TaskRefusedException;
+import dev.warren.client.result.OpenHandles;
 import dev.warren.client.stored.IntakeSender.Origin;
 import dev.warren.client.submit.ClientContext;
 import dev.warren.client.submit.SendGuard;
@@ -357,7 +358,7 @@ public final class RabbitStoredTasks implements StoredTasks, Intake, AutoCloseab
     long begun = ends.get();
     return new OutputReader(
         (operation, members) -> {
-          if (ends.get() != begun) {
+          if (ends.get() != begun && !OpenHandles.isInSlot()) {
             throw stopping();
           }
           return ask(operation, members);

@@ -7,6 +7,7 @@ import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.engine.task.AfterCommit;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.connection.Deadline;
+import dev.warren.rabbit.connection.Topology;
 import dev.warren.rabbit.inprocess.InProcessBroker;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -26,6 +27,7 @@ import org.slf4j.LoggerFactory;
  *   <li><b>I2</b> An engine in one process serves only until shortly before its lease would end.
  *   <li><b>I3</b> An engine on RabbitMQ serves unless it has seen another holder. So an outage of
  *       the database changes nothing for it.
+ *   <li><b>I4</b> An engine in one process takes no lease until its broker has a worker.
  * </ol>
  */
 public final class EngineLease implements AutoCloseable {
@@ -59,6 +61,7 @@ public final class EngineLease implements AutoCloseable {
   private Deadline renewal = Deadline.in(Duration.ZERO);
   private long cancels;
   private boolean isClosed;
+  private @Nullable InProcessBroker withoutWorker; // I4
 
   public EngineLease(
       Database database,
@@ -69,6 +72,7 @@ public final class EngineLease implements AutoCloseable {
     InProcessBroker inProcess = broker.inProcess();
     this.isInProcess = inProcess != null;
     this.isForGood = broker.isStepped();
+    this.withoutWorker = broker.ownEngine().lacksWorker() && !isForGood ? inProcess : null;
     this.row =
         inProcess == null
             ? new LeaseRow(database, pool, null, ON_RABBITMQ)
@@ -119,6 +123,11 @@ public final class EngineLease implements AutoCloseable {
     if (hasCancelled.getAndSet(false)) {
       row.noteCancel();
     }
+    if (lacksWorker()) {
+      standBy(
+          "this instance has warren.embedded=true and no worker (warren.worker.enabled); it stores tasks, and an instance with a worker has to run them");
+      return;
+    }
     int takenBack = 0;
     while (true) {
       Deadline end =
@@ -136,6 +145,15 @@ public final class EngineLease implements AutoCloseable {
       serves = Deadline.in(Duration.ZERO);
       takenBack += row.clear(tasks::takeBack);
     }
+  }
+
+  private boolean lacksWorker() {
+    if (withoutWorker != null
+        && withoutWorker.queues(name -> name.endsWith(Topology.due(""))).stream()
+            .anyMatch(due -> due.consumers() > 0)) {
+      withoutWorker = null;
+    }
+    return withoutWorker != null;
   }
 
   private void serve(Deadline end, int takenBack, long cancelsSoFar) {
@@ -158,12 +176,15 @@ public final class EngineLease implements AutoCloseable {
   }
 
   private void standBy(LeaseRow.Holder holder) {
-    String why =
+    standBy(
         holder.name().equals(LeaseRow.RABBITMQ)
             ? "engines on RabbitMQ run the tasks of this store; this instance has warren.embedded=true, and takes over when they have all stopped"
             : ("an instance on %s has warren.embedded=true and runs the tasks of this store; this one takes over when it stops"
                     + (isInProcess ? ". With RabbitMQ, all instances run tasks" : ""))
-                .formatted(holder.host());
+                .formatted(holder.host()));
+  }
+
+  private void standBy(String why) {
     if (!why.equals(whyStandingBy)) {
       log.warn("Standing by: {}", why);
     }

@@ -7,6 +7,7 @@ import dev.warren.engine.schema.OwnDatabase;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.OwnEngine;
 import dev.warren.telemetry.WarrenTelemetry;
+import dev.warren.wire.ConsumedQueues;
 import dev.warren.wire.WireFormat;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -54,6 +55,11 @@ public final class EmbeddedEngine implements SmartLifecycle, EarlyEngine {
       GenericApplicationContext context = new GenericApplicationContext();
       PrivateContext.scan(context, application, "dev.warren.engine");
       Broker broker = application.getBean(Broker.class);
+      ConsumedQueues consumed = application.getBeanProvider(ConsumedQueues.class).getIfUnique();
+      broker.ownEngine().lacksWorker(consumed == null);
+      if (consumed != null) {
+        consumed.names().forEach(broker.knownQueues()::learn);
+      }
       PrivateContext.supply(
           context,
           broker,

@@ -1,20 +1,30 @@
 package dev.warren.it.oneprocess;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.Mockito.doAnswer;
+import static org.mockito.Mockito.mock;
 
 import dev.warren.TaskId;
 import dev.warren.TaskRef;
 import dev.warren.engine.db.Database;
 import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
+import dev.warren.worker.Stored;
 import dev.warren.worker.Task;
 import dev.warren.worker.TaskContext;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.springframework.boot.web.server.GracefulShutdownCallback;
+import org.springframework.boot.web.server.GracefulShutdownResult;
+import org.springframework.boot.web.server.WebServer;
+import org.springframework.boot.web.server.context.WebServerGracefulShutdownLifecycle;
 import org.springframework.core.env.Environment;
 
 /** What an application declares at its start, and what its stop interrupts. */
@@ -80,5 +90,62 @@ class StartAndStopTest {
           .filteredOn("WorkerShutdown"::equals)
           .hasSize(3);
     }
+  }
+
+  static class Mailer {
+    @Stored(queue = "mail")
+    public CompletableFuture<String> send() {
+      return CompletableFuture.completedFuture("sent");
+    }
+  }
+
+  static class Setup {
+    final CompletableFuture<String> greeting;
+
+    Setup(Mailer mailer) {
+      greeting = mailer.send();
+    }
+  }
+
+  @Test
+  void aBeanMayUseAQueueOfTheApplicationWhileItIsCreated() {
+    try (Instance one = new Instance(database).start(Mailer.class, Setup.class)) {
+      assertThat(one.beans.getBean(Setup.class).greeting)
+          .succeedsWithin(Deadline.TASK)
+          .isEqualTo("sent");
+    }
+  }
+
+  @Test
+  void anInstanceWithoutAWorkerLeavesTheLeaseToOneThatHasOne() throws Exception {
+    try (Instance web = new Instance(database).set("warren.worker.enabled", false).start();
+        Instance worker = new Instance(database).start()) {
+      assertThat(worker.health()).containsEntry("role", "runs tasks");
+      assertThat(web.result(web.tasks().enqueue(Chores.LENGTH.with("abc")))).isEqualTo(3);
+    }
+  }
+
+  @Test
+  void theWorkerOutlivesTheRequestsThatAWebServerFinishes() {
+    AtomicInteger answer = new AtomicInteger();
+    try (Instance one = new Instance(database)) {
+      WebServer server = mock(WebServer.class);
+      doAnswer(
+              call -> {
+                answer.set(one.result(one.tasks().enqueue(Chores.LENGTH.with("abc"))));
+                call.<GracefulShutdownCallback>getArgument(0)
+                    .shutdownComplete(GracefulShutdownResult.IDLE);
+                return null;
+              })
+          .when(server)
+          .shutDownGracefully(any());
+      one.beans
+          .getBeanFactory()
+          .registerSingleton(
+              "webServerGracefulShutdown", new WebServerGracefulShutdownLifecycle(server));
+      one.start();
+    }
+
+    assertThat(answer).hasValue(3);
   }
 }

@@ -5,8 +5,10 @@ import dev.warren.WarrenSettings;
 import dev.warren.autoconfigure.WarrenAutoConfiguration;
 import dev.warren.rabbit.Broker;
 import dev.warren.telemetry.WarrenTelemetry;
+import dev.warren.wire.ConsumedQueues;
 import dev.warren.wire.DeclaredTurns;
 import dev.warren.wire.WireFormat;
+import dev.warren.worker.ConsumedQueue;
 import dev.warren.worker.Isolation;
 import dev.warren.worker.WorkerProperties;
 import dev.warren.worker.execute.DeclaredSchedules;
@@ -95,6 +97,16 @@ public class WorkerAutoConfiguration {
     private static final Logger log = LoggerFactory.getLogger(WorkerAutoConfiguration.class);
     private static final String SLOT = "warren-slot-";
     private static final String VIRTUAL_THREADS = "spring.threads.virtual.enabled";
+
+    @Bean
+    ConsumedQueues warrenConsumedQueues(
+        Broker broker, WorkerProperties properties, ListableBeanFactory beans) {
+      String defaultQueue = broker.settings().defaultQueue();
+      return new ConsumedQueues(
+          TaskBeans.withQueues(properties, beans, defaultQueue).consumed(defaultQueue).stream()
+              .map(ConsumedQueue::name)
+              .toList());
+    }
 
     @Bean
     WorkerRuntime warrenWorkerRuntime(

@@ -4,13 +4,16 @@ import dev.warren.worker.execute.Initializer;
 import dev.warren.worker.runtime.WorkerRuntime;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.BeanFactoryAware;
 import org.springframework.context.SmartLifecycle;
 
 /**
  * Starts the worker when the application is complete. When the application stops, drains the worker
- * first.
+ * as soon as the web server has finished its requests, which may wait for tasks.
  */
-final class WorkerLifecycle implements SmartLifecycle {
+final class WorkerLifecycle implements SmartLifecycle, BeanFactoryAware {
+  private static final String WEB_SHUTDOWN = "webServerGracefulShutdown";
 
   private final WorkerRuntime runtime;
   private final TaskBeans tasks;
@@ -19,6 +22,7 @@ final class WorkerLifecycle implements SmartLifecycle {
   private final StartRehearsal rehearsal;
   private final @Nullable ReadyFile readyFile;
   private volatile boolean running;
+  private @Nullable BeanFactory beans;
 
   /**
    * @param schedules registers the schedules of the tasks
@@ -73,5 +77,21 @@ final class WorkerLifecycle implements SmartLifecycle {
   @Override
   public boolean isRunning() {
     return running;
+  }
+
+  @Override
+  public void setBeanFactory(BeanFactory factory) {
+    beans = factory;
+  }
+
+  /** The start stays in the last phase, after all beans that tasks may need. */
+  @Override
+  public int getPhase() {
+    return running
+            && beans != null
+            && beans.containsBean(WEB_SHUTDOWN)
+            && beans.getBean(WEB_SHUTDOWN) instanceof SmartLifecycle web
+        ? web.getPhase() - 1
+        : DEFAULT_PHASE;
   }
 }
