@@ -91,8 +91,7 @@ public interface AsyncResult<R> {
 
   /**
    * Returns the result as a future. Completing or cancelling the returned future does not affect
-   * this handle. Dependent stages share one thread, so add those that block with an {@code Async}
-   * method. For a direct task, it is the thread that receives all results.
+   * this handle. Dependent stages may block: other futures then complete on other threads.
    */
   CompletableFuture<R> toCompletableFuture();
 }

@@ -4,8 +4,8 @@ import dev.warren.rabbit.connection.Threads;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * most. Until such a callback returns, all further callbacks are dropped, which bounds the number
  * of waiting callbacks.
  *
- * <p>A second thread runs the stages that users add to the futures of stored tasks, in order.
+ * <p>A {@link StageExecutor} runs the stages that users add to the futures of handles.
  */
 public final class CallbackRunner implements AutoCloseable {
 
@@ -49,15 +49,14 @@ public final class CallbackRunner implements AutoCloseable {
           timer.shutdown();
         }
       };
-  private final ExecutorService stages =
-      Executors.newSingleThreadExecutor(Threads.named("warren-stages"));
+  private final StageExecutor stages = new StageExecutor();
   private final long limitMillis;
   private final AtomicInteger open = new AtomicInteger();
 
   private volatile @Nullable Turn current; // written by the callbacks' thread
   private volatile @Nullable Turn overdue; // written by the timer; valid while equal to current
 
-  private volatile @Nullable Thread inStage; // written by the stages' thread
+  private final Set<Thread> inStage = ConcurrentHashMap.newKeySet();
 
   public CallbackRunner(Duration limit) {
     this.limitMillis = limit.toMillis();
@@ -97,11 +96,11 @@ public final class CallbackRunner implements AutoCloseable {
     try {
       stages.execute(
           () -> {
-            inStage = Thread.currentThread();
+            inStage.add(Thread.currentThread());
             try {
               completion.run();
             } finally {
-              inStage = null;
+              inStage.remove(Thread.currentThread());
               open.decrementAndGet();
             }
           });
@@ -127,7 +126,7 @@ public final class CallbackRunner implements AutoCloseable {
   public boolean isInCallback() {
     Turn turn = current;
     Thread self = Thread.currentThread();
-    return self.equals(inStage) || (turn != null && self.equals(turn.runner));
+    return inStage.contains(self) || (turn != null && self.equals(turn.runner));
   }
 
   private boolean isStuck() {

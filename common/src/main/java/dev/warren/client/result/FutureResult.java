@@ -155,17 +155,9 @@ public abstract class FutureResult<R> implements AsyncResult<R> {
 
   @Override
   public final CompletableFuture<R> toCompletableFuture() {
-    return isEndedByEngine() && !result.isDone()
-        ? result.whenCompleteAsync((value, failure) -> {}, runner::runStages)
-        : result.copy();
-  }
-
-  /**
-   * Whether the thread that ends this handle also brings an engine's other answers. A user's stage
-   * on it would hold up every call.
-   */
-  protected boolean isEndedByEngine() {
-    return false;
+    return result.isDone()
+        ? result.copy()
+        : result.whenCompleteAsync((value, failure) -> {}, runner::runStages);
   }
 
   private static WarrenException unwrapped(ExecutionException e) {

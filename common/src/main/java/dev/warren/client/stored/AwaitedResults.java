@@ -328,11 +328,6 @@ final class AwaitedResults {
     }
 
     @Override
-    protected boolean isEndedByEngine() {
-      return true;
-    }
-
-    @Override
     protected String whereabouts() {
       return Objects.toString(latest, "task " + id() + " is stored, and has not finished");
     }

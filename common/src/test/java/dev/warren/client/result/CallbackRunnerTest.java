@@ -2,6 +2,7 @@ package dev.warren.client.result;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.warren.Callbacks;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,6 +11,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class CallbackRunnerTest {
@@ -129,6 +131,30 @@ class CallbackRunnerTest {
     runner.run(() -> {}, () -> completed.complete(null));
 
     assertThat(completed).isCompleted();
+  }
+
+  @Test
+  void stagesThatBlockHoldUpNeitherTheRepliesNorAnotherFuture() {
+    CountDownLatch never = new CountDownLatch(1);
+    try (CallbackRunner runner = new CallbackRunner(Duration.ofSeconds(DEADLINE_SECONDS))) {
+      List<PendingResult<String>> handles =
+          Stream.generate(
+                  () ->
+                      new PendingResult<String>(
+                          "id", "task", null, null, Callbacks.none(), runner, null))
+              .limit(21)
+              .toList();
+      handles
+          .subList(0, 20)
+          .forEach(handle -> handle.toCompletableFuture().thenRun(() -> awaitForEver(never)));
+      CompletableFuture<String> unrelated = handles.get(20).toCompletableFuture();
+
+      CompletableFuture.runAsync(() -> handles.forEach(handle -> handle.succeed("done")));
+
+      assertThat(unrelated).succeedsWithin(DEADLINE_SECONDS, TimeUnit.SECONDS);
+    } finally {
+      never.countDown();
+    }
   }
 
   private static void awaitForEver(CountDownLatch never) {

@@ -5,6 +5,7 @@ import dev.warren.StoredTasks;
 import dev.warren.TaskId;
 import dev.warren.WarrenException;
 import dev.warren.WarrenException.TaskRevokedException;
+import dev.warren.client.result.StageExecutor;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -22,12 +23,13 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  *   <li><b>I2</b> A task runs only after that transaction, so a wait inside it could never end. It
  *       is refused. A wait that this class cannot see, as for {@code allOf}, ends after {@link
  *       #OPEN}.
- *   <li><b>I3</b> Dependent stages may block: they never run on the thread that receives replies.
+ *   <li><b>I3</b> Dependent stages may block: they hold up no other future.
  * </ol>
  */
 final class StoredFuture<T> extends CompletableFuture<T> {
 
   private static final Duration OPEN = Duration.ofMinutes(1);
+  private static final StageExecutor STAGES = new StageExecutor();
 
   /** What a future shares with its dependent stages. */
   private static final class Origin implements TransactionSynchronization {
@@ -112,15 +114,14 @@ final class StoredFuture<T> extends CompletableFuture<T> {
   }
 
   private void end(@Nullable T value, @Nullable Throwable failure) {
-    defaultExecutor()
-        .execute(
-            () -> {
-              if (failure == null) {
-                complete(value);
-              } else {
-                completeExceptionally(failure);
-              }
-            });
+    STAGES.execute(
+        () -> {
+          if (failure == null) {
+            complete(value);
+          } else {
+            completeExceptionally(failure);
+          }
+        });
   }
 
   @Override
