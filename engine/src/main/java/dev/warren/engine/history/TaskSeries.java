@@ -111,7 +111,7 @@ public final class TaskSeries implements OldRows {
    * The points that have tasks, in no order. Several points with the same index and name add up.
    */
   public List<Point> read(SeriesQuery query) {
-    TaskConditions conditions = new TaskConditions(query.filter());
+    TaskConditions conditions = new TaskConditions(query.filter(), database.isPostgres());
     String chosen =
         (query.by() == Dimension.WORKER ? "and worker <> ''" : "") + conditions.others();
     String sql =

@@ -24,7 +24,6 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.springframework.util.PatternMatchUtils;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.json.JsonReadFeature;
 import tools.jackson.databind.DeserializationFeature;
@@ -49,6 +48,7 @@ final class ArgumentSearch {
 
   private final Database database;
   private final List<Condition> conditions;
+  private final Map<String, Pattern> patterns = new HashMap<>();
 
   ArgumentSearch(Database database, TaskFilter filter) {
     this.database = database;
@@ -107,7 +107,7 @@ final class ArgumentSearch {
         .allMatch(condition -> condition.isNegated() != matches(condition, content));
   }
 
-  private static boolean matches(Condition condition, Content content) {
+  private boolean matches(Condition condition, Content content) {
     if (condition.field() == Field.ARG) {
       List<JsonNode> both = List.of(read(content.args()), read(content.kwargs()));
       return condition.values().stream()
@@ -127,16 +127,19 @@ final class ArgumentSearch {
   }
 
   /** Whether a value at any depth matches. */
-  private static boolean has(JsonNode all, String wanted) {
+  private boolean has(JsonNode all, String wanted) {
     return all.isValueNode()
         ? matches(all, wanted)
         : all.valueStream().anyMatch(part -> has(part, wanted));
   }
 
-  private static boolean matches(JsonNode value, String wanted) {
+  private boolean matches(JsonNode value, String wanted) {
     Matcher numbers = NUMBERS.matcher(wanted);
     if (!(value.isIntegralNumber() || value.isBigDecimal()) || !numbers.matches()) {
-      return PatternMatchUtils.simpleMatch(wanted, text(value));
+      return patterns
+          .computeIfAbsent(wanted, first -> Pattern.compile(Wildcards.regex(first)))
+          .matcher(text(value))
+          .matches();
     }
     int order = value.decimalValue().compareTo(new BigDecimal(numbers.group(3)));
     return switch (Objects.requireNonNullElse(numbers.group(1), "")) {

@@ -43,15 +43,17 @@ public final class TaskConditions {
   private final String indexed;
   private final String others;
   private final boolean isOfTrace;
+  private final boolean isPostgres;
 
-  public TaskConditions(TaskFilter filter) {
-    this(filter, Set.of());
+  public TaskConditions(TaskFilter filter, boolean isPostgres) {
+    this(filter, Set.of(), isPostgres);
   }
 
   /**
    * @param missing fields that the table does not have; they match nothing
    */
-  public TaskConditions(TaskFilter filter, Set<Field> missing) {
+  public TaskConditions(TaskFilter filter, Set<Field> missing, boolean isPostgres) {
+    this.isPostgres = isPostgres;
     this.missing = missing;
     this.indexed = sql(filter, true);
     this.others = sql(filter, false);
@@ -232,6 +234,10 @@ public final class TaskConditions {
     }
     if (value instanceof TaskFilter.Text text) {
       String asText = column.equals("id") ? "cast(id as varchar)" : column;
+      // H2's LIKE tries every way to spread a text over the wildcards.
+      if (!isPostgres && text.pattern().indexOf('*') != text.pattern().lastIndexOf('*')) {
+        return asText + " regexp " + parameter(Wildcards.regex(text.pattern()));
+      }
       return asText + " like " + parameter(like(text.pattern())) + " escape '\\'";
     }
     if (value instanceof TaskFilter.Start start) {

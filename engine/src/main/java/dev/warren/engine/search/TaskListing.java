@@ -73,7 +73,7 @@ public final class TaskListing {
 
   /** A group has few parts beside all other tasks, and an index of its own. */
   private List<StoredTask> parts(TaskQuery query) {
-    TaskConditions search = new TaskConditions(query.search(), missing);
+    TaskConditions search = new TaskConditions(query.search(), missing, database.isPostgres());
     Place before = query.before() == null ? Place.FIRST : query.before();
     return database
         .sql(

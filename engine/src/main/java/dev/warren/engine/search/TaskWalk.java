@@ -65,7 +65,7 @@ public final class TaskWalk {
     if (states.isEmpty()) {
       return new FoundTasks(List.of(), null);
     }
-    TaskConditions search = new TaskConditions(filter, missing);
+    TaskConditions search = new TaskConditions(filter, missing, database.isPostgres());
     String others = search.others() + more;
     Place end = others.isEmpty() ? null : end(search, states, before);
     String conditions =

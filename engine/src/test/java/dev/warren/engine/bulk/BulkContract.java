@@ -245,6 +245,20 @@ public abstract class BulkContract {
   }
 
   @Test
+  void aSearchWithManyWildcardsEnds() {
+    String text = "a".repeat(200);
+    List<UUID> ids = add(1, TaskState.SUCCEEDED, text);
+    jdbc.update("update task_content set args = ?", "[\"" + text + "\"]");
+
+    for (String field : List.of("task:", "arg:")) {
+      assertThat(CompletableFuture.supplyAsync(() -> found(field + "*a".repeat(12) + "b")))
+          .succeedsWithin(Duration.ofSeconds(30))
+          .isEqualTo(List.of());
+      assertThat(found(field + "*a".repeat(12))).isEqualTo(ids);
+    }
+  }
+
+  @Test
   void anErasureByArgumentsReportsTheTasksWhoseArgumentsNoSearchSees() {
     List<UUID> encrypted = add(3, TaskState.SUCCEEDED, "order");
     UUID other = add(TaskState.SUCCEEDED, "report", null);

@@ -34,7 +34,7 @@ class H2TaskStoreTest extends TaskStoreContract {
     TaskFilter.Value range = TaskFilter.TextRange.ofTrace("a".repeat(32));
     TaskConditions trace =
         new TaskConditions(
-            new TaskFilter(List.of(new Condition(Field.TRACE, false, List.of(range)))));
+            new TaskFilter(List.of(new Condition(Field.TRACE, false, List.of(range)))), false);
 
     String plan =
         new Database(source)

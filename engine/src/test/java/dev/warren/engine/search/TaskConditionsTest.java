@@ -19,7 +19,8 @@ class TaskConditionsTest {
                 new Condition(
                     Field.LABEL,
                     isNegated,
-                    List.of(new Label("env", "prod"), new Label("env", "test"))))));
+                    List.of(new Label("env", "prod"), new Label("env", "test"))))),
+        true);
   }
 
   @Test
