@@ -25,6 +25,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.util.RawValue;
 
@@ -104,12 +105,13 @@ public final class StepClient implements AutoCloseable {
    */
   public Set<UUID> unneeded(Set<UUID> owners) {
     try {
-      return line.ask(Operation.BLOBS, Map.of("ids", owners.stream().map(UUID::toString).toList()))
-          .join()
-          .path("unneeded")
-          .valueStream()
-          .map(id -> UUID.fromString(id.asString()))
-          .collect(Collectors.toSet());
+      List<String> left = owners.stream().map(UUID::toString).toList();
+      for (String cursor = new UUID(0, 0).toString(); !cursor.isEmpty(); ) {
+        JsonNode answer = line.ask(Operation.BLOBS, Map.of("ids", left, "cursor", cursor)).join();
+        left = answer.path("unneeded").valueStream().map(JsonNode::asString).toList();
+        cursor = answer.path("cursor").asString("");
+      }
+      return left.stream().map(UUID::fromString).collect(Collectors.toSet());
     } catch (CompletionException e) {
       throw e.getCause() instanceof WarrenException known ? known : e;
     }

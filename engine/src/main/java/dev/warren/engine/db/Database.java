@@ -265,6 +265,20 @@ public final class Database {
         .param("ids", SqlValues.ids(ids));
   }
 
+  /**
+   * Deletes at most so many of the rows that tasks have in a table. Returns whether more may be
+   * left.
+   */
+  public boolean deleteSome(String table, Collection<UUID> tasks, int limit) {
+    String rows =
+        "from %s where task_id = any(:ids) fetch first %d rows only".formatted(table, limit);
+    String delete =
+        isPostgres()
+            ? "delete from %s where ctid = any(array(select ctid %s))".formatted(table, rows)
+            : "delete " + rows;
+    return sql(delete, tasks).update() == limit;
+  }
+
   /** Runs a statement for each item, in their order. */
   public <T> void batch(String sql, List<T> items, ItemBinding<T> binding) {
     counts(sql, items, binding);

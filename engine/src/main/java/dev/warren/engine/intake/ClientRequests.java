@@ -31,6 +31,7 @@ import dev.warren.wire.step.StepAnswer;
 import dev.warren.wire.step.StepRequestReader;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -256,10 +257,7 @@ final class ClientRequests {
           case MANAGE -> helpers.actions.answer(to, request.body);
           case MAP -> helpers.maps.answer(to, request.body);
           case TAKE -> Optional.of(take(to, request.body));
-          case BLOBS ->
-              isBehindIntake
-                  ? Optional.of(Map.of("unneeded", unneeded(request.body.path("ids"))))
-                  : Optional.empty();
+          case BLOBS -> isBehindIntake ? Optional.of(unneeded(request.body)) : Optional.empty();
           case FIND -> parts.store.find(id(request.body.path("id"))).map(parts.reports::of);
           case CANCEL ->
               parts
@@ -319,11 +317,19 @@ final class ClientRequests {
     return Map.of("held", changed > 0);
   }
 
-  private Set<UUID> unneeded(JsonNode owners) {
-
-    Set<UUID> ids = new HashSet<>(owners.valueStream().map(ClientRequests::id).toList());
-    ids.removeAll(blobs.needed(ids));
-    return ids;
+  /**
+   * An answer with a cursor is not final. Workers of earlier releases know no cursor, and get none.
+   */
+  private Map<String, Object> unneeded(JsonNode request) {
+    Set<UUID> ids =
+        new HashSet<>(request.path("ids").valueStream().map(ClientRequests::id).toList());
+    BlobOwners.Found found =
+        request.has("cursor")
+            ? blobs.search(ids, id(request.path("cursor")), Deadline.in(Duration.ofSeconds(1)))
+            : new BlobOwners.Found(blobs.needed(ids), null);
+    ids.removeAll(found.needed());
+    UUID next = found.next();
+    return next == null ? Map.of("unneeded", ids) : Map.of("unneeded", ids, "cursor", next);
   }
 
   static UUID id(JsonNode text) {

@@ -35,6 +35,9 @@ public final class OutputWrites {
   private static final long MOST_BYTES_OF_VALUES = 1024 * 1024;
   private static final long MOST_BYTES_OF_CHUNKS = 16L * 1024 * 1024;
 
+  /** One statement deletes at most so many chunks. */
+  private static final int SLICE = 2_000;
+
   private static final String OF_ORIGIN =
       " from task_chunk where task_id = :task and stream = :stream and origin = :origin and place >= :from";
   private static final String INSERT =
@@ -186,7 +189,16 @@ public final class OutputWrites {
           index, earlier.subList(0, Writing.fitting(earlier, Writing.MOST_BYTES)), null);
     }
     if (same < earlier.size() || (piece.isLast() && head.lastOffset > 0)) {
-      retract(head, piece, same);
+      int end =
+          ofOrigin("select coalesce(max(place) + 1, 0)" + OF_ORIGIN, piece, same)
+              .query((row, number) -> row.getInt(1))
+              .single();
+      int kept = Math.max(same, end - SLICE - piece.from());
+      retract(head, piece, kept);
+      if (kept > same) {
+        return new Receipt(
+            index, List.of(), null); // the run sends the piece again, for the next slice
+      }
     }
     List<Row> rows = new ArrayList<>();
     for (int i = same; i < chunks.size(); i++) {
@@ -314,11 +326,18 @@ public final class OutputWrites {
    * it.
    */
   public static void removeContents(Database database, List<UUID> tasks) {
-    database.sql("delete from task_chunk where task_id = any(:ids)", tasks).update();
+    while (removeSomeContents(database, tasks)) {
+      // the next slice
+    }
+  }
+
+  /** As {@link #removeContents}, for a slice of the chunks. Returns whether more may be left. */
+  public static boolean removeSomeContents(Database database, List<UUID> tasks) {
     database
         .sql(
-            "update task_output set output_value = null, bytes = 0 where task_id = any(:ids)",
+            "update task_output set output_value = null, bytes = 0 where task_id = any(:ids) and bytes > 0",
             tasks)
         .update();
+    return database.deleteSome("task_chunk", tasks, SLICE);
   }
 }

@@ -175,7 +175,7 @@ public final class Outputs {
                         new OutputPage.Entry(
                             row.getLong(1), row.getString(2), row.getLong(3), row.getLong(4)))
                 .list();
-    if (state.isFinished && entries.isEmpty() && isRemoved(state.task, name)) {
+    if (state.isFinished && isRemoved(state.task, name)) {
       throw new RemovedException();
     }
     return new OutputPage(

@@ -3,12 +3,15 @@ package dev.warren.engine.retention;
 import dev.warren.engine.db.Database;
 import dev.warren.engine.db.SqlValues;
 import dev.warren.engine.task.Identity;
+import dev.warren.rabbit.connection.Deadline;
 import dev.warren.wire.codec.BlobName;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tells workers whose blobs the store still needs. Thread-safe; blocks for the database, and throws
@@ -23,12 +26,26 @@ public final class BlobOwners {
   private static final String IN_RETRIES =
       """
       select c.args, c.kwargs, t.on_failure from task t join task_content c on c.task_id = t.id
-      where (t.retry_of is not null or t.group_id is not null or t.parent_id is not null or t.headers like '%"parent_id"%')
+      where c.task_id between :from and :to
+        and (t.retry_of is not null or t.group_id is not null or t.parent_id is not null or t.headers like '%"parent_id"%')
         and (c.args like :name or c.kwargs like :name or t.on_failure like :name)
-      union all select step_value, '', '' from task_step where step_value like :name
-      union all select output_value, '', '' from task_output where output_value like :name
-      union all select signal_value, '', '' from task_signal where signal_value like :name
+      union all select step_value, '', '' from task_step where task_id between :from and :to and step_value like :name
+      union all select output_value, '', '' from task_output where task_id between :from and :to and output_value like :name
+      union all select signal_value, '', '' from task_signal where task_id between :from and :to and signal_value like :name
       """;
+
+  // Both databases compare UUIDs without a sign.
+  private static final UUID FIRST = new UUID(0, 0);
+
+  private static final UUID LAST = new UUID(-1, -1);
+  private static final int SLICE = 500;
+
+  /**
+   * The result of a part of a search.
+   *
+   * @param next where the search goes on; null if it is complete
+   */
+  public record Found(Set<UUID> needed, @Nullable UUID next) {}
 
   private final Database database;
 
@@ -39,19 +56,47 @@ public final class BlobOwners {
 
   /**
    * Returns those of some tasks that are stored or lead to a task, or whose values another task
-   * has. If an owner is gone, this reads all retries, children and steps, within the time limit of
-   * a statement.
+   * has. If an owner is gone, this reads all retries, children and steps, in slices.
    */
   public Set<UUID> needed(Collection<UUID> owners) {
+    return search(owners, FIRST, Deadline.NEVER).needed();
+  }
+
+  /**
+   * As {@link #needed}, from a task on. It stops after the first slice that ends behind the
+   * deadline.
+   */
+  public Found search(Collection<UUID> owners, UUID from, Deadline deadline) {
     return database.read(
         () -> {
-          Set<UUID> kept = stored(owners);
-          kept.addAll(new Identity(database).aliases(owners).keySet());
-          if (!kept.containsAll(owners)) {
-            addMentioned(kept);
-          }
-          return owners.stream().filter(kept::contains).collect(Collectors.toSet());
+          Set<UUID> unneeded = new HashSet<>(owners);
+          unneeded.removeAll(stored(owners));
+          unneeded.removeAll(new Identity(database).aliases(owners).keySet());
+          UUID next = from;
+          do {
+            UUID to = unneeded.isEmpty() ? LAST : dropMentioned(unneeded, next);
+            next = to.equals(LAST) ? null : to;
+          } while (next != null && !deadline.hasPassed());
+          return new Found(
+              owners.stream().filter(id -> !unneeded.contains(id)).collect(Collectors.toSet()),
+              next);
         });
+  }
+
+  private UUID endOfSlice(UUID from) {
+    UUID to = LAST;
+    for (String table : List.of("task_content", "task_step", "task_output", "task_signal")) {
+      to =
+          database
+              .sql(
+                  "select task_id from %s where task_id > ? and task_id <= ? order by task_id limit 1 offset %d"
+                      .formatted(table, SLICE))
+              .params(from, to)
+              .query(UUID.class)
+              .optional()
+              .orElse(to);
+    }
+    return to;
   }
 
   private Set<UUID> stored(Collection<UUID> ids) {
@@ -64,9 +109,13 @@ public final class BlobOwners {
             .list());
   }
 
-  private void addMentioned(Set<UUID> owners) {
+  /** Reads one slice, and returns its end. */
+  private UUID dropMentioned(Set<UUID> owners, UUID from) {
+    UUID to = endOfSlice(from);
     database
         .sql(IN_RETRIES)
+        .param("from", from)
+        .param("to", to)
         .param("name", "%" + BlobName.PREFIX + "%")
         .query(
             row -> {
@@ -74,9 +123,10 @@ public final class BlobOwners {
                   row.getString("args") + row.getString("kwargs") + row.getString("on_failure");
               for (BlobName blob : BlobName.mentionedIn(all)) {
                 if (blob.storedTask() != null) {
-                  owners.add(blob.storedTask());
+                  owners.remove(blob.storedTask());
                 }
               }
             });
+    return to;
   }
 }

@@ -32,6 +32,7 @@ public final class Retention {
 
   private static final int GROUPS = 200;
   private static final int BATCH = 1000;
+  private static final int MAX_STEPS = 5_000;
 
   private static final int SLICE = 100_000;
   private static final OffsetDateTime BEFORE_ALL = OffsetDateTime.parse("1969-01-01T00:00Z");
@@ -62,7 +63,7 @@ public final class Retention {
    * groups, and groups that were opened before a timestamp and never sealed.
    *
    * @param limit the most tasks to delete
-   * @return how many tasks were deleted: call again while it is {@code limit}
+   * @return how many tasks were deleted, or {@code limit} if more may be left: call again then
    */
   public int prune(Instant finishedBefore, Instant openBefore, int limit) {
     return prune(finishedBefore, finishedBefore, openBefore, limit);
@@ -130,10 +131,15 @@ public final class Retention {
    * enough bytes are free. The tasks stay: one that succeeded then has no result.
    */
   public Removed removeContents(long bytes, int limit) {
-    return database.write(() -> removeOldest(bytes, limit));
+    Removed removed = null;
+    while (removed == null) {
+      removed = database.<@Nullable Removed>write(() -> removeOldest(bytes, limit));
+    }
+    return removed;
   }
 
-  private Removed removeOldest(long bytes, int limit) {
+  /** Returns null if it has only removed some chunks. */
+  private @Nullable Removed removeOldest(long bytes, int limit) {
     Map<UUID, Long> oldest = new LinkedHashMap<>();
     List<OffsetDateTime> ends = new ArrayList<>();
     database
@@ -157,8 +163,43 @@ public final class Retention {
         removed += task.getValue();
       }
     }
-    removeContentsOf(ids);
-    return new Removed(ids.size(), removed);
+    List<UUID> some = nextSlice(ids);
+    if (some.isEmpty() && !ids.isEmpty()) {
+      return null;
+    }
+    removeContentsOf(some);
+    return new Removed(
+        some.size(), some.stream().mapToLong(id -> oldest.getOrDefault(id, 0L)).sum());
+  }
+
+  /**
+   * Returns the first of these tasks that one transaction can remove. While they have many chunks,
+   * it removes some of those instead, and returns none. The steps of a task go together, because a
+   * retry would repeat the missing ones.
+   */
+  private List<UUID> nextSlice(List<UUID> ids) {
+    List<UUID> some = ids;
+    while (some.size() > 1 && hasManySteps(some)) {
+      some = some.subList(0, some.size() / 2);
+    }
+    return some.isEmpty() || OutputWrites.removeSomeContents(database, some) ? List.of() : some;
+  }
+
+  private boolean hasManySteps(List<UUID> ids) {
+    return database
+        .sql("select 1 from task_step where task_id = any(:ids) limit 1 offset " + MAX_STEPS, ids)
+        .query(Integer.class)
+        .optional()
+        .isPresent();
+  }
+
+  /**
+   * As {@link #remove}, in a transaction of bounded size. Returns {@code limit} if tasks are left.
+   */
+  int removeSlice(List<UUID> ids, int limit) {
+    List<UUID> some = nextSlice(ids);
+    int removed = remove(some);
+    return some.size() < ids.size() ? limit : removed;
   }
 
   /**
@@ -250,7 +291,7 @@ public final class Retention {
   }
 
   private int pruneTasks(Instant finishedBefore, int limit) {
-    return remove(
+    return removeSlice(
         database
             .sql(
                 "select id from task where finished_at < :before and group_id is null"
@@ -258,7 +299,8 @@ public final class Retention {
             .param("before", SqlValues.time(finishedBefore))
             .param("limit", limit)
             .query(UUID.class)
-            .list());
+            .list(),
+        limit);
   }
 
   /** Returns how many parts of dropped groups it has deleted; null if there is no such group. */
@@ -308,6 +350,7 @@ public final class Retention {
     update("delete from task_attempt where task_id = any(:ids)", ids);
     update("delete from task_log where task_id = any(:ids)", ids);
     TaskRows.removeSteps(database, ids);
+    OutputWrites.removeContents(database, ids);
     update("delete from idempotency where task_id = any(:ids)", ids);
     update("delete from task_key where task_id = any(:ids)", ids);
     update("delete from task_alias where task_id = any(:ids)", ids);

@@ -103,7 +103,7 @@ public final class TaskRetention {
                     .optional()
                     .map(OffsetDateTime::toInstant));
     Instant to = sliceEnd.orElse(end);
-    if (database.write(() -> store.remove(lockOld(time, from, to, limit))) == limit) {
+    if (database.write(() -> store.removeSlice(lockOld(time, from, to, limit), limit)) == limit) {
       return true;
     }
     cursors.put(time, sliceEnd.orElse(Collections.min(List.of(end, now.minus(UNSETTLED)))));

@@ -43,6 +43,8 @@ final class Migration implements DisposableBean {
   private static final String NOT_PERMITTED = "42501";
   private static final String NO_SUCH_DATABASE = "3D000";
 
+  private static final Set<String> LOCKED = Set.of("55P03", "40P01");
+
   private final String url;
   private final String settings;
   private final CountDownLatch closed = new CountDownLatch(1);
@@ -64,6 +66,9 @@ final class Migration implements DisposableBean {
 
   /** Adds the migrations: those for all databases, and those for this one. */
   FluentConfiguration configure(FluentConfiguration flyway) {
+    if (vendor().equals("postgresql")) {
+      flyway.callbacks(new MigrationLockTimeout());
+    }
     return flyway
         .locations(
             "classpath:dev/warren/engine/migration",
@@ -180,11 +185,40 @@ final class Migration implements DisposableBean {
       log.info("Migrating the database's tables: {} steps; this may take a while", pending);
     }
     long began = System.nanoTime();
-    flyway.migrate();
+    migrateAroundLocks(flyway);
     if (pending > 0) {
       log.info(
           "Migrated the database's tables in {} s",
           TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - began));
+    }
+  }
+
+  private void migrateAroundLocks(Flyway flyway) {
+    while (true) {
+      try {
+        flyway.migrate();
+        return;
+      } catch (FlywayException e) {
+        SQLException cause = sqlCause(e);
+        if (cause == null || !LOCKED.contains(String.valueOf(cause.getSQLState()))) {
+          throw e;
+        }
+        log.warn(
+            "An open transaction keeps a table of the store from being migrated; trying again. pg_stat_activity shows it");
+        if (!pause()) {
+          throw e;
+        }
+      }
+    }
+  }
+
+  /** Returns false if the application stops meanwhile. */
+  private boolean pause() {
+    try {
+      return !closed.await(LONGEST_PAUSE.toMillis(), TimeUnit.MILLISECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return false;
     }
   }
 

@@ -7,6 +7,7 @@ import dev.warren.engine.Mutator;
 import dev.warren.engine.TaskProperties;
 import dev.warren.engine.TaskStore;
 import dev.warren.engine.output.Outputs;
+import dev.warren.engine.retention.BlobOwners;
 import dev.warren.engine.retention.FinishedBytes;
 import dev.warren.engine.retention.Housekeeping;
 import dev.warren.engine.retention.TaskRetention;
@@ -16,8 +17,10 @@ import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskOptions;
 import dev.warren.engine.task.TaskState;
 import dev.warren.engine.task.TaskUpdate;
+import dev.warren.rabbit.connection.Deadline;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.TaskStatus;
+import dev.warren.wire.codec.BlobName;
 import dev.warren.wire.codec.Json;
 import dev.warren.wire.step.FailedTries;
 import dev.warren.wire.step.Life;
@@ -38,6 +41,7 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -577,6 +581,74 @@ public abstract class StepStoreContract {
 
     assertThat(tasks.database.sql("select count(*) from task_output").query(Long.class).single())
         .isZero();
+  }
+
+  private Writing.Receipt append(int number, int from, List<String> chunks) {
+    Writing writing =
+        new Writing(
+            number, Map.of(), List.of(new Writing.Piece("s", task, from, chunks, true, false)));
+    return ask(new StepRequest(
+            Verb.WRITE, task, run(0, 0), null, List.of(), List.of(), null, null, writing))
+        .receipt();
+  }
+
+  private long countChunks() {
+    return tasks.database.sql("select count(*) from task_chunk").query(Long.class).single();
+  }
+
+  private void appendManyChunks() {
+    claim(0, 0);
+    for (int from = 0; from < Integer.getInteger("warren.test.chunks", 5_000); from += 500) {
+      append(1, from, Collections.nCopies(500, "1"));
+    }
+  }
+
+  @Test
+  protected void aLongStreamIsRetractedInSlices() {
+    appendManyChunks();
+    long chunks = countChunks();
+
+    int requests = 1;
+    while (append(1 + requests, 0, List.of("2")).pieces() == 0) {
+      requests++;
+    }
+
+    assertThat(requests).isEqualTo((chunks + 1_999) / 2_000);
+    assertThat(output()).containsExactly("2");
+  }
+
+  @Test
+  protected void retentionRemovesALongStreamInSlicesAndNoReaderGetsItsRest() {
+    appendManyChunks();
+    long chunks = countChunks();
+    succeed(task);
+
+    assertThat(tasks.prune(LATER, LATER, 10)).as("more is left").isEqualTo(10);
+    assertThat(countChunks()).isEqualTo(chunks - 2_000);
+    assertThatThrownBy(this::output).isInstanceOf(Outputs.RemovedException.class);
+    while (tasks.prune(LATER, LATER, 10) == 10) {
+      // the next slice
+    }
+    assertThat(tasks.find(task)).isEmpty();
+  }
+
+  @Test
+  protected void theSearchForBlobsGoesOnFromItsCursor() {
+    tasks.add(Stream.generate(() -> row(UUID.randomUUID())).limit(1_200).toList());
+    task = new UUID(-2, 1); // behind all others
+    tasks.add(List.of(row(task)));
+    UUID mentioned = UUID.randomUUID();
+    claim(0, 0);
+    write(
+        run(0, 0), 1, '"' + BlobName.PREFIX + "1-" + UUID.randomUUID() + "-of-" + mentioned + '"');
+    BlobOwners blobs = new BlobOwners(tasks.database);
+    List<UUID> owners = List.of(mentioned, UUID.randomUUID());
+
+    BlobOwners.Found first = blobs.search(owners, new UUID(0, 0), Deadline.in(Duration.ZERO));
+
+    assertThat(first.needed()).isEmpty();
+    assertThat(blobs.search(owners, first.next(), Deadline.NEVER))
+        .isEqualTo(new BlobOwners.Found(Set.of(mentioned), null));
   }
 
   @Test

@@ -2,6 +2,9 @@ package dev.warren.it.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.zaxxer.hikari.HikariDataSource;
+import dev.warren.engine.schema.OwnDatabase;
+import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.EmbeddedProducer;
 import dev.warren.it.kit.ProducerProcess;
 import dev.warren.it.kit.TestBroker;
@@ -10,7 +13,12 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.concurrent.CompletableFuture;
+import javax.sql.DataSource;
+import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.Test;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /** A change of the tables that takes longer than any other statement may. */
 class SlowMigrationTest {
@@ -33,6 +41,46 @@ class SlowMigrationTest {
       assertThat(producer.log())
           .contains("Migrated the database's tables in")
           .doesNotContain("Database not available yet");
+    }
+  }
+
+  @Test
+  void aMigrationBehindAnOpenReaderLetsOthersPassAndEndsAfterIt() throws SQLException {
+    try (HikariDataSource pool = new HikariDataSource();
+        Connection reader =
+            DriverManager.getConnection(url, TestPostgres.USER, TestPostgres.PASSWORD)) {
+      DataSource source =
+          new DriverManagerDataSource(url, TestPostgres.USER, TestPostgres.PASSWORD);
+      Flyway.configure()
+          .dataSource(source)
+          .schemas("public")
+          .locations("dev/warren/engine/migration", "dev/warren/engine/migration-postgresql")
+          .target("21")
+          .load()
+          .migrate();
+      reader.setAutoCommit(false);
+      reader.createStatement().execute("select * from task");
+      JdbcTemplate other = new JdbcTemplate(source);
+      other.setQueryTimeout((int) Deadline.TASK.toSeconds());
+      pool.setJdbcUrl(url);
+      pool.setUsername(TestPostgres.USER);
+      pool.setPassword(TestPostgres.PASSWORD);
+
+      CompletableFuture<Void> migrated =
+          CompletableFuture.runAsync(() -> OwnDatabase.open(pool, "public").close());
+      Deadline.await(
+          "the migration waits",
+          Deadline.TASK,
+          () ->
+              !other
+                  .queryForList(
+                      "select 1 from pg_locks where relation = 'task'::regclass and not granted")
+                  .isEmpty());
+
+      assertThat(other.queryForList("select id from task")).isEmpty();
+      reader.rollback();
+      assertThat(migrated).succeedsWithin(Deadline.HEALED);
+      assertThat(other.queryForList("select life from task")).isEmpty();
     }
   }
 
