@@ -8,6 +8,7 @@ import dev.warren.WarrenException.EncodingException;
 import dev.warren.payload.BlobCodec;
 import dev.warren.payload.FolderBlobStore;
 import dev.warren.wire.codec.SharedJson;
+import java.lang.ref.SoftReference;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -65,15 +66,18 @@ public final class SharedValues implements SharedJson.Source {
 
   /** Of tasks that need a value at the same time, one reads it. */
   private final class Kept {
-    private @Nullable Object value; // guarded by this
+    // Guarded by this. Soft, because objects may take many times the bytes of their JSON.
+    private @Nullable SoftReference<Object> cached;
 
     private final ArrayNode secrets = mapper.createArrayNode(); // the same
     private @Nullable EncodingException away; // the same
     private long awayUntil; // the same; as System.nanoTime()
 
     synchronized Object get(Key key) {
+      Object value = cached == null ? null : cached.get();
       if (value == null) {
         value = load(key);
+        cached = new SoftReference<>(value);
       }
       if (!secrets.isEmpty()) {
         hiding.accept(secrets);

@@ -139,21 +139,27 @@ public final class Outputs {
    * Returns as much of a stream after an offset as one message holds. Otherwise as {@link #value}.
    */
   public OutputPage stream(State state, String name, long after) {
-    return database.read(() -> page(state, name, after));
+    return stream(state, name, after, Writing.MOST_BYTES);
+  }
+
+  /** As above, with so many bytes; or with one chunk, if that is larger. */
+  public OutputPage stream(State state, String name, long after, int maxBytes) {
+    return database.read(() -> page(state, name, after, maxBytes));
   }
 
   /** Reads only as many chunks as fit: the sizes come first. */
-  private OutputPage page(State state, String name, long after) {
+  private OutputPage page(State state, String name, long after, int maxBytes) {
+    int rows = Math.min(PAGE, maxBytes / Writing.AROUND_A_CHUNK);
     String rest = " from task_chunk where task_id = ? and stream = ? and chunk_offset > ?";
     String inOrder = " order by task_id, stream, chunk_offset";
     List<Size> sizes =
         database
-            .sql("select chunk_offset, bytes" + rest + inOrder + " limit " + PAGE)
+            .sql("select chunk_offset, bytes" + rest + inOrder + " limit " + rows)
             .params(state.task, name, after)
             .query((row, index) -> new Size(row.getLong(1), row.getInt(2)))
             .list();
     int fitting = 0;
-    for (long room = Writing.MOST_BYTES; fitting < sizes.size(); fitting++) {
+    for (long room = maxBytes; fitting < sizes.size(); fitting++) {
       room -= sizes.get(fitting).bytes;
       if (room < 0 && fitting > 0) {
         break;
@@ -182,7 +188,7 @@ public final class Outputs {
         // A reader needs no retraction of chunks that it has not got.
         entries.stream().filter(entry -> entry.json() != null || entry.from() <= after).toList(),
         next,
-        state.isFinished && fitting == sizes.size() && fitting < PAGE);
+        state.isFinished && fitting == sizes.size() && fitting < rows);
   }
 
   private boolean isRemoved(UUID task, String stream) {

@@ -13,6 +13,7 @@ import dev.warren.producer.web.ProblemException;
 import dev.warren.producer.web.ReadLimiter;
 import dev.warren.wire.codec.Secrets;
 import dev.warren.wire.step.OutputPage;
+import dev.warren.wire.step.Writing;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.media.Content;
@@ -45,6 +46,9 @@ import org.springframework.web.servlet.mvc.method.annotation.SseEmitter;
 @RequestMapping(TaskController.PATH + "/{id}")
 public final class OutputController {
   private static final String AFTER = "only what has a higher offset. Default: 0";
+
+  /** A client that does not read keeps one page of events in memory, at several times this size. */
+  private static final int EVENT_BYTES = 8 * 1024;
 
   private final TaskLookup tasks;
   private final Outputs outputs;
@@ -132,7 +136,7 @@ public final class OutputController {
       @Parameter(description = AFTER) @RequestParam(required = false) @Nullable String after) {
     requireName(name);
     long from = offset("after", after);
-    OutputPage page = read(state(tasks.own(Parameters.id(id))), name, from);
+    OutputPage page = read(state(tasks.own(Parameters.id(id))), name, from, Writing.MOST_BYTES);
     return new StreamPageView(
         page.entries().stream().map(StreamEventView::of).toList(), page.next(), page.isLast());
   }
@@ -168,7 +172,11 @@ public final class OutputController {
     Outputs.State first = state(tasks.own(Parameters.id(id)));
     if (first.isFinished()) {
       var unused =
-          read(first, name, Long.MAX_VALUE); // a problem can only come before the first event
+          read(
+              first,
+              name,
+              Long.MAX_VALUE,
+              EVENT_BYTES); // a problem can only come before the first event
     }
     AtomicBoolean isNew = new AtomicBoolean(true);
     return EventStreams.answer(
@@ -191,7 +199,7 @@ public final class OutputController {
     try {
 
       while (true) {
-        OutputPage page = read(state, name, sent.get());
+        OutputPage page = read(state, name, sent.get(), EVENT_BYTES);
         Set<ResponseBodyEmitter.DataWithMediaType> events = new LinkedHashSet<>();
         for (OutputPage.Entry entry : page.entries()) {
           events.addAll(
@@ -223,9 +231,9 @@ public final class OutputController {
     return readLimiter.call(() -> outputs.state(id)).orElseThrow(() -> TaskLookup.unknown(id));
   }
 
-  private OutputPage read(Outputs.State state, String name, long after) {
+  private OutputPage read(Outputs.State state, String name, long after, int maxBytes) {
     try {
-      return readLimiter.call(() -> outputs.stream(state, name, after));
+      return readLimiter.call(() -> outputs.stream(state, name, after, maxBytes));
     } catch (Outputs.RemovedException e) {
       throw removed();
     }

@@ -33,6 +33,7 @@ public final class Consumers {
   private final SlotConsumers perSlot; // guarded by this
   private final PrefetchConsumers ahead; // guarded by this
   private final ChannelBudget channels = new ChannelBudget();
+  private final PrefetchBudget budget = new PrefetchBudget(Runtime.getRuntime().maxMemory());
 
   /** All consumers; replaced with each change. */
   private volatile List<SlotConsumer> all = List.of();
@@ -70,6 +71,7 @@ public final class Consumers {
   }
 
   private void receive(Delivery delivery) {
+    budget.received(delivery.message().body().length);
     unsettled.add(delivery);
     slots.accept(delivery);
   }
@@ -141,9 +143,11 @@ public final class Consumers {
    */
   public synchronized void adaptPrefetch(
       AdaptivePrefetch prefetching, Set<String> alsoDue, int idleSlots) {
-    boolean hasChanged =
-        ahead.resize(
-            stopped ? 0 : prefetching.ahead(perSlot.count().all(), ahead.prefetch()), alsoDue);
+    int wanted =
+        Math.min(
+            prefetching.ahead(perSlot.count().all(), ahead.prefetch()),
+            budget.maxMessages(perSlot.queues().size() + alsoDue.size()));
+    boolean hasChanged = ahead.resize(stopped ? 0 : wanted, alsoDue);
     Predicate<String> isEmpty = new EmptyQueues(broker);
     hasChanged |= retiring.removeClosed(isEmpty);
     hasChanged |= ahead.startMissing(perSlot.queues());
