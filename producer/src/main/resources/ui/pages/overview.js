@@ -33,6 +33,7 @@ function problem(one) {
   const [label, page] = PLACES[kind] ?? [];
   const search = searchOf(one);
   const place = search ? html`<a href=${`#/tasks?q=${encodeURIComponent(search)}`}>${name ?? (kind === "undo" ? "Undo" : "Tasks")}</a>: `
+    : kind === "job" ? `Job ${name}: `
     : name ? html`${label} <a href=${page ? `#/${page}/${encodeURIComponent(name)}` : "#/limits"}>${name}</a>: ` : nothing;
   return html`<li class="notice ${level === "fail" ? "bad" : ""}"><span class="anywhere">${place}${detail}. <b>${remedy}.</b></span> <span class="since">${time(since)}</span></li>`;
 }

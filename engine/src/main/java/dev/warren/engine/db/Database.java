@@ -1,6 +1,7 @@
 package dev.warren.engine.db;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.warren.rabbit.connection.FailingJobs;
 import dev.warren.rabbit.connection.Threads;
 import dev.warren.wire.codec.Causes;
 import java.sql.PreparedStatement;
@@ -64,6 +65,7 @@ public final class Database {
 
   private final @Nullable PostgresConnections postgres;
   private final WriteTurns turns;
+  private final FailingJobs jobs = new FailingJobs(System::nanoTime);
   private final JdbcTemplate jdbc;
   private final JdbcClient client;
   private final TransactionTemplate transactions;
@@ -154,6 +156,11 @@ public final class Database {
     } catch (DataAccessException e) {
       throw unavailable(e, true);
     }
+  }
+
+  /** The background jobs on this database that fail; see {@link Periodic#watched}. */
+  public FailingJobs jobs() {
+    return jobs;
   }
 
   WriteTurns turns() {

@@ -1,5 +1,8 @@
 package dev.warren.engine.db;
 
+import dev.warren.rabbit.connection.ErrorText;
+import dev.warren.rabbit.connection.FailingJobs;
+import dev.warren.rabbit.connection.OncePerMinute;
 import dev.warren.rabbit.connection.Threads;
 import java.time.Duration;
 import java.util.concurrent.ScheduledExecutorService;
@@ -11,6 +14,9 @@ import org.slf4j.LoggerFactory;
 public final class Periodic implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(Periodic.class);
 
+  private static final Duration REMEMBERED = Duration.ofHours(1);
+
+  private final OncePerMinute warnings = new OncePerMinute();
   private final String name;
   private final ScheduledExecutorService thread;
 
@@ -25,7 +31,8 @@ public final class Periodic implements AutoCloseable {
     return this;
   }
 
-  private static BooleanSupplier once(Runnable job) {
+  /** A job that never has more to do. */
+  public static BooleanSupplier once(Runnable job) {
     return () -> {
       job.run();
       return false;
@@ -43,6 +50,30 @@ public final class Periodic implements AutoCloseable {
   public Periodic whileBusy(Duration period, BooleanSupplier job) {
     Threads.later(thread, period.toMillis(), () -> turn(period, job));
     return this;
+  }
+
+  /** As {@link #whileBusy}, for a job that is listed as a problem while it keeps failing. */
+  public Periodic watched(FailingJobs jobs, String what, Duration period, BooleanSupplier job) {
+    return whileBusy(
+        period,
+        () -> {
+          try {
+            boolean hasMore = job.getAsBoolean();
+            jobs.advanced(what);
+            return hasMore;
+          } catch (RuntimeException e) {
+            jobs.failed(
+                what,
+                e instanceof StoreUnavailableException
+                    ? String.valueOf(e.getMessage())
+                    : e.getClass().getName(),
+                REMEMBERED);
+            if (jobs.stalled().containsKey(what) && warnings.tryAcquire(what)) {
+              log.warn("The job '{}' keeps failing; trying again: {}", what, ErrorText.of(e));
+            }
+            throw e;
+          }
+        });
   }
 
   private void turn(Duration period, BooleanSupplier job) {

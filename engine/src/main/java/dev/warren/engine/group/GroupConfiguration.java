@@ -3,6 +3,7 @@ package dev.warren.engine.group;
 import dev.warren.engine.GroupProperties;
 import dev.warren.engine.ProducerProperties;
 import dev.warren.engine.accept.CallerTrace;
+import dev.warren.engine.db.Database;
 import dev.warren.engine.db.Periodic;
 import dev.warren.engine.result.GroupWatch;
 import dev.warren.engine.search.QueryStore;
@@ -42,9 +43,13 @@ class GroupConfiguration {
   }
 
   @Bean(destroyMethod = "close")
-  Periodic groupReleases(GroupLifecycle groups, Clock clock) {
+  Periodic groupReleases(GroupLifecycle groups, Database database, Clock clock) {
     return new Periodic("warren-group-releases")
-        .every(Duration.ofSeconds(1), () -> groups.releaseForgotten(clock.instant()));
+        .watched(
+            database.jobs(),
+            "group-releases",
+            Duration.ofSeconds(1),
+            Periodic.once(() -> groups.releaseForgotten(clock.instant())));
   }
 
   @Bean

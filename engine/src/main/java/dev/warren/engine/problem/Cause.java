@@ -18,6 +18,11 @@ public enum Cause {
       "task list --search state:unfinished --queue %s"),
   WORKERS_ABSENT(Level.FAIL, "worker", "Start a worker"),
   NO_WORKER(Level.FAIL, "queue", "Start a worker with this queue in warren.worker.queue"),
+  QUEUE_STALLED(
+      Level.FAIL,
+      "queue",
+      "Read the logs of its workers, and the stacks of their running tasks",
+      "worker list"),
   TASK_UNKNOWN(
       Level.FAIL,
       "task",
@@ -53,6 +58,10 @@ public enum Cause {
   QUEUE_UNSERVED(Level.WARN, "queue", "Start a worker with this queue before they are due"),
   OUTBOX_LAG(Level.WARN, "outbox", "Look for a full queue", "queue list"),
   INTAKE_BACKLOG(Level.WARN, "intake", "Check the speed of the database"),
+  JOB_STALLED(
+      Level.WARN,
+      "job",
+      "Read the log of that engine or worker, and check its database and blob store"),
   SCHEDULE_MISSED(Level.WARN, "schedule", "Backfill what is still needed", "schedule runs %s"),
   SCHEDULE_PAUSED(Level.WARN, "schedule", "Resume it", "schedule resume %s"),
   DEAD_LETTERS(Level.WARN, "queue", "Requeue or drop them", "dead-letter list %s"),

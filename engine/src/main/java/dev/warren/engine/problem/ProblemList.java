@@ -112,6 +112,18 @@ public final class ProblemList implements AutoCloseable {
             (id, fault) ->
                 known.add(
                     new FoundProblem(Cause.SCHEDULE_BROKEN, id, 1, fault.detail(), fault.since())));
+    database
+        .jobs()
+        .stalled()
+        .forEach(
+            (job, why) ->
+                known.add(
+                    new FoundProblem(
+                        Cause.JOB_STALLED,
+                        job,
+                        1,
+                        "It does not advance in this engine: " + why,
+                        now)));
     return situations.read(
         now,
         new Situation.Store(situations.loads().outbox(), writes.refusal().get(), census, known));

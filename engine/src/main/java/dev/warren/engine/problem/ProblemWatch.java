@@ -10,6 +10,7 @@ import dev.warren.engine.problem.Situation.QueueSituation;
 import dev.warren.engine.queue.QueuePause;
 import dev.warren.engine.worker.KnownWorker;
 import dev.warren.rabbit.Broker;
+import dev.warren.rabbit.connection.FailingJobs;
 import dev.warren.rabbit.connection.QueueInspection;
 import java.time.Duration;
 import java.time.Instant;
@@ -53,6 +54,7 @@ final class ProblemWatch {
   private static final double CLOCK_SECONDS = 5;
   private static final double MILLIS = 1_000;
 
+  private final QueueStalls stalls = new QueueStalls(); // guarded by this
   private Map<String, Instant> began = new HashMap<>(); // by problem; guarded by this
   private Map<String, Rise> rises = new HashMap<>(); // by what is counted; guarded by this
 
@@ -100,6 +102,7 @@ final class ProblemWatch {
       intake(is.intake());
       outbox(is.store().outbox());
       is.queues().forEach(this::queue);
+      found.addAll(stalls.observe(is));
       is.workers().all().forEach(this::worker);
       workers();
       unfinished(is.store().census());
@@ -306,6 +309,19 @@ final class ProblemWatch {
             "A policy with message-ttl deletes delayed tasks within %d s".formatted(expiry);
         present(Cause.DELAYS_EXPIRE, null, 1, detail);
       }
+      worker
+          .event()
+          .warren(FailingJobs.ANNOUNCED)
+          .forEachEntry(
+              (job, why) -> {
+                if (!stillThere.containsKey(key(Cause.JOB_STALLED, job))) {
+                  present(
+                      Cause.JOB_STALLED,
+                      job,
+                      1,
+                      "It does not advance on worker %s: %s".formatted(name, why.asString("")));
+                }
+              });
       long dropped = worker.event().warren("eventsDropped").asLong(0);
       rising(Cause.EVENTS_DROPPED, name, "It has dropped events for monitors", dropped);
     }

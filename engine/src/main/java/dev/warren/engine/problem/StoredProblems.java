@@ -3,29 +3,44 @@ package dev.warren.engine.problem;
 import static dev.warren.engine.problem.FoundProblem.counted;
 import static dev.warren.engine.problem.FoundProblem.waiting;
 
+import dev.warren.engine.db.Database;
+import dev.warren.engine.db.SqlValues;
 import dev.warren.engine.durable.Repairs;
 import dev.warren.engine.flow.FlowReads;
 import dev.warren.engine.history.TaskSeries;
 import dev.warren.engine.schedule.ScheduleStore;
 import dev.warren.engine.schedule.StoredSchedule;
+import dev.warren.engine.task.TaskRows;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the problems that only the database knows. It reads no task but those that need a repair.
- * Blocks, and throws {@link dev.warren.engine.db.StoreUnavailableException}.
+ * Finds the problems that only the database knows. It reads no task but those that need a repair,
+ * or have failed lately. Blocks, and throws {@link dev.warren.engine.db.StoreUnavailableException}.
  */
-record StoredProblems(FlowReads flow, Repairs repairs, ScheduleStore schedules, TaskSeries series) {
+record StoredProblems(
+    FlowReads flow,
+    Repairs repairs,
+    ScheduleStore schedules,
+    TaskSeries series,
+    Database database) {
 
   private static final Duration MISSED_WITHIN = Duration.ofHours(1);
   private static final Duration LATE = Duration.ofMinutes(1);
   private static final Duration FAILED_WITHIN = Duration.ofMinutes(5);
   private static final int FEWEST_FAILURES = 20;
   private static final double FAILED_SHARE = 0.05;
+  private static final String INTENDED =
+      """
+      select t.task, count(*) as tasks from error_group g join task t on t.error_fingerprint = g.fingerprint
+      where g.error_type = 'DoNotRetry' and t.finished_at >= ? group by t.task
+      """;
 
   /**
    * One reading.
@@ -40,10 +55,38 @@ record StoredProblems(FlowReads flow, Repairs repairs, ScheduleStore schedules, 
     stopped.forEach(key -> found.add(stopped(key)));
     flow.paused(now, ProblemList.MOST_OF_A_CAUSE).forEach(limit -> found.add(paused(limit, now)));
     repairs.needed(now).forEach(needed -> found.add(repair(needed)));
-    found.addAll(failures(series.ends(now.minus(FAILED_WITHIN)), now));
+    List<TaskSeries.Ends> ends = series.ends(now.minus(FAILED_WITHIN));
+    if (!failures(ends, now).isEmpty()) {
+      found.addAll(failures(withoutIntended(ends, now), now));
+    }
     addSchedules(found, now);
     return new Reading(
         found, stopped.size() < ProblemList.MOST_OF_A_CAUSE ? stopped.size() : flow.stoppedKeys());
+  }
+
+  /**
+   * A task that throws DoNotRetry has done what its code intends. The counts begin up to 30 s
+   * early.
+   */
+  private List<TaskSeries.Ends> withoutIntended(List<TaskSeries.Ends> ends, Instant now) {
+    Map<String, Long> intended =
+        database.read(
+            () ->
+                database
+                    .sql(INTENDED)
+                    .param(SqlValues.time(now.minus(FAILED_WITHIN).minusSeconds(30)))
+                    .query(
+                        (row, index) -> Map.entry(TaskRows.text(row, "task"), row.getLong("tasks")))
+                    .list()
+                    .stream()
+                    .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)));
+    return ends.stream()
+        .map(
+            one -> {
+              long count = Math.min(one.failed(), intended.getOrDefault(one.task(), 0L));
+              return new TaskSeries.Ends(one.task(), one.failed() - count, one.succeeded() + count);
+            })
+        .toList();
   }
 
   private static FoundProblem stopped(FlowReads.KeyBacklog key) {

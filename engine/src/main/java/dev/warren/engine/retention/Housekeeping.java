@@ -2,6 +2,7 @@ package dev.warren.engine.retention;
 
 import dev.warren.engine.db.Periodic;
 import dev.warren.engine.task.TaskCapacity;
+import dev.warren.rabbit.connection.FailingJobs;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -53,10 +54,14 @@ public final class Housekeeping implements AutoCloseable {
   public void start() {
     capacity.count();
     Duration period = Collections.min(List.of(retention.shortest(), PRUNE_EVERY));
-    jobs.every(COUNT_EVERY, capacity::count)
-        .whileBusy(period, this::prune)
-        .every(PRUNE_EVERY, finished::bound);
-    others.forEach(other -> jobs.whileBusy(period, () -> other.test(clock.instant())));
+    FailingJobs failing = retention.jobs();
+    jobs.watched(failing, "max-tasks", COUNT_EVERY, Periodic.once(capacity::count))
+        .watched(failing, "retention", period, this::prune)
+        .watched(failing, "max-finished-bytes", PRUNE_EVERY, Periodic.once(finished::bound));
+    for (Predicate<Instant> other : others) {
+      jobs.watched(
+          failing, "old-rows-" + others.indexOf(other), period, () -> other.test(clock.instant()));
+    }
   }
 
   @Override

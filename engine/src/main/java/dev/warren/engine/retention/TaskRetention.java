@@ -4,6 +4,7 @@ import dev.warren.engine.TaskProperties;
 import dev.warren.engine.TaskProperties.RetentionRule;
 import dev.warren.engine.db.Database;
 import dev.warren.engine.db.SqlValues;
+import dev.warren.rabbit.connection.FailingJobs;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -63,6 +64,10 @@ public final class TaskRetention {
   private static int vagueness(RetentionRule rule) {
     return (rule.name().equals(TaskProperties.ALL_NAMES) ? 2 : 0)
         + (rule.outcome().equals(TaskProperties.ANY_OUTCOME) ? 1 : 0);
+  }
+
+  FailingJobs jobs() {
+    return database.jobs();
   }
 
   Duration shortest() {

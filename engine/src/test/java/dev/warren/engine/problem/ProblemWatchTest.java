@@ -26,6 +26,8 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.json.JsonMapper;
 
 class ProblemWatchTest {
@@ -321,6 +323,51 @@ class ProblemWatchTest {
     return StoredProblems.failures(List.of(ends), BEGIN).stream()
         .map(FoundProblem::command)
         .toList();
+  }
+
+  private void heartbeat(int active, int overdue, int handled, String jobs) {
+    String event =
+        """
+        {"type":"worker-heartbeat","hostname":"a","sw_ident":"warren","active":%d,
+         "warren":{"slots":4,"overdue":%d,"queues":{"mail":{"handled":%d}},"stalledJobs":%s}}
+        """
+            .formatted(active, overdue, handled, jobs);
+    KnownWorker worker =
+        new KnownWorker(
+            WorkerEvent.read(JsonMapper.shared().readTree(event), BEGIN),
+            KnownWorker.Status.ONLINE,
+            Duration.ZERO);
+    workers = new Workers(true, List.of(worker), Map.of());
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @CsvSource({
+    "idle slots and a trickle, 0, 0, 1, true",
+    "slots that are stuck, 4, 4, 0, true",
+    "long tasks, 4, 0, 0, false",
+    "short tasks or a rate limit, 0, 0, 50, false"
+  })
+  void waitingTasksAreAStallAfterAMinuteWithoutWork(
+      String name, int active, int overdue, int inTenSeconds, boolean isStall) {
+    for (int second = 0; second <= 300; second += 10) {
+      heartbeat(active, overdue, inTenSeconds * second / 10, "{}");
+      observe(second, new QueueStatus("mail", 5, 10, 4, 0, 0));
+      assertThat(codes().contains("queue-stalled"))
+          .as("after %d s", second)
+          .isEqualTo(isStall && second >= 60);
+    }
+    observe(310, IDLE);
+    assertThat(codes()).isEmpty();
+  }
+
+  @Test
+  void aJobThatAWorkerReportsAsStalledIsAProblem() {
+    heartbeat(0, 0, 0, "{\"blob-sweep\":\"away\"}");
+    observe(0, IDLE);
+
+    assertThat(latest)
+        .map(FoundProblem::detail)
+        .containsExactly("It does not advance on worker a: away");
   }
 
   @Test

@@ -14,9 +14,14 @@ import dev.warren.TaskStatus;
 import dev.warren.Warren;
 import dev.warren.WarrenException.EngineUnavailableException;
 import dev.warren.engine.embed.EmbeddedEngine;
+import dev.warren.engine.problem.Cause;
+import dev.warren.engine.problem.FoundProblem;
+import dev.warren.engine.problem.ProblemList;
 import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
 import dev.warren.rabbit.inprocess.InProcessBroker;
+import dev.warren.worker.DoNotRetry;
+import dev.warren.worker.Task;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -148,6 +153,42 @@ class OneProcessTest {
           open -> one.tasks().enqueue(Chores.APPROVED.to(id, "committed")));
 
       assertThat(one.result(id)).isEqualTo("committed");
+    }
+  }
+
+  static class Failing {
+    @Task("declined")
+    public void declined() {
+      throw new DoNotRetry("the card is declined");
+    }
+
+    @Task("broken")
+    public void broken() {
+      throw new IllegalStateException("a bug");
+    }
+  }
+
+  @Test
+  void failuresByDoNotRetryAreNoProblem() {
+    try (Instance one = new Instance(database).start(Failing.class)) {
+      for (String name : List.of("declined", "broken")) {
+        Stream.generate(() -> one.tasks().enqueue(TaskRef.of(name, Void.class).with()))
+            .limit(25)
+            .toList()
+            .forEach(id -> one.awaitState(id, TaskStatus.State.FAILED));
+      }
+      ProblemList problems = one.ofEngine(ProblemList.class);
+
+      Deadline.awaitAsserted(
+          "the bug is listed",
+          Deadline.TASK,
+          () -> {
+            problems.refresh();
+            assertThat(problems.report().problems())
+                .filteredOn(problem -> problem.cause() == Cause.TASKS_FAILING)
+                .map(FoundProblem::name)
+                .containsExactly("broken");
+          });
     }
   }
 }

@@ -4,6 +4,7 @@ import dev.warren.WarrenException;
 import dev.warren.client.stored.StepClient;
 import dev.warren.payload.BlobCodec;
 import dev.warren.rabbit.Broker;
+import dev.warren.rabbit.connection.FailingJobs;
 import dev.warren.rabbit.connection.Threads;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.codec.BlobName;
@@ -18,7 +19,6 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,12 +32,16 @@ final class BlobSweeper implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(BlobSweeper.class);
   private static final Duration LONGEST_PAUSE = Duration.ofHours(1);
   private static final int TASKS_OF_A_REQUEST = 5_000;
+  private static final String JOB = "blob-sweep";
+  private static final Duration RETRY_PAUSE = Duration.ofSeconds(30);
 
   private final Broker broker;
   private final WireFormat wire;
+  private final FailingJobs jobs;
   private final ScheduledExecutorService thread = Threads.scheduler("warren-blobs");
 
-  BlobSweeper(Broker broker, WireFormat wire) {
+  BlobSweeper(Broker broker, WireFormat wire, FailingJobs jobs) {
+    this.jobs = jobs;
     this.broker = broker;
     this.wire = wire;
   }
@@ -46,12 +50,31 @@ final class BlobSweeper implements AutoCloseable {
     BlobCodec blobs = wire.payloads().blobs();
     if (blobs != null) {
       long pause = 1_000 * Math.min(LONGEST_PAUSE.toSeconds(), blobs.keep().toSeconds());
-      var unused =
-          thread.scheduleWithFixedDelay(
-              () -> new Sweep().run(blobs),
-              ThreadLocalRandom.current().nextLong(pause),
-              pause,
-              TimeUnit.MILLISECONDS);
+      Threads.later(
+          thread,
+          ThreadLocalRandom.current().nextLong(pause),
+          () -> sweep(blobs, pause, RETRY_PAUSE.toMillis()));
+    }
+  }
+
+  /**
+   * After a failure, the pause begins short and doubles, so that the problem soon ends with its
+   * cause.
+   */
+  private void sweep(BlobCodec blobs, long pause, long retryPause) {
+    boolean isComplete = false;
+    try {
+      isComplete = new Sweep().run(blobs);
+    } finally {
+      if (isComplete) {
+        jobs.advanced(JOB);
+      } else {
+        jobs.failed(
+            JOB, "the blob store or the engine does not answer", LONGEST_PAUSE.multipliedBy(2));
+      }
+      long wait = isComplete ? pause : Math.min(pause, retryPause);
+      long nextRetry = isComplete ? RETRY_PAUSE.toMillis() : 2 * wait;
+      Threads.later(thread, wait, () -> sweep(blobs, pause, nextRetry));
     }
   }
 
@@ -59,17 +82,19 @@ final class BlobSweeper implements AutoCloseable {
     private final Map<UUID, List<String>> ofStoredTasks = new HashMap<>();
     private boolean isEngineSilent;
 
-    void run(BlobCodec blobs) {
+    boolean run(BlobCodec blobs) {
       // A name has whole seconds only.
       long before = Instant.now().getEpochSecond() - blobs.keep().toSeconds();
       try {
         blobs.store().list(name -> take(name, before));
         askAndDelete();
+        return !isEngineSilent;
       } catch (IOException e) {
         log.warn(
             "Failed to list the blobs in {}; the next sweep tries again: {}",
             blobs.store(),
             e.toString());
+        return false;
       }
     }
 

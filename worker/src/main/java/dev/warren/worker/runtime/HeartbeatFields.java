@@ -1,5 +1,6 @@
 package dev.warren.worker.runtime;
 
+import dev.warren.rabbit.connection.FailingJobs;
 import dev.warren.wire.TurnRule;
 import dev.warren.wire.step.Ticket;
 import dev.warren.worker.ConsumedQueue;
@@ -8,12 +9,14 @@ import dev.warren.worker.event.HostFacts;
 import dev.warren.worker.event.QueueTotals.Totals;
 import dev.warren.worker.event.TaskEvents;
 import dev.warren.worker.settle.Delivery;
+import dev.warren.worker.settle.StallSigns;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import tools.jackson.databind.json.JsonMapper;
@@ -31,10 +34,20 @@ public final class HeartbeatFields {
   private final ConsumeParts consume;
   private final Events events;
   private final TaskEvents tasks;
+  private final StallSigns signs;
+  private final IntSupplier blocked;
   private final Map<String, Supplier<?>> more = new ConcurrentHashMap<>();
   private volatile boolean draining;
 
-  HeartbeatFields(SlotParts slot, ConsumeParts consume, Events events, TaskEvents tasks) {
+  HeartbeatFields(
+      SlotParts slot,
+      ConsumeParts consume,
+      Events events,
+      TaskEvents tasks,
+      StallSigns signs,
+      IntSupplier blocked) {
+    this.signs = signs;
+    this.blocked = blocked;
     this.slot = slot;
     this.consume = consume;
     this.events = events;
@@ -65,6 +78,9 @@ public final class HeartbeatFields {
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("slots", consume.consumers().slotCount().all());
     fields.put("busy", slot.threads().running());
+    fields.put("blocked", blocked.getAsInt());
+    fields.put("overdue", slot.runner().running().stream().filter(signs::isOverdue).count());
+    fields.put(FailingJobs.ANNOUNCED, signs.jobs().stalled());
     fields.put("draining", draining);
     fields.put(Ticket.NAMES_LIVES, true);
     fields.put("paused", consume.queues().paused());
@@ -91,7 +107,7 @@ public final class HeartbeatFields {
   private Map<String, Object> queues() {
     Map<String, Long> running = count(slot.runner().running());
     Map<String, Long> held = count(consume.unsettled().unsettled());
-    Map<String, Long> renewed = count(slot.renewals().renewed());
+    Map<String, Long> renewed = count(consume.renewals().renewed());
     Map<String, Object> queues = new LinkedHashMap<>();
     consume.queues().all().stream()
         .limit(MOST_QUEUES)
@@ -103,7 +119,7 @@ public final class HeartbeatFields {
     return queues;
   }
 
-  private static Map<String, Object> queue(
+  private Map<String, Object> queue(
       ConsumedQueue queue,
       Map<String, Long> running,
       Map<String, Long> held,
@@ -115,6 +131,7 @@ public final class HeartbeatFields {
     fields.put("held", held.getOrDefault(queue.name(), 0L));
     fields.put("renewed", renewed.getOrDefault(queue.name(), 0L));
     fields.put("finished", totals.finished());
+    fields.put("handled", signs.countHandled(queue.name()));
     fields.put("seconds", totals.runTime().toMillis() / MILLIS);
     return fields;
   }

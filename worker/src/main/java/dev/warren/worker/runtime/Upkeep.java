@@ -46,13 +46,18 @@ final class Upkeep implements Executor, AutoCloseable {
     this.broker = context.broker();
     this.slot = slot;
     this.consumers = consume.consumers();
-    this.renewals = slot.renewals();
+    this.renewals = consume.renewals();
     this.throttle = new RedeliveryThrottle(broker, slot.slots());
     this.spare = new SpareSlots(slot.threads(), consumers);
     this.unsettled = consume.unsettled();
     this.renewAfter = context.properties().renewAfter();
     this.clock = context.clock();
     slot.runner().onRun(prefetching::ran);
+  }
+
+  /** As {@link SpareSlots#blocked}. */
+  int blockedSlots() {
+    return spare.blocked();
   }
 
   void start() {

@@ -99,8 +99,10 @@ public final class WorkerRuntime {
     this.consume = ConsumeParts.assemble(context, settle, slot);
     this.health = new WorkerHealth(broker, slot, consume.consumers(), timer);
     this.upkeep = new Upkeep(context, slot, consume);
-    this.sweeper = new BlobSweeper(broker, sharedWire);
-    this.heartbeat = new HeartbeatFields(slot, consume, events, taskEvents);
+    this.sweeper = new BlobSweeper(broker, sharedWire, settle.settlement().signs().jobs());
+    this.heartbeat =
+        new HeartbeatFields(
+            slot, consume, events, taskEvents, settle.settlement().signs(), upkeep::blockedSlots);
     this.control =
         ControlParts.assemble(
             context,

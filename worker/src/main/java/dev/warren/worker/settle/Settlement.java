@@ -48,6 +48,7 @@ public final class Settlement {
   private final DeadLetterPublisher deadLetters;
   private final int maxLostAttempts;
   private final TaskEvents events;
+  private final StallSigns signs;
   private final FailureLog failures = new FailureLog(new OncePerMinute());
 
   /**
@@ -63,6 +64,7 @@ public final class Settlement {
       TaskEvents events) {
     this.wire = wire;
     this.events = events;
+    this.signs = new StallSigns(clock);
     this.republisher = republisher;
     this.continuations = continuations;
     this.maxLostAttempts = properties.maxLostAttempts();
@@ -82,6 +84,7 @@ public final class Settlement {
   public void settle(
       Delivery delivery, TaskMessage task, Outcome ofTheRun, @Nullable Instant startedAt) {
     Outcome outcome = delivery.meaning(ofTheRun);
+    signs.settled(delivery.queue(), task.task(), outcome, startedAt);
     switch (outcome.kind()) {
       case SUCCEEDED -> end(delivery, task, TaskStatus.SUCCESS, outcome, startedAt);
       case FAILED -> {
@@ -128,6 +131,10 @@ public final class Settlement {
         republisher.requeueLater(delivery);
       }
     }
+  }
+
+  public StallSigns signs() {
+    return signs;
   }
 
   private void end(
@@ -188,6 +195,7 @@ public final class Settlement {
    * dead-lettered, and its caller gets a failure.
    */
   public void forward(Delivery delivery) {
+    signs.handled(delivery.queue());
     String target = Objects.requireNonNull(ContinuationOverflow.target(delivery));
     TaskMessage task = wire.readTask(delivery.message()).value();
     if (continuations.mayWait(delivery)) {
@@ -212,6 +220,7 @@ public final class Settlement {
 
   /** Dead-letters a message, and replies with a failure if the message names a reply queue. */
   public void deadLetter(Delivery delivery, String code, String detail) {
+    signs.handled(delivery.queue());
     deadLetters.invalid(delivery, code, detail);
   }
 
@@ -233,11 +242,13 @@ public final class Settlement {
 
   /** Defers a task whose {@code eta} is in the future: the broker holds it until then. */
   public void delay(Delivery delivery, Instant eta) {
+    signs.handled(delivery.queue());
     delays.delayUntil(delivery, eta);
   }
 
   /** Defers a task that exceeds the limits of its name, with jitter so that tasks spread out. */
   public void delayFor(Delivery delivery, TaskMessage task, Duration wait) {
+    signs.handled(delivery.queue());
     long half = Math.min(wait.toMillis(), TaskRateLimit.LONGEST_WAIT.toMillis()) / 2;
     long spread = ThreadLocalRandom.current().nextLong(Math.max(1, half));
     delays.defer(delivery, task, wait.plusMillis(spread), Map.of());
@@ -245,6 +256,7 @@ public final class Settlement {
 
   /** Defers the callback of a chord; a worker checks it again after the wait. */
   void delayChord(Delivery delivery, Duration wait, Map<String, Object> headers) {
+    signs.handled(delivery.queue());
     delays.delay(delivery, wait, headers);
   }
 
