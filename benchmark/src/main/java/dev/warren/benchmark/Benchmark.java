@@ -96,6 +96,7 @@ public final class Benchmark {
       case "scale" -> new ScaleBenchmark(arguments).run();
       case "growth" -> new GrowthBenchmark(arguments).run();
       case "backlog" -> new BacklogBenchmark(arguments).run();
+      case "crash" -> new CrashBenchmark(arguments).run();
       case "telemetry" -> new TelemetryBenchmark(arguments).run();
       case "footprint" -> new FootprintBenchmark(arguments).run();
       default -> throw new IllegalArgumentException("no benchmark: " + args[0]);
