@@ -27,7 +27,9 @@ public final class Diagnosis {
   public static List<Finding> of(JsonNode overview) {
     List<Finding> findings = new ArrayList<>();
     overview.path("problems").forEach(problem -> findings.add(finding(problem)));
-    if (findings.stream().noneMatch(finding -> finding.level() == Level.FAIL)) {
+    boolean hasStalledJob =
+        overview.path("problems").findValuesAsString("code").contains("job-stalled");
+    if (!hasStalledJob && findings.stream().noneMatch(finding -> finding.level() == Level.FAIL)) {
       JsonNode tiles = overview.path("tiles");
       findings.add(
           new Finding(

@@ -42,4 +42,12 @@ class DiagnosisTest {
                 "{'code':'no-worker','kind':'queue','name':'q','detail':'None'},{'code':'queue-full','kind':'queue','name':'q','detail':'Full'}"))
         .containsExactly("FAIL  queue q: None", "WARN  queue q: Full");
   }
+
+  @Test
+  void aStalledJobIsStuck() {
+    assertThat(
+            lines(
+                "{'code':'job-stalled','level':'warn','kind':'job','name':'retention','detail':'It fails'}"))
+        .containsExactly("WARN  job retention: It fails");
+  }
 }

@@ -157,7 +157,8 @@ public abstract class FutureResult<R> implements AsyncResult<R> {
   public final CompletableFuture<R> toCompletableFuture() {
     return result.isDone()
         ? result.copy()
-        : result.whenCompleteAsync((value, failure) -> {}, runner::runStages);
+        : result.whenCompleteAsync(
+            (value, failure) -> {}, OpenHandles.propagate(runner::runStages));
   }
 
   private static WarrenException unwrapped(ExecutionException e) {

@@ -3,6 +3,7 @@ package dev.warren.client.result;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
@@ -21,6 +22,7 @@ public final class OpenHandles {
 
   private final List<Handle> handles = new ArrayList<>(); // guarded by this, as is the next
   private int pruneAt = FEW;
+  private volatile @Nullable Future<?> stage;
 
   private OpenHandles() {}
 
@@ -31,17 +33,31 @@ public final class OpenHandles {
     return fresh;
   }
 
-  /** Lets work on another thread add its handles to those of the calling thread. */
-  public static Runnable wrap(Runnable work) {
+  /** Lets the work of an executor add its handles to those of the calling thread. */
+  public static Executor propagate(Executor executor) {
     OpenHandles callers = CURRENT.get();
-    return () -> {
-      CURRENT.set(callers);
-      try {
-        work.run();
-      } finally {
-        CURRENT.remove();
-      }
-    };
+    return callers == null ? executor : work -> executor.execute(() -> callers.collectDuring(work));
+  }
+
+  private void collectDuring(Runnable work) {
+    OpenHandles before = CURRENT.get();
+    CURRENT.set(this);
+    try {
+      work.run();
+    } finally {
+      CURRENT.set(before);
+    }
+  }
+
+  /**
+   * Notes that the calling thread waits for a dependent stage of a task's future. On an executor of
+   * the application, such a stage may create handles that this class cannot see.
+   */
+  public static void awaitsStage(Future<?> stage) {
+    OpenHandles current = CURRENT.get();
+    if (current != null) {
+      current.stage = stage;
+    }
   }
 
   /** Whether the calling thread is a slot of a worker. */
@@ -69,11 +85,16 @@ public final class OpenHandles {
     handles.add(handle);
   }
 
-  /** Whether one of the oldest unfinished tasks is in one of these queues. */
+  /**
+   * Whether one of the oldest unfinished tasks is in one of these queues, or an unseen one may be.
+   */
   public synchronized boolean needsAny(Collection<String> queues) {
-    return handles.stream()
-        .filter(one -> !one.end.isDone())
-        .limit(FEW)
+    List<Handle> open = handles.stream().filter(one -> !one.end.isDone()).limit(FEW).toList();
+    if (open.isEmpty()) {
+      Future<?> awaited = stage;
+      return awaited != null && !awaited.isDone();
+    }
+    return open.stream()
         .map(one -> one.queue.get())
         .anyMatch(queue -> queue != null && queues.contains(queue));
   }
@@ -81,5 +102,6 @@ public final class OpenHandles {
   /** Lets go of the handles and their results. */
   public synchronized void clear() {
     handles.clear();
+    stage = null;
   }
 }

@@ -55,7 +55,7 @@ public final class InputFeeders implements Executor {
   /** Runs other work that may block. */
   @Override
   public void execute(Runnable work) {
-    threads.execute(OpenHandles.wrap(telemetry.wrap(work)));
+    OpenHandles.propagate(threads).execute(telemetry.wrap(work));
   }
 
   /** Ends all maps and streams that have not ended, and those that start later. */

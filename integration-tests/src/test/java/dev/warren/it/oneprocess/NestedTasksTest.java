@@ -8,15 +8,18 @@ import dev.warren.TaskRef;
 import dev.warren.Warren;
 import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
+import dev.warren.worker.Stored;
 import dev.warren.worker.Task;
 import dev.warren.worker.runtime.WorkerRuntime;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.context.annotation.Import;
 
 /** Tasks that wait for other tasks of the same worker. */
 @Tag(Ci.IN_PROCESS)
@@ -28,10 +31,20 @@ class NestedTasksTest {
   private static final Instance ONE =
       new Instance(Instance.newH2()).set("warren.worker.concurrency", 2);
 
+  static class Methods {
+    @Stored
+    public CompletableFuture<Integer> length(String text) {
+      return CompletableFuture.completedFuture(text.length());
+    }
+  }
+
+  @Import(Methods.class)
   static class Nested {
+    private final Methods methods;
     private final Warren warren;
 
-    Nested(Warren warren) {
+    Nested(Warren warren, Methods methods) {
+      this.methods = methods;
       this.warren = warren;
     }
 
@@ -42,10 +55,21 @@ class NestedTasksTest {
         case "direct" -> warren.pool().apply(Chores.LENGTH, how);
         case "map" -> warren.pool().map(Chores.LENGTH, List.of(how)).get(0);
         case "imap" -> warren.pool().imap(Chores.LENGTH, List.of(how)).next();
+        case "stage" -> length(how).thenCompose(first -> length(how)).join();
+        case "method" -> methods.length(how).thenCompose(first -> methods.length(how)).join();
+        case "executor" ->
+            methods
+                .length(how)
+                .thenComposeAsync(first -> methods.length(how), work -> new Thread(work).start())
+                .join();
         case "heavy" -> warren.pool().apply(HEAVY, how);
         default ->
             tasks.result(tasks.enqueue(Chores.LENGTH.with(how))).toCompletableFuture().join();
       };
+    }
+
+    private CompletableFuture<Integer> length(String text) {
+      return warren.pool().applyAsync(Chores.LENGTH, text).toCompletableFuture();
     }
 
     @Task(value = "heavy", slots = 2)
@@ -60,7 +84,8 @@ class NestedTasksTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"direct", "map", "imap", "heavy", "stored"})
+  @ValueSource(
+      strings = {"direct", "map", "imap", "heavy", "stored", "stage", "method", "executor"})
   void moreWaitingTasksThanSlotsAllEndAndTheSpareSlotsGo(String how) throws Exception {
     List<TaskId<Integer>> ids =
         Stream.generate(() -> ONE.tasks().enqueue(OUTER.with(how))).limit(12).toList();

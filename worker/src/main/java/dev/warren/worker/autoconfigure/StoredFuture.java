@@ -5,10 +5,12 @@ import dev.warren.StoredTasks;
 import dev.warren.TaskId;
 import dev.warren.WarrenException;
 import dev.warren.WarrenException.TaskRevokedException;
+import dev.warren.client.result.OpenHandles;
 import dev.warren.client.result.StageExecutor;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +37,7 @@ final class StoredFuture<T> extends CompletableFuture<T> {
   private static final class Origin implements TransactionSynchronization {
     final TaskId<?> id;
     final Thread caller = Thread.currentThread();
+    final Executor stages = OpenHandles.propagate(STAGES);
     final CompletableFuture<Integer> transaction = new CompletableFuture<>();
     volatile @Nullable AsyncResult<?> handle; // written by the caller
 
@@ -114,7 +117,7 @@ final class StoredFuture<T> extends CompletableFuture<T> {
   }
 
   private void end(@Nullable T value, @Nullable Throwable failure) {
-    STAGES.execute(
+    origin.stages.execute(
         () -> {
           if (failure == null) {
             complete(value);
@@ -152,6 +155,7 @@ final class StoredFuture<T> extends CompletableFuture<T> {
     if (!isDone() && !origin.transaction.isDone() && origin.caller.equals(Thread.currentThread())) {
       throw origin.stillOpen();
     }
+    OpenHandles.awaitsStage(this);
     AsyncResult<?> handle = origin.handle;
     try {
       if (handle != null) {

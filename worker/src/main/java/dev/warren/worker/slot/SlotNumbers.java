@@ -42,9 +42,10 @@ final class SlotNumbers {
     private final OpenHandles handles = OpenHandles.begin();
     private final long since = System.nanoTime();
 
-    /** A thread that sleeps or reads a socket has no blocker. */
+    /** A thread that sleeps or reads a socket does not count. */
     private boolean waitsForTaskOf(Collection<String> queues) {
-      return LockSupport.getBlocker(thread) != null && handles.needsAny(queues);
+      return (LockSupport.getBlocker(thread) != null || thread.getState() == Thread.State.WAITING)
+          && handles.needsAny(queues);
     }
 
     /** Frees them. A second call does nothing. */
