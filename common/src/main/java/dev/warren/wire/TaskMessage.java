@@ -213,6 +213,13 @@ public record TaskMessage(
     return copy.message();
   }
 
+  /** Returns this task with another number of lost attempts. */
+  public TaskMessage withLostAttempts(int count) {
+    Copy copy = new Copy(this);
+    copy.lostAttempts = count;
+    return copy.message();
+  }
+
   /** A modifiable copy of a task's variable fields. */
   private static final class Copy {
     private final TaskMessage of;
@@ -221,6 +228,7 @@ public record TaskMessage(
     private Map<String, ? extends @Nullable Object> kwargs;
     private @Nullable String replyTo;
     private int retries;
+    private int lostAttempts;
     private @Nullable Instant expires;
     private boolean trackStarted;
     private boolean wantsPartial;
@@ -240,6 +248,7 @@ public record TaskMessage(
       this.kwargs = of.kwargs;
       this.replyTo = of.replyTo;
       this.retries = of.retries;
+      this.lostAttempts = of.lostAttempts;
       this.expires = of.expires;
       this.trackStarted = of.trackStarted;
       this.wantsPartial = of.wantsPartial;
@@ -267,7 +276,7 @@ public record TaskMessage(
           trackStarted,
           of.unknownSince,
           wantsPartial,
-          of.lostAttempts,
+          lostAttempts,
           softTimeLimit,
           timeLimit,
           eta,

@@ -103,6 +103,13 @@ public class Chores {
     return text.length();
   }
 
+  /** Still runs when a task that began beside it halts the JVM. */
+  @Task("one.neighbour")
+  public String neighbour(String tag) throws InterruptedException {
+    Thread.sleep(5_000);
+    return tag;
+  }
+
   @Task("one.halt")
   public void halt(String tag) {
     note(tag, "began");

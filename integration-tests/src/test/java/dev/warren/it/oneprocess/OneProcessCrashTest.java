@@ -82,8 +82,9 @@ class OneProcessCrashTest {
   void whereverItIsKilledEachAcceptedTaskSucceedsAndHasItsEffectOnce(String database)
       throws Exception {
     use(database);
-    for (FailPoint point :
-        Turn.faults("warren.one-process.faults", List.of(FailPoint.values()), 4)) {
+    List<FailPoint> points =
+        Turn.faults("warren.one-process.faults", List.of(FailPoint.values()), 4);
+    for (FailPoint point : points) {
       int hit = point.name().matches("S0_.*|BULK_.*") ? 1 : 12;
       try (ShopProcess application = launch("-Dwarren.fail-at=" + point + ":" + hit)) {
         loadUntilDead(application, point);
@@ -91,7 +92,7 @@ class OneProcessCrashTest {
       }
     }
     try (ShopProcess application = start()) {
-      assertAllSucceed(application.rest());
+      assertAllSucceed(application.rest(), points.size());
     }
   }
 
@@ -150,8 +151,8 @@ class OneProcessCrashTest {
     }
   }
 
-  /** A task may also fail, if it ran during three of the crashes. */
-  private void assertAllSucceed(Rest rest) {
+  /** From the third crash on, each may fail one task: the one that ran on its last attempt. */
+  private void assertAllSucceed(Rest rest, int crashes) {
     assertThat(accepted).isNotEmpty();
     List<String> succeeded = new ArrayList<>();
     accepted.forEach(
@@ -167,7 +168,9 @@ class OneProcessCrashTest {
           }
         });
     assertThat(effects(rest, "once")).doesNotHaveDuplicates().containsAll(succeeded);
-    assertThat(succeeded).hasSizeGreaterThan(accepted.size() * 9 / 10);
+    assertThat(accepted.size() - succeeded.size())
+        .as("failed tasks")
+        .isLessThanOrEqualTo(Math.max(0, crashes - 2));
   }
 
   private static JsonNode awaitEnd(Rest rest, String id) {
@@ -186,10 +189,17 @@ class OneProcessCrashTest {
   }
 
   @Test
-  void aTaskThatKillsItsJvmFailsAfterThreeStartsAndAChildStartsBesideAFileOfH2() throws Exception {
+  void aTaskThatKillsItsJvmFailsAloneAfterThreeStartsAndAChildStartsBesideAFileOfH2()
+      throws Exception {
     use("h2");
     String killer;
+    String neighbour;
     try (ShopProcess application = start()) {
+      neighbour =
+          TaskApi.id(
+              application
+                  .rest()
+                  .post(TASKS, Map.of("task", "one.neighbour", "args", List.of("k"))));
       Map<String, ?> soon = Map.of("countdown", 1);
       killer =
           TaskApi.id(
@@ -208,6 +218,7 @@ class OneProcessCrashTest {
       assertThat(awaitEnd(rest, killer).path("error").path("type").asString())
           .isEqualTo("WorkerLostError");
       assertThat(effects(rest, "began")).hasSize(3);
+      assertThat(awaitEnd(rest, neighbour).path("state").asString()).isEqualTo("SUCCEEDED");
 
       String child = TaskApi.id(rest.post(TASKS, Map.of("task", "one.pid")));
       assertThat(awaitEnd(rest, child).path("result").asLong())
@@ -247,7 +258,7 @@ class OneProcessCrashTest {
       Deadline.await(
           "the first stands by", Deadline.TASK, () -> first.log().contains("Standing by"));
       load(first.rest(), 30);
-      assertAllSucceed(second.rest());
+      assertAllSucceed(second.rest(), 1);
 
       String child =
           TaskApi.id(

@@ -86,7 +86,14 @@ public final class AdmissionPolicy {
       return AdmissionDecision.defer(task, eta);
     }
     return lostAttempts.isTooOften(delivery) // A9
-        ? AdmissionDecision.of(AdmissionDecision.Kind.SETTLE_LOST, task)
+        ? AdmissionDecision.of(AdmissionDecision.Kind.SETTLE_LOST, asLastRun(delivery, task))
         : AdmissionDecision.of(AdmissionDecision.Kind.RUN, task);
+  }
+
+  /** The record of a start counts the loss of that very attempt, and not of an earlier one. */
+  private static TaskMessage asLastRun(Delivery delivery, TaskMessage task) {
+    return delivery.isExcused() || delivery.history().isFromRunningQueue()
+        ? task.withLostAttempts(task.lostAttempts() - 1)
+        : task;
   }
 }

@@ -109,6 +109,21 @@ class AdmissionPolicyTest {
     assertThat(policy.admit(delivery).kind()).isEqualTo(Kind.RUN);
   }
 
+  @Test
+  void aTaskThatIsLostAfterItsRecordedStartFailsAsThatAttempt() {
+    Map<String, Object> headers = task();
+    headers.put(WireFormat.LOST_ATTEMPTS, MOST_LOST);
+    headers.put(
+        "x-death", List.of(Map.of("queue", "warren.running.w", "reason", "expired", "count", 1L)));
+    Delivery delivery = TestDeliveries.task("q", true, false, headers, "[[], {}, {}]");
+    lostAttempts.classify(delivery);
+
+    AdmissionDecision admission = policy.admit(delivery);
+
+    assertThat(admission.kind()).isEqualTo(Kind.SETTLE_LOST);
+    assertThat(admission.task().attempt()).isEqualTo(MOST_LOST);
+  }
+
   /** One that closes exactly these gates. */
   private Delivery closing(Set<Gate> gates) {
     Map<String, Object> headers = gates.contains(Gate.A2_DEAD_LETTERED) ? dead("rejected") : task();
