@@ -36,7 +36,7 @@ final class EarlierRetry {
     }
   }
 
-  /** Warns if the task's parent has failed, because a retry of that would run it again, too. */
+  /** Warns if the task's parent has failed, because that does not go on by itself. */
   static Optional<String> withParent(Api api, String task) {
     try {
       JsonNode found = api.get(task).json();
@@ -46,7 +46,7 @@ final class EarlierRetry {
               || !api.get("tasks/" + parent).json().path("state").asString("").equals("FAILED")
           ? Optional.empty()
           : Optional.of(
-              "Its parent %s stays failed, and a retry of that would run it again. Retry the parent instead."
+              "Its parent %s stays failed. Retry the parent instead."
                   .formatted(ShortId.of(parent)));
     } catch (CliException e) {
       return Optional.empty(); // the retry itself says what is wrong, if anything is

@@ -60,7 +60,7 @@ public record BulkForecast(Map<String, Long> outcomes, boolean exact, String tex
                     " Cancelled tasks: %d. They start now, also if they were due later."),
                 counted.ifAny(
                     WITHOUT_PARENT,
-                    " Children of failed tasks: %d. Their parents stay failed, and a retry of those would run them once more. Retry the parents instead.")));
+                    " Children of failed tasks: %d. Their parents stay failed. Retry the parents instead.")));
   }
 
   static BulkForecast ofErasure(

@@ -60,10 +60,15 @@ public final class StepEnds {
   /** Whether {@link #changed} has anything to do for a task. */
   public static boolean concerns(StoredTask task) {
     return hasFailedToUndo(task)
+        || isSuccessfulRetry(task)
         || (!task.steps().equals(StepState.NONE)
             && (task.state().isFinished()
                 || task.isHeld()
                 || (task.dueAt() != null && task.steps().isClaimed())));
+  }
+
+  private static boolean isSuccessfulRetry(StoredTask task) {
+    return task.state() == TaskState.SUCCEEDED && task.options().origin().retryOf() != null;
   }
 
   private static boolean hasFailedToUndo(StoredTask task) {
@@ -98,6 +103,11 @@ public final class StepEnds {
           && task.state() == TaskState.SUCCEEDED
           && task.options().flow().unique() != null) {
         passOn(task);
+      }
+      if (isSuccessfulRetry(task)) {
+        new ChildRetries(tables, now).succeeded(task);
+      } else if (hasFailedToUndo(task)) {
+        new ChildRetries(tables, now).completeUndo(task);
       }
     }
   }
@@ -354,7 +364,7 @@ public final class StepEnds {
     UUID id = retry.task().id();
     List<String> kept = kept(outline, before).stream().map(StepRecord::name).toList();
     tables.copySignals(earlier.id(), id);
-    if (!kept.isEmpty()) {
+    if (adoptRetriedChildren(id, outline, before) || !kept.isEmpty()) {
       tables.copy(earlier.id(), id, kept);
       tables.copyValues(earlier.id(), id);
       // The retry fills the gap before it asks for the steps behind it.
@@ -364,5 +374,22 @@ public final class StepEnds {
       draft.steps = retry.task().steps().with(Run.NONE);
       tables.noted(draft.done());
     }
+  }
+
+  /** Returns whether the task has got any step. */
+  private boolean adoptRetriedChildren(UUID task, List<StepRecord> outline, int before) {
+    ChildRetries retries = new ChildRetries(tables, now);
+    boolean hasAny = false;
+    for (StepRecord step : outline) {
+      StepRecord adopted =
+          step.number() < before && !isKept(step)
+              ? retries.adopt(task, step, retries.latest(step.child()))
+              : null;
+      if (adopted != null) {
+        tables.add(task, adopted);
+        hasAny = true;
+      }
+    }
+    return hasAny;
   }
 }

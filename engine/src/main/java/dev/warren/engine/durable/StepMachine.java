@@ -21,7 +21,6 @@ import dev.warren.wire.IntakeFormat;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.TraceHeaders;
 import dev.warren.wire.celery.CustomHeaders;
-import dev.warren.wire.step.ChildTry;
 import dev.warren.wire.step.FailedTries;
 import dev.warren.wire.step.Life;
 import dev.warren.wire.step.PlanFormat;
@@ -484,7 +483,14 @@ public final class StepMachine {
 
   private StepRecord start(StoredTask parent, StepRecord call) {
     UUID id = StepRecord.childId(parent.scope(), call.name());
-    StepRecord step;
+    ChildRetries retries = new ChildRetries(tables, now);
+    UUID failed = retries.previousTry(parent.id(), call.name());
+    StoredTask retry = retries.latest(failed);
+    StepRecord step = retries.adopt(parent.id(), call, retry);
+    if (step != null) {
+      tables.add(parent.id(), step);
+      return step;
+    }
     try {
       NewRow row = read(parent, id, String.valueOf(call.value()));
       // An undo must know whether the child runs. A workflow by itself has no undo.
@@ -492,9 +498,8 @@ public final class StepMachine {
           !PlanFormat.is(row.task().task())
               && (!PlanFormat.is(parent.task()) || parent.steps().parent() != null);
       tables.add(StepEnds.childOf(parent.id(), call.name(), labelledLike(parent, row), claims));
-      ChildTry child = ChildTry.of(call.name());
-      if (child.number() > 1) { // so that no requeue or retry runs the failed one as well
-        tables.retried(StepRecord.childId(parent.scope(), child.previous().name()), id);
+      if (failed != null) { // so that no requeue or retry runs the failed one as well
+        tables.retried(retry == null ? failed : retry.id(), id);
       }
       step = new StepRecord(call.name(), call.number(), Kind.CHILD, null, null, id, now, null);
     } catch (IllegalArgumentException e) {

@@ -16,6 +16,7 @@ import dev.warren.engine.task.GroupRows;
 import dev.warren.engine.task.Identity;
 import dev.warren.engine.task.NewRow;
 import dev.warren.engine.task.Relatives;
+import dev.warren.engine.task.StepState;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskBuilder;
 import dev.warren.engine.task.TaskGroup;
@@ -474,6 +475,20 @@ final class StepRows implements StepTables {
     database
         .sql("update task set retried_as = ? where id = ? and retried_as is null")
         .params(later, earlier)
+        .update();
+  }
+
+  @Override
+  public @Nullable UUID retriedAs(UUID task) {
+    flush();
+    return new Identity(database).retries(List.of(task)).get(task);
+  }
+
+  @Override
+  public void setParent(UUID task, StepState.ParentStep parent) {
+    database
+        .sql("update task set parent_id = ?, parent_step = ? where id = ?")
+        .params(parent.task(), parent.step(), task)
         .update();
   }
 

@@ -2,6 +2,7 @@ package dev.warren.engine.durable;
 
 import dev.warren.engine.task.Content;
 import dev.warren.engine.task.NewRow;
+import dev.warren.engine.task.StepState;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskGroup;
 import dev.warren.wire.step.StepRecord;
@@ -97,6 +98,12 @@ public interface StepTables {
 
   /** Notes that another task runs the call of a finished one again. */
   void retried(UUID earlier, UUID later);
+
+  /** The task that has run the call of this one again, or null. */
+  @Nullable UUID retriedAs(UUID task);
+
+  /** Makes a locked task the child of a step. */
+  void setParent(UUID task, StepState.ParentStep parent);
 
   /** Gives a task these steps of another. */
   void copy(UUID from, UUID to, Collection<String> names);

@@ -67,7 +67,7 @@ public record StoredTask(
     return life != null
         && !isFresh
         && part == null
-        && steps.parent() == null
+        && (steps.parent() == null || options.origin().retryOf() != null) // it may get one later
         && options.origin().scheduled() == null;
   }
 

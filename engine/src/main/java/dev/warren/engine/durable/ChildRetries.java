@@ -1,0 +1,114 @@
+package dev.warren.engine.durable;
+
+import dev.warren.engine.accept.Resubmission;
+import dev.warren.engine.task.StepState.ParentStep;
+import dev.warren.engine.task.StoredTask;
+import dev.warren.engine.task.TaskState;
+import dev.warren.wire.step.ChildTry;
+import dev.warren.wire.step.PlanFormat;
+import dev.warren.wire.step.StepRecord;
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lets the retry of a failed child count for its parent, so that no resume or retry of the parent
+ * repeats the child's effect. Within one transaction; not thread-safe.
+ */
+@NullMarked
+record ChildRetries(StepTables tables, Instant now) {
+
+  /** The child that a step starts again after a hold; null for a first try. */
+  @Nullable UUID previousTry(UUID parent, String step) {
+    ChildTry child = ChildTry.of(step);
+    return child.number() == 1
+        ? null
+        : tables.steps(parent, List.of(child.previous().name())).stream()
+            .findFirst()
+            .map(StepRecord::child)
+            .orElse(null);
+  }
+
+  /**
+   * Follows the retries of a task to one that has succeeded, or else to the last. Null if the store
+   * has none.
+   */
+  @Nullable StoredTask latest(@Nullable UUID task) {
+    StoredTask latest = null;
+    for (UUID next = task; next != null; ) {
+      StoredTask retry = find(tables.retriedAs(next));
+      if (retry == null) {
+        break;
+      }
+      latest = retry;
+      next = retry.state() == TaskState.SUCCEEDED ? null : retry.id();
+    }
+    return latest;
+  }
+
+  /**
+   * Makes a retry the child of a step, if it has succeeded or still runs.
+   *
+   * @return the step, which the caller stores; null if the child has to start again
+   */
+  @Nullable StepRecord adopt(UUID parent, StepRecord step, @Nullable StoredTask candidate) {
+    for (StepTables.Held held :
+        candidate == null ? List.<StepTables.Held>of() : tables.lock(List.of(candidate.id()))) {
+      StoredTask retry = held.task();
+      StepRecord open =
+          new StepRecord(
+              step.name(), step.number(), StepRecord.Kind.CHILD, null, null, retry.id(), now, null);
+      if (retry.state() == TaskState.SUCCEEDED && retry.result() != null) {
+        return open.ended(retry.result(), null, now);
+      }
+      ParentStep place = new ParentStep(parent, step.name());
+      if (!retry.state().isFinished()
+          && (place.equals(retry.steps().parent()) || StepEnds.parentOf(retry, tables) == null)) {
+        tables.setParent(retry.id(), place);
+        return open;
+      }
+    }
+    return null;
+  }
+
+  /** Acts on a retry that has succeeded: it may have been the last call that an undo lacked. */
+  void succeeded(StoredTask retry) {
+    StoredTask child = retry;
+    while (child != null && child.steps().parent() == null) {
+      child = find(child.options().origin().retryOf());
+    }
+    StoredTask parent = child == null ? null : StepEnds.parentOf(child, tables);
+    if (parent != null && parent.task().equals(PlanFormat.UNDO)) {
+      tables.lock(List.of(parent.id())).forEach(undo -> completeUndo(undo.task()));
+    }
+  }
+
+  /**
+   * Retries a failed undo whose failed calls have all succeeded since. That retry runs nothing, and
+   * succeeds.
+   */
+  void completeUndo(StoredTask undo) {
+    if (undo.state() != TaskState.FAILED || tables.retriedAs(undo.id()) != null) {
+      return;
+    }
+    List<StepRecord> failed =
+        tables.outline(undo.id()).stream().filter(step -> step.error() != null).toList();
+    if (!failed.isEmpty() && failed.stream().allMatch(this::isRepaired)) {
+      UUID id = StepRecord.childId(undo.scope(), PlanFormat.UNDO + "\nrepaired");
+      tables
+          .content(undo.id())
+          .ifPresent(plan -> tables.add(Resubmission.row(id, undo, plan, now)));
+    }
+  }
+
+  private boolean isRepaired(StepRecord failed) {
+    StoredTask retry = latest(failed.child());
+    return retry != null && retry.state() == TaskState.SUCCEEDED;
+  }
+
+  private @Nullable StoredTask find(@Nullable UUID id) {
+    return id == null ? null : tables.find(List.of(id)).stream().findFirst().orElse(null);
+  }
+}

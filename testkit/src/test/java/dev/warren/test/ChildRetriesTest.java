@@ -1,0 +1,138 @@
+package dev.warren.test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.warren.Chain;
+import dev.warren.StoredTasks;
+import dev.warren.TaskCall;
+import dev.warren.TaskId;
+import dev.warren.TaskQuery;
+import dev.warren.TaskRef;
+import dev.warren.Workflows;
+import dev.warren.worker.DoNotRetry;
+import dev.warren.worker.Durable;
+import dev.warren.worker.Task;
+import dev.warren.worker.TaskContext;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** An operator retries a failed child, and then what it belongs to. */
+class ChildRetriesTest {
+  private static final TaskRef<String> PAY = TaskRef.of("pay", String.class);
+  private static final TaskRef<String> SLOW = TaskRef.of("slow", String.class);
+  private static final TaskRef<String> ORDER = TaskRef.of("order", String.class);
+  private static final TaskRef<Object> DECLINED = TaskRef.of("declined", Object.class);
+
+  private final List<String> ledger = new CopyOnWriteArrayList<>();
+  private volatile boolean isBroken = true;
+  @AutoClose private final WarrenProbe probe = WarrenProbe.of(new Shop());
+  private final StoredTasks tasks = probe.warren().stored();
+
+  final class Shop {
+    @Task("pay")
+    public String pay(String what) {
+      if (isBroken) {
+        throw new IllegalStateException("the bank is closed");
+      }
+      ledger.add(what);
+      return what;
+    }
+
+    @Task(value = "slow", durable = true)
+    public String slow(String what, TaskContext context) {
+      String paid = context.step("pay", String.class, () -> pay(what));
+      context.sleep("settle", Duration.ofHours(1));
+      return paid;
+    }
+
+    @Durable("order")
+    public String order(String child, TaskContext context) {
+      return context.apply("child", TaskRef.of(child, String.class).with("a"));
+    }
+
+    @Durable("declined")
+    public void declined(TaskContext context) {
+      context.undoWith("a", PAY.with("a"));
+      context.undoWith("b", PAY.with("b"));
+      throw new DoNotRetry("no");
+    }
+  }
+
+  private <R> TaskId<R> runBroken(TaskCall<R> call) {
+    TaskId<R> id = tasks.enqueue(call);
+    probe.drain();
+    isBroken = false;
+    return id;
+  }
+
+  private void retryOne(String task) {
+    tasks.retry(probe.tasks("state:failed -is:retried task:" + task).get(0).id());
+    probe.drain();
+  }
+
+  @Test
+  void anUndoWhoseCallsWereRetriedIsDoneAndItsRetryRepeatsNothing() {
+    runBroken(DECLINED.with());
+    TaskId<?> undo = probe.tasks("task:warren.undo").get(0).id();
+    retryOne("pay");
+    assertThat(probe.tasks("task:warren.undo state:succeeded")).isEmpty();
+    retryOne("pay");
+    assertThat(probe.tasks("task:warren.undo state:succeeded")).hasSize(1);
+
+    tasks.retry(undo);
+    probe.drain();
+    assertThat(ledger).containsExactlyInAnyOrder("a", "b");
+  }
+
+  @Test
+  void theRetryOfAnUndoRunsOnlyTheCallsThatAreLeft() {
+    runBroken(DECLINED.with());
+    retryOne("pay");
+    retryOne("warren.undo");
+    assertThat(ledger).containsExactlyInAnyOrder("a", "b");
+    assertThat(probe.tasks("task:warren.undo state:succeeded")).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"pay,resume", "slow,resume", "pay,retry", "slow,retry"})
+  void aParentTakesOrAwaitsTheRetryOfItsChild(String child, String repair) {
+    TaskId<String> id = runBroken(ORDER.with(child));
+    retryOne(child);
+    if (repair.equals("resume")) {
+      assertThat(tasks.resume(id)).isTrue();
+    } else {
+      tasks.fail(id, true);
+      id = tasks.retry(id);
+    }
+    probe.advance(Duration.ofHours(2));
+    assertThat(tasks.find(id).orElseThrow().result()).isEqualTo("a");
+    assertThat(ledger).containsExactly("a");
+  }
+
+  @Test
+  void theRetryOfAWorkflowAwaitsAMemberThatWasRetriedInBulk() {
+    TaskId<String> id = runBroken(Workflows.call(Chain.of(SLOW.with("a"))));
+    assertThat(tasks.retryAll(TaskQuery.all().task(SLOW).failed()).changed()).isEqualTo(1);
+    probe.drain();
+    TaskId<String> again = tasks.retry(id);
+    probe.advance(Duration.ofHours(2));
+    assertThat(tasks.find(again).orElseThrow().result()).isEqualTo("a");
+    assertThat(ledger).containsExactly("a");
+  }
+
+  @Test
+  void aChildWhoseRetryHasFailedTooStartsAgain() {
+    TaskId<String> id = runBroken(ORDER.with("pay"));
+    isBroken = true;
+    retryOne("pay");
+    isBroken = false;
+    probe.resumeHeld();
+    assertThat(tasks.find(id).orElseThrow().result()).isEqualTo("a");
+    assertThat(probe.tasks("state:failed -is:retried")).isEmpty();
+  }
+}
