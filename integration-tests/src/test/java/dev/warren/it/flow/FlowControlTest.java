@@ -566,4 +566,21 @@ class FlowControlTest {
                     .asString())
         .containsExactly(tag + "b", "named");
   }
+
+  @Test
+  void aRetryWithAnotherOptionKeepsItsOrderAndLetsItsStrictKeyGoOn() {
+    journal.gate.countDown();
+    String call = "{'task':'f.note','args':['TAG',%s],'options':{'key':'TAG','inOrder':'strict'}}";
+    String failed = TaskApi.id(post(rest, "tasks", call.formatted("'x'")));
+    String next = TaskApi.id(post(rest, "tasks", call.formatted("2")));
+    rest.get("/api/v1/tasks/" + failed + "?wait=30s");
+
+    post(rest, "tasks/" + failed + "/retry", "{'args':['TAG',1],'options':{'timeLimit':60}}");
+
+    rest.get("/api/v1/tasks/" + next + "?wait=30s");
+    assertThat(journal.order).containsExactly(1, 2);
+    Rest.Answer free = post(rest, "tasks/" + next + "/retry", "{'options':{'key':null}}");
+    assertThat(free.status()).isEqualTo(202);
+    assertThat(free.json().findValue("key")).isNull();
+  }
 }

@@ -11,6 +11,7 @@ import dev.warren.engine.request.RequestBinder;
 import dev.warren.engine.search.KnownSecrets;
 import dev.warren.engine.search.QueryStore;
 import dev.warren.engine.task.Content;
+import dev.warren.engine.task.Flow;
 import dev.warren.engine.task.Idempotency;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskOptions;
@@ -115,8 +116,9 @@ final class RetryBodyReader {
     ObjectNode edited = json.createObjectNode().setAll(call);
     change.forEachEntry(edited::set);
     String key = key(earlier, edited);
-    if (!key.isEmpty() && !change.has("options")) {
-      edited.putObject("options").put("key", key);
+    JsonNode named = change.hasNonNull("options") ? change.get("options") : json.createObjectNode();
+    if (named instanceof ObjectNode given) {
+      edited.set("options", inSameOrder(given, key, earlier.options().flow()));
     }
     NewTask task = reader.read(EditedCall.withSecrets(edited, call));
     TaskOptions options =
@@ -159,6 +161,20 @@ final class RetryBodyReader {
     return Secrets.reveal(cipher.open(before)).equals(Secrets.reveal(cipher.open(now)))
         ? task.calling(before)
         : task;
+  }
+
+  /** Without its key and order, a retry would overtake others, and leave a strict key stopped. */
+  private static ObjectNode inSameOrder(ObjectNode named, String key, Flow earlier) {
+    ObjectNode options = named.objectNode();
+    if (!key.isEmpty() && !named.path("key").isNull()) {
+      options.put("key", key).put("weight", earlier.weight());
+      if (earlier.order() == Flow.Order.STRICT) {
+        options.put("inOrder", "strict");
+      } else {
+        options.put("inOrder", earlier.order() == Flow.Order.LOOSE);
+      }
+    }
+    return options.setAll(named).removeNulls();
   }
 
   /** No view shows the headers and the follow-up, so they stay unless the change names them. */
