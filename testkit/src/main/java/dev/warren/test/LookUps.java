@@ -2,7 +2,6 @@ package dev.warren.test;
 
 import dev.warren.TaskId;
 import dev.warren.engine.durable.StepStore;
-import dev.warren.engine.request.RefusalException;
 import dev.warren.engine.search.FoundTasks;
 import dev.warren.engine.search.QueryStore;
 import dev.warren.engine.search.TaskFilter;
@@ -11,6 +10,7 @@ import dev.warren.engine.search.TaskQuery;
 import dev.warren.engine.task.Attempt;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.test.rig.Rig;
+import dev.warren.wire.RefusalException;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.codec.Json;
 import dev.warren.wire.step.StepRecord;

@@ -511,4 +511,14 @@ class SteeringTest {
 
     assertThat(journal).containsExactly("first@0", "b@0");
   }
+
+  @Test
+  void aCallThatNoEngineCouldReadIsRefusedBeforeItIsSent() {
+    for (Object value :
+        List.of("cut \ud83d", "a\0b", Double.NaN, Collections.nCopies(110_000, 1))) {
+      assertThatThrownBy(() -> tasks.enqueue(ECHO.with(List.of(value))))
+          .hasMessageContaining("cannot be stored");
+    }
+    assertThat(tasks.count(TaskQuery.all()).value()).isZero();
+  }
 }

@@ -6,6 +6,8 @@ import dev.warren.TaskCall;
 import dev.warren.WarrenException.TaskRefusedException;
 import dev.warren.Workflows;
 import dev.warren.wire.OptionRules;
+import dev.warren.wire.RefusalException;
+import dev.warren.wire.StrictJson;
 import dev.warren.wire.Turn;
 import dev.warren.wire.codec.OneLine;
 import java.time.Duration;
@@ -69,6 +71,26 @@ final class CallCheck {
     }
     if (call.followUp() != null) {
       require(id, call.followUp(), now);
+    }
+  }
+
+  /**
+   * Reads an entry with the engine's own parser.
+   *
+   * @throws TaskRefusedException if that refuses it
+   */
+  static void requireReadable(Intake.Entry entry, TaskCall<?> call) {
+    try {
+      StrictJson.read(entry.bytes());
+    } catch (RefusalException e) {
+      String remedy =
+          e.refusal() == RefusalException.Refusal.JSON_LIMITS
+              ? "split the call, or pass the address of its data"
+              : "pass whole text and finite numbers, and other data as bytes";
+      throw new TaskRefusedException(
+          entry.id().toString(),
+          "the JSON of the call of %s cannot be stored (%s); %s"
+              .formatted(OneLine.of(call.task().name()), e.getMessage(), remedy));
     }
   }
 

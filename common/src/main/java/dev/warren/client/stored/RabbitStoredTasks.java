@@ -83,6 +83,7 @@ public final class RabbitStoredTasks implements StoredTasks, Intake, AutoCloseab
     TaskCall<?> sent = warren.interceptors().apply(call);
     Entry entry = entries.write(sent, warren.telemetry().traceParent());
     CallCheck.require(entry.id(), sent, warren.wire().clock().now());
+    CallCheck.requireReadable(entry, sent);
     return entry;
   }
 

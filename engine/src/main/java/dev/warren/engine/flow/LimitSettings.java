@@ -1,8 +1,8 @@
 package dev.warren.engine.flow;
 
 import dev.warren.WarrenException.ConfigurationException;
-import dev.warren.engine.request.RefusalException;
 import dev.warren.engine.request.RequestBinder;
+import dev.warren.wire.RefusalException;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;

@@ -1,9 +1,9 @@
 package dev.warren.engine.flow;
 
-import dev.warren.engine.request.RefusalException;
-import dev.warren.engine.request.RefusalException.Refusal;
 import dev.warren.engine.worker.KnownWorker;
 import dev.warren.engine.worker.WorkerRegistry;
+import dev.warren.wire.RefusalException;
+import dev.warren.wire.RefusalException.Refusal;
 import dev.warren.wire.TurnRule;
 import java.time.Duration;
 import java.util.Comparator;

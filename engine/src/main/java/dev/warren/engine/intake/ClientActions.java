@@ -28,8 +28,8 @@ record ClientActions(
   /**
    * Returns the answer; empty if no task has the request's id.
    *
-   * @throws IllegalArgumentException or a {@link dev.warren.engine.request.RefusalException}, if it
-   *     is refused
+   * @throws IllegalArgumentException or a {@link dev.warren.wire.RefusalException}, if it is
+   *     refused
    */
   Optional<?> answer(Recipient from, JsonNode request) {
     String name = request.path("action").asString("");

@@ -74,8 +74,8 @@ record MapRequests(
   /**
    * Returns the answer; empty if the store has no such map.
    *
-   * @throws IllegalArgumentException or a {@link dev.warren.engine.request.RefusalException}, if it
-   *     is refused
+   * @throws IllegalArgumentException or a {@link dev.warren.wire.RefusalException}, if it is
+   *     refused
    */
   Optional<?> answer(Recipient from, JsonNode request) {
     UUID id = ClientRequests.id(request.path("id"));

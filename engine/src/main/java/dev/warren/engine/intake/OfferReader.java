@@ -2,10 +2,10 @@ package dev.warren.engine.intake;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.warren.engine.request.StrictJson;
 import dev.warren.engine.task.StoreIds;
 import dev.warren.schedule.Hash;
 import dev.warren.wire.IntakeFormat;
+import dev.warren.wire.StrictJson;
 import dev.warren.wire.TaskIds;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.WireFormat;

@@ -1,6 +1,7 @@
 package dev.warren.engine.request;
 
-import dev.warren.engine.request.RefusalException.Refusal;
+import dev.warren.wire.RefusalException;
+import dev.warren.wire.RefusalException.Refusal;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

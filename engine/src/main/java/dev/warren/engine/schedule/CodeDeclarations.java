@@ -1,7 +1,6 @@
 package dev.warren.engine.schedule;
 
 import dev.warren.engine.db.DatabaseTime;
-import dev.warren.engine.request.RefusalException;
 import dev.warren.engine.schedule.ScheduleStore.ScheduleChange;
 import dev.warren.engine.schedule.ScheduleStore.Standing;
 import dev.warren.engine.schedule.ScheduleStore.TaskOfSchedule;
@@ -10,6 +9,7 @@ import dev.warren.engine.schedule.StoredSchedule.Progress;
 import dev.warren.engine.schedule.StoredSchedule.Status;
 import dev.warren.engine.task.TaskState;
 import dev.warren.rabbit.KnownQueues;
+import dev.warren.wire.RefusalException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

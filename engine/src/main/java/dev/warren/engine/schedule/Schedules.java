@@ -1,10 +1,7 @@
 package dev.warren.engine.schedule;
 
 import dev.warren.engine.db.DatabaseTime;
-import dev.warren.engine.request.RefusalException;
-import dev.warren.engine.request.RefusalException.Refusal;
 import dev.warren.engine.request.RequestBinder;
-import dev.warren.engine.request.StrictJson;
 import dev.warren.engine.schedule.ScheduleStore.LockedSchedule;
 import dev.warren.engine.schedule.ScheduleStore.ScheduleChange;
 import dev.warren.engine.schedule.StoredSchedule.Declaration;
@@ -15,6 +12,9 @@ import dev.warren.engine.schedule.StoredSchedule.Status;
 import dev.warren.engine.task.NotAcceptedException;
 import dev.warren.engine.task.NotAcceptedException.Reason;
 import dev.warren.rabbit.connection.Deadline;
+import dev.warren.wire.RefusalException;
+import dev.warren.wire.RefusalException.Refusal;
+import dev.warren.wire.StrictJson;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;

@@ -1,13 +1,13 @@
 package dev.warren.engine.search;
 
-import dev.warren.engine.request.RefusalException;
-import dev.warren.engine.request.RefusalException.Refusal;
 import dev.warren.engine.search.TaskFilter.Condition;
 import dev.warren.engine.search.TaskFilter.Field;
 import dev.warren.engine.search.TaskFilter.Value;
 import dev.warren.engine.task.ObservedTask;
 import dev.warren.engine.task.TaskState;
 import dev.warren.schedule.DurationText;
+import dev.warren.wire.RefusalException;
+import dev.warren.wire.RefusalException.Refusal;
 import dev.warren.wire.Turn;
 import java.time.DateTimeException;
 import java.time.Duration;

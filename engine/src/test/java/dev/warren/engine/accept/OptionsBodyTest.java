@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.warren.WarrenSettings;
 import dev.warren.engine.TickingClock;
-import dev.warren.engine.request.RefusalException;
-import dev.warren.engine.request.StrictJson;
 import dev.warren.engine.task.TaskOptions;
+import dev.warren.wire.RefusalException;
+import dev.warren.wire.StrictJson;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;

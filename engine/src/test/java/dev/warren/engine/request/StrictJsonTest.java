@@ -3,6 +3,8 @@ package dev.warren.engine.request;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import dev.warren.wire.RefusalException;
+import dev.warren.wire.StrictJson;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.WireFormat;
 import java.io.ByteArrayOutputStream;

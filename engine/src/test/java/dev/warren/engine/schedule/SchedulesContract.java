@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.warren.engine.TaskStore;
 import dev.warren.engine.TickingClock;
-import dev.warren.engine.request.RefusalException;
-import dev.warren.engine.request.RefusalException.Refusal;
 import dev.warren.engine.schedule.ScheduleHealth.Level;
 import dev.warren.engine.schedule.ScheduleRun.Outcome;
 import dev.warren.engine.schedule.ScheduleRuns.Backfill;
@@ -20,6 +18,8 @@ import dev.warren.engine.task.TaskState;
 import dev.warren.engine.task.TaskUpdate;
 import dev.warren.engine.task.Updates;
 import dev.warren.schedule.DurationText;
+import dev.warren.wire.RefusalException;
+import dev.warren.wire.RefusalException.Refusal;
 import dev.warren.wire.TaskStatus;
 import io.micrometer.core.instrument.Timer;
 import java.time.Duration;

@@ -3,7 +3,6 @@ package dev.warren.engine.search;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.warren.engine.request.RefusalException;
 import dev.warren.engine.search.TaskFilter.Argument;
 import dev.warren.engine.search.TaskFilter.Both;
 import dev.warren.engine.search.TaskFilter.Condition;
@@ -14,6 +13,7 @@ import dev.warren.engine.search.TaskFilter.Numbers;
 import dev.warren.engine.search.TaskFilter.Text;
 import dev.warren.engine.search.TaskFilter.Time;
 import dev.warren.engine.task.TaskState;
+import dev.warren.wire.RefusalException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

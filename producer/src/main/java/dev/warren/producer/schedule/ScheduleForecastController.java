@@ -1,6 +1,5 @@
 package dev.warren.producer.schedule;
 
-import dev.warren.engine.request.StrictJson;
 import dev.warren.engine.schedule.ScheduleForecast;
 import dev.warren.engine.schedule.ScheduleForecast.CalendarView;
 import dev.warren.engine.schedule.ScheduleForecast.PreviewView;
@@ -8,6 +7,7 @@ import dev.warren.producer.web.InflightBytes;
 import dev.warren.producer.web.Parameters;
 import dev.warren.producer.web.ReadLimiter;
 import dev.warren.producer.web.RequestBody;
+import dev.warren.wire.StrictJson;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.media.Content;

@@ -1,7 +1,6 @@
 package dev.warren.producer.schedule;
 
 import dev.warren.engine.request.FieldErrors;
-import dev.warren.engine.request.RefusalException.Refusal;
 import dev.warren.engine.schedule.ScheduleHealth;
 import dev.warren.engine.schedule.ScheduleStore;
 import dev.warren.engine.schedule.ScheduleStore.RunOfTask;
@@ -12,6 +11,7 @@ import dev.warren.engine.schedule.StoredSchedule.Status;
 import dev.warren.engine.search.KnownSecrets;
 import dev.warren.producer.security.Scope;
 import dev.warren.producer.task.EditedCall;
+import dev.warren.wire.RefusalException.Refusal;
 import dev.warren.wire.codec.Secrets;
 import java.security.Principal;
 import java.time.Clock;
@@ -59,8 +59,8 @@ final class ScheduleViews {
   /**
    * Returns the definition in the body of a PUT, which may be a whole view.
    *
-   * @throws dev.warren.engine.request.RefusalException if the view lacks its arguments, or asks for
-   *     a pause or its end, which a PUT would not bring about
+   * @throws dev.warren.wire.RefusalException if the view lacks its arguments, or asks for a pause
+   *     or its end, which a PUT would not bring about
    */
   JsonNode definitionIn(String id, JsonNode body) {
     FieldErrors errors = new FieldErrors();

@@ -28,8 +28,8 @@ public final class EditedCall {
    * Returns a call with the earlier secrets in the places that still have {@code [secret]}.
    *
    * @param earlier the call that was shown, with marks around its secrets
-   * @throws dev.warren.engine.request.RefusalException if {@code [secret]} has moved, or the call
-   *     is of another task, which might show the secret
+   * @throws dev.warren.wire.RefusalException if {@code [secret]} has moved, or the call is of
+   *     another task, which might show the secret
    */
   public static ObjectNode withSecrets(ObjectNode edited, JsonNode earlier) {
     if (Secrets.isIdentical(Secrets.hide(earlier), earlier)) {

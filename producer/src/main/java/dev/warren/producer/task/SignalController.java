@@ -2,7 +2,6 @@ package dev.warren.producer.task;
 
 import dev.warren.engine.durable.DurableTasks;
 import dev.warren.engine.durable.StepMachine;
-import dev.warren.engine.request.StrictJson;
 import dev.warren.engine.task.StepState;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.producer.audit.AuditNote;
@@ -18,6 +17,7 @@ import dev.warren.producer.web.RequestBody;
 import dev.warren.producer.web.SubmitsWork;
 import dev.warren.schedule.Hash;
 import dev.warren.wire.Payloads;
+import dev.warren.wire.StrictJson;
 import dev.warren.wire.WireFormat;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;

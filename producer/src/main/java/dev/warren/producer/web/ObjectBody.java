@@ -2,7 +2,7 @@ package dev.warren.producer.web;
 
 import dev.warren.engine.request.FieldErrors;
 import dev.warren.engine.request.RequestBinder;
-import dev.warren.engine.request.StrictJson;
+import dev.warren.wire.StrictJson;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.Set;
 import java.util.TreeSet;

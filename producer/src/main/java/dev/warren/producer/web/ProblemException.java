@@ -1,7 +1,7 @@
 package dev.warren.producer.web;
 
 import dev.warren.WarrenException;
-import dev.warren.engine.request.RefusalException;
+import dev.warren.wire.RefusalException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -7,7 +7,7 @@ import dev.warren.WarrenException.EncodingException;
 import dev.warren.WarrenSettings;
 import dev.warren.engine.TickingClock;
 import dev.warren.engine.accept.RequestFixture;
-import dev.warren.engine.request.RefusalException;
+import dev.warren.wire.RefusalException;
 import dev.warren.wire.SecretCalls;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.WireFormat;

@@ -2,7 +2,7 @@ package dev.warren.producer.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.warren.engine.request.RefusalException;
+import dev.warren.wire.RefusalException;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 

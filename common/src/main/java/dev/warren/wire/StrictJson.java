@@ -1,6 +1,6 @@
-package dev.warren.engine.request;
+package dev.warren.wire;
 
-import dev.warren.engine.request.RefusalException.Refusal;
+import dev.warren.wire.RefusalException.Refusal;
 import dev.warren.wire.codec.JsonLimits;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -31,7 +31,7 @@ import tools.jackson.databind.node.ObjectNode;
 public final class StrictJson {
 
   public static final int MAX_DEPTH = 64;
-  static final int MAX_TOKENS = 100_000;
+  public static final int MAX_TOKENS = 100_000;
   public static final int MAX_DIGITS = 400; // each double has fewer
 
   private static final JsonFactory FACTORY =

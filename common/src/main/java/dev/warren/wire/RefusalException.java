@@ -1,4 +1,4 @@
-package dev.warren.engine.request;
+package dev.warren.wire;
 
 import dev.warren.WarrenException;
 import java.util.LinkedHashMap;
