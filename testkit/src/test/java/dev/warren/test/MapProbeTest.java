@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.warren.ProgressBar;
 import dev.warren.StoredMap;
 import dev.warren.StoredTasks;
+import dev.warren.TaskQuery;
 import dev.warren.TaskRef;
 import dev.warren.worker.Batch;
 import dev.warren.worker.Task;
@@ -63,6 +64,15 @@ class MapProbeTest {
     assertThatThrownBy(() -> probe.perform(SHARE.with(List.of(2, 4))))
         .hasMessageContaining("each call of a batched task sends one element");
     assertThatThrownBy(() -> StoredMap.end("books-2026")).hasMessageContaining("StoredMap.id()");
+  }
+
+  @Test
+  void aSearchGivesTheResultsOfItemsAsTheirTaskReturnedThem() {
+    tasks.map(SHARE.with(), List.of(2, 4, 5), 2);
+    probe.drain();
+    assertThat(tasks.search(TaskQuery.all()).items())
+        .map(part -> String.valueOf(part.result()))
+        .containsExactlyInAnyOrder("[50, 25]", "20");
   }
 
   static final class Flaky {

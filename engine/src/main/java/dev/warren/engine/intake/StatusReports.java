@@ -3,6 +3,7 @@ package dev.warren.engine.intake;
 import dev.warren.engine.db.Database;
 import dev.warren.engine.queue.PausedQueues;
 import dev.warren.engine.task.Identity;
+import dev.warren.engine.task.ItemOutcomes;
 import dev.warren.engine.task.StepState;
 import dev.warren.engine.task.StoredTask;
 import java.util.ArrayList;
@@ -71,8 +72,17 @@ record StatusReports(Database database, PausedQueues paused) {
     report.put("startedAt", Objects.toString(task.startedAt(), null));
     report.put("finishedAt", Objects.toString(task.finishedAt(), null));
     report.put("error", task.error());
-    report.put("result", task.result() == null ? null : new RawValue(task.result()));
+    report.put("result", result(task));
     report.values().removeIf(Objects::isNull);
     return report;
+  }
+
+  /** A part of a map has the value of its one item, or the list of its items' values. */
+  private static @Nullable RawValue result(StoredTask task) {
+    String text = task.result();
+    if (text == null) {
+      return null;
+    }
+    return new RawValue(task.part() == null ? text : ItemOutcomes.asResult(text));
   }
 }

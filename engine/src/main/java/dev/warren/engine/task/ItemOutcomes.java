@@ -3,6 +3,7 @@ package dev.warren.engine.task;
 import dev.warren.wire.TaskError;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.io.JsonStringEncoder;
 
@@ -38,6 +39,17 @@ public final class ItemOutcomes {
   /** Whether an element is that of an item that has succeeded. */
   public static boolean isValue(String element) {
     return element.startsWith("{\"v\":");
+  }
+
+  /** The JSON text of the one value, or of the list of several. A failed item has null. */
+  public static String asResult(String outcomes) {
+    List<String> values =
+        Objects.requireNonNull(elements(outcomes)).stream()
+            .map(
+                one ->
+                    isValue(one) ? one.substring(one.indexOf(':') + 1, one.length() - 1) : "null")
+            .toList();
+    return values.size() == 1 ? values.get(0) : "[" + String.join(",", values) + "]";
   }
 
   /** The JSON texts of the elements of a JSON list; null if the text is none. */
