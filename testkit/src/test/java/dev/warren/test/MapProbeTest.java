@@ -103,6 +103,29 @@ class MapProbeTest {
     }
   }
 
+  static final class Fees {
+    @Task("fee")
+    @Batch
+    public List<Integer> add(List<int[]> amounts) {
+      amounts.forEach(amount -> amount[0]++);
+      return amounts.stream().map(amount -> 100 / amount[0]).toList();
+    }
+  }
+
+  @Test
+  void theHalvesOfAFailedBatchGetTheArgumentsAsTheyWerePassed() {
+    try (WarrenProbe fees = WarrenProbe.of(new Fees())) {
+      List<List<Integer>> amounts = List.of(List.of(1), List.of(-1));
+      assertThat(
+              fees.warren()
+                  .stored()
+                  .map(TaskRef.of("fee", Integer.class).with(), amounts, 2)
+                  .results()
+                  .next())
+          .isEqualTo(50);
+    }
+  }
+
   static final class Forgetful {
     @Batch
     public List<String> push(List<String> orders) {

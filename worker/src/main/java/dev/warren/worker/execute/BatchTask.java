@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -40,12 +41,20 @@ record BatchTask(
     @Nullable Throwable failure;
     private final List<JsonNode> args;
     private final Map<String, JsonNode> kwargs;
-    private @Nullable Object[] bound = {};
+    private Supplier<@Nullable Object[]> binder = () -> new Object[0];
+    private @Nullable Object @Nullable [] bound;
 
     private Item(List<JsonNode> args, Map<String, JsonNode> kwargs, RunningTask context) {
       this.args = args;
       this.kwargs = kwargs;
       this.context = context;
+    }
+
+    /** Each run gets objects of its own, because the method may change them before it throws. */
+    private @Nullable Object[] takeArguments() {
+      @Nullable Object[] first = bound;
+      bound = null;
+      return first == null ? binder.get() : first;
     }
   }
 
@@ -66,7 +75,7 @@ record BatchTask(
   static TaskHandler innermost(TaskMethod method) {
     return (args, kwargs, context) -> {
       Try its = (Try) ((POJONode) args.get(0)).getPojo();
-      return method.callForAll(its.items.stream().map(item -> item.bound).toList(), context, its);
+      return method.callForAll(its.items.stream().map(Item::takeArguments).toList(), context, its);
     };
   }
 
@@ -114,7 +123,8 @@ record BatchTask(
     for (Item item : items) {
       TaskHandler binding =
           (args, kwargs, context) -> {
-            item.bound = method.bind(args, kwargs);
+            item.binder = () -> bindCopy(args, kwargs);
+            item.bound = item.binder.get();
             byKey.computeIfAbsent(rules.keyOf(args, kwargs), key -> new ArrayList<>()).add(item);
             return null;
           };
@@ -135,6 +145,17 @@ record BatchTask(
     for (List<Item> together : byKey.values()) {
       runOrHalve(together, batch);
     }
+  }
+
+  /** A parameter that is a JSON tree gets the very node. */
+  private @Nullable Object[] bindCopy(List<JsonNode> args, Map<String, JsonNode> kwargs) {
+    @Nullable Object[] values = method.bind(args, kwargs);
+    for (int i = 0; i < values.length; i++) {
+      if (values[i] instanceof JsonNode tree) {
+        values[i] = tree.deepCopy();
+      }
+    }
+    return values;
   }
 
   private void runOrHalve(List<Item> items, RunningTask batch) throws Throwable {
