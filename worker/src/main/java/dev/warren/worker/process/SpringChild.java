@@ -48,6 +48,7 @@ final class SpringChild {
     SpringApplication application = new SpringApplication(sources.toArray(Class<?>[]::new));
     application.setWebApplicationType(WebApplicationType.NONE);
     application.setDefaultProperties(new HashMap<>(orders.defaults()));
+    application.addInitializers(new SkipDatabaseInitialization());
     application.addListeners(
         (ApplicationStartedEvent started) ->
             serve.accept(started.getApplicationContext().getBean(ChildTasks.class)));

@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.mock.env.MockEnvironment;
 
 class SpringChildTest {
 
@@ -28,5 +32,26 @@ class SpringChildTest {
   void otherSettingsAreItsWorkersAsTheyAre() {
     assertThat(SpringChild.arguments(Map.of("words.ignored", "${a}")))
         .contains("--words.ignored=\\${a}");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "jdbc:postgresql://db/shop,embedded,none",
+    "jdbc:h2:tcp://db/mem:shop,embedded,none",
+    "jdbc:h2:mem:shop,always,create"
+  })
+  void aChildInitializesOnlyADatabaseOfItsOwn(String url, String scripts, String schema) {
+    MockEnvironment settings =
+        new MockEnvironment()
+            .withProperty("spring.datasource.url", url)
+            .withProperty("spring.sql.init.mode", "always")
+            .withProperty("spring.jpa.hibernate.ddl-auto", "create");
+    try (GenericApplicationContext child = new GenericApplicationContext()) {
+      child.setEnvironment(settings);
+      new SkipDatabaseInitialization().initialize(child);
+    }
+
+    assertThat(settings.getProperty("spring.sql.init.mode")).isEqualTo(scripts);
+    assertThat(settings.getProperty("spring.jpa.hibernate.ddl-auto")).isEqualTo(schema);
   }
 }
