@@ -16,6 +16,7 @@ import org.springframework.expression.spel.ast.PropertyOrFieldReference;
 import org.springframework.expression.spel.ast.VariableReference;
 import org.springframework.expression.spel.standard.SpelExpression;
 import org.springframework.expression.spel.standard.SpelExpressionParser;
+import org.springframework.util.ObjectUtils;
 
 /** The {@link dev.warren.worker.Stored#key} of a method. Thread-safe. */
 final class KeyExpression {
@@ -68,6 +69,15 @@ final class KeyExpression {
     Object key =
         expression.getValue(
             new MethodBasedEvaluationContext(null, stored.method(), arguments, NAMES));
-    return key == null ? null : key.toString();
+    if (key == null) {
+      return null;
+    }
+    String text = key.toString();
+    if (text.equals(ObjectUtils.identityToString(key))) {
+      throw new IllegalArgumentException(
+          "the call of %s is not stored: its key is a %s without toString(), so equal keys would differ; use a field of it, such as its id"
+              .formatted(stored, key.getClass().getSimpleName()));
+    }
+    return text;
   }
 }

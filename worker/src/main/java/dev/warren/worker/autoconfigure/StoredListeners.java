@@ -3,6 +3,7 @@ package dev.warren.worker.autoconfigure;
 import dev.warren.autoconfigure.TransactionalTasks;
 import dev.warren.rabbit.connection.OncePerMinute;
 import java.lang.reflect.Method;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.aop.support.AopUtils;
@@ -11,9 +12,11 @@ import org.springframework.context.ApplicationListener;
 import org.springframework.context.event.ApplicationListenerMethodAdapter;
 import org.springframework.context.event.EventListenerFactory;
 import org.springframework.core.Ordered;
+import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.transaction.event.TransactionalEventListener;
 import org.springframework.transaction.reactive.TransactionContext;
+import org.springframework.util.ClassUtils;
 
 /**
  * Calls stored listeners while their event is published, so that their tasks are part of the
@@ -42,6 +45,7 @@ final class StoredListeners implements EventListenerFactory, Ordered {
 
   private static final class Listener extends ApplicationListenerMethodAdapter {
     private final boolean needsTransaction;
+    private final Class<?> eventClass;
     private final OncePerMinute logLimit = new OncePerMinute();
 
     Listener(String bean, Class<?> type, Method method) {
@@ -50,6 +54,24 @@ final class StoredListeners implements EventListenerFactory, Ordered {
           AnnotatedElementUtils.findMergedAnnotation(
               AopUtils.getMostSpecificMethod(method, type), TransactionalEventListener.class);
       this.needsTransaction = annotation != null && !annotation.fallbackExecution();
+      this.eventClass =
+          method.getParameterCount() == 0
+              ? Object.class
+              : ResolvableType.forMethodParameter(method, 0, type).toClass();
+    }
+
+    /**
+     * Spring matches an inherited type variable by its bound. JSON would then turn one event into
+     * another.
+     */
+    @Override
+    protected @Nullable Object @Nullable [] resolveArguments(ApplicationEvent event) {
+      @Nullable Object[] arguments = super.resolveArguments(event);
+      return arguments == null
+              || arguments.length == 0
+              || ClassUtils.isAssignableValue(eventClass, arguments[0])
+          ? arguments
+          : null;
     }
 
     /** A multicaster's executor would take the call out of the publisher's transaction. */

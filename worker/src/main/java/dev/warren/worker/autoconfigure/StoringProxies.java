@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Supplier;
@@ -22,8 +23,8 @@ import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.aop.support.StaticMethodMatcherPointcutAdvisor;
 import org.springframework.beans.factory.SmartInitializingSingleton;
-import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.config.SmartInstantiationAwareBeanPostProcessor;
 import org.springframework.core.env.Environment;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.function.SingletonSupplier;
@@ -33,7 +34,8 @@ import tools.jackson.databind.json.JsonMapper;
  * Puts a {@link StoringAdvice} in front of each stored method, and checks them all at the start. It
  * has no order, so it comes after Spring's own post-processors, and its advice is the outermost.
  */
-final class StoringProxies implements BeanPostProcessor, SmartInitializingSingleton {
+final class StoringProxies
+    implements SmartInstantiationAwareBeanPostProcessor, SmartInitializingSingleton {
 
   private final ConfigurableListableBeanFactory beans;
   private final Environment environment;
@@ -41,6 +43,7 @@ final class StoringProxies implements BeanPostProcessor, SmartInitializingSingle
   private final Supplier<JsonMapper> json;
   private final Map<Class<?>, List<StoringAdvice>> byClass = new ConcurrentHashMap<>();
   private final Map<String, List<StoringAdvice>> byBean = new ConcurrentSkipListMap<>();
+  private final Set<String> advisedEarly = ConcurrentHashMap.newKeySet();
 
   StoringProxies(ConfigurableListableBeanFactory beans, Environment environment) {
     this.beans = beans;
@@ -66,8 +69,19 @@ final class StoringProxies implements BeanPostProcessor, SmartInitializingSingle
         .toList();
   }
 
+  /** In a cycle, Spring creates its proxies here, and keeps them only if none is added later. */
+  @Override
+  public Object getEarlyBeanReference(Object bean, String name) {
+    advisedEarly.add(name);
+    return advise(bean, name);
+  }
+
   @Override
   public Object postProcessAfterInitialization(Object bean, String name) {
+    return advisedEarly.remove(name) && byBean.containsKey(name) ? bean : advise(bean, name);
+  }
+
+  private Object advise(Object bean, String name) {
     if (bean instanceof AopInfrastructureBean) {
       return bean; // such as the proxy of a scoped bean, whose target comes here too
     }

@@ -1,0 +1,100 @@
+package dev.warren.worker.autoconfigure;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.warren.StoredTasks;
+import dev.warren.TaskCall;
+import dev.warren.wire.WireFormat;
+import dev.warren.worker.Stored;
+import java.lang.reflect.Proxy;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.context.event.EventListener;
+
+/** Which tasks the calls of stored methods and listeners become. */
+@SuppressWarnings({"UnusedMethod", "UnusedVariable"}) // no worker runs them
+class StoredCallsTest {
+  private final List<String> enqueued = new ArrayList<>();
+
+  @AutoClose
+  private final AnnotationConfigApplicationContext beans = new AnnotationConfigApplicationContext();
+
+  private void start(Class<?>... classes) {
+    Object tasks =
+        Proxy.newProxyInstance(
+            getClass().getClassLoader(),
+            new Class<?>[] {StoredTasks.class},
+            (proxy, method, args) -> {
+              if (method.getDeclaringClass() == Object.class) {
+                return method.invoke(this, args);
+              }
+              enqueued.add(((TaskCall<?>) args[0]).task().name());
+              return null;
+            });
+    beans.getBeanFactory().registerSingleton("tasks", tasks);
+    beans.registerBean(WireFormat.class, () -> new WireFormat(1_000_000));
+    beans.register(StoredMethodsAutoConfiguration.class);
+    beans.register(classes);
+    beans.refresh();
+  }
+
+  static class Orders {
+    @Autowired Orders self;
+
+    public void place() {
+      self.confirm();
+    }
+
+    @Stored
+    public void confirm() {}
+  }
+
+  @Test
+  void aBeanThatInjectsItselfStoresEachCallOnce() {
+    start(Orders.class);
+    beans.getBean(Orders.class).place();
+    beans.getBean(Orders.class).confirm();
+    assertThat(enqueued).containsExactly("Orders.confirm", "Orders.confirm");
+  }
+
+  interface OrderEvent {}
+
+  record Placed(long order) implements OrderEvent {}
+
+  record Cancelled(long order) implements OrderEvent {}
+
+  abstract static class Handler<T extends OrderEvent> {
+    @Stored
+    @EventListener
+    public void on(T event) {}
+  }
+
+  static class Shipping extends Handler<Placed> {}
+
+  static class Refunds extends Handler<Cancelled> {}
+
+  @Test
+  void anInheritedListenerGetsOnlyTheEventsOfItsOwnType() {
+    start(Shipping.class, Refunds.class);
+    beans.publishEvent(new Placed(7));
+    assertThat(enqueued).containsExactly("Shipping.on.OrderEvent");
+  }
+
+  static class Accounts {
+    @Stored(key = "#account", inOrder = true)
+    public void book(byte[] account) {}
+  }
+
+  @Test
+  void aKeyThatIsOnlyAnIdentityIsRefused() {
+    start(Accounts.class);
+    assertThatThrownBy(() -> beans.getBean(Accounts.class).book(new byte[1]))
+        .hasMessageContaining("without toString()");
+    assertThat(enqueued).isEmpty();
+  }
+}
