@@ -109,14 +109,18 @@ final class MessageQueue {
       return true;
     }
     add(entry);
-    while (!rules.rejectsPublishes && !rules.isStream && exceeds(0, 0)) {
-      die(takeFirst(), "maxlen");
-    }
+    dropOverflow();
     while (memory > rules.mostKept && ready.size() > 1) {
       drop(takeFirst());
     }
     dispatch();
     return true;
+  }
+
+  private void dropOverflow() {
+    while (!rules.rejectsPublishes && !rules.isStream && exceeds(0, 0)) {
+      die(takeFirst(), "maxlen");
+    }
   }
 
   private boolean exceeds(int moreMessages, long moreBytes) {
@@ -232,6 +236,8 @@ final class MessageQueue {
       consumers.forEach(this::read);
       return;
     }
+    dropOverflow(); // messages may have returned
+
     while (!ready.isEmpty()) {
       if (hasExpired(ready.first())) {
         die(takeFirst(), "expired");
