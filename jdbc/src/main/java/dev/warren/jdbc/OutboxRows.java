@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -85,8 +86,8 @@ final class OutboxRows {
   }
 
   /**
-   * The messages of those rows that exist, in the order of the keys. Of two calls with one id the
-   * first stays, so a row is left out while an earlier one of its task waits in another series.
+   * The messages of those rows that exist, the oldest first. Of two calls with one id the first
+   * stays, so a row is left out while an earlier one of its task waits in another series.
    */
   static Map<RowKey, byte[]> read(Connection connection, List<RowKey> keys) throws SQLException {
     Map<RowKey, byte[]> found = new LinkedHashMap<>();
@@ -116,9 +117,8 @@ final class OutboxRows {
         }
       }
     }
-    Map<RowKey, byte[]> ordered = new LinkedHashMap<>();
-    keys.stream().filter(found::containsKey).forEach(key -> ordered.put(key, found.get(key)));
-    return ordered;
+    found.keySet().retainAll(new HashSet<>(keys));
+    return found;
   }
 
   /**

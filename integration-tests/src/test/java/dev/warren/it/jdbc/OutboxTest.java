@@ -702,4 +702,24 @@ class OutboxTest {
     app.awaitEmptyOutbox();
     assertThat(List.of(app.effects(entry), app.effects(other))).containsExactly(1, 0);
   }
+
+  @Test
+  void ofManyCallsWithOneIdTheFirstWinsEvenIfALaterCallHurriesTheirRows() throws Exception {
+    try (LedgerContext app = site.own(UserDatabase.H2.newPool()).withTables().start()) {
+      TaskCall<String> first = Ledger.NOTE.with(entry).idempotencyKey("many " + entry);
+      TaskCall<String> other = Ledger.NOTE.with(-entry).idempotencyKey("many " + entry);
+      Outbox stopped = Outbox.start(app.tasks(), app.pool);
+      stopped.close(); // so it leaves its rows to whoever asks first
+      try (Connection connection = app.pool.getConnection()) {
+        connection.setAutoCommit(false);
+        stopped.on(connection).enqueue(first);
+        stopped.on(connection).enqueueAll(Collections.nCopies(20, other));
+        connection.commit();
+      }
+
+      app.result(app.tasks().enqueue(first));
+
+      assertThat(List.of(app.effects(entry), app.effects(-entry))).containsExactly(1, 0);
+    }
+  }
 }
