@@ -325,6 +325,9 @@ final class AmqpSession implements AutoCloseable {
     }
 
     void reopen() throws IOException {
+      if (isQuorum() && held.size() > 1) {
+        return; // RabbitMQ promises no order among the messages that a closed channel returns
+      }
       answers.add("close the channel of " + queue);
       channel.abort();
       held.clear();
