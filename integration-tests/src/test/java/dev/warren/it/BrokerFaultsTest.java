@@ -131,7 +131,9 @@ class BrokerFaultsTest {
 
   private AsyncResult<String> submit(String queue, String key) {
     String file = Journal.in(folder).file();
-    return warren.pool(queue).applyAsync(WORK, file, key, LONG_MILLIS);
+    AsyncResult<String> handle = warren.pool(queue).applyAsync(WORK, file, key, LONG_MILLIS);
+    handle.acceptance().join(); // the publish timeout bounds it
+    return handle;
   }
 
   private void allComeBackAfter(Runnable fault) throws Exception {
