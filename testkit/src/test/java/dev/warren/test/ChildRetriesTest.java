@@ -135,4 +135,46 @@ class ChildRetriesTest {
     assertThat(tasks.find(id).orElseThrow().result()).isEqualTo("a");
     assertThat(probe.tasks("state:failed -is:retried")).isEmpty();
   }
+
+  @ParameterizedTest
+  @CsvSource({"undo,0", "undo,1", "hold,0", "hold,1", "workflow,0", "workflow,1"})
+  void afterTwoFailuresTheRetryOfEitherChildCounts(String parent, int round) {
+    Runnable repair =
+        parent.equals("hold")
+            ? probe::resumeHeld
+            : () -> {
+              tasks.retryAll(TaskQuery.all().task("warren." + parent).failed());
+              probe.drain();
+            };
+    TaskCall<?> call =
+        switch (parent) {
+          case "undo" -> DECLINED.with();
+          case "hold" -> ORDER.with("pay");
+          default -> Workflows.call(Chain.of(PAY.with("a")));
+        };
+    runBroken(call);
+    var first = probe.tasks("task:pay");
+    isBroken = true;
+    repair.run();
+    isBroken = false;
+
+    (round == 0 ? first : probe.tasks("task:pay -is:retried"))
+        .forEach(child -> tasks.retry(child.id()));
+    probe.drain();
+    assertThat(ledger).hasSameSizeAs(first);
+    repair.run();
+
+    assertThat(ledger).hasSameSizeAs(first);
+    assertThat(probe.tasks("task:pay state:failed -is:retried")).isEmpty();
+  }
+
+  @Test
+  void aSecondRetryOfATaskAlsoCountsForItsFailedFirstOne() {
+    TaskId<String> id = runBroken(PAY.with("a"));
+    isBroken = true;
+    retryOne("pay");
+    isBroken = false;
+    tasks.retry(id);
+    assertThat(tasks.retryAll(TaskQuery.all().failed()).changed()).isZero();
+  }
 }

@@ -12,6 +12,7 @@ import dev.warren.engine.flow.UniqueKeys;
 import dev.warren.engine.task.AfterCommit;
 import dev.warren.engine.task.CountedTask;
 import dev.warren.engine.task.Idempotency;
+import dev.warren.engine.task.Identity;
 import dev.warren.engine.task.NewRow;
 import dev.warren.engine.task.Relatives;
 import dev.warren.engine.task.StoredTask;
@@ -27,6 +28,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -184,6 +186,13 @@ public final class TaskInserts {
       if (earlier != null) {
         retries.put(earlier, row.task().id());
       }
+    }
+    if (retries.isEmpty()) {
+      return;
+    }
+    Identity identity = new Identity(database);
+    for (UUID again : identity.retries(retries.keySet()).keySet()) {
+      retries.put(identity.lastFailure(again), Objects.requireNonNull(retries.remove(again)));
     }
     database.batch(
         MARK_RETRIED,
@@ -343,7 +352,10 @@ public final class TaskInserts {
             TaskRows.removeSteps(database, removed);
             database
                 .sql(UNMARK_RETRIED)
-                .param("earlier", SqlValues.ids(earlier))
+                .param(
+                    "earlier",
+                    SqlValues.ids(
+                        earlier.stream().map(new Identity(database)::lastFailure).toList()))
                 .param("ids", SqlValues.ids(removed))
                 .update();
           }

@@ -9,6 +9,8 @@ import dev.warren.wire.step.PlanFormat;
 import dev.warren.wire.step.StepRecord;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -73,6 +75,30 @@ record ChildRetries(StepTables tables, Instant now) {
     return null;
   }
 
+  /**
+   * Notes that new children of a retry repeat the failed ones of its earlier task. A later retry of
+   * those then counts for these.
+   */
+  void linkToEarlier(StoredTask parent, Map<String, StepRecord> started) {
+    UUID earlier = parent.options().origin().retryOf();
+    for (StepRecord before :
+        earlier == null ? List.<StepRecord>of() : tables.steps(earlier, started.keySet())) {
+      UUID failed = before.error() == null ? null : before.child();
+      UUID child = Objects.requireNonNull(started.get(before.name())).child();
+      if (failed != null && child != null && isSameCall(failed, child)) {
+        StoredTask last = latest(failed);
+        tables.retried(last == null ? failed : last.id(), child);
+      }
+    }
+  }
+
+  private boolean isSameCall(UUID one, UUID other) {
+    List<StoredTask> both = tables.find(List.of(one, other));
+    return both.size() == 2
+        && both.get(0).task().equals(both.get(1).task())
+        && tables.content(one).equals(tables.content(other));
+  }
+
   /** Acts on a retry that has succeeded: it may have been the last call that an undo lacked. */
   void succeeded(StoredTask retry) {
     StoredTask child = retry;
@@ -81,7 +107,8 @@ record ChildRetries(StepTables tables, Instant now) {
     }
     StoredTask parent = child == null ? null : StepEnds.parentOf(child, tables);
     if (parent != null && parent.task().equals(PlanFormat.UNDO)) {
-      tables.lock(List.of(parent.id())).forEach(undo -> completeUndo(undo.task()));
+      UUID newest = Objects.requireNonNullElse(latest(parent.id()), parent).id();
+      tables.lock(List.of(newest)).forEach(undo -> completeUndo(undo.task()));
     }
   }
 

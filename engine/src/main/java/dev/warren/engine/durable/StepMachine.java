@@ -21,6 +21,7 @@ import dev.warren.wire.IntakeFormat;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.TraceHeaders;
 import dev.warren.wire.celery.CustomHeaders;
+import dev.warren.wire.step.ChildTry;
 import dev.warren.wire.step.FailedTries;
 import dev.warren.wire.step.Life;
 import dev.warren.wire.step.PlanFormat;
@@ -471,6 +472,7 @@ public final class StepMachine {
     tables
         .steps(parent.id(), children.stream().map(StepRecord::name).toList())
         .forEach(step -> known.put(step.name(), step));
+    Set<String> recorded = Set.copyOf(known.keySet());
     List<StepRecord> refused = new ArrayList<>();
     for (StepRecord call : children) {
       StepRecord step = known.computeIfAbsent(call.name(), name -> start(parent, call));
@@ -478,6 +480,8 @@ public final class StepMachine {
         refused.add(step);
       }
     }
+    known.keySet().removeIf(name -> recorded.contains(name) || ChildTry.of(name).number() > 1);
+    new ChildRetries(tables, now).linkToEarlier(parent, known);
     return refused;
   }
 

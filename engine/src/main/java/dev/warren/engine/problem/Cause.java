@@ -39,7 +39,10 @@ public enum Cause {
       "Deploy a fix, or resume or fail them",
       "task list --search held:true --task %s"),
   UNDO_FAILED(
-      Level.FAIL, "undo", "Retry each of them", "task list --task warren.undo --state failed"),
+      Level.FAIL,
+      "undo",
+      "Retry each of them",
+      "task list --task warren.undo --state failed --search=-is:retried"),
   UNDO_LATE(
       Level.FAIL,
       "undo",

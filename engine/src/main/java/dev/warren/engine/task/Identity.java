@@ -46,6 +46,33 @@ public record Identity(Database database) {
     return retries;
   }
 
+  /**
+   * The task whose place another retry of this one takes: the last of its retries if they have all
+   * failed, or else itself. One statement for each.
+   */
+  public UUID lastFailure(UUID id) {
+    UUID last = id;
+    while (true) {
+      StoredTask retry =
+          database
+              .sql(
+                  "select "
+                      + TaskRows.BRIEF
+                      + " from task where id = (select retried_as from task where id = ?)")
+              .param(last)
+              .query(TaskRows::task)
+              .optional()
+              .orElse(null);
+      if (retry == null) {
+        return last;
+      }
+      if (!retry.state().isFinished() || retry.state() == TaskState.SUCCEEDED) {
+        return id;
+      }
+      last = retry.id();
+    }
+  }
+
   /** Lets the ids of duplicates lead to their tasks. */
   public void addAliases(Map<UUID, UUID> duplicates) {
     database.batch(
