@@ -31,9 +31,12 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Flow;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.JsonNode;
@@ -315,9 +318,17 @@ final class TaskMethod implements TaskHandler {
     return value;
   }
 
-  private static @Nullable Object awaited(Future<?> future) throws Throwable {
+  private @Nullable Object awaited(Future<?> future) throws Throwable {
     try {
-      return future.get();
+      try {
+        return future.get(1, TimeUnit.MINUTES);
+      } catch (TimeoutException stillOpen) {
+        LoggerFactory.getLogger(TaskMethod.class)
+            .warn(
+                "{} has held its slot for a minute, waiting for the future that it returned. If that needs a stored call from an executor of yours, give that call a worker of its own",
+                this);
+        return future.get();
+      }
     } catch (ExecutionException e) {
       throw Objects.requireNonNullElse(e.getCause(), e);
     }
