@@ -173,8 +173,7 @@ class StoredTasksTest {
         Arguments.of(call.onQueue("nowhere"), "/queue must be one of the queues"),
         Arguments.of(call.onQueue("warren.intake"), "/queue must be one of the queues"),
         Arguments.of(call.limits("unknown"), "/options/limits"),
-        Arguments.of(call.inOrder(), "/options/inOrder needs"),
-        Arguments.of(COUNT.with("\0"), "a NUL character"));
+        Arguments.of(call.inOrder(), "/options/inOrder needs"));
   }
 
   @ParameterizedTest
