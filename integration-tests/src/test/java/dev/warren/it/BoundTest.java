@@ -6,6 +6,7 @@ import dev.warren.AsyncResult;
 import dev.warren.TaskCall;
 import dev.warren.TaskRef;
 import dev.warren.Warren;
+import dev.warren.WarrenException.OutcomeUnknownException;
 import dev.warren.WarrenException.QueueFullException;
 import dev.warren.WorkerPool;
 import dev.warren.it.journal.Journal;
@@ -60,6 +61,7 @@ class BoundTest {
   private final List<AsyncResult<String>> accepted = new ArrayList<>();
   private int most;
   private int refusedLately;
+  private boolean wasFull;
 
   @Test
   void whatWaitsAndWhatIsHeldStaysWithinTheBoundAfterACountdown() throws Exception {
@@ -117,13 +119,20 @@ class BoundTest {
   private boolean submit(WorkerPool pool) throws Exception {
     try {
       AsyncResult<String> task = pool.applyAsync(task("t" + accepted.size()));
-      task.acceptance().get(20, TimeUnit.SECONDS);
+      task.acceptance().get(); // the publish timeout bounds it
+
       accepted.add(task);
       return true;
     } catch (ExecutionException e) {
-      assertThat(e).hasCauseInstanceOf(QueueFullException.class);
+      // If the worker empties the queue just after a refusal, the client cannot tell that from a
+      // crash.
+      if (!wasFull || !(e.getCause() instanceof OutcomeUnknownException)) {
+        assertThat(e).hasCauseInstanceOf(QueueFullException.class);
+      }
+      wasFull = true;
       return false;
     } catch (QueueFullException e) {
+      wasFull = true;
       return false;
     }
   }
