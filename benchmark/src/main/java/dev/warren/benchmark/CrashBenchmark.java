@@ -4,6 +4,7 @@ import dev.warren.AsyncResult;
 import dev.warren.TaskCall;
 import dev.warren.TaskRef;
 import dev.warren.Warren;
+import dev.warren.WarrenSettings;
 import dev.warren.WorkerPool;
 import dev.warren.rabbit.connection.Deadline;
 import java.nio.file.Files;
@@ -62,7 +63,10 @@ final class CrashBenchmark {
   }
 
   private void measure(String type) throws Exception {
-    try (Warren warren = StoredStack.connect(arguments, type)) {
+    // The handle of a stored task waits so long for an engine, and the kills leave it little time
+    // to answer.
+    WarrenSettings settings = StoredStack.clientSettings(type).withPublishTimeout(PATIENCE);
+    try (Warren warren = Warren.connect(arguments.broker(), settings)) {
       for (String part : arguments.list("parts", "direct,stored,batched")) {
         double normal = drain(submit(warren, part), 0);
         double after = drain(submit(warren, part), arguments.number("kills", 5));

@@ -54,9 +54,11 @@ final class StoredStack implements AutoCloseable {
 
   /** A client of a store, in this process. */
   static Warren connect(Arguments arguments, String name) {
-    return Warren.connect(
-        arguments.broker(),
-        WarrenSettings.defaults().withDefaultQueue(queue(name)).withIntake(intake(name)));
+    return Warren.connect(arguments.broker(), clientSettings(name));
+  }
+
+  static WarrenSettings clientSettings(String name) {
+    return WarrenSettings.defaults().withDefaultQueue(queue(name)).withIntake(intake(name));
   }
 
   private static String intake(String name) {
