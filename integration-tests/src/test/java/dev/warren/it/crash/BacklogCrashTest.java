@@ -67,6 +67,7 @@ class BacklogCrashTest {
                   .set("warren.queues." + queue + ".max-length", 10 * TASKS);
         }
       }
+      declareSharedQueues(broker, workers);
       try (EmbeddedProducer producer = producers.startEmbedded();
           Warren warren = Warren.connect(broker.uri())) {
         List<AsyncResult<String>> direct = new ArrayList<>();
@@ -87,6 +88,7 @@ class BacklogCrashTest {
           }
         }
         try (EmbeddedWorker worker = workers.startEmbedded()) {
+
           for (int kill = 0; kill < KILLS; kill++) {
             int next = journal.begun().size() + TASKS / 2;
             Deadline.await(
@@ -120,6 +122,18 @@ class BacklogCrashTest {
               worker.log().lines().filter(line -> line.contains("lost its worker")).count());
         }
       }
+    }
+  }
+
+  /** A quorum queue that RabbitMQ is creating when it is killed never gets a leader. */
+  private static void declareSharedQueues(TestBroker broker, WorkerProcess.Spec workers) {
+    try (EmbeddedWorker worker = workers.startEmbedded();
+        PlainAmqp amqp = PlainAmqp.to(broker.uri())) {
+      String level = "warren.delay.1s";
+      Deadline.await(
+          worker.name() + " has declared the delay levels",
+          Deadline.HEALED,
+          () -> amqp.exists(level) && amqp.consumers(level) > 0);
     }
   }
 
