@@ -345,6 +345,7 @@ public final class RabbitWarren implements Warren, ClientContext {
     if (listener == null) {
       LostTaskDetector search = new LostTaskDetector(broker, wire, pending, control);
       listener = new ReplyListener(broker, wire, type, search.listeningFor(pending));
+      pending.awaitRepliesIn(listener::unreadQueues);
       search.start(listener::queue);
       replies = listener;
       lostTasks = search;

@@ -13,11 +13,13 @@ import dev.warren.wire.TaskStatus;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,6 +37,7 @@ public final class PendingResults implements ReplyListener.Handler, LostTaskDete
   private final WaitingTasksLog waiting = new WaitingTasksLog();
   private final Semaphore room;
   private final int bound;
+  private volatile Supplier<Set<String>> unreadQueues = Set::of;
 
   public PendingResults(int bound) {
     this.bound = bound;
@@ -70,13 +73,21 @@ public final class PendingResults implements ReplyListener.Handler, LostTaskDete
             });
   }
 
+  /** Keeps tasks out of the search for lost ones while their replies may wait in these queues. */
+  public void awaitRepliesIn(Supplier<Set<String>> queues) {
+    unreadQueues = queues;
+  }
+
   @Override
   public List<Silent> silentFor(Duration time) {
+    Set<String> unread = unreadQueues.get();
     long since = System.nanoTime() - time.toNanos();
     List<Silent> silent = new ArrayList<>();
     for (PendingResult<?> handle : byId.values()) {
       String queue = handle.queue();
-      if (queue != null && handle.lastSign() - since <= 0) {
+      if (queue != null
+          && handle.lastSign() - since <= 0
+          && !unread.contains(String.valueOf(handle.replyQueue()))) {
         silent.add(new Silent(handle.id(), queue, handle.lastSign(), handle.mayBeDelayed()));
       }
     }

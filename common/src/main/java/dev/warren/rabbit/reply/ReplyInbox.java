@@ -73,6 +73,11 @@ final class ReplyInbox {
     return type;
   }
 
+  boolean isConsumed() {
+    Channel channel = lifecycle.channel();
+    return channel != null && channel.isOpen();
+  }
+
   /** Whether the queue was declared at least once. */
   boolean isDeclared() {
     return declared;

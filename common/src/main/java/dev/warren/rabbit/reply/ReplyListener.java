@@ -23,10 +23,12 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -158,6 +160,14 @@ public final class ReplyListener implements AutoCloseable {
       return earlier.keySet().stream()
           .allMatch(inbox -> !inbox.queue().equals(queue) || inbox.isDeclared());
     }
+  }
+
+  /** The earlier queues whose replies cannot be read now, and are not given up. */
+  public synchronized Set<String> unreadQueues() {
+    return earlier.keySet().stream()
+        .filter(inbox -> !inbox.isConsumed())
+        .map(ReplyInbox::queue)
+        .collect(Collectors.toSet());
   }
 
   /** Makes new tasks name a queue that outlives the loss of a node. */

@@ -28,6 +28,7 @@ public final class AmqpProxy implements AutoCloseable {
     CHANNEL_CLOSE(20, 40),
     QUEUE_DECLARE(50, 10),
     QUEUE_DELETE(50, 40),
+    BASIC_CONSUME(60, 20),
     BASIC_CANCEL(60, 30),
     BASIC_PUBLISH(60, 40),
     BASIC_DELIVER(60, 60),
@@ -210,6 +211,11 @@ public final class AmqpProxy implements AutoCloseable {
   @Override
   public void close() throws IOException {
     server.close();
+    disconnect();
+  }
+
+  /** Closes the connections that are open. */
+  public void disconnect() throws IOException {
     for (Socket socket : sockets) {
       socket.close();
     }

@@ -57,8 +57,11 @@ final class DeferredReplies {
 
   private static final int PREFETCH = 20;
 
-  /** How long a worker reports a deferred reply: a few rounds. */
-  private static final Duration REMEMBERED = PAUSE.multipliedBy(6);
+  /**
+   * How long a worker reports a deferred reply: a few rounds, and the three minutes for which
+   * dead-lettering can stall after a node has started.
+   */
+  private static final Duration REMEMBERED = PAUSE.multipliedBy(6).plusMinutes(3);
 
   private static final String REPLY_TO = "warren_reply_to";
   private static final String UNTIL = "warren_reply_until";
