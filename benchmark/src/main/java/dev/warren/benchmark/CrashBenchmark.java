@@ -26,11 +26,11 @@ import org.springframework.boot.logging.LoggingSystem;
  * again.
  *
  * <p>Arguments: {@code types} of queues, {@code parts} (direct, stored, batched), {@code kills}
- * (5), {@code items} (6000; ten times as many if batched), {@code millis} of a single task (10).
+ * (5), {@code items} (6000; four times as many if batched), {@code millis} of a single task (10).
  */
 @NullMarked
 final class CrashBenchmark {
-  private static final TaskRef<Integer> BATCHED = TaskRef.of("bench.batched", Integer.class);
+  private static final TaskRef<Integer> BATCHED = TaskRef.of("bench.slow_batch", Integer.class);
   private static final Duration PATIENCE = Duration.ofMinutes(5);
 
   private final Arguments arguments;
@@ -84,7 +84,7 @@ final class CrashBenchmark {
         switch (part) {
           case "direct" -> Stream.generate(() -> pool.applyAsync(call)).limit(items).toList();
           case "batched" ->
-              Stream.generate(() -> pool.applyAsync(BATCHED, 1)).limit(10L * items).toList();
+              Stream.generate(() -> pool.applyAsync(BATCHED, 1)).limit(4L * items).toList();
           case "stored" ->
               warren.stored().enqueueAll(Collections.nCopies(items, call)).stream()
                   .map(warren.stored()::result)

@@ -54,6 +54,14 @@ public class NothingWorker {
     return millis;
   }
 
+  /** Slow enough for a backlog to form. */
+  @Task("bench.slow_batch")
+  @Batch(size = 20, maxWait = "20ms")
+  public List<Integer> slowBatch(List<Integer> items) throws InterruptedException {
+    Thread.sleep(100);
+    return items;
+  }
+
   /** Takes 10 ms for a call, and 0.1 ms for an item. */
   @Task("bench.batched")
   @Batch(size = 64, maxWait = "20ms")
