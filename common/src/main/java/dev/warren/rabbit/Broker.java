@@ -105,7 +105,8 @@ public final class Broker implements AutoCloseable {
     this.connectionProperties = ConnectionProperties.of(factory, addresses);
     this.publishing = new BrokerLink(name + ".publish", prepared, addresses);
     this.consuming = new BrokerLink(name + ".consume", prepared, addresses);
-    this.publisher = new ConfirmedPublisher(publishing, settings.confirmTimeout());
+    this.publisher =
+        new ConfirmedPublisher(publishing, settings.confirmTimeout(), consuming.leaderless());
     publisher.onOutcome(new SilentNode(publishing, consuming, settings.confirmTimeout())::note);
     this.clock = new BrokerClock(consuming, publisher, machine, System::nanoTime);
     this.delays =

@@ -68,6 +68,7 @@ public final class BrokerLink implements AutoCloseable {
   private final ConnectionFactory factory;
   private volatile List<Address> addresses; // in the order of attempts; written by the supervisor
   private final Connector connector;
+  private final LeaderlessQueues leaderless;
   private final ScheduledExecutorService supervisor;
   private final List<Kept> kept = new CopyOnWriteArrayList<>();
 
@@ -96,6 +97,14 @@ public final class BrokerLink implements AutoCloseable {
     this.addresses = List.copyOf(addresses);
     this.connector =
         connector == null ? one -> FrameGuard.connect(factory, this.addresses, one) : connector;
+    this.leaderless =
+        new LeaderlessQueues(
+            connector != null
+                ? List.of(connector)
+                : addresses.stream()
+                    .<Connector>map(node -> one -> FrameGuard.connect(factory, List.of(node), one))
+                    .toList(),
+            () -> closed);
     this.supervisor = Threads.scheduler("warren-" + name);
     supervisor.scheduleWithFixedDelay(
         this::connectIfForgotten,
@@ -186,6 +195,11 @@ public final class BrokerLink implements AutoCloseable {
   /** When this link last failed to replace a lost connection, in epoch milliseconds; 0 if never. */
   public long lastOutageMillis() {
     return lastOutageMillis;
+  }
+
+  /** The queues that must not be used now. */
+  public LeaderlessQueues leaderless() {
+    return leaderless;
   }
 
   /** Whether the connection is open right now. */
@@ -356,6 +370,7 @@ public final class BrokerLink implements AutoCloseable {
   // --- on the connection's reader thread -------------------------------------------------------
 
   private void lost(Connection connection, ShutdownSignalException cause) {
+    leaderless.connectionLost(ErrorText.of(cause)); // also if the next connection is open already
     if (closed || connection != current) {
       return;
     }

@@ -89,12 +89,17 @@ public final class ConsumerLifecycle {
     Channels.abortQuietly(channel);
   }
 
+  public boolean isStopped() {
+    return stopped;
+  }
+
   /** The channel that was opened last; null before. */
   public @Nullable Channel channel() {
     return channel;
   }
 
   private void open(Connection connection) throws IOException, TimeoutException {
+    link.leaderless().requireLeader(queue);
     Channel fresh = opening.open(connection);
     if (fresh != null) {
       channel = fresh;

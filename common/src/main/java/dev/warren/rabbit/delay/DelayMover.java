@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -59,6 +60,7 @@ import org.slf4j.LoggerFactory;
  *       can.
  *   <li>D6: A message that was redelivered is replaced by a copy, so that no policy's {@code
  *       delivery-limit} deletes it.
+ *   <li>D7: A level without a leader is left out, and messages take another one.
  * </ul>
  */
 public final class DelayMover implements AutoCloseable {
@@ -106,6 +108,7 @@ public final class DelayMover implements AutoCloseable {
   private final Backoff failures = new Backoff(AFTER_FAILURE, LONGEST_AFTER_FAILURE); // upkeep's
   private int consumersPerChannel = CONSUMERS_PER_CHANNEL; // upkeep's
   private volatile List<Channel> channels = List.of(); // written by upkeep
+  private final Set<String> leftOut = ConcurrentHashMap.newKeySet(); // written by upkeep
   private volatile boolean stopping;
   private final AtomicBoolean closed = new AtomicBoolean();
 
@@ -142,6 +145,13 @@ public final class DelayMover implements AutoCloseable {
     long pause = AFTER_FAILURE.toMillis();
     upkeep.scheduleWithFixedDelay(this::lookAtDead, pause, pause, TimeUnit.MILLISECONDS);
     upkeep.scheduleWithFixedDelay(this::checkExpiry, pause, pause, TimeUnit.MILLISECONDS);
+    upkeep.scheduleWithFixedDelay(this::reopenIfHealed, pause, pause, TimeUnit.MILLISECONDS);
+  }
+
+  private void reopenIfHealed() {
+    if (isOpen() && !leftOut.stream().allMatch(broker.consuming().leaderless()::contains)) {
+      broker.consuming().reopen(opener);
+    }
   }
 
   private void checkExpiry() {
@@ -158,8 +168,12 @@ public final class DelayMover implements AutoCloseable {
     return expiry.expiresAfter();
   }
 
-  /** Whether this worker moves delayed messages right now. */
+  /** Whether this worker moves the messages of all levels right now. */
   public boolean isMoving() {
+    return isOpen() && leftOut.isEmpty();
+  }
+
+  private boolean isOpen() {
     List<Channel> open = channels;
     return !open.isEmpty() && open.stream().allMatch(Channel::isOpen);
   }
@@ -250,13 +264,14 @@ public final class DelayMover implements AutoCloseable {
     List<Channel> before = channels;
     channels = List.of();
     closeChannels(before);
+    leftOut.clear();
     try {
       DelayQueues.declareLevels(connection);
       channels = consume(connection);
       failures.reset();
       if (stopping) {
         closeChannels(channels); // close() may not have seen them
-      } else if (!isMoving()) {
+      } else if (!isOpen()) {
         again(); // a channel was lost before it was known here
       }
       lookNow = true;
@@ -297,6 +312,10 @@ public final class DelayMover implements AutoCloseable {
 
   private void consume(Channel fresh, int longest) throws IOException {
     for (int level = longest; level >= 0 && level > longest - consumersPerChannel; level--) {
+      if (broker.consuming().leaderless().contains(DelayLevels.queue(level))) {
+        leftOut.add(DelayLevels.queue(level));
+        continue;
+      }
       fresh.basicQos(level == 0 ? PREFETCH_OF_SHORTEST : PREFETCH);
       fresh.basicConsume(DelayLevels.queue(level), false, new Arrivals(fresh, level));
     }
@@ -344,7 +363,7 @@ public final class DelayMover implements AutoCloseable {
   // --- messages without a queue ------------------------------------------------------------------
 
   private void lookAtDead() {
-    if (stopping || !isMoving() || (!lookNow && System.nanoTime() - lookAgainAt < 0)) {
+    if (stopping || !isOpen() || (!lookNow && System.nanoTime() - lookAgainAt < 0)) {
       return;
     }
     lookNow = false;

@@ -153,7 +153,7 @@ final class DelayedMessageRouter {
     } else if (one.isFinishing() || left <= LAST_MILLIS && held.mayFinish(one)) {
       later(one, left, false);
     } else {
-      int level = DelayLevels.levelOf(left);
+      int level = broker.delays().levelFor(left);
       publish(one, DelayLevels.queue(level), DelayHeaders.moved(properties, level, now, due), body);
     }
   }

@@ -8,6 +8,7 @@ import dev.warren.rabbit.connection.AmqpMessages;
 import dev.warren.rabbit.connection.BackgroundLoop;
 import dev.warren.rabbit.connection.BrokerLink;
 import dev.warren.rabbit.connection.Channels;
+import dev.warren.rabbit.connection.LeaderlessQueues;
 import dev.warren.rabbit.connection.Threads;
 import java.io.IOException;
 import java.time.Duration;
@@ -64,6 +65,7 @@ public final class ConfirmedPublisher implements AutoCloseable {
   static final String NOWHERE = "warren.nowhere";
 
   private final BrokerLink link;
+  private final LeaderlessQueues leaderless;
   private final long confirmTimeoutNanos;
   private final BlockingQueue<Outgoing> toWrite = new LinkedBlockingQueue<>();
   private final PublishWindow window = new PublishWindow(toWrite::add);
@@ -87,6 +89,12 @@ public final class ConfirmedPublisher implements AutoCloseable {
   private volatile boolean closed;
 
   public ConfirmedPublisher(BrokerLink link, Duration confirmTimeout) {
+    this(link, confirmTimeout, link.leaderless());
+  }
+
+  /** As above, with what another link knows of leaders. */
+  public ConfirmedPublisher(BrokerLink link, Duration confirmTimeout, LeaderlessQueues leaderless) {
+    this.leaderless = leaderless;
     this.link = link;
     this.confirmTimeoutNanos = confirmTimeout.toNanos();
     writer.start();
@@ -140,6 +148,8 @@ public final class ConfirmedPublisher implements AutoCloseable {
       message.refuse("the broker accepts no messages: " + blocked, true);
     } else if (closed || !isOpen()) {
       message.refuse(link.unreachable(), false);
+    } else if (leaderless.contains(message.routingKey())) {
+      message.refuse(LeaderlessQueues.describe(message.routingKey()), false);
     } else if (inFlight.get() > MOST_IN_FLIGHT) {
       message.refuse(MOST_IN_FLIGHT + " messages wait for the broker already", false);
     } else {
@@ -160,6 +170,13 @@ public final class ConfirmedPublisher implements AutoCloseable {
               ? failure instanceof EncodingException
               : outcome != PublishOutcome.UNKNOWN;
       window.ended(message, isAnswered && !closed);
+    }
+    if (outcome == PublishOutcome.UNKNOWN
+        && message.isLate(System.nanoTime())
+        && message.exchange().isEmpty()
+        && !message.routingKey().equals(NOWHERE)
+        && link.blockedReason() == null) {
+      leaderless.suspect(message.routingKey());
     }
     Consumer<PublishOutcome> listener = outcomes;
     if (listener != null && outcome != null) {

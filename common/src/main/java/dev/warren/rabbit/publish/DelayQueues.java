@@ -114,7 +114,7 @@ public final class DelayQueues {
     }
     long now = clock.millis();
     long millis = Math.max(1, delay.plusNanos(999_999).toMillis()); // rounded up: never early
-    int level = DelayLevels.levelOf(millis);
+    int level = levelFor(millis);
     BasicProperties delayed = DelayHeaders.delayed(properties, queue, level, now, millis);
     CompletableFuture<PublishOutcome> taken = new CompletableFuture<>();
     declare()
@@ -129,6 +129,21 @@ public final class DelayQueues {
               }
             });
     return taken;
+  }
+
+  /**
+   * The level for the rest of a delay. In place of one without a leader, the nearest shorter one;
+   * else a longer one.
+   */
+  public int levelFor(long millis) {
+    int usual = DelayLevels.levelOf(millis);
+    for (int i = 0; i < DelayLevels.LEVELS; i++) {
+      int level = i <= usual ? usual - i : i;
+      if (!link.leaderless().contains(DelayLevels.queue(level))) {
+        return level;
+      }
+    }
+    return usual;
   }
 
   private void answered(

@@ -73,6 +73,10 @@ final class ReplyInbox {
     return type;
   }
 
+  boolean isStopped() {
+    return lifecycle.isStopped();
+  }
+
   boolean isConsumed() {
     Channel channel = lifecycle.channel();
     return channel != null && channel.isOpen();

@@ -2,6 +2,7 @@ package dev.warren.rabbit.reply;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.QueueType;
+import dev.warren.control.Pace;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.connection.AmqpMessages;
 import dev.warren.rabbit.connection.BrokerLink;
@@ -78,6 +79,7 @@ public final class ReplyListener implements AutoCloseable {
   /** How the names of a client's queues begin. */
   public static final String OF_CLIENTS = "warren.reply.";
 
+  private final Duration expiry = Pace.of(Topology.REPLY_QUEUE_EXPIRY);
   private final BrokerLink link;
   private final String prefix;
   private final ReplyReader reader;
@@ -118,8 +120,8 @@ public final class ReplyListener implements AutoCloseable {
     this.reader = new ReplyReader(wire);
     this.handler = handler;
     this.current = inbox(type);
-    looking.scheduleWithFixedDelay(
-        this::lookAtEarlier, LOOK.toMillis(), LOOK.toMillis(), TimeUnit.MILLISECONDS);
+    long pause = Pace.of(LOOK).toMillis();
+    looking.scheduleWithFixedDelay(this::lookAtEarlier, pause, pause, TimeUnit.MILLISECONDS);
     current.open();
   }
 
@@ -204,14 +206,14 @@ public final class ReplyListener implements AutoCloseable {
     ReplyInbox fresh = null;
     List<ReplyInbox> givenUp = new ArrayList<>();
     synchronized (this) {
-      if (closed) {
+      if (closed || (inbox != current && !earlier.containsKey(inbox))) {
         return;
       }
       if (inbox == current) {
         fresh = inbox(inbox.type());
         current = fresh;
       }
-      earlier.put(inbox, System.nanoTime());
+      earlier.putIfAbsent(inbox, System.nanoTime());
       Iterator<Map.Entry<ReplyInbox, @Nullable Long>> oldest = earlier.entrySet().iterator();
       for (int excess = earlier.size() - MOST_UNAVAILABLE;
           excess > 0 && oldest.hasNext();
@@ -250,30 +252,36 @@ public final class ReplyListener implements AutoCloseable {
     }
   }
 
+  /** A queue is available only once it is consumed: it may answer all other calls. */
   private void inspect(ReplyInbox inbox) throws IOException, TimeoutException {
-    QueueState state =
-        link.isUp()
-            ? QueueInspection.state(link.connection(), inbox.queue())
-            : QueueState.UNAVAILABLE;
     boolean isTooLong;
     synchronized (this) {
       Long since = earlier.get(inbox);
-      isTooLong =
-          since != null && System.nanoTime() - since >= Topology.REPLY_QUEUE_EXPIRY.toNanos();
-      if (state == QueueState.GONE || isTooLong) {
-        earlier.remove(inbox);
-      } else if (state == QueueState.THERE) {
-        earlier.put(inbox, null);
+      if (since == null || inbox.isConsumed()) {
+        earlier.replace(inbox, null);
+        return;
+      }
+      isTooLong = System.nanoTime() - since >= expiry.toNanos();
+    }
+    if (isTooLong) {
+      giveUp(inbox, "the reply queue was unavailable for " + expiry);
+    } else if (inbox.isStopped() && link.isUp()) {
+      QueueState state = QueueInspection.state(link.connection(), inbox.queue());
+      if (state == QueueState.THERE) {
+        log.info("reply queue {} is available again; consuming its replies", inbox.queue());
+        inbox.open();
+      } else if (state == QueueState.GONE) {
+        giveUp(inbox, "the reply queue was unavailable, and is gone");
       }
     }
-    if (state == QueueState.THERE && !isTooLong) {
-      log.info("reply queue {} is available again; consuming its replies", inbox.queue());
-      inbox.open();
-    } else if (state == QueueState.GONE) {
-      lost(inbox, "the reply queue was unavailable, and is gone");
-    } else if (isTooLong) {
-      lost(inbox, "the reply queue was unavailable for " + Topology.REPLY_QUEUE_EXPIRY);
+  }
+
+  private void giveUp(ReplyInbox inbox, String why) {
+    synchronized (this) {
+      earlier.remove(inbox);
     }
+    inbox.stop();
+    lost(inbox, why);
   }
 
   private void lost(ReplyInbox inbox, String why) {

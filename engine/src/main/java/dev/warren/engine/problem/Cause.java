@@ -64,7 +64,7 @@ public enum Cause {
   JOB_STALLED(
       Level.WARN,
       "job",
-      "Read the log of that engine or worker, and check its database and blob store"),
+      "Read the log of that engine or worker, and check its broker, database and blob store"),
   SCHEDULE_MISSED(Level.WARN, "schedule", "Backfill what is still needed", "schedule runs %s"),
   SCHEDULE_PAUSED(Level.WARN, "schedule", "Resume it", "schedule resume %s"),
   DEAD_LETTERS(Level.WARN, "queue", "Requeue or drop them", "dead-letter list %s"),

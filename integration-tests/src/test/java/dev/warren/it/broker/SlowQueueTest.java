@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.warren.AsyncResult;
 import dev.warren.TaskRef;
 import dev.warren.Warren;
+import dev.warren.WarrenException.ResultLostException;
 import dev.warren.WarrenException.TaskLostException;
+import dev.warren.control.Pace;
 import dev.warren.it.journal.Journal;
 import dev.warren.it.journal.JournalWorker;
 import dev.warren.it.kit.AmqpProxy;
@@ -65,6 +67,32 @@ class SlowQueueTest {
         assertThat(done.get(Deadline.HEALED)).isEqualTo("done");
         assertThatThrownBy(() -> purged.get(Deadline.HEALED)).isInstanceOf(TaskLostException.class);
       }
+    }
+  }
+
+  @Test
+  void aReplyQueueThatNeverTakesAConsumerIsGivenUp() throws Exception {
+    try (Warren warren = connectWithRepliesThatExpireIn30Seconds()) {
+      warren.pool(queue).applyAsync(WORK, "none", "purged", 0).acceptance().join();
+      AsyncResult<String> task = warren.pool(queue).applyAsync(WORK, "none", "waiting", 0);
+      task.acceptance().join();
+      withholdConsumersOf(amqp.awaitOne(queue, Deadline.TASK).getProps().getReplyTo());
+      proxy.disconnect();
+
+      assertThatThrownBy(() -> task.get(Deadline.HEALED))
+          .isInstanceOf(ResultLostException.class)
+          .hasMessageContaining("was unavailable for");
+    }
+  }
+
+  private Warren connectWithRepliesThatExpireIn30Seconds() {
+    String before = System.setProperty(Pace.PROPERTY, "60");
+    try {
+      Warren warren = Warren.connect(proxy.before(server.uri()));
+      var unused = warren.pool(queue);
+      return warren;
+    } finally {
+      System.setProperty(Pace.PROPERTY, before);
     }
   }
 

@@ -260,6 +260,9 @@ final class SlotConsumer {
     } else if (hasChannel) {
       Channels.open(connection, this::setUp);
     }
+    for (String source : prefetches.keySet()) {
+      broker.consuming().leaderless().requireLeader(source);
+    }
   }
 
   /** Synchronized with the cancelling of consumers, which would otherwise miss a new one. */
@@ -273,7 +276,10 @@ final class SlotConsumer {
   private synchronized void consume(ConsumerChannel open) throws IOException {
     for (Map.Entry<String, Integer> source : prefetches.entrySet()) {
       String name = source.getKey();
-      if (!stopped && !open.consumes(name) && !suspended.contains(name)) {
+      if (!stopped
+          && !open.consumes(name)
+          && !suspended.contains(name)
+          && !broker.consuming().leaderless().contains(name)) {
         open.consume(name, source.getValue());
       }
     }

@@ -1,6 +1,7 @@
 package dev.warren.worker.runtime;
 
 import dev.warren.rabbit.connection.FailingJobs;
+import dev.warren.rabbit.connection.LeaderlessQueues;
 import dev.warren.wire.TurnRule;
 import dev.warren.wire.step.Ticket;
 import dev.warren.worker.ConsumedQueue;
@@ -13,6 +14,7 @@ import dev.warren.worker.settle.StallSigns;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -36,6 +38,7 @@ public final class HeartbeatFields {
   private final TaskEvents tasks;
   private final StallSigns signs;
   private final IntSupplier blocked;
+  private final LeaderlessQueues leaderless;
   private final Map<String, Supplier<?>> more = new ConcurrentHashMap<>();
   private volatile boolean draining;
 
@@ -45,7 +48,9 @@ public final class HeartbeatFields {
       Events events,
       TaskEvents tasks,
       StallSigns signs,
-      IntSupplier blocked) {
+      IntSupplier blocked,
+      LeaderlessQueues leaderless) {
+    this.leaderless = leaderless;
     this.signs = signs;
     this.blocked = blocked;
     this.slot = slot;
@@ -80,7 +85,9 @@ public final class HeartbeatFields {
     fields.put("busy", slot.threads().running());
     fields.put("blocked", blocked.getAsInt());
     fields.put("overdue", slot.runner().running().stream().filter(signs::isOverdue).count());
-    fields.put(FailingJobs.ANNOUNCED, signs.jobs().stalled());
+    Map<String, String> stalled = new HashMap<>(signs.jobs().stalled());
+    stalled.putAll(leaderless.problems());
+    fields.put(FailingJobs.ANNOUNCED, stalled);
     fields.put("draining", draining);
     fields.put(Ticket.NAMES_LIVES, true);
     fields.put("paused", consume.queues().paused());

@@ -102,7 +102,13 @@ public final class WorkerRuntime {
     this.sweeper = new BlobSweeper(broker, sharedWire, settle.settlement().signs().jobs());
     this.heartbeat =
         new HeartbeatFields(
-            slot, consume, events, taskEvents, settle.settlement().signs(), upkeep::blockedSlots);
+            slot,
+            consume,
+            events,
+            taskEvents,
+            settle.settlement().signs(),
+            upkeep::blockedSlots,
+            broker.consuming().leaderless());
     this.control =
         ControlParts.assemble(
             context,

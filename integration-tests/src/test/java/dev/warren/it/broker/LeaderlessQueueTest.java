@@ -1,0 +1,107 @@
+package dev.warren.it.broker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.warren.StoredTasks;
+import dev.warren.TaskCall;
+import dev.warren.TaskId;
+import dev.warren.TaskRef;
+import dev.warren.Warren;
+import dev.warren.it.kit.Ci;
+import dev.warren.it.kit.Deadline;
+import dev.warren.it.kit.EmbeddedProducer;
+import dev.warren.it.kit.EmbeddedWorker;
+import dev.warren.it.kit.PlainAmqp;
+import dev.warren.it.kit.ProducerProcess;
+import dev.warren.it.kit.TestBroker;
+import dev.warren.it.kit.WorkerProcess;
+import java.time.Duration;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** A crash of RabbitMQ can leave a quorum queue declared, but without any member. */
+@Tag(Ci.SLOW)
+class LeaderlessQueueTest {
+  private static final TaskRef<Integer> COUNT = TaskRef.of("text.word_count", Integer.class);
+  private static final String LEVEL = "warren.delay.4s";
+
+  @AutoClose private final TestBroker broker = TestBroker.own();
+
+  @Test
+  void aWorkerGoesRoundADelayLevelWithoutALeaderAndReportsItUntilItIsDeleted() throws Exception {
+    try (EmbeddedWorker first = WorkerProcess.on(broker.uri()).startEmbedded()) {
+      awaitConsumer(first);
+    }
+    removeMember(LEVEL);
+
+    try (EmbeddedWorker worker = WorkerProcess.on(broker.uri()).startEmbedded();
+        EmbeddedProducer producer = ProducerProcess.on(broker.uri()).startEmbedded();
+        Warren warren = Warren.connect(broker.uri())) {
+      // It enters the level of 8 s, and would go on to the broken one.
+      TaskCall<Integer> delayed = COUNT.with("two words").countdown(Duration.ofSeconds(14));
+      Deadline.await(
+          "the problem is listed",
+          Deadline.HEALED,
+          () -> producer.rest().get("/api/v1/overview").json().toString().contains("no leader"));
+      assertThat(warren.pool().applyAsync(delayed).get(Deadline.HEALED)).isEqualTo(2);
+
+      broker.ctl("delete_queue", LEVEL);
+      awaitConsumer(worker);
+      assertThat(worker.log()).containsOnlyOnce("connection lost");
+    }
+  }
+
+  @Test
+  void aTaskForAQueueWithoutALeaderWaitsInTheStoreWhileOtherQueuesGoOn() throws Exception {
+    String type = "warren.queues.broken.type";
+    WorkerProcess.Spec ofBroken =
+        WorkerProcess.on(broker.uri()).queue("broken").set(type, "quorum");
+    ofBroken.startEmbedded().close();
+    removeMember("broken");
+    broker.restart(); // from now on the queue answers nothing, not even with an error
+
+    try (EmbeddedWorker worker = WorkerProcess.on(broker.uri()).startEmbedded();
+        EmbeddedProducer producer =
+            ProducerProcess.on(broker.uri()).set(type, "quorum").startEmbedded();
+        Warren warren = Warren.connect(broker.uri())) {
+      StoredTasks tasks = warren.stored();
+      TaskId<Integer> waiting = tasks.enqueue(COUNT.with("one").onQueue("broken"));
+      Deadline.await(
+          "the engine knows", Deadline.HEALED, () -> producer.log().contains("no leader"));
+      awaitSuccess(producer, tasks.enqueue(COUNT.with("one")), worker);
+
+      broker.ctl("delete_queue", "broken");
+      try (EmbeddedWorker second = ofBroken.startEmbedded()) {
+        awaitSuccess(producer, waiting, second);
+      }
+    }
+  }
+
+  private static void awaitSuccess(EmbeddedProducer producer, TaskId<?> id, EmbeddedWorker worker) {
+    Deadline.await(
+        worker.name() + " has run " + id,
+        Deadline.HEALED,
+        () ->
+            producer
+                .rest()
+                .get("/api/v1/tasks/" + id)
+                .json()
+                .path("state")
+                .asString("")
+                .equals("SUCCEEDED"));
+  }
+
+  private void removeMember(String queue) {
+    broker.eval("ok = ra:force_delete_server(quorum_queues, {'%2F_" + queue + "', node()})");
+  }
+
+  private void awaitConsumer(EmbeddedWorker worker) {
+    try (PlainAmqp amqp = PlainAmqp.to(broker.uri())) {
+      Deadline.await(
+          worker.name() + " consumes " + LEVEL,
+          Deadline.HEALED,
+          () -> amqp.exists(LEVEL) && amqp.consumers(LEVEL) > 0);
+    }
+  }
+}
