@@ -1,11 +1,19 @@
 package dev.warren.client.result;
 
-import java.util.ArrayList;
+import java.lang.reflect.Method;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -15,14 +23,27 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 public final class OpenHandles {
-  private static final int FEW = 64;
+  /** Among {@link #awaitedQueues}: the run waits for a task whose queue cannot be known. */
+  public static final String ANY_QUEUE = "*";
+
+  /** Packages whose waits may be for a task, beside the application's own. */
+  private static final List<String> WAIT_FOR_TASKS = List.of("dev.warren.", "kotlin");
+
   private static final ThreadLocal<@Nullable OpenHandles> CURRENT = new ThreadLocal<>();
 
-  private record Handle(Future<?> end, Supplier<@Nullable String> queue) {}
+  /** A JVM without a worker need not know where handles come from. */
+  private static volatile boolean runsTasks;
 
-  private final List<Handle> handles = new ArrayList<>(); // guarded by this, as is the next
-  private int pruneAt = FEW;
-  private volatile @Nullable Future<?> stage;
+  private final Thread thread = Thread.currentThread();
+  private final HandleList handles = new HandleList();
+  private volatile @Nullable Future<?> stage; // written by the run, as are the next two
+  private volatile @Nullable Method task;
+  private volatile @Nullable Supplier<Set<String>> ofChild;
+  private volatile boolean isSuspected; // written by the worker's upkeep, as is the next
+  private volatile @Nullable Wait latestWait;
+
+  /** Reading another thread's stack pauses the JVM, so it is read once for each wait. */
+  private record Wait(@Nullable Object blocker, Set<String> methods, boolean isInLibrary) {}
 
   private OpenHandles() {}
 
@@ -30,6 +51,7 @@ public final class OpenHandles {
   public static OpenHandles begin() {
     OpenHandles fresh = new OpenHandles();
     CURRENT.set(fresh);
+    runsTasks = true;
     return fresh;
   }
 
@@ -60,48 +82,140 @@ public final class OpenHandles {
     }
   }
 
+  /**
+   * Notes the method that the calling thread runs. It is not on the stack while its returned future
+   * is awaited.
+   */
+  public static void runs(Method task) {
+    OpenHandles current = CURRENT.get();
+    if (current != null) {
+      current.task = task;
+    }
+  }
+
+  /**
+   * Notes that the calling thread waits for child processes, which say what they wait for in turn.
+   */
+  public static void awaitsChild(Supplier<Set<String>> awaitedQueues) {
+    OpenHandles current = CURRENT.get();
+    if (current != null) {
+      current.ofChild = awaitedQueues;
+    }
+  }
+
   /** Whether the calling thread is a slot of a worker. */
   public static boolean isInSlot() {
     return CURRENT.get() != null;
   }
 
   /**
-   * Adds a handle, if the calling thread is a slot.
+   * Adds a handle that the calling thread has created.
    *
    * @param queue returns the queue of its task without blocking; null while that is unknown
    */
-  public static void add(Future<?> end, Supplier<@Nullable String> queue) {
+  public static void add(CompletableFuture<?> end, Supplier<@Nullable String> queue) {
     OpenHandles current = CURRENT.get();
     if (current != null) {
-      current.add(new Handle(end, queue));
+      current.handles.add(end, queue);
+    } else if (runsTasks) {
+      CallSites.add(end, queue);
     }
-  }
-
-  private synchronized void add(Handle handle) {
-    if (handles.size() >= pruneAt) {
-      handles.removeIf(one -> one.end.isDone());
-      pruneAt = FEW + 2 * handles.size();
-    }
-    handles.add(handle);
   }
 
   /**
-   * Whether one of the oldest unfinished tasks is in one of these queues, or an unseen one may be.
+   * The queues of the tasks that the run waits for. A thread that sleeps, reads a socket, or waits
+   * in a library such as an HTTP client waits for none.
    */
-  public synchronized boolean needsAny(Collection<String> queues) {
-    List<Handle> open = handles.stream().filter(one -> !one.end.isDone()).limit(FEW).toList();
-    if (open.isEmpty()) {
-      Future<?> awaited = stage;
-      return awaited != null && !awaited.isDone();
+  public Set<String> awaitedQueues() {
+    Supplier<Set<String>> child = ofChild;
+    if (child != null) {
+      return child.get();
     }
-    return open.stream()
-        .map(one -> one.queue.get())
-        .anyMatch(queue -> queue != null && queues.contains(queue));
+    Set<String> queues = queuesIfParked();
+    return queues.isEmpty() || isSuspected || !currentWait().isInLibrary ? queues : Set.of();
   }
 
-  /** Lets go of the handles and their results. */
-  public synchronized void clear() {
-    handles.clear();
+  private Set<String> queuesIfParked() {
+    if (LockSupport.getBlocker(thread) == null && thread.getState() != Thread.State.WAITING) {
+      return Set.of();
+    }
+    Future<?> awaited = stage;
+    if (!handles.hasOpen() && awaited != null && !awaited.isDone()) {
+      return Set.of(ANY_QUEUE);
+    }
+    return Stream.concat(Stream.of(handles), CallSites.matching(this::mayWaitFor))
+        .flatMap(HandleList::queues)
+        .collect(Collectors.toSet());
+  }
+
+  private boolean mayWaitFor(CallSites.Site site) {
+    return (isSuspected && site.computesFuture())
+        || site.senders().stream().anyMatch(method -> currentWait().methods.contains(method));
+  }
+
+  private Wait currentWait() {
+    Object blocker = LockSupport.getBlocker(thread);
+    Wait wait = latestWait;
+    if (wait == null || !Objects.equals(wait.blocker, blocker)) {
+      StackTraceElement[] stack = thread.getStackTrace();
+      Set<String> methods = new HashSet<>(CallSites.methodsOf(stack));
+      Method running = task;
+      if (running != null) {
+        methods.add(running.getDeclaringClass().getName() + "." + running.getName());
+      }
+      wait =
+          new Wait(
+              blocker, methods, running != null && isInLibrary(stack, running.getDeclaringClass()));
+      latestWait = wait;
+    }
+    return wait;
+  }
+
+  /** The application is all that shares the first two parts of its package with the task. */
+  private static boolean isInLibrary(StackTraceElement[] stack, Class<?> task) {
+    String application = task.getPackageName().replaceFirst("^([^.]*\\.[^.]*).*", "$1");
+    return Stream.of(stack)
+        .map(StackTraceElement::getClassName)
+        .filter(
+            name ->
+                !name.startsWith("java.")
+                    && !name.startsWith("jdk.internal.misc.")
+                    && !name.startsWith("jdk.internal.vm."))
+        .limit(1)
+        .anyMatch(
+            name ->
+                !name.startsWith(application)
+                    && WAIT_FOR_TASKS.stream().noneMatch(name::startsWith));
+  }
+
+  /**
+   * For a worker that stands still: assumes from now on that the run waits for a task of these
+   * queues, if it may.
+   *
+   * @param since when the worker's oldest run began. Code that has an older handle is a caller of
+   *     the runs, and not their helper
+   * @param evenInLibrary whether a wait in a library counts, too
+   * @return whether it was not assumed before
+   */
+  public boolean suspect(Collection<String> queues, long since, boolean evenInLibrary) {
+    if (isSuspected) {
+      return false;
+    }
+    boolean mayWait =
+        !Collections.disjoint(queuesIfParked(), queues)
+            || (LockSupport.getBlocker(thread) instanceof Future
+                && CallSites.matching(CallSites.Site::computesFuture)
+                    .filter(site -> site.areNewerThan(since))
+                    .flatMap(HandleList::queues)
+                    .anyMatch(queues::contains)
+                && !currentWait().isInLibrary);
+    isSuspected = mayWait && (evenInLibrary || !currentWait().isInLibrary);
+    return isSuspected;
+  }
+
+  /** Lets go of the results that the run has waited for. */
+  public void clear() {
     stage = null;
+    latestWait = null;
   }
 }

@@ -40,6 +40,12 @@ final class ConnectionFailures {
         addresses.equals(
             List.of(
                 new Address(ConnectionFactory.DEFAULT_HOST, ConnectionFactory.DEFAULT_AMQP_PORT)));
+    if (isDefault && System.getProperty("dev.warren.slot") != null) { // set for each child process
+      return "the broker cannot be reached at "
+          + addresses
+          + reason
+          + "; a child process does not inherit the broker's settings. Set SPRING_RABBITMQ_ADDRESSES, and name it in warren.worker.child.environment";
+    }
     return "the broker cannot be reached at "
         + addresses
         + reason

@@ -1,5 +1,7 @@
 package dev.warren.it.harm;
 
+import dev.warren.TaskRef;
+import dev.warren.Warren;
 import dev.warren.worker.Isolation;
 import dev.warren.worker.PoolInitializer;
 import dev.warren.worker.Task;
@@ -272,5 +274,26 @@ public class HarmTasks implements CommandLineRunner {
     System.out.println("famous last words");
     System.out.flush();
     Runtime.getRuntime().halt(9);
+  }
+
+  /** Waits for another task. A child does not get the broker's address from its worker. */
+  @Task("harm.nest")
+  public boolean nest(String uri, String queue) throws InterruptedException {
+    try (Warren warren = Warren.connect(uri)) {
+      return warren.pool(queue).apply(TaskRef.of("harm.pid", Long.class)) != pid();
+    }
+  }
+
+  /** Waits for a task of its own name. */
+  @Task("harm.recurse")
+  public int recurse(String uri, String queue, int depth) throws InterruptedException {
+    try (Warren warren = Warren.connect(uri)) {
+      return depth == 0
+          ? 0
+          : 1
+              + warren
+                  .pool(queue)
+                  .apply(TaskRef.of("harm.recurse", Integer.class), uri, queue, depth - 1);
+    }
   }
 }

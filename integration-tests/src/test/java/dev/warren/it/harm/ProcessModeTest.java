@@ -12,6 +12,7 @@ import dev.warren.WarrenException.TaskFailedException;
 import dev.warren.WorkerPool;
 import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
+import dev.warren.it.kit.EmbeddedWorker;
 import dev.warren.it.kit.PlainAmqp;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.WorkerProcess;
@@ -99,6 +100,37 @@ class ProcessModeTest {
     }
 
     assertThat(pids).hasSizeBetween(1, 2).doesNotContain(worker.pid());
+  }
+
+  @Test
+  void moreTasksThanChildrenWaitForOtherTasksAndAllEnd() throws Exception {
+    List<AsyncResult<Boolean>> all =
+        Stream.generate(
+                () ->
+                    pool.applyAsync(
+                        TaskRef.of("harm.nest", Boolean.class), TestBroker.shared().uri(), QUEUE))
+            .limit(5)
+            .toList();
+
+    for (AsyncResult<Boolean> one : all) {
+      assertThat(one.get(Deadline.HEALED)).isTrue();
+    }
+  }
+
+  @Test
+  void aTaskThatAllChildrenWaitForGoesToAnotherWorker() throws Exception {
+    String uri = TestBroker.shared().uri();
+    AsyncResult<Integer> deep =
+        pool.applyAsync(TaskRef.of("harm.recurse", Integer.class), uri, QUEUE, 2);
+    Deadline.await(
+        "the last task is put off",
+        Deadline.HEALED,
+        () -> worker.log().contains("all children wait"));
+
+    try (EmbeddedWorker other =
+        WorkerProcess.on(uri).queue(QUEUE).running(HarmWorker.class).startEmbedded()) {
+      assertThat(deep.get(Deadline.HEALED)).as(other.name()).isEqualTo(2);
+    }
   }
 
   @Test

@@ -3,6 +3,7 @@ package dev.warren.worker.execute;
 import dev.warren.Shared;
 import dev.warren.WarrenException.ConfigurationException;
 import dev.warren.WarrenException.EncodingException;
+import dev.warren.client.result.OpenHandles;
 import dev.warren.wire.SecretPlaces;
 import dev.warren.wire.SharedValues;
 import dev.warren.wire.codec.PlainValues;
@@ -31,12 +32,9 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Flow;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.JsonNode;
@@ -305,6 +303,7 @@ final class TaskMethod implements TaskHandler {
     if (contextIndex >= 0) {
       values[contextIndex] = context;
     }
+    OpenHandles.runs(method);
     Object value = KotlinResult.unwrap(kotlin == null ? invoke(values) : kotlin.call(bean, values));
     if (value instanceof Future || value instanceof CompletionStage) {
       if (isStored) {
@@ -320,15 +319,7 @@ final class TaskMethod implements TaskHandler {
 
   private @Nullable Object awaited(Future<?> future) throws Throwable {
     try {
-      try {
-        return future.get(1, TimeUnit.MINUTES);
-      } catch (TimeoutException stillOpen) {
-        LoggerFactory.getLogger(TaskMethod.class)
-            .warn(
-                "{} has held its slot for a minute, waiting for the future that it returned. If that needs a stored call from an executor of yours, give that call a worker of its own",
-                this);
-        return future.get();
-      }
+      return future.get();
     } catch (ExecutionException e) {
       throw Objects.requireNonNullElse(e.getCause(), e);
     }

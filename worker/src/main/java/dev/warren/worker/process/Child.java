@@ -6,9 +6,11 @@ import java.io.IOException;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -89,6 +91,12 @@ final class Child {
   }
 
   // --- a task ------------------------------------------------------------------------------------
+
+  /** The queues of the tasks that its own task waits for. */
+  Set<String> awaitedQueues() {
+    ChildAttempt running = attempt;
+    return running == null ? Set.of() : running.awaitedQueues;
+  }
 
   /** Begins an attempt, which {@link #run} continues. */
   synchronized ChildAttempt begin(Consumer<Progress> reports) {
@@ -273,7 +281,15 @@ final class Child {
           running.heard(frame);
         }
       }
-      case PONG -> pinged = false;
+      case PONG -> {
+        pinged = false;
+        if (running != null) {
+          running.awaitedQueues =
+              new String(frame.content(), StandardCharsets.UTF_8)
+                  .lines()
+                  .collect(Collectors.toSet());
+        }
+      }
       case STEP -> {} // its task is being interrupted, and the child is killed
       default ->
           log.warn(

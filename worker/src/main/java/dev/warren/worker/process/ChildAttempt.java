@@ -4,6 +4,7 @@ import dev.warren.Progress;
 import dev.warren.worker.execute.CommitWindow;
 import dev.warren.worker.process.Frame.Type;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -22,6 +23,9 @@ final class ChildAttempt {
   final CommitWindow commit = new CommitWindow();
   private final AtomicBoolean decided = new AtomicBoolean();
   private final Map<Type, CompletableFuture<Frame>> answers = new ConcurrentHashMap<>();
+
+  /** As the child has last reported them. Written by the slot's thread. */
+  volatile Set<String> awaitedQueues = Set.of();
 
   ChildAttempt(Consumer<Progress> reports) {
     this.reports = reports;

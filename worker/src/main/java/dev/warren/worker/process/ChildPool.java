@@ -1,17 +1,22 @@
 package dev.warren.worker.process;
 
+import dev.warren.control.Pace;
+import dev.warren.rabbit.connection.Deadline;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,7 +27,8 @@ import org.slf4j.LoggerFactory;
  * <ol>
  *   <li><b>P1</b> There are never more children than {@link ChildSettings#most}, or than the last
  *       {@link #resize} allows. Children that are starting count. When the limit falls, a child
- *       with a task ends after that task.
+ *       with a task ends after that task. The exception is a spare child for each one that waits
+ *       for another task. It takes only tasks of other names, which are less likely to wait too.
  *   <li><b>P2</b> A child that ends is replaced, whatever the reason for its end.
  *   <li><b>P3</b> A caller that waits for a child gets one, or an exception with the reason why
  *       none can be started.
@@ -33,8 +39,19 @@ import org.slf4j.LoggerFactory;
  */
 final class ChildPool implements AutoCloseable {
 
+  /**
+   * A pool has at most as many spare children as regular ones, but a small one may have so many.
+   */
+  private static final int FEW_SPARE = 3;
+
+  /** How long a spare child outlives its reason, because the next task may wait too. */
+  private static final Duration LINGER = Duration.ofSeconds(10);
+
   private static final Duration CHECK = Duration.ofSeconds(1);
   private static final Logger log = LoggerFactory.getLogger(ChildPool.class);
+
+  /** The children may wait for this very task, which another worker could run. */
+  private final Duration longestBlocked = Pace.of(Duration.ofSeconds(30));
 
   private final ChildSettings settings;
   private final ChildStarter starter;
@@ -47,9 +64,13 @@ final class ChildPool implements AutoCloseable {
   private final Deque<Child> idle = new ArrayDeque<>();
   private final Set<Child> all = new HashSet<>(); // ready ones
   private final Set<Child> leaving = new HashSet<>(); // because the limit has fallen
+  private final Map<Child, String> busy = new HashMap<>(); // with the name of the task
   private final StartFailures failures = new StartFailures();
   private int most;
   private int starting;
+  private Deadline patience = Deadline.NEVER; // from the last task that got a child
+  private int keptSpare;
+  private Deadline spareKept = Deadline.NEVER;
   private boolean closed;
 
   /**
@@ -67,10 +88,14 @@ final class ChildPool implements AutoCloseable {
 
   /** Changes the maximum number of children. Running tasks continue to their end. */
   void resize(int count) {
+    var unused = locked(() -> most = count);
+    retireExcess();
+  }
+
+  private void retireExcess() {
     List<Child> unwanted = new ArrayList<>();
     lock.lock();
     try {
-      most = count;
       while (isOneTooMany() && !idle.isEmpty()) {
         Child child = idle.pollFirst();
         leaving.add(child);
@@ -84,7 +109,43 @@ final class ChildPool implements AutoCloseable {
   }
 
   private boolean isOneTooMany() {
-    return all.size() + starting - leaving.size() > most;
+    int waiting = waitingTasks().size();
+    if (waiting >= keptSpare || spareKept.hasPassed()) {
+      keptSpare = waiting;
+      spareKept = Deadline.in(LINGER);
+    }
+    return all.size() + starting - leaving.size() > most + keptSpare;
+  }
+
+  private List<String> waitingTasks() {
+    return busy.entrySet().stream()
+        .filter(run -> !run.getKey().awaitedQueues().isEmpty())
+        .map(Map.Entry::getValue)
+        .toList();
+  }
+
+  private int limitFor(String task) {
+    if (busy.size() < most) {
+      return most;
+    }
+    List<String> waiting = waitingTasks();
+    return waiting.contains(task)
+        ? most
+        : most + Math.min(waiting.size(), Math.max(most, FEW_SPARE));
+  }
+
+  /**
+   * The queues of the tasks without which no child becomes free for this one; none while a child
+   * works or starts.
+   */
+  Set<String> awaitedQueues(String task) {
+    return locked(
+        () ->
+            starting > 0 || busy.size() < limitFor(task) || waitingTasks().size() < busy.size()
+                ? Set.of()
+                : busy.keySet().stream()
+                    .flatMap(child -> child.awaitedQueues().stream())
+                    .collect(Collectors.toSet()));
   }
 
   /** The process ids of the children that run a task or can take one. */
@@ -111,15 +172,19 @@ final class ChildPool implements AutoCloseable {
    * Takes a child for a task. Blocks until a child is available. The caller must call {@link
    * #release}.
    *
-   * @throws ChildStartException if a start fails while this waits
+   * @throws ChildStartException if a start fails while this waits, or all children go on waiting
+   *     for other tasks
    */
-  Child take() throws InterruptedException, ChildStartException {
+  Child take(String task) throws InterruptedException, ChildStartException {
     lock.lockInterruptibly();
     try {
       int failedBefore = failures.total();
       while (true) {
-        Child child = idle.pollLast(); // the child that was used last is the warmest
+        int limit = limitFor(task);
+        Child child = busy.size() < limit ? idle.pollLast() : null; // the last one is the warmest
         if (child != null && !child.isOver()) {
+          busy.put(child, task);
+          patience = Deadline.in(longestBlocked);
           return child;
         }
         if (child == null) {
@@ -129,7 +194,11 @@ final class ChildPool implements AutoCloseable {
           if (closed) {
             throw new ChildStartException("the worker stops");
           }
-          startOneMore();
+          if (patience.hasPassed() && !awaitedQueues(task).isEmpty()) {
+            throw new ChildStartException(
+                "all children wait for other tasks; give those a worker of their own");
+          }
+          startOneMore(limit);
           changed.await();
         }
       }
@@ -140,6 +209,7 @@ final class ChildPool implements AutoCloseable {
 
   /** Returns a child after its task. The child may have ended, too. */
   void release(Child child) {
+    var unused = locked(() -> busy.keySet().remove(child));
     if (child.isOver()) {
       return; // the pool replaces the child once its end is noticed
     }
@@ -171,8 +241,8 @@ final class ChildPool implements AutoCloseable {
    * Starts a child unless the limit is reached; starting children count. Call it with the lock
    * held.
    */
-  private void startOneMore() {
-    if (!closed && all.size() + starting < most) {
+  private void startOneMore(int limit) {
+    if (!closed && all.size() + starting < limit) {
       starting++;
       starter.startIn(failures.pauseMillis(), this::isReady, this::notReady);
     }
@@ -198,7 +268,7 @@ final class ChildPool implements AutoCloseable {
         return false;
       }
       starting--;
-      startOneMore();
+      startOneMore(most);
       changed.signalAll();
       return true;
     } finally {
@@ -246,7 +316,7 @@ final class ChildPool implements AutoCloseable {
       all.remove(child);
       idle.remove(child);
       leaving.remove(child);
-      startOneMore();
+      startOneMore(most);
       changed.signalAll();
     } finally {
       lock.unlock();
@@ -259,6 +329,7 @@ final class ChildPool implements AutoCloseable {
   private void check() {
     List<Child> now = locked(() -> List.copyOf(all));
     now.forEach(child -> child.check(settings.silence()));
+    retireExcess();
     for (Child child : now) {
       if (retirement.isTooOld(child) && locked(() -> idle.remove(child))) {
         log.info("{} is replaced: it is older than {}", child, settings.maxAge());
@@ -282,18 +353,18 @@ final class ChildPool implements AutoCloseable {
    */
   @Override
   public void close() {
-    List<Child> busy;
+    List<Child> working;
     List<Child> free;
     lock.lock();
     try {
       closed = true;
       free = List.copyOf(idle);
-      busy = all.stream().filter(child -> !idle.contains(child)).toList();
+      working = all.stream().filter(child -> !idle.contains(child)).toList();
       idle.clear();
       changed.signalAll();
     } finally {
       lock.unlock();
     }
-    retirement.endAll(free, busy);
+    retirement.endAll(free, working);
   }
 }

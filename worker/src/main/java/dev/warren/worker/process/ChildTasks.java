@@ -1,5 +1,6 @@
 package dev.warren.worker.process;
 
+import dev.warren.client.result.OpenHandles;
 import dev.warren.rabbit.connection.Threads;
 import dev.warren.telemetry.WarrenTelemetry;
 import dev.warren.wire.TaskMessage;
@@ -11,6 +12,7 @@ import dev.warren.worker.execute.StepLine;
 import dev.warren.worker.execute.TaskLogContext;
 import dev.warren.worker.execute.ThreadExecutor;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -80,6 +82,7 @@ public final class ChildTasks {
   private void run(ParentConnection line, TaskMessage task, boolean isDurable) {
     TaskLogContext.put(task, queue(task));
     descendants.taskBegins();
+    line.onPing(OpenHandles.begin()::awaitedQueues);
     Outcome outcome;
     WarrenTelemetry.Scope trace = telemetry.resume(task);
     try (ProgressReports reports =
@@ -94,6 +97,7 @@ public final class ChildTasks {
                   () -> executor.run(task, () -> false, reports))
               : executor.run(task, () -> false, reports);
     } finally {
+      line.onPing(Set::of);
       trace.close();
       TaskLogContext.clear();
     }

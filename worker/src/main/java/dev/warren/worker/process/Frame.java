@@ -43,7 +43,10 @@ record Frame(Type type, byte[] content) {
     STACKS,
     /** From the child: what its task has logged, as JSON. */
     LINES,
-    /** From the child: the answer to PING. */
+    /**
+     * From the child: the answer to PING, with a line for each queue whose tasks its own task waits
+     * for.
+     */
     PONG,
     /** From the child: a request of its task to the store, as JSON. */
     STEP,

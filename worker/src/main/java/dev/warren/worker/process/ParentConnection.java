@@ -1,11 +1,14 @@
 package dev.warren.worker.process;
 
+import dev.warren.WarrenException;
 import dev.warren.process.ProcessOrders;
 import dev.warren.worker.process.Frame.Type;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +28,7 @@ final class ParentConnection {
   private final ReentrantLock reading = new ReentrantLock();
   private volatile @Nullable Thread taskThread; // the one that runs the tasks
   private volatile UnaryOperator<Frame> log = asked -> Frame.of(Type.LINES);
+  private volatile Supplier<Set<String>> awaitedQueues = Set::of;
   private @Nullable Frame task; // received, but not begun; guarded by the lock
 
   private @Nullable Frame answer; // received, but not taken; guarded by the lock
@@ -52,6 +56,11 @@ final class ParentConnection {
   /** Sets what answers the question LOG. */
   void onLog(UnaryOperator<Frame> answer) {
     log = answer;
+  }
+
+  /** Sets what answers PING. */
+  void onPing(Supplier<Set<String>> answer) {
+    awaitedQueues = answer;
   }
 
   void ready() {
@@ -148,12 +157,21 @@ final class ParentConnection {
     switch (frame.type()) {
       case RUN, RESUME, BATCH -> task = frame;
       case STEPPED -> answer = frame;
-      case PING -> say(Frame.of(Type.PONG));
+      case PING -> say(pong());
       case DUMP -> say(StackFrames.ofThisProcess(taskThread));
       case LOG -> say(log.apply(frame));
       case END -> daemon("warren-child-end", () -> System.exit(0));
       default ->
           throw new IllegalStateException("the worker sent the unexpected frame " + frame.type());
+    }
+  }
+
+  private Frame pong() {
+    try {
+      return new Frame(
+          Type.PONG, String.join("\n", awaitedQueues.get()).getBytes(StandardCharsets.UTF_8));
+    } catch (WarrenException clientIsClosed) {
+      return Frame.of(Type.PONG);
     }
   }
 }

@@ -2,6 +2,7 @@ package dev.warren.worker.process;
 
 import dev.warren.Progress;
 import dev.warren.WarrenException.EncodingException;
+import dev.warren.client.result.OpenHandles;
 import dev.warren.process.OwnProcesses;
 import dev.warren.process.ProcessOrders;
 import dev.warren.rabbit.connection.Deadline;
@@ -170,7 +171,8 @@ public final class ProcessExecutor implements TaskExecutor {
     Child child;
     try {
       run = frames.run(task);
-      child = pool.take();
+      OpenHandles.awaitsChild(() -> pool.awaitedQueues(task.task()));
+      child = pool.take(task.task());
     } catch (EncodingException e) { // a chord's callback nests the results deeper
       TaskError error =
           new TaskError("ArgumentsNotEncodable", String.valueOf(e.getMessage()), null);
@@ -194,6 +196,7 @@ public final class ProcessExecutor implements TaskExecutor {
       BooleanSupplier revoked,
       Consumer<Progress> reports) {
     ChildAttempt attempt = child.begin(reports);
+    OpenHandles.awaitsChild(() -> attempt.awaitedQueues);
     Limit limit = new Limit(child, attempt, task);
     runs.put(Thread.currentThread(), new Run(child, attempt));
     try {

@@ -1,18 +1,19 @@
 package dev.warren.worker.slot;
 
 import dev.warren.client.result.OpenHandles;
+import dev.warren.control.Pace;
 import dev.warren.rabbit.connection.OncePerMinute;
 import dev.warren.worker.execute.SlotNumber;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.BitSet;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.NullMarked;
 import org.slf4j.Logger;
@@ -28,24 +29,24 @@ final class SlotNumbers {
   private static final Duration LONG_WAIT = Duration.ofMinutes(1);
   private static final Logger log = LoggerFactory.getLogger(SlotNumbers.class);
 
+  private final Duration standstill = Pace.of(Duration.ofSeconds(10));
   private final OncePerMinute warnings = new OncePerMinute();
   private final BitSet taken = new BitSet(); // guarded by this, as are all below
   private final Deque<Thread> waiting = new ArrayDeque<>();
   private final Set<Held> runs = new HashSet<>();
   private int slots;
+  private long lastBegin = System.nanoTime();
   private int spare; // so many of the slots stand in for blocked ones
 
   /** The slots of one run. */
   final class Held implements AutoCloseable {
     private final BitSet own = new BitSet(); // guarded by the SlotNumbers
-    private final Thread thread = Thread.currentThread();
     private final OpenHandles handles = OpenHandles.begin();
     private final long since = System.nanoTime();
 
-    /** A thread that sleeps or reads a socket does not count. */
     private boolean waitsForTaskOf(Collection<String> queues) {
-      return (LockSupport.getBlocker(thread) != null || thread.getState() == Thread.State.WAITING)
-          && handles.needsAny(queues);
+      Set<String> awaited = handles.awaitedQueues();
+      return awaited.contains(OpenHandles.ANY_QUEUE) || !Collections.disjoint(awaited, queues);
     }
 
     /** Frees them. A second call does nothing. */
@@ -100,6 +101,7 @@ final class SlotNumbers {
       taken.or(held.own);
     }
     runs.add(held);
+    lastBegin = held.since;
     return held;
   }
 
@@ -120,13 +122,31 @@ final class SlotNumbers {
   int countBlocked(Collection<String> queues, Duration age) {
     Map<Held, Integer> old = new HashMap<>();
     long now = System.nanoTime();
+    Duration still;
     synchronized (this) {
+      still = Duration.ofNanos(taken.cardinality() >= slots ? now - lastBegin : 0);
       runs.stream()
           .filter(run -> now - run.since >= age.toNanos())
           .forEach(run -> old.put(run, run.own.cardinality()));
     }
+    if (still.compareTo(standstill) >= 0) {
+      suspectDeadlock(old.keySet(), queues, still);
+    }
     old.keySet().removeIf(run -> !run.waitsForTaskOf(queues));
     return old.values().stream().mapToInt(Integer::intValue).sum();
+  }
+
+  private void suspectDeadlock(Set<Held> all, Collection<String> queues, Duration still) {
+    long oldest = all.stream().mapToLong(run -> run.since).min().orElse(0);
+    for (Held run : all) {
+      if (!run.waitsForTaskOf(queues)
+          && run.handles.suspect(queues, oldest, still.compareTo(LONG_WAIT) >= 0)
+          && warnings.tryAcquire("deadlock")) {
+        log.warn(
+            "No slot has been free for {} s, and tasks seem to wait for other tasks of this worker; adding spare slots. To get them at once, wait with get or join, and make the call in that method or in a lambda written there",
+            still.toSeconds());
+      }
+    }
   }
 
   private void warnIfFirst(int wanted) {

@@ -50,7 +50,7 @@ class ChildPoolTest {
   void aChildThatIsKilledWhileItStartsIsReplacedForWhoeverWaits() throws Exception {
     ChildPool pool = pool(() -> starts.get() < 4 ? killed() : ready());
 
-    Child child = pool.take();
+    Child child = pool.take("task");
 
     assertThat(child.isOver()).isFalse();
     assertThat(starts).hasValue(4);
@@ -61,7 +61,7 @@ class ChildPoolTest {
   void manyThatAreKilledInARowAreAFailure() {
     ChildPool pool = pool(this::killed);
 
-    assertThatThrownBy(pool::take)
+    assertThatThrownBy(() -> pool.take("task"))
         .isInstanceOf(ChildStartException.class)
         .hasMessageContaining("SIGKILL");
     assertThat(starts).hasValue(5);
@@ -72,7 +72,7 @@ class ChildPoolTest {
   void aStartThatFailsByItselfIsToldToWhoeverWaits() {
     ChildPool pool = pool(this::failing);
 
-    assertThatThrownBy(pool::take)
+    assertThatThrownBy(() -> pool.take("task"))
         .isInstanceOf(ChildStartException.class)
         .hasMessageContaining("exit code 1");
     assertThat(starts).hasValue(1);
@@ -84,7 +84,7 @@ class ChildPoolTest {
 
     for (int i = 0; i < 5; i++) {
       assertThat(pool.isReady()).isTrue();
-      assertThatThrownBy(pool::take).isInstanceOf(ChildStartException.class);
+      assertThatThrownBy(() -> pool.take("task")).isInstanceOf(ChildStartException.class);
     }
 
     assertThat(pool.isReady()).isFalse();
@@ -93,26 +93,26 @@ class ChildPoolTest {
   @Test
   void aChildThatEndsBetweenTasksIsReplaced() throws Exception {
     ChildPool pool = pool(this::ready);
-    Child first = pool.take();
+    Child first = pool.take("task");
     pool.release(first);
 
     processes.get(0).destroyForcibly();
     assertThat(first.awaitOver(Duration.ofSeconds(20))).isTrue();
 
-    assertThat(pool.take().pid()).isEqualTo(processes.get(1).pid());
+    assertThat(pool.take("task").pid()).isEqualTo(processes.get(1).pid());
   }
 
   @Test
   void thereAreAsManyAsWasSaidLastAndNoneWithATaskIsEnded() throws Exception {
     ChildPool pool = pool(this::ready);
     pool.resize(3);
-    List<Child> children = List.of(pool.take(), pool.take(), pool.take());
+    List<Child> children = List.of(pool.take("task"), pool.take("task"), pool.take("task"));
 
     pool.resize(1);
     assertThat(children).noneMatch(Child::isOver);
     children.forEach(pool::release);
 
-    assertThat(pool.take()).isIn(children);
+    assertThat(pool.take("task")).isIn(children);
     assertThat(starts).hasValue(3);
   }
 
