@@ -16,14 +16,14 @@ import org.springframework.stereotype.Component;
  */
 @Component
 class Ledger {
-  static final TaskRef<String> TRANSFER = TaskRef.of("ledger.transfer", String.class);
+  static final TaskRef<String> TRANSFER = TaskRef.of("bank.transfer", String.class);
   static final Signal<Boolean> GO = Signal.of("go", Boolean.class);
 
   /** The release with a bug. The one after it has also renamed a step. */
   static final int BROKEN = 2;
 
-  private static final TaskRef<Integer> CREDIT = TaskRef.of("ledger.credit", Integer.class);
-  private static final TaskRef<Integer> REVERSE = TaskRef.of("ledger.reverse", Integer.class);
+  private static final TaskRef<Integer> CREDIT = TaskRef.of("bank.credit", Integer.class);
+  private static final TaskRef<Integer> REVERSE = TaskRef.of("bank.reverse", Integer.class);
 
   private final JdbcTemplate database;
   private final int release;
@@ -53,7 +53,7 @@ class Ledger {
     return transfer % 5 == 0;
   }
 
-  @Durable(value = "ledger.transfer", backoff = "100ms")
+  @Durable(value = "bank.transfer", backoff = "100ms")
   public String transfer(int number, TaskContext c) {
     c.undoWith("reverse", REVERSE.with(number));
     if (release > BROKEN) {
@@ -72,12 +72,12 @@ class Ledger {
     return "done";
   }
 
-  @Task(value = "ledger.credit", once = true, maxRetries = 20, backoff = "100ms")
+  @Task(value = "bank.credit", once = true, maxRetries = 20, backoff = "100ms")
   public int credit(int number) {
     return book(number, "credit", 50);
   }
 
-  @Task(value = "ledger.reverse", once = true, maxRetries = 20, backoff = "100ms")
+  @Task(value = "bank.reverse", once = true, maxRetries = 20, backoff = "100ms")
   public int reverse(int number) {
     return database.update(
         "insert into entry select transfer, 'reversal', -amount from entry where transfer = ?",

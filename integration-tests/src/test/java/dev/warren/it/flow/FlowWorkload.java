@@ -4,12 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.TaskRef;
 import dev.warren.Warren;
+import dev.warren.it.campaign.SharedStack;
+import dev.warren.it.campaign.Workload;
 import dev.warren.it.kit.AppProcess;
-import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.ProducerProcess;
-import dev.warren.it.kit.TestBroker;
-import dev.warren.it.kit.TestPostgres;
 import dev.warren.it.kit.WorkerProcess;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,27 +16,16 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
+import java.util.Map;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
-import org.springframework.jdbc.core.JdbcTemplate;
-import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.junit.jupiter.api.function.Executable;
 
-/**
- * Ordered keys run under a limit on two engines and three workers, while engines and a worker pause
- * and die, and the broker and the database are killed. {@code -Dwarren.crash.rounds=5} repeats the
- * faults.
- */
-@Tag(Ci.SLOW)
-class FlowCampaignTest {
+/** Ordered keys under a limit: both hold, and nothing stays blocked. */
+public final class FlowWorkload implements Workload {
 
-  private static final int LIMIT = 4;
+  private static final int LIMIT = SharedStack.LIMIT;
   private static final int KEYS = 10;
   private static final int BACKLOG = 300;
   private static final int CROWD_KEYS = 30;
@@ -47,35 +35,35 @@ class FlowCampaignTest {
 
   private static final TaskRef<Object> RUN = TaskRef.of("f.journal", Object.class);
 
-  @AutoClose private final TestPostgres database = TestPostgres.own();
-  @AutoClose private final TestBroker broker = TestBroker.own();
-  private final String url = database.newDatabase();
-  private final JdbcTemplate store =
-      new JdbcTemplate(new DriverManagerDataSource(url, TestPostgres.USER, TestPostgres.PASSWORD));
+  /**
+   * Its connections stay open: a run that has lost its connection may overlap with the next one.
+   */
+  private static final String USER = "flow";
+
+  private final SharedStack stack;
   private final List<AppProcess> processes = new ArrayList<>();
-  private Path journal;
+  private final Path journal;
   private int enqueued;
 
   /** Ordered tasks without a limit, which fill all slots and the queue. */
-  private Path crowdJournal;
+  private final Path crowdJournal;
 
   private int crowd;
 
-  @AfterEach
-  void stopAll() {
+  public FlowWorkload(SharedStack stack, Path folder) throws IOException {
+    this.stack = stack;
+    journal = Files.createFile(folder.resolve("flow"));
+    crowdJournal = Files.createFile(folder.resolve("crowd"));
+  }
+
+  @Override
+  public void close() {
     processes.forEach(AppProcess::close);
   }
 
-  private ProducerProcess.Spec engine() {
-    return ProducerProcess.on(broker.uri())
-        .queue("tasks", 50)
-        .database(url, TestPostgres.USER, TestPostgres.PASSWORD)
-        .set("warren.limits.crm.concurrent", LIMIT);
-  }
-
   private WorkerProcess.Spec worker() {
-    return WorkerProcess.on(broker.uri())
-        .queue("tasks", 50)
+    return WorkerProcess.on(stack.broker.uri(USER, USER))
+        .queue("tasks", SharedStack.MAX_LENGTH)
         .concurrency(3)
         .running(JournalWorker.class);
   }
@@ -83,7 +71,10 @@ class FlowCampaignTest {
   /** It always has a free slot, and the broker gives it up soon after it freezes. */
   private WorkerProcess fragileWorker() {
     return kept(
-        worker().concurrency(LIMIT + 1).set("spring.rabbitmq.requested-heartbeat", "2s").start());
+        worker()
+            .concurrency(LIMIT + 1)
+            .set("spring.rabbitmq.requested-heartbeat", "2s")
+            .startReady());
   }
 
   private <P extends AppProcess> P kept(P process) {
@@ -91,54 +82,64 @@ class FlowCampaignTest {
     return process;
   }
 
-  @Test
-  @Timeout(value = 60, unit = TimeUnit.MINUTES)
-  void theLimitAndTheOrderHoldAndNothingStaysBlocked(@TempDir Path folder) throws Exception {
-    journal = Files.createFile(folder.resolve("journal"));
-    crowdJournal = Files.createFile(folder.resolve("crowd"));
-    ProducerProcess steady = kept(engine().startReady());
+  @Override
+  public void start() {
+    stack.broker.addUser(USER, USER);
     kept(worker().start());
     kept(worker().start());
-    WorkerProcess fragile = fragileWorker();
-    for (int round = 0; round < Integer.getInteger("warren.crash.rounds", 1); round++) {
-      for (String point : List.of("ADMISSION_BEFORE_COMMIT", "ADMISSION_COMMITTED")) {
-        write("fault " + point);
-        ProducerProcess dying = kept(engine().failAt(point, 3).start());
-        Deadline.await(point, Deadline.HEALED, () -> flows() && !dying.isAlive());
-      }
-      ProducerProcess second = kept(engine().startReady());
-      for (ProducerProcess paused : List.of(second, steady)) {
-        whileBusy("engine.pause");
-        pause(paused);
-      }
-      whileBusy("engine.kill");
-      steady.sigstop();
-      Thread.sleep(1000);
-      steady.kill9();
-      whileBusy("only-engine.kill");
-      second.kill9();
-      steady = kept(engine().startReady());
+  }
 
-      whileBusy("worker.freeze");
-      freeze(fragile.awaitReady());
-      whileBusy("worker.kill");
-      fragile.kill9();
-      fragile = fragileWorker();
-      whileBusy("broker.kill");
-      broker.kill9();
-      broker.start();
-      whileBusy("database.kill");
-      database.kill9();
-      database.start();
-      awaitProgress();
+  @Override
+  public Map<String, Executable> faults() {
+    Map<String, Executable> all = new LinkedHashMap<>();
+    for (String point : List.of("ADMISSION_BEFORE_COMMIT", "ADMISSION_COMMITTED")) {
+      all.put(
+          point,
+          () -> {
+            ProducerProcess dying = kept(stack.engines().failAt(point, 3).start());
+            Deadline.await(point, Deadline.HEALED, () -> flows() && !dying.isAlive());
+          });
     }
+    all.put("two-engines.pause-and-kill", this::pauseAndKillEngines);
+    all.put(
+        "flow-worker.freeze-and-kill",
+        () -> {
+          WorkerProcess fragile = fragileWorker();
+          freeze(fragile);
+          beforeFault("flow-worker.kill");
+          fragile.kill9();
+        });
+    return all;
+  }
 
+  private void pauseAndKillEngines() throws IOException, InterruptedException {
+    ProducerProcess second = kept(stack.engines().startReady());
+    for (ProducerProcess paused : List.of(second, stack.engine())) {
+      beforeFault("engine.pause");
+      pause(paused);
+    }
+    beforeFault("engine.kill");
+    stack.engine().sigstop();
+    Thread.sleep(1000);
+    stack.replaceEngine(() -> second);
+    beforeFault("only-engine.kill");
+    stack.replaceEngine(stack.engines()::startReady);
+    Deadline.await(
+        "the crowd has gone",
+        Deadline.HEALED,
+        () -> stack.count("turn where lane_key like 'c%'") == 0);
+  }
+
+  @Override
+  public void check() throws IOException {
     Deadline.awaitAsserted(
         "all tasks have succeeded, and no permit or lane is left",
         Duration.ofMinutes(5),
         () -> {
-          assertThat(count("task where state = 'SUCCEEDED'")).isEqualTo(enqueued + crowd);
-          assertThat(count("turn") + count("lane") + count("turn_request")).isZero();
+          assertThat(stack.count("task where queue = 'tasks' and state = 'SUCCEEDED'"))
+              .isEqualTo(enqueued + crowd);
+          assertThat(stack.count("turn") + stack.count("lane") + stack.count("turn_request"))
+              .isZero();
         });
     System.out.printf(
         "[campaign] %d tasks, %d runs%n",
@@ -164,7 +165,7 @@ class FlowCampaignTest {
   private void pause(ProducerProcess engine) throws IOException, InterruptedException {
     int before = crowd;
     crowd += 8 * CROWD_KEYS;
-    try (Warren warren = Warren.connect(broker.uri())) {
+    try (Warren warren = Warren.connect(stack.broker.uri())) {
       warren
           .stored()
           .enqueueAll(
@@ -191,8 +192,6 @@ class FlowCampaignTest {
    * free slots then receive tasks, which are stale when it wakes.
    */
   private void freeze(WorkerProcess worker) throws IOException {
-    Deadline.await(
-        "the crowd has gone", Deadline.HEALED, () -> count("turn where lane_key like 'c%'") == 0);
     long before = lines(journal, "held");
     Path hold = Files.createFile(journal.resolveSibling("hold"));
     Deadline.await(
@@ -208,8 +207,8 @@ class FlowCampaignTest {
     worker.sigcont();
   }
 
-  /** Returns while tasks run, and notes the fault that follows. */
-  private void whileBusy(String fault) throws IOException {
+  @Override
+  public void beforeFault(String fault) throws IOException {
     awaitProgress();
     write("fault " + fault);
   }
@@ -223,7 +222,7 @@ class FlowCampaignTest {
   /** Tops the backlog up, by a new client, so that no fault makes an outcome unknown. */
   private boolean flows() throws IOException {
     if (enqueued - lines(journal, "end") < BACKLOG / 2) {
-      try (Warren warren = Warren.connect(broker.uri())) {
+      try (Warren warren = Warren.connect(stack.broker.uri())) {
         warren
             .stored()
             .enqueueAll(
@@ -249,9 +248,5 @@ class FlowCampaignTest {
     long before = lines(journal, "end");
     Deadline.await(
         "tasks run", Deadline.HEALED, () -> flows() && lines(journal, "end") > before + 3 * LIMIT);
-  }
-
-  private int count(String rows) {
-    return store.queryForObject("select count(*) from " + rows, Integer.class);
   }
 }

@@ -2,14 +2,10 @@ package dev.warren.it.ledger;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.warren.StoredTasks;
 import dev.warren.TaskId;
-import dev.warren.Warren;
-import dev.warren.it.kit.Ci;
+import dev.warren.it.campaign.SharedStack;
+import dev.warren.it.campaign.Workload;
 import dev.warren.it.kit.Deadline;
-import dev.warren.it.kit.EmbeddedProducer;
-import dev.warren.it.kit.ProducerProcess;
-import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.TestPostgres;
 import dev.warren.it.kit.WorkerProcess;
 import java.sql.Connection;
@@ -20,57 +16,78 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.function.Executable;
 import org.springframework.jdbc.core.JdbcTemplate;
-import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import tools.jackson.databind.JsonNode;
 
 /**
  * Money is conserved under time limits, cancels, a freeze and three releases, one of them broken.
  * {@code -Dwarren.ledger.transfers} sets how many transfers each release begins.
  */
-@Tag(Ci.SLOW)
-class LedgerCampaignTest {
+public final class LedgerWorkload implements Workload {
   private static final int OF_A_RELEASE = Integer.getInteger("warren.ledger.transfers", 12);
 
-  private final String uri = TestBroker.shared().newVirtualHost();
-  private final String url = TestPostgres.shared().newDatabase();
-  private final JdbcTemplate ledger =
-      new JdbcTemplate(new DriverManagerDataSource(url, TestPostgres.USER, TestPostgres.PASSWORD));
+  private static final String QUEUE = "bank";
+
+  private final SharedStack stack;
+  private final String url;
+  private final JdbcTemplate ledger;
   private final List<TaskId<String>> ids = new ArrayList<>();
   private final Set<Integer> cancelled = new HashSet<>();
 
-  @AutoClose
-  private final EmbeddedProducer engine =
-      ProducerProcess.on(uri)
-          .database(TestPostgres.shared().newDatabase(), TestPostgres.USER, TestPostgres.PASSWORD)
-          .startEmbedded();
+  private WorkerProcess worker;
+  private List<Integer> waiting = List.of();
 
-  @AutoClose private final Warren warren = Warren.connect(uri);
-  @AutoClose private WorkerProcess worker;
-  private final StoredTasks tasks = warren.stored();
+  public LedgerWorkload(SharedStack stack) {
+    this.stack = stack;
+    url = stack.database.newDatabase();
+    ledger = SharedStack.jdbc(url);
+  }
 
-  @Test
-  @Timeout(value = 30, unit = TimeUnit.MINUTES)
-  void moneyIsConservedAndAfterTheLastReleaseNothingIsHeld() throws Exception {
+  @Override
+  public void close() {
+    if (worker != null) {
+      worker.close();
+    }
+  }
+
+  @Override
+  public void start() throws SQLException {
     Ledger.createTables(ledger);
     deploy(1);
     aDebitThatCommitsAfterItsTimeLimitIsUndone();
     aCreditThatCommitsAfterTheCancelIsUndone();
-    List<Integer> first = begin();
+  }
+
+  /** Its own faults come with the releases, which {@link #check} deploys. */
+  @Override
+  public Map<String, Executable> faults() {
+    return Map.of();
+  }
+
+  @Override
+  public void beforeFault(String name) {
+    waiting = begin(3);
+  }
+
+  @Override
+  public void afterFault() {
+    waiting.forEach(this::signal);
+  }
+
+  @Override
+  public void check() {
+    List<Integer> first = begin(OF_A_RELEASE);
     worker.sigstop();
     first.stream().filter(number -> number % 4 == 1).forEach(this::cancel);
     first.stream().filter(number -> number % 4 == 2).forEach(this::signal);
     worker.sigcont();
 
     deploy(Ledger.BROKEN);
-    List<Integer> second = begin();
+    List<Integer> second = begin(OF_A_RELEASE);
     first.stream().filter(number -> number % 4 == 3 || number % 4 == 0).forEach(this::signal);
     second.forEach(this::signal);
     second.forEach(this::awaitHeld);
@@ -78,20 +95,19 @@ class LedgerCampaignTest {
     second.stream().filter(number -> number % 4 == 1).forEach(this::cancel);
 
     deploy(Ledger.BROKEN + 1);
-    begin().forEach(this::signal);
-    Deadline.awaitAsserted(
-        "all tasks have finished",
-        Duration.ofMinutes(10),
-        () -> assertThat(get("?q=state:unfinished").path("tasks")).isEmpty());
+    begin(OF_A_RELEASE).forEach(this::signal);
+    stack.awaitFinished(QUEUE);
     for (int number = 0; number < ids.size(); number++) {
-      check(number);
+      checkTransfer(number);
     }
   }
 
   private void aDebitThatCommitsAfterItsTimeLimitIsUndone() throws SQLException {
     int number = ids.size();
     try (Connection slow = slowCommit(number, -50)) {
-      ids.add(tasks.enqueue(Ledger.TRANSFER.with(number).timeLimit(Duration.ofSeconds(3))));
+      ids.add(
+          stack.enqueue(
+              Ledger.TRANSFER.with(number).onQueue(QUEUE).timeLimit(Duration.ofSeconds(3))));
       awaitBlocked(1);
       awaitHeld(number);
       cancel(number);
@@ -104,7 +120,7 @@ class LedgerCampaignTest {
   private void aCreditThatCommitsAfterTheCancelIsUndone() throws SQLException {
     int number = ids.size();
     try (Connection slow = slowCommit(number, 50)) {
-      ids.add(tasks.enqueue(Ledger.TRANSFER.with(number)));
+      ids.add(stack.enqueue(Ledger.TRANSFER.with(number).onQueue(QUEUE)));
       signal(number);
       awaitBlocked(1);
       cancel(number);
@@ -157,31 +173,32 @@ class LedgerCampaignTest {
       worker.kill9();
     }
     worker =
-        WorkerProcess.on(uri)
+        WorkerProcess.on(stack.broker.uri())
+            .queue(QUEUE, SharedStack.MAX_LENGTH)
             .concurrency(4)
             .set("spring.application.version", release)
             .runningOnPostgres(LedgerWorker.class, url)
             .startReady();
   }
 
-  private List<Integer> begin() {
-    List<Integer> numbers = IntStream.range(ids.size(), ids.size() + OF_A_RELEASE).boxed().toList();
-    numbers.forEach(number -> ids.add(tasks.enqueue(Ledger.TRANSFER.with(number))));
+  private List<Integer> begin(int count) {
+    List<Integer> numbers = IntStream.range(ids.size(), ids.size() + count).boxed().toList();
+    numbers.forEach(number -> ids.add(stack.enqueue(Ledger.TRANSFER.with(number).onQueue(QUEUE))));
     Deadline.await("the first debit", Deadline.HEALED, () -> !entries(numbers.get(0)).isEmpty());
     return numbers;
   }
 
   private void signal(int number) {
-    tasks.signal(ids.get(number), Ledger.GO, true);
+    stack.signal(ids.get(number), Ledger.GO, true);
   }
 
   private void cancel(int number) {
     cancelled.add(number);
-    tasks.cancel(ids.get(number));
+    stack.tasks().cancel(ids.get(number));
   }
 
   private JsonNode get(String path) {
-    return engine.rest().get("/api/v1/tasks" + path).json();
+    return stack.engine().rest().get("/api/v1/tasks" + path).json();
   }
 
   private List<String> entries(int number) {
@@ -189,7 +206,7 @@ class LedgerCampaignTest {
         "select what from entry where transfer = ? order by what", String.class, number);
   }
 
-  private void check(int number) {
+  private void checkTransfer(int number) {
     String state =
         cancelled.contains(number) ? "REVOKED" : Ledger.isRefused(number) ? "FAILED" : "SUCCEEDED";
     assertThat(get("/" + ids.get(number)).path("state").asString())
