@@ -57,6 +57,10 @@ final class JdbcTables {
     String vendor = vendor(database);
     if (isEmbedded(database.getURL()) && !database.getURL().startsWith("jdbc:h2:mem:")) {
       warnOfDelayedWrites(connection);
+      if (!database.getURL().matches(".*:(async|retry):.*")) {
+        log.warn(
+            "The interrupt of a cancelled task can close your H2 for the whole application. Begin its URL with jdbc:h2:async: in place of jdbc:h2:file:, which opens the same file");
+      }
     }
     SQLException missing = missing(connection);
     if (missing == null) {

@@ -4,6 +4,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.warren.WarrenException.ConfigurationException;
 import dev.warren.engine.db.PoolCredentials;
 import java.sql.SQLException;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.sql.DataSource;
@@ -34,7 +35,7 @@ final class EngineAddress {
     String url = own.url();
     if (url == null) {
       DataSource source = application.getIfUnique();
-      copy(addressOf(source), pool, settings.schema());
+      copy(addressOf(source), pool, settings);
       if (pool.getJdbcUrl().startsWith(POSTGRESQL)
           && own.username() == null
           && own.password() == null) {
@@ -71,7 +72,8 @@ final class EngineAddress {
     }
   }
 
-  private static void copy(HikariDataSource from, HikariDataSource to, String schema) {
+  private static void copy(HikariDataSource from, HikariDataSource to, EngineSettings settings) {
+    EngineSettings.Address own = settings.datasource();
     String url = from.getJdbcUrl();
     if (url == null) {
       throw unknownAddress(null);
@@ -82,9 +84,14 @@ final class EngineAddress {
           "mem:".equals(h2.group(1))
               ? "jdbc:h2:mem:%s-warren;DB_CLOSE_ON_EXIT=FALSE;DB_CLOSE_DELAY=-1"
                   .formatted(h2.group(2))
-              : "jdbc:h2:file:%s-warren;DB_CLOSE_ON_EXIT=FALSE".formatted(h2.group(2)));
+              : H2StoreFile.url(
+                  h2.group(2),
+                  Objects.toString(h2.group(3), ""),
+                  own.username() == null && own.password() == null
+                      ? from.getPassword()
+                      : own.password()));
     } else if (url.startsWith(POSTGRESQL)) {
-      requireApart(from, schema);
+      requireApart(from, settings.schema());
       to.setJdbcUrl(url);
       to.getDataSourceProperties().putAll(from.getDataSourceProperties());
     } else {

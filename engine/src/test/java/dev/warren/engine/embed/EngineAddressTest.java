@@ -6,14 +6,22 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.util.Credentials;
 import dev.warren.engine.db.PoolCredentials;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.support.StaticListableBeanFactory;
+import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
-/** No pool here is started, so nothing connects. */
+/** Nothing here connects to a server. */
 class EngineAddressTest {
   private static final String SHOP = "jdbc:postgresql://127.0.0.1/shop";
   private static final EngineSettings DEFAULTS = new EngineSettings(null, null, null, null);
@@ -58,6 +66,35 @@ class EngineAddressTest {
         .doesNotContain("MySQL");
     assertThat(pool(DEFAULTS, new DriverManagerDataSource("jdbc:h2:mem:shop")).getJdbcUrl())
         .startsWith("jdbc:h2:mem:shop-warren;");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"async:", "file:async:", "retry:", "split:28:nio:"})
+  void theWayInWhichH2OpensAFileDoesNotMoveTheStore(String access) {
+    assertThat(pool(DEFAULTS, application("jdbc:h2:" + access + "/data/shop", "sa")).getJdbcUrl())
+        .startsWith("jdbc:h2:file:/data/shop-warren;");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", ";CIPHER=AES"})
+  void aNewStoreIsEncryptedLikeItsApplicationAndStaysAsItIs(String atFirst, @TempDir Path folder)
+      throws IOException {
+    int starts = 0;
+    for (String options : List.of(atFirst, ";CIPHER=AES")) {
+      HikariDataSource application = application("jdbc:h2:" + folder + "/shop" + options, "sa");
+      application.setPassword("of-file of-user");
+      try (HikariDataSource store = pool(DEFAULTS, application)) {
+        JdbcTemplate jdbc = new JdbcTemplate(store);
+        jdbc.execute(
+            "create table if not exists note (text varchar); insert into note values ('in the clear')");
+        assertThat(jdbc.queryForList("select * from note")).hasSize(++starts);
+      }
+    }
+
+    assertThat(
+            Files.readString(folder.resolve("shop-warren.mv.db"), StandardCharsets.ISO_8859_1)
+                .contains("in the clear"))
+        .isEqualTo(atFirst.isEmpty());
   }
 
   @Test
