@@ -4,6 +4,9 @@ import dev.warren.WarrenException.ConfigurationException;
 import java.io.File;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.net.URISyntaxException;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -60,7 +63,29 @@ public final class JvmCommand {
    * @throws ConfigurationException if this JVM's own {@code java} is not there
    */
   public static JvmCommand of(String main, List<String> jvmArgs) {
-    return of(main, jvmArgs, System.getProperty("java.class.path"));
+    return of(main, jvmArgs, classPath());
+  }
+
+  /**
+   * The class path of the application. A launcher such as {@code mvn exec:java} has it in a class
+   * loader, and not in the JVM's.
+   */
+  public static String classPath() {
+    String own = System.getProperty("java.class.path");
+    if (!(JvmCommand.class.getClassLoader() instanceof URLClassLoader loader)
+        || loader.getClass().getName().startsWith(BOOT_LOADER)) {
+      return own;
+    }
+    List<String> entries = new ArrayList<>();
+    for (URL url : loader.getURLs()) {
+      try {
+        entries.add(new File(url.toURI()).getPath());
+      } catch (URISyntaxException | IllegalArgumentException noFile) {
+        return own;
+      }
+    }
+    entries.add(own);
+    return String.join(File.pathSeparator, entries);
   }
 
   /** As {@link #of(String, List)}, with another class path. */

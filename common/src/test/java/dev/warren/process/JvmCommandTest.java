@@ -2,8 +2,14 @@ package dev.warren.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.warren.WarrenException;
+import java.io.File;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -22,5 +28,20 @@ class JvmCommandTest {
   @ValueSource(strings = {"-XX:SharedArchiveFile=other.jsa", "-XX:AOTMode=off", "-Xshare:off"})
   void butNotIfItsOwnOptionsSayOtherwise(String option) {
     assertThat(JvmCommand.classArchive(OWN, List.of(option))).isEmpty();
+  }
+
+  @Test
+  void theClassPathOfALaunchersOwnLoaderComesFirst(@TempDir Path application) throws Exception {
+    URL[] entries = {
+      application.toUri().toURL(),
+      JvmCommand.class.getProtectionDomain().getCodeSource().getLocation(),
+      WarrenException.class.getProtectionDomain().getCodeSource().getLocation()
+    };
+    try (URLClassLoader launcher =
+        new URLClassLoader(entries, ClassLoader.getPlatformClassLoader())) {
+      assertThat(launcher.loadClass(JvmCommand.class.getName()).getMethod("classPath").invoke(null))
+          .asString()
+          .startsWith(application + File.pathSeparator);
+    }
   }
 }

@@ -110,7 +110,15 @@ class LocalWarrenTest {
       local.pool().apply(TaskRef.of("pid", Long.class), 0);
       long ofThePool = pool.apply(TaskRef.of("pid", Long.class), 0);
       long ofTheWorker = local.pool().apply(TaskRef.of("apart", Long.class));
+      System.out.println(
+          "option "
+              + pool.apply(TaskRef.of("property", String.class), "logback.configurationFile"));
       System.out.println("children " + ofThePool + " " + ofTheWorker);
+    }
+
+    @Task("property")
+    public String property(String name) {
+      return System.getProperty(name);
     }
   }
 
@@ -202,6 +210,7 @@ class LocalWarrenTest {
           Stream.of(program.awaitLine("children ").split(" ")).map(Long::valueOf).toList();
 
       assertThat(program.awaitExit()).isZero();
+      assertThat(program.lines("option")).containsExactly("quiet-logback.xml");
       assertThat(children).doesNotHaveDuplicates().doesNotContain(program.pid());
       Deadline.await(
           "the children end",

@@ -106,6 +106,7 @@ final class PoolClasses {
     Map<String, String> system = new HashMap<>(pool.orders().systemProperties());
     system.put(ProcessOrders.STARTING, "true");
     if (!usesSpring) {
+      PlainChild.inheritedProperties().forEach(system::putIfAbsent);
       return new PlainChild(classes, List.of(), List.of(), List.of())
           .orders(worker, pool.broker().settings().maxMessageBytes(), system);
     }

@@ -51,7 +51,7 @@ record ChildClassPath(String classPath, @Nullable Path archive) {
    * @param cache the folder that outlives the worker; null for none
    */
   static ChildClassPath of(@Nullable Path cache) {
-    String classPath = System.getProperty("java.class.path");
+    String classPath = JvmCommand.classPath();
     boolean isPlain = !JvmCommand.isBootJar(classPath);
     if (isPlain || cache == null || System.getProperty("loader.path") != null) {
       return new ChildClassPath(classPath, null);
