@@ -8,7 +8,9 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonGenerator;
@@ -81,6 +83,9 @@ public final class Json {
                 ZonedDateTime.class,
                 type -> type.setFormat(JsonFormat.Value.forShape(JsonFormat.Shape.STRING)))
             .addHandler(new DroppedFields())
+            .addModule(
+                new SimpleModule("warren-sets")
+                    .addAbstractTypeMapping(Set.class, LinkedHashSet.class))
             .findAndAddModules()
             .addModules(modules)
             .addModule(new SecretModule())

@@ -118,4 +118,11 @@ class ValueWritingTest {
         .containsOnlyOnce("Customer has no field 'lastName'")
         .doesNotContain("Lovelace", "'obsolete'", "'mail'");
   }
+
+  @Test
+  void aSetIsReadInTheOrderOfItsSender() {
+    Set<String> read = mapper.readerFor(Set.class).readValue("[\"c\", \"a\", \"b\"]");
+
+    assertThat(read).containsExactly("c", "a", "b");
+  }
 }
