@@ -38,6 +38,10 @@ public final class Retention {
   private static final OffsetDateTime BEFORE_ALL = OffsetDateTime.parse("1969-01-01T00:00Z");
   private static final OffsetDateTime AFTER_ALL = OffsetDateTime.parse("9999-12-31T12:00Z");
 
+  /** Of a finished task: later tasks of its key wait until somebody retries or skips it. */
+  static final String STOPS_OTHERS =
+      " (task.flow is not null and task.state <> 'SUCCEEDED' and exists (select 1 from turn u join lane l on l.id = u.lane_id where u.task_id = task.id and l.waiting > 0))";
+
   private final Database database;
   private final AfterCommit afterCommit;
   private final int slice;
@@ -145,7 +149,8 @@ public final class Retention {
     database
         .sql(
             "select id, finished_at, content_bytes + result_bytes as bytes from task"
-                + " where finished_at >= :from and content_bytes + result_bytes > 0"
+                + " where finished_at >= :from and content_bytes + result_bytes > 0 and not"
+                + STOPS_OTHERS
                 + " order by finished_at limit :limit for update skip locked")
         .param("from", emptyBefore)
         .param("limit", limit)
@@ -279,9 +284,10 @@ public final class Retention {
                 """
                 select g.id from task_group g
                 where g.id = any(:ids) and not exists (
-                  select 1 from task t where t.group_id = g.id
-                    and (t.finished_at is null or t.finished_at >= :before))
-                """)
+                  select 1 from task where group_id = g.id
+                    and (finished_at is null or finished_at >= :before or %s))
+                """
+                    .formatted(STOPS_OTHERS))
             .param("before", SqlValues.time(finishedBefore))
             .param("ids", SqlValues.ids(ids))
             .query(UUID.class)
@@ -294,7 +300,8 @@ public final class Retention {
     return removeSlice(
         database
             .sql(
-                "select id from task where finished_at < :before and group_id is null"
+                "select id from task where finished_at < :before and group_id is null and not"
+                    + STOPS_OTHERS
                     + " order by finished_at limit :limit for update skip locked")
             .param("before", SqlValues.time(finishedBefore))
             .param("limit", limit)

@@ -132,8 +132,8 @@ public final class TaskRetention {
     }
     return database
         .sql(
-            "select id from task where finished_at > ? and finished_at <= ? and group_id is null and case%s end order by finished_at limit %d for update skip locked"
-                .formatted(cases, limit))
+            "select id from task where finished_at > ? and finished_at <= ? and group_id is null and case%s end and not%s order by finished_at limit %d for update skip locked"
+                .formatted(cases, Retention.STOPS_OTHERS, limit))
         .params(values)
         .query(UUID.class)
         .list();

@@ -18,6 +18,7 @@ import dev.warren.wire.TaskStatus;
 import dev.warren.wire.Turn;
 import dev.warren.wire.TurnNote;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -342,6 +343,23 @@ public abstract class AdmissionContract extends FlowFixture {
 
     assertThat(admit()).containsExactly(both.get(1));
     assertThat(rounds.skip(failed, clock.instant())).isFalse();
+  }
+
+  @Test
+  void theRetentionKeepsAFailedTaskWhileOthersOfItsStrictKeyWait() {
+    submit(2, "'key':'a','inOrder':'strict'");
+    UUID failed = admit().get(0);
+    fail(failed, null, null);
+    assertThat(admit()).isEmpty();
+    Instant later = clock.instant().plus(Duration.ofDays(30));
+
+    assertThat(store.removeContents(Long.MAX_VALUE, 10).tasks()).isZero();
+    assertThat(store.prune(later, later, 10)).isZero();
+    assertThat(admit()).isEmpty();
+
+    rounds.skip(failed, clock.instant());
+    assertThat(admit()).hasSize(1);
+    assertThat(store.prune(later, later, 10)).isOne();
   }
 
   @Test
