@@ -55,6 +55,19 @@ class ChildRetriesTest {
       return context.apply("child", TaskRef.of(child, String.class).with("a"));
     }
 
+    @Task("reserve")
+    public String reserve(String what) {
+      ledger.add("reserved");
+      return what;
+    }
+
+    @Durable("checkout")
+    public String checkout(TaskContext context) {
+      return context.apply(
+          "both",
+          Workflows.call(Chain.of(TaskRef.of("reserve", String.class).with("a")).then(PAY.with())));
+    }
+
     @Durable("declined")
     public void declined(TaskContext context) {
       context.undoWith("a", PAY.with("a"));
@@ -176,5 +189,18 @@ class ChildRetriesTest {
     isBroken = false;
     tasks.retry(id);
     assertThat(tasks.retryAll(TaskQuery.all().failed()).changed()).isZero();
+  }
+
+  @Test
+  void aResumeRunsOnlyWhatIsLeftOfAChildWorkflow() {
+    TaskId<String> id = runBroken(TaskRef.of("checkout", String.class).with());
+    isBroken = true;
+    probe.resumeHeld();
+    isBroken = false;
+    probe.resumeHeld();
+
+    assertThat(tasks.find(id).orElseThrow().result()).isEqualTo("a");
+    assertThat(ledger).containsExactly("reserved", "a");
+    assertThat(probe.tasks("state:failed -is:retried")).isEmpty();
   }
 }

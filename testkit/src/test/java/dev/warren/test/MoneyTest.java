@@ -3,6 +3,7 @@ package dev.warren.test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.warren.Cron;
 import dev.warren.Signal;
 import dev.warren.StoredTasks;
 import dev.warren.TaskId;
@@ -248,5 +249,19 @@ class MoneyTest {
     probe.signal(id, ITEM, "a");
 
     assertHeld(id, "step 'charge' is no longer asked for");
+  }
+
+  @Test
+  void aRehearsalGivesAScheduledTaskItsTick() {
+    code =
+        c -> {
+          c.step("day " + c.scheduledFor(), () -> ledger.add("closed"));
+          c.awaitSignal("item", ITEM);
+        };
+    tasks.schedules().put("daily", Cron.every(Duration.ofHours(1)), RUN.with());
+    probe.advance(Duration.ofMinutes(61));
+
+    assertThat(ledger).containsExactly("closed");
+    assertThat(probe.rehearse().findings()).isEmpty();
   }
 }

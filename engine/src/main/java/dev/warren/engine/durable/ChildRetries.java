@@ -1,8 +1,11 @@
 package dev.warren.engine.durable;
 
 import dev.warren.engine.accept.Resubmission;
+import dev.warren.engine.task.NewRow;
 import dev.warren.engine.task.StepState.ParentStep;
 import dev.warren.engine.task.StoredTask;
+import dev.warren.engine.task.TaskOptions;
+import dev.warren.engine.task.TaskOrigin;
 import dev.warren.engine.task.TaskState;
 import dev.warren.wire.step.ChildTry;
 import dev.warren.wire.step.PlanFormat;
@@ -31,6 +34,20 @@ record ChildRetries(StepTables tables, Instant now) {
             .findFirst()
             .map(StepRecord::child)
             .orElse(null);
+  }
+
+  /**
+   * Makes a workflow the retry of its previous try, so that it keeps the members that have
+   * succeeded.
+   */
+  static NewRow continuing(@Nullable UUID previous, NewRow child) {
+    TaskOptions options = child.task().options();
+    return previous == null || !child.task().task().equals(PlanFormat.WORKFLOW)
+        ? child
+        : child.with(
+            options
+                .with(draft -> draft.origin = new TaskOrigin(null, null, previous))
+                .tracedBy(options.origin().traceParent()));
   }
 
   /**

@@ -501,9 +501,11 @@ public final class StepMachine {
       boolean claims =
           !PlanFormat.is(row.task().task())
               && (!PlanFormat.is(parent.task()) || parent.steps().parent() != null);
-      tables.add(StepEnds.childOf(parent.id(), call.name(), labelledLike(parent, row), claims));
-      if (failed != null) { // so that no requeue or retry runs the failed one as well
-        tables.retried(retry == null ? failed : retry.id(), id);
+      UUID previous = retry == null ? failed : retry.id();
+      row = ChildRetries.continuing(previous, labelledLike(parent, row));
+      tables.add(StepEnds.childOf(parent.id(), call.name(), row, claims));
+      if (previous != null) { // so that no requeue or retry runs the failed one as well
+        tables.retried(previous, id);
       }
       step = new StepRecord(call.name(), call.number(), Kind.CHILD, null, null, id, now, null);
     } catch (IllegalArgumentException e) {
@@ -518,13 +520,7 @@ public final class StepMachine {
   private static NewRow labelledLike(StoredTask parent, NewRow row) {
     SortedMap<String, String> labels = new TreeMap<>(parent.options().labels());
     labels.putAll(row.task().options().labels());
-    return new NewRow(
-        row.task().with(row.task().options().with(draft -> draft.labels = labels)),
-        row.args(),
-        row.kwargs(),
-        row.publishAt(),
-        row.accepted(),
-        row.idempotency());
+    return row.with(row.task().options().with(draft -> draft.labels = labels));
   }
 
   /** Reads a call with what it inherits: the parent's queue, headers and trace. */

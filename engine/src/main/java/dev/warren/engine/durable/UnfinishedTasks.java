@@ -7,11 +7,14 @@ import dev.warren.engine.search.TaskQuery.Place;
 import dev.warren.engine.search.TaskWalk;
 import dev.warren.engine.task.Content;
 import dev.warren.engine.task.DurableState;
+import dev.warren.engine.task.ExactJson;
+import dev.warren.engine.task.ScheduledTick;
 import dev.warren.engine.task.StepState;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskRows;
 import dev.warren.engine.task.TaskState;
 import dev.warren.schedule.Hash;
+import dev.warren.wire.WireFormat;
 import dev.warren.wire.step.PlanFormat;
 import dev.warren.wire.step.StepAnswer;
 import dev.warren.wire.step.StepAnswer.Verdict;
@@ -30,6 +33,8 @@ import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Shows the unfinished tasks and their steps to a rehearsal. It only reads. Thread-safe; blocks,
@@ -110,7 +115,7 @@ public final class UnfinishedTasks {
               task.id(),
               task.task(),
               arguments.getOrDefault(task.id(), ""),
-              task.options().headers(),
+              headers(task),
               durable.application(),
               task.isHeld() || task.state() == TaskState.RETRYING,
               its == null ? null : Hash.of(task.task() + durable.code() + its + signals).hex(),
@@ -127,6 +132,18 @@ public final class UnfinishedTasks {
       }
     }
     return new Unfinished(calls, next == null ? null : next.submittedAt() + " " + next.id());
+  }
+
+  /** With those of its tick, as a run gets them. */
+  private static @Nullable String headers(StoredTask task) {
+    String own = task.options().headers();
+    ScheduledTick tick = task.options().origin().scheduled();
+    return tick == null
+        ? own
+        : ExactJson.write(
+            ((ObjectNode) ExactJson.read(own == null ? "{}" : own))
+                .put(WireFormat.SCHEDULE, tick.schedule())
+                .put(WireFormat.SCHEDULED_FOR, tick.tick().toString()));
   }
 
   private Map<UUID, String> arguments(List<UUID> ids) {

@@ -47,4 +47,8 @@ public record NewRow(
   public Content content() {
     return new Content(args, kwargs);
   }
+
+  public NewRow with(TaskOptions options) {
+    return new NewRow(task.with(options), args, kwargs, publishAt, accepted, idempotency);
+  }
 }
