@@ -119,7 +119,7 @@ class BoundTest {
   private boolean submit(WorkerPool pool) throws Exception {
     try {
       AsyncResult<String> task = pool.applyAsync(task("t" + accepted.size()));
-      task.acceptance().get(); // the publish timeout bounds it
+      task.acceptance().get(Deadline.HEALED.toSeconds(), TimeUnit.SECONDS);
 
       accepted.add(task);
       return true;
