@@ -240,12 +240,21 @@ public interface StoredTasks {
 
   /**
    * Stores the call of a finished task again, and returns the id of the new task. Each call does
-   * so, even for a task that has run again already; {@link #retryAll} leaves those out.
+   * so, even for a task that has run again already; {@link #retryUnlessRetried} and {@link
+   * #retryAll} leave those out.
    *
    * @throws WarrenException.NoSuchTaskException if no task has this id
    * @throws WarrenException.TaskRefusedException if it has not finished, or its arguments are gone
    */
   <R> TaskId<R> retry(TaskId<R> id);
+
+  /**
+   * As {@link #retry}, but returns empty if the task has run again already, alone or with its
+   * parent. Of any number of such calls, also at the same time, one stores a task.
+   */
+  default <R> Optional<TaskId<R>> retryUnlessRetried(TaskId<R> id) {
+    throw unsupported("retryUnlessRetried");
+  }
 
   /**
    * Gives a signal to a durable task. Blocks until the engine has committed it, and is no part of
@@ -254,8 +263,8 @@ public interface StoredTasks {
    *
    * @param value not null, and at most 256 KiB as JSON
    * @throws WarrenException.NoSuchTaskException if no task has this id
-   * @throws WarrenException.TaskRefusedException if the task has finished, or has got 10,000
-   *     signals
+   * @throws WarrenException.TaskRefusedException if the task has finished, has got 10,000 signals,
+   *     or waits for a value of another shape
    * @throws WarrenException.OutcomeUnknownException if no engine has answered
    */
   default <T> void signal(TaskId<?> id, Signal<T> signal, T value) {

@@ -1,6 +1,6 @@
 // Flow control of one task: its options, why it waits for its turn, and what lets its key go on.
 import { html, nothing } from "../lib/lit-html.js";
-import { Problem, get, optional, post } from "../api.js";
+import { Problem, post } from "../api.js";
 import { ask } from "./dialogs.js";
 import { count, number, quoted, time, word } from "./format.js";
 
@@ -71,20 +71,16 @@ const WARNING_HOLDS = 60_000;
 const warned = new Map();
 
 /**
- * Refuses the first try to run a task again that has done so already.
+ * Explains that a task has run again already. The next try within a minute repeats it.
  *
  * @param {string} id
+ * @param {string} retriedAs
  */
-async function warnOfEarlierRetry(id) {
-  if (Date.now() - (warned.get(id) ?? 0) < WARNING_HOLDS) return warned.delete(id);
-  const found = await optional(get("tasks", { q: `id:${id} is:retried` }));
-  if (!found?.tasks.length) return;
-  const earlier = (await optional(get(["tasks", id, "related"])))?.retries[0];
+function earlierRetry(id, retriedAs) {
   const advice = "Confirm again to repeat it all the same.";
   warned.set(id, Date.now());
-  throw Object.assign(new Error(`It has run again already. ${advice}`), {
-    words: html`It has run again already, ${earlier
-      ? html`as <a href=${`#/tasks/${earlier.id}`}>another task</a> (${word(earlier.state)})` : "alone or with its parent"}. ${advice}`,
+  return Object.assign(new Error(`It has run again already. ${advice}`), {
+    words: html`It has run again already, as <a href=${`#/tasks/${retriedAs}`}>another task</a>. ${advice}`,
   });
 }
 
@@ -95,10 +91,12 @@ async function warnOfEarlierRetry(id) {
  * @param {string} [body] other arguments
  */
 export async function retry(id, body) {
-  await warnOfEarlierRetry(id);
+  const isConfirmed = Date.now() - (warned.get(id) ?? 0) < WARNING_HOLDS;
+  warned.delete(id);
   try {
-    return await post(["tasks", id, "retry"], body);
+    return await post(["tasks", id, "retry"], body, { parameters: isConfirmed ? {} : { unlessRetried: true } });
   } catch (e) {
+    if (e instanceof Problem && e.type === "already-retried") throw earlierRetry(id, e.body.retriedAs);
     const holder = e instanceof Problem && e.type === "duplicate" && /[0-9a-f-]{36}/.exec(e.message)?.[0];
     if (!holder) throw e;
     throw Object.assign(e, {

@@ -189,6 +189,11 @@ public final class TransactionalTasks extends ForwardingTasks {
   }
 
   @Override
+  public <R> Optional<TaskId<R>> retryUnlessRetried(TaskId<R> id) {
+    return super.retryUnlessRetried(committed(id));
+  }
+
+  @Override
   public <T> void signal(TaskId<?> id, Signal<T> signal, T value) {
     super.signal(committed(id), signal, value);
   }

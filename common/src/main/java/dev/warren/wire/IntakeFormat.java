@@ -74,6 +74,8 @@ public final class IntakeFormat {
     CANCEL,
     /** Stores the call of task {@code id} again, {@code as} another id. */
     RETRY,
+    /** As RETRY, unless it has run again already: whether it was {@code retried} now. */
+    RETRY_UNLESS_RETRIED,
     /**
      * Gives task {@code id} the signal {@code name} with a {@code value}, once for each {@code
      * key}.

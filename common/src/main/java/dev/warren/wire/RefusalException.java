@@ -23,7 +23,12 @@ public final class RefusalException extends WarrenException {
     SCHEDULE_NOT_FOUND,
     NOT_DECLARED,
     MANAGED_BY_CODE,
-    PRECONDITION_FAILED
+    PRECONDITION_FAILED,
+    INVALID_SIGNAL,
+    NOT_TERMINAL,
+    PART_OF_GROUP,
+    ARGUMENTS_REMOVED,
+    ALREADY_RETRIED
   }
 
   private final Refusal refusal;

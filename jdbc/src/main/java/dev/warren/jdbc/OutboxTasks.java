@@ -180,6 +180,12 @@ final class OutboxTasks extends ForwardingTasks {
   }
 
   @Override
+  public <R> Optional<TaskId<R>> retryUnlessRetried(TaskId<R> id) {
+    outbox.deliver(committedRows(id));
+    return super.retryUnlessRetried(id);
+  }
+
+  @Override
   public <T> void signal(TaskId<?> id, Signal<T> signal, T value) {
     outbox.deliver(committedRows(id));
     super.signal(id, signal, value);

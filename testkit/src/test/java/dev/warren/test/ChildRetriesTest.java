@@ -203,4 +203,17 @@ class ChildRetriesTest {
     assertThat(ledger).containsExactly("reserved", "a");
     assertThat(probe.tasks("state:failed -is:retried")).isEmpty();
   }
+
+  @Test
+  void aChildWhoseParentHasRunAgainCountsAsRetried() {
+    TaskId<String> id = runBroken(ORDER.with("pay"));
+    TaskId<?> child = probe.tasks("task:pay").get(0).id();
+    tasks.fail(id, true);
+
+    assertThat(tasks.retryUnlessRetried(id)).isPresent();
+    assertThat(tasks.retryUnlessRetried(id)).isEmpty();
+    assertThat(tasks.retryUnlessRetried(child)).isEmpty();
+    probe.drain();
+    assertThat(ledger).containsExactly("a");
+  }
 }

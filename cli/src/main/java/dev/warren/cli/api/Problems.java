@@ -12,7 +12,17 @@ final class Problems {
   private Problems() {}
 
   static CliException of(int status, String body) {
-    return new CliException(exitCode(status), SafeText.line(explanation(status, body)));
+    try {
+      JsonNode problem = JsonText.parse(body);
+      return new CliException(
+          exitCode(status),
+          SafeText.line(explanation(status, problem)),
+          problem.path("type").asString(""));
+    } catch (JacksonException e) {
+      return new CliException(
+          exitCode(status),
+          "the server answered with HTTP status " + status + "; is --url a Warren producer?");
+    }
   }
 
   private static int exitCode(int status) {
@@ -25,24 +35,19 @@ final class Problems {
     };
   }
 
-  private static String explanation(int status, String body) {
-    try {
-      JsonNode problem = JsonText.parse(body);
-      if (status == 404 && !problem.has("title")) {
-        return "the server answered with HTTP status 404; does an engine with its console run at --url?";
-      }
-      String title = problem.path("title").asString("HTTP status " + status);
-      String detail =
-          problem
-              .path("detail")
-              .asString("")
-              .replace("GET /api/v1/limits ", "warren limit list ")
-              .replace("GET /api/v1/keys?stopped=true ", "warren limit keys --stopped ")
-              .replace("PUT /api/v1/limits/", "warren limit set ");
-      String text = detail.isEmpty() ? title : title + ": " + detail;
-      return status == 401 ? text + ". Set WARREN_TOKEN to an API key" : text;
-    } catch (JacksonException e) {
-      return "the server answered with HTTP status " + status + "; is --url a Warren producer?";
+  private static String explanation(int status, JsonNode problem) {
+    if (status == 404 && !problem.has("title")) {
+      return "the server answered with HTTP status 404; does an engine with its console run at --url?";
     }
+    String title = problem.path("title").asString("HTTP status " + status);
+    String detail =
+        problem
+            .path("detail")
+            .asString("")
+            .replace("GET /api/v1/limits ", "warren limit list ")
+            .replace("GET /api/v1/keys?stopped=true ", "warren limit keys --stopped ")
+            .replace("PUT /api/v1/limits/", "warren limit set ");
+    String text = detail.isEmpty() ? title : title + ": " + detail;
+    return status == 401 ? text + ". Set WARREN_TOKEN to an API key" : text;
   }
 }

@@ -20,6 +20,10 @@ final class Confirmation {
       description = "Do not ask")
   private boolean yes;
 
+  boolean isGiven() {
+    return yes;
+  }
+
   /**
    * Asks the user.
    *

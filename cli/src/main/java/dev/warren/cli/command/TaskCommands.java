@@ -6,6 +6,7 @@ import dev.warren.cli.api.Body;
 import dev.warren.cli.exit.CliException;
 import dev.warren.cli.exit.ExitCode;
 import dev.warren.cli.output.Column;
+import dev.warren.cli.output.Terminal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -276,6 +277,9 @@ public final class TaskCommands {
         description = "Of a durable task: run this step and all later ones again")
     private @Nullable String from;
 
+    @Option(names = "--again", description = "Also if it has run again already")
+    private boolean again;
+
     @Option(names = "--queue", paramLabel = "QUEUE", description = "Run it in another queue")
     private @Nullable String queue;
 
@@ -291,11 +295,30 @@ public final class TaskCommands {
       return ids.each(
           this,
           task -> {
-            EarlierRetry.of(api(), task)
-                .or(() -> EarlierRetry.withParent(api(), task))
-                .ifPresent(fact -> confirmation.askOrWarn(this, fact, "Run it once more?"));
-            return api().submit(task + "/retry", Body.json(body), Duration.ZERO);
+            EarlierRetry.withParent(api(), task)
+                .ifPresent(fact -> confirmation.askOrWarn(this, fact, "Run it all the same?"));
+            return retry(task + "/retry", body);
           });
+    }
+
+    private Answer retry(String path, String body) {
+      try {
+        return api()
+            .submit(
+                path + (again || confirmation.isGiven() ? "" : "?unlessRetried=true"),
+                Body.json(body),
+                Duration.ZERO);
+      } catch (CliException e) {
+        if (!e.isProblem("already-retried")) {
+          throw e;
+        }
+        if (!Terminal.canAsk()) {
+          throw new CliException(
+              e.exitCode(), e.getMessage() + ". To repeat it all the same, add --again");
+        }
+        confirmation.require(this, e.getMessage() + ". Run it once more?");
+        return api().submit(path, Body.json(body), Duration.ZERO);
+      }
     }
   }
 

@@ -6,6 +6,7 @@ public final class CliException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   private final int exitCode;
+  private final String problem;
 
   /**
    * Creates the exception.
@@ -14,8 +15,19 @@ public final class CliException extends RuntimeException {
    * @param message the cause and the remedy, for the user
    */
   public CliException(int exitCode, String message) {
+    this(exitCode, message, "");
+  }
+
+  /** As above, with the {@code type} of the producer's problem document. */
+  public CliException(int exitCode, String message, String problem) {
     super(message);
     this.exitCode = exitCode;
+    this.problem = problem;
+  }
+
+  /** Returns whether the producer has answered with this problem, such as {@code queue-full}. */
+  public boolean isProblem(String name) {
+    return problem.endsWith(":" + name);
   }
 
   /** Returns the exit code. */

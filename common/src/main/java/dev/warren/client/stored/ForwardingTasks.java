@@ -144,6 +144,11 @@ public abstract class ForwardingTasks implements StoredTasks {
   }
 
   @Override
+  public <R> Optional<TaskId<R>> retryUnlessRetried(TaskId<R> id) {
+    return others().retryUnlessRetried(id);
+  }
+
+  @Override
   public <T> void signal(TaskId<?> id, Signal<T> signal, T value) {
     others().signal(id, signal, value);
   }

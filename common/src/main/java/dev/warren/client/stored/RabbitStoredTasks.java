@@ -298,11 +298,23 @@ public final class RabbitStoredTasks implements StoredTasks, Intake, AutoCloseab
 
   @Override
   public <R> TaskId<R> retry(TaskId<R> id) {
+    return retry(Operation.RETRY, id).orElseThrow();
+  }
+
+  @Override
+  public <R> Optional<TaskId<R>> retryUnlessRetried(TaskId<R> id) {
+    return retry(Operation.RETRY_UNLESS_RETRIED, id);
+  }
+
+  private <R> Optional<TaskId<R>> retry(Operation operation, TaskId<R> id) {
     SendGuard.announce("retries a task");
     UUID next =
         TaskIds.at(System.currentTimeMillis(), 7); // a request that is sent twice adds one task
     try {
-      ask(Operation.RETRY, Map.of("id", id.toString(), "as", next.toString()));
+      JsonNode answer = ask(operation, Map.of("id", id.toString(), "as", next.toString()));
+      return answer.path("retried").asBoolean(true)
+          ? Optional.of(id.withUuid(next))
+          : Optional.empty();
     } catch (EngineUnavailableException e) {
       throw new OutcomeUnknownException(
           "task %s may have been retried or not; look up task %s before you retry it again"
@@ -310,7 +322,6 @@ public final class RabbitStoredTasks implements StoredTasks, Intake, AutoCloseab
           next.toString(),
           e);
     }
-    return id.withUuid(next);
   }
 
   @Override

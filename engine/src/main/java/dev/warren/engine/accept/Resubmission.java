@@ -6,6 +6,7 @@ import dev.warren.engine.task.NewRow;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskOptions;
 import dev.warren.engine.task.TaskOrigin;
+import dev.warren.wire.RefusalException;
 import java.time.Instant;
 import java.util.UUID;
 
@@ -26,6 +27,13 @@ public final class Resubmission {
   /** Why a call does not run again. */
   public static String duplicateOf(UUID holder) {
     return "task %s holds its unique key; wait for that task, or cancel it".formatted(holder);
+  }
+
+  public static RefusalException argumentsRemoved(UUID task) {
+    return new RefusalException(
+            RefusalException.Refusal.ARGUMENTS_REMOVED,
+            "the arguments of this task are removed (warren.producer.max-finished-bytes); submit it anew")
+        .with("id", task);
   }
 
   /** The options of a task that runs again now. */

@@ -106,7 +106,7 @@ public final class StoredSubmissions implements Submissions, AutoCloseable {
   }
 
   @Override
-  public CompletableFuture<@Nullable Submitted> again(
+  public CompletableFuture<Submitted> again(
       StoredTask finished, @Nullable Idempotency idempotency) {
     TaskOptions options = Resubmission.options(finished).tracedBy(trace.get());
     return store
@@ -114,7 +114,7 @@ public final class StoredSubmissions implements Submissions, AutoCloseable {
         .thenCompose(
             content -> {
               if (content.isEmpty()) {
-                return CompletableFuture.completedFuture(null);
+                throw Resubmission.argumentsRemoved(finished.id());
               }
               requireOpen();
               return begin(

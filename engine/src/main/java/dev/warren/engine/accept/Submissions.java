@@ -34,11 +34,10 @@ public interface Submissions {
       NewTask task, @Nullable Idempotency idempotency, Consumer<UUID> created);
 
   /**
-   * Submits the call of a finished task again, as a new task. As {@link #submit}; null if the
-   * arguments have been removed.
+   * Submits the call of a finished task again, as a new task. As {@link #submit}; also fails with
+   * {@link Resubmission#argumentsRemoved}.
    */
-  CompletableFuture<@Nullable Submitted> again(
-      StoredTask finished, @Nullable Idempotency idempotency);
+  CompletableFuture<Submitted> again(StoredTask finished, @Nullable Idempotency idempotency);
 
   /** Whether an earlier request had this key. */
   default CompletableFuture<Boolean> knows(Idempotency request) {

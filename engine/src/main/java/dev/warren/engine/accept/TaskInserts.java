@@ -240,7 +240,7 @@ public final class TaskInserts {
   }
 
   /** Whether an earlier request had this key. */
-  boolean knows(Idempotency request) {
+  public boolean knows(Idempotency request) {
     return database.read(
         () ->
             !database

@@ -2,22 +2,16 @@ package dev.warren.engine.durable;
 
 import dev.warren.WarrenException.BrokerUnavailableException;
 import dev.warren.engine.FailPoint;
-import dev.warren.engine.accept.Resubmission;
-import dev.warren.engine.accept.Submitted;
-import dev.warren.engine.accept.TaskInserts.Earlier;
 import dev.warren.engine.db.DatabaseTime;
 import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.engine.durable.StepMachine.Signalled;
 import dev.warren.engine.result.ResultUpdates;
-import dev.warren.engine.task.Content;
+import dev.warren.engine.search.QueryStore;
 import dev.warren.engine.task.ExactJson;
-import dev.warren.engine.task.Idempotency;
-import dev.warren.engine.task.NewRow;
-import dev.warren.engine.task.NotAcceptedException;
-import dev.warren.engine.task.StoreIds;
+import dev.warren.engine.task.StepState;
 import dev.warren.engine.task.StoredTask;
-import dev.warren.engine.task.TaskCapacity;
 import dev.warren.engine.worker.WorkerRegistry;
+import dev.warren.wire.RefusalException;
 import dev.warren.wire.step.StepAnswer;
 import dev.warren.wire.step.StepRecord;
 import dev.warren.wire.step.StepRequest;
@@ -27,10 +21,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Commits what runs and callers ask of durable tasks. Thread-safe; blocks for the database. */
 public final class DurableTasks {
@@ -39,7 +33,7 @@ public final class DurableTasks {
   private final StepStore store;
   private final ResultUpdates results;
   private final StepMachine.CallRules calls;
-  private final TaskCapacity capacity;
+  private final QueryStore tasks;
 
   private final WorkerRegistry workers;
   private final Clock clock;
@@ -48,13 +42,13 @@ public final class DurableTasks {
       StepStore store,
       ResultUpdates results,
       StepMachine.CallRules calls,
-      TaskCapacity capacity,
+      QueryStore tasks,
       WorkerRegistry workers,
       Clock clock) {
     this.store = store;
     this.results = results;
     this.calls = calls;
-    this.capacity = capacity;
+    this.tasks = tasks;
     this.workers = workers;
     this.clock = clock;
   }
@@ -107,8 +101,14 @@ public final class DurableTasks {
         .isPresent();
   }
 
-  /** As {@link StepMachine#signal}. */
-  public Signalled signal(UUID task, UUID key, String name, String value) {
+  /**
+   * As {@link StepMachine#signal}, for a sender that waits for the answer.
+   *
+   * @param sent the value before the engine has encrypted it
+   * @throws RefusalException if it does not fit the task's wait
+   */
+  public Signalled signal(UUID task, UUID key, String name, String value, JsonNode sent) {
+    tasks.find(task).ifPresent(receiver -> requireFitting(receiver, name, sent));
     Instant now = now();
     return committed(
         store.write(
@@ -117,39 +117,31 @@ public final class DurableTasks {
                 new StepMachine(tables, calls, now).signal(store.own(task), key, name, value)));
   }
 
+  /**
+   * A task with {@code @Durable} that waits for the signal knows its shape. Any other sets a wrong
+   * one aside.
+   */
+  private static void requireFitting(StoredTask task, String name, JsonNode value) {
+    StepState.Wait wait = task.waitsFor();
+    String schema =
+        wait == null || wait.signals() == null || !task.steps().durable().holdsFailures()
+            ? null
+            : wait.signals().get(name);
+    if (schema == null) {
+      return;
+    }
+    JsonNode shape = JsonMapper.shared().readTree(schema);
+    String misfit = SignalShape.misfit(shape, value);
+    if (misfit != null) {
+      throw new RefusalException(RefusalException.Refusal.INVALID_SIGNAL, misfit)
+          .with("id", task.id())
+          .with("schema", shape);
+    }
+  }
+
   /** Returns the task that has taken a unique key last. */
   public Optional<UUID> holder(String task, String key) {
     return store.holder(task, key);
-  }
-
-  /**
-   * Stores the call of a finished task again, with its steps before one.
-   *
-   * @throws IllegalArgumentException if it has no such step
-   * @throws NotAcceptedException if the store is full, or the key is another request's
-   */
-  public Submitted retry(
-      StoredTask earlier, Content content, String from, @Nullable Idempotency key) {
-    capacity.require(1);
-    Instant now = now();
-    NewRow call = Resubmission.row(StoreIds.next(now.toEpochMilli()), earlier, content, now);
-    NewRow row = new NewRow(call.task(), call.args(), call.kwargs(), call.publishAt(), true, key);
-    Earlier first = committed(store.retry(earlier, row, from)).orElse(null);
-    if (first == null) {
-
-      return new Submitted(row.task(), false);
-    }
-    if (first.fingerprint().equals(Earlier.DUPLICATE)) {
-      throw new NotAcceptedException(
-          NotAcceptedException.Reason.DUPLICATE, Resubmission.duplicateOf(first.id()));
-    }
-    StoredTask task = first.task();
-    if (key == null || task == null || !first.fingerprint().equals(key.fingerprint())) {
-      throw new NotAcceptedException(
-          NotAcceptedException.Reason.IDEMPOTENCY_MISMATCH,
-          "this Idempotency-Key was used with another request");
-    }
-    return new Submitted(task, true);
   }
 
   /** Takes a task that the engine runs itself to its next wait, or to its end. */

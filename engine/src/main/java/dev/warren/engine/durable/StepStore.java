@@ -2,9 +2,9 @@ package dev.warren.engine.durable;
 
 import dev.warren.engine.FailPoint;
 import dev.warren.engine.accept.TaskInserts;
-import dev.warren.engine.accept.TaskInserts.Earlier;
 import dev.warren.engine.db.Database;
 import dev.warren.engine.db.SqlValues;
+import dev.warren.engine.request.FieldErrors;
 import dev.warren.engine.task.AfterCommit;
 import dev.warren.engine.task.Identity;
 import dev.warren.engine.task.NewRow;
@@ -13,6 +13,7 @@ import dev.warren.engine.task.StepState;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskReads;
 import dev.warren.engine.task.TaskRows;
+import dev.warren.wire.RefusalException;
 import dev.warren.wire.step.PlanFormat;
 import dev.warren.wire.step.StepRecord;
 import java.time.Instant;
@@ -138,28 +139,29 @@ public final class StepStore implements Relatives {
         });
   }
 
+  TaskInserts inserts() {
+    return new TaskInserts(database, after, this);
+  }
+
   /**
-   * Adds the retry of a task, which has the steps before one.
+   * Gives a retry that this transaction has added the steps before one, in place of those of a
+   * plain retry.
    *
-   * @return the task of an earlier request with the same idempotency key, if there is one
-   * @throws IllegalArgumentException if the task has no such step
+   * @throws RefusalException if the task has no such step
    */
-  public Optional<Earlier> retry(StoredTask earlier, NewRow retry, String from) {
+  void keepStepsBefore(StoredTask earlier, NewRow retry, String from) {
     Instant now = retry.task().submittedAt();
-    return write(
-        now,
-        rows -> {
-          Earlier first = new TaskInserts(database, after, this).addNow(List.of(retry)).get(0);
-          if (first == null) {
-            TaskRows.removeSteps(database, List.of(retry.task().id())); // those of a plain retry
-            database
-                .sql("delete from task_output where task_id = ?")
-                .param(retry.task().id())
-                .update();
-            new StepEnds(rows, now).inheritBefore(earlier, retry, from);
-          }
-          return Optional.ofNullable(first);
-        });
+    TaskRows.removeSteps(database, List.of(retry.task().id()));
+    database.sql("delete from task_output where task_id = ?").param(retry.task().id()).update();
+    StepRows rows = rows(now);
+    try {
+      new StepEnds(rows, now).inheritBefore(earlier, retry, from);
+    } catch (IllegalArgumentException e) {
+      FieldErrors errors = new FieldErrors();
+      errors.add("/from", String.valueOf(e.getMessage()));
+      throw errors.problem();
+    }
+    rows.flush();
   }
 
   /**

@@ -1,19 +1,17 @@
 package dev.warren.engine.intake;
 
 import dev.warren.WarrenException.BrokerUnavailableException;
-import dev.warren.engine.accept.Resubmission;
-import dev.warren.engine.db.DatabaseTime;
 import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.engine.dispatch.EngineLease;
 import dev.warren.engine.durable.DurableTasks;
 import dev.warren.engine.durable.Repairs;
+import dev.warren.engine.durable.Retries;
 import dev.warren.engine.durable.StepMachine;
 import dev.warren.engine.durable.UnfinishedTasks;
 import dev.warren.engine.result.Cancellations;
 import dev.warren.engine.retention.BlobOwners;
 import dev.warren.engine.search.QueryStore;
-import dev.warren.engine.task.Content;
-import dev.warren.engine.task.NewRow;
+import dev.warren.engine.task.ExactJson;
 import dev.warren.engine.task.NotAcceptedException;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskCapacity;
@@ -32,7 +30,6 @@ import dev.warren.wire.step.StepRequestReader;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -69,7 +66,7 @@ final class ClientRequests {
   /** What the requests act on. */
   record Parts(
       QueryStore store,
-      IntakeRows rows,
+      Retries retries,
       Cancellations cancellations,
       TaskCapacity capacity,
       StatusReports reports,
@@ -264,11 +261,14 @@ final class ClientRequests {
                   .cancellations
                   .cancel(id(request.body.path("id")))
                   .map(done -> cancelled(to, done));
-          case RETRY ->
+          case RETRY, RETRY_UNLESS_RETRIED ->
               parts
                   .store
                   .find(id(request.body.path("id")))
-                  .map(task -> retry(to, task, id(request.body.path("as"))));
+                  .map(
+                      task ->
+                          retry(
+                              to, task, id(request.body.path("as")), operation != Operation.RETRY));
         };
     if (value.isPresent()) {
       answers.answer(to, value.get());
@@ -349,12 +349,14 @@ final class ClientRequests {
   }
 
   private Optional<Object> signal(Recipient by, JsonNode request) {
+    String value = request.path("value").asString("");
     StepMachine.Signalled outcome =
         durable.signal(
             id(request.path("id")),
             id(request.path("key")),
             request.path("name").asString(""),
-            request.path("value").asString(""));
+            value,
+            value.isEmpty() ? MissingNode.getInstance() : ExactJson.read(value));
     if (outcome == StepMachine.Signalled.NO_SUCH_TASK) {
       return Optional.empty();
     }
@@ -368,34 +370,23 @@ final class ClientRequests {
     return Optional.of(Map.of());
   }
 
-  private Object retry(Recipient by, StoredTask task, UUID as) {
+  private Object retry(Recipient by, StoredTask task, UUID as, boolean unlessRetried) {
     if (task.wasRefused()) { // its queue may have got a worker a moment ago
       helpers.rules.discover(task.queue(), new HashSet<>());
     }
-    Repairs.Obstacle obstacle = repairs.againstRetry(task, false);
-    if (obstacle != null) {
-      throw new IllegalArgumentException(obstacle.detail());
+    try {
+      if (!parts
+          .retries
+          .store(task, new Retries.Request(as, null, null, null, unlessRetried))
+          .repeated()) {
+        audit.changed(by, "task.retry", task.id(), "task " + as);
+      }
+      return Map.of("retried", true);
+    } catch (RefusalException e) {
+      if (e.refusal() != RefusalException.Refusal.ALREADY_RETRIED) {
+        throw e;
+      }
+      return Map.of("retried", false);
     }
-    Content content =
-        parts
-            .store
-            .content(task.id())
-            .orElseThrow(
-                () ->
-                    new IllegalArgumentException(
-                        "its arguments are removed (warren.producer.max-finished-bytes)"));
-    parts.capacity.require(1);
-    Instant now = DatabaseTime.micros(clock.instant());
-    NewRow row = Resubmission.row(as, task, content, now);
-    IntakeRows.Known known =
-        parts.rows.add(List.of(new IntakeRows.Arrival(row, null, null)), now).get(as);
-    if (known != null && known.duplicateOf() != null) {
-      throw new IllegalArgumentException(Resubmission.duplicateOf(known.duplicateOf()));
-    }
-    if (known == null) {
-      audit.changed(by, "task.retry", task.id(), "task " + as);
-    }
-
-    return Map.of();
   }
 }

@@ -9,6 +9,7 @@ import dev.warren.engine.ProducerProperties;
 import dev.warren.engine.TaskProperties;
 import dev.warren.engine.accept.AsyncSubmissionStore;
 import dev.warren.engine.accept.CallerTrace;
+import dev.warren.engine.accept.ChangedRetry;
 import dev.warren.engine.accept.FirstPublish;
 import dev.warren.engine.accept.StoredSubmissions;
 import dev.warren.engine.accept.TaskInserts;
@@ -29,6 +30,7 @@ import dev.warren.engine.durable.DurableTasks;
 import dev.warren.engine.durable.PlanSender;
 import dev.warren.engine.durable.RepairLoop;
 import dev.warren.engine.durable.Repairs;
+import dev.warren.engine.durable.Retries;
 import dev.warren.engine.history.TaskCounts;
 import dev.warren.engine.result.OtherEngines;
 import dev.warren.engine.result.ReplyRecorder;
@@ -89,6 +91,8 @@ import org.springframework.context.annotation.Import;
   PublishedMarker.class,
   DurableTasks.class,
   Repairs.class,
+  Retries.class,
+  ChangedRetry.class,
   BulkOperations.class,
   ResultQueue.class,
   OtherEngines.class,

@@ -15,6 +15,7 @@ import dev.warren.TaskCall;
 import dev.warren.TaskId;
 import dev.warren.TaskRef;
 import dev.warren.TaskValue;
+import dev.warren.WarrenException.TaskRefusedException;
 import dev.warren.it.durable.DurableWork.Code;
 import dev.warren.it.durable.DurableWork.Declined;
 import dev.warren.it.kit.Deadline;
@@ -517,7 +518,11 @@ abstract class LongTasksContract extends DurableContract {
     assertThat(producer.rest().post(path, Map.of("by", "ops", "amount", "12,50")).body())
         .contains("/amount must be of type integer");
 
-    tasks.signal(id, Signal.of(APPROVED.name(), String.class), "yes");
+    Signal<String> wrong = Signal.of(APPROVED.name(), String.class);
+    assertThatThrownBy(() -> tasks.signal(id, wrong, "yes"))
+        .isInstanceOf(TaskRefusedException.class)
+        .hasMessageContaining("must be of type object");
+    tasks.enqueue(wrong.to(id, "yes"));
     Deadline.await(
         "it is set aside",
         Deadline.TASK,

@@ -139,6 +139,9 @@ enum Operation {
                 ? Trial.id(trial.post(call.path() + "/retry", Map.of()))
                 : trial.site.tasks.retry(call.id());
         trial.accepted(retry);
+        if (trial.site.tasks.retryUnlessRetried(call.id()).isPresent()) {
+          trial.broken("a task that has run again is left alone", "%s", call);
+        }
       } catch (TaskRefusedException e) {
         if (call.closedBy != Call.NEVER
             && !trial.isCancelling()

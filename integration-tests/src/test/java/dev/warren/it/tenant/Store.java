@@ -82,6 +82,11 @@ class Store {
     return steps.awaitSignal("second", NOTE);
   }
 
+  @Task(value = "store.notify", key = "address", maxRetries = 1, backoff = "1ms")
+  public String notify(String address) {
+    return mail(address);
+  }
+
   @Task(value = "store.invoice", once = true)
   public String invoice(String contract) {
     return contract.strip();

@@ -21,6 +21,7 @@ import dev.warren.TaskRef;
 import dev.warren.TaskStatus.Wait;
 import dev.warren.Warren;
 import dev.warren.cli.Main;
+import dev.warren.cli.exit.ExitCode;
 import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.EmbeddedProducer;
@@ -47,6 +48,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AutoClose;
@@ -203,15 +206,38 @@ class TenantDrillsTest {
 
     assertThat(bulk("retry", "label.drill:letters state:failed").path("done").asInt()).isZero();
     assertThat(EFFECTS).containsOnlyOnce("mail first", "mail second", "mail third");
-    Result warned = run("task", "retry", first.toString());
-    assertThat(warned.err).contains("has run again already", retry, "SUCCEEDED");
-    assertThat(warned.exitCode).as("a script goes on").isZero();
+    Result refused = run("task", "retry", first.toString());
+    assertThat(refused.err).contains("has run again already", retry, "SUCCEEDED", "--again");
+    assertThat(refused.exitCode).isEqualTo(ExitCode.REFUSED);
+    assertThat(EFFECTS).containsOnlyOnce("mail first");
+    assertThat(run("task", "retry", "--again", first.toString()).exitCode).isZero();
+    awaitCount("label.drill:letters state:succeeded", 4);
   }
 
   @Test
-  void theCorrectedDeadLetterOfAStoredTaskBecomesItsRetry() {
+  void ofManyWhoRetryATaskUnlessItIsRetriedOneDoes() {
+    UNREACHABLE.add("race");
+    TaskId<?> failed = tasks.enqueue(MAIL.with("race").label("drill", "race"));
+    awaitFound("label.drill:race state:failed", failed);
+    String path = "/api/v1/tasks/" + failed + "/retry?unlessRetried=true";
+    Supplier<Boolean> inJava = () -> tasks.retryUnlessRetried(failed).isPresent();
+    Supplier<Boolean> overRest = () -> producer.rest().post(path, Map.of()).status() == 202;
+
+    List<CompletableFuture<Boolean>> all =
+        Stream.of(inJava, overRest, inJava, overRest)
+            .map(door -> CompletableFuture.supplyAsync(door, work -> new Thread(work).start()))
+            .toList();
+
+    assertThat(all.stream().map(CompletableFuture::join)).containsOnlyOnce(true);
+    assertThat(producer.rest().post(path, Map.of()).problem()).isEqualTo("already-retried");
+    awaitCount("label.drill:race", 2);
+  }
+
+  @Test
+  void theCorrectedDeadLetterOfAStoredTaskBecomesItsRetryUnderItsNewKey() {
     UNREACHABLE.add("typo");
-    TaskId<?> failed = tasks.enqueue(MAIL.with("typo").label("drill", "typo"));
+    TaskId<?> failed =
+        tasks.enqueue(TaskRef.of("store.notify", String.class).with("typo").label("drill", "typo"));
     awaitFound("label.drill:typo state:failed", failed);
 
     producer
@@ -220,7 +246,7 @@ class TenantDrillsTest {
             "/api/v1/dead-letters/tasks/" + letterOf(failed) + "/requeue",
             Map.of("args", List.of("right")));
 
-    awaitCount("label.drill:typo args.0:right state:succeeded", 1);
+    awaitCount("label.drill:typo args.0:right key:right state:succeeded", 1);
     awaitFound("label.drill:typo is:retried", failed);
   }
 

@@ -1,10 +1,10 @@
 package dev.warren.producer.deadletter;
 
+import dev.warren.engine.accept.EditedCall;
 import dev.warren.engine.accept.NewTask;
 import dev.warren.engine.accept.TaskReader;
 import dev.warren.engine.request.FieldErrors;
 import dev.warren.engine.request.RequestBinder;
-import dev.warren.producer.task.EditedCall;
 import dev.warren.wire.SecretCalls;
 import dev.warren.wire.TaskIds;
 import dev.warren.wire.TaskMessage;

@@ -1,13 +1,9 @@
 package dev.warren.producer.deadletter;
 
-import dev.warren.engine.accept.Resubmission;
 import dev.warren.engine.bulk.BulkOperations;
-import dev.warren.engine.db.DatabaseTime;
 import dev.warren.engine.db.StoreUnavailableException;
+import dev.warren.engine.durable.Retries;
 import dev.warren.engine.search.QueryStore;
-import dev.warren.engine.task.Content;
-import dev.warren.engine.task.NewRow;
-import dev.warren.engine.task.StoreIds;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskState;
 import dev.warren.rabbit.deadletter.DeadLetter;
@@ -16,8 +12,6 @@ import dev.warren.wire.TaskMessage;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.codec.WireMessage;
 import dev.warren.wire.step.Life;
-import java.time.Clock;
-import java.time.Instant;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
@@ -26,13 +20,15 @@ import java.util.TreeMap;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The dead letters of stored tasks that have finished. Such a task runs again only as its retry, so
  * it does so once, and the store has the outcome. Thread-safe; blocks for the database.
  */
 @Component
-record StoredLetters(QueryStore store, BulkOperations operations, WireFormat wire, Clock clock) {
+record StoredLetters(
+    QueryStore store, BulkOperations operations, Retries retries, WireFormat wire) {
 
   /** What the requeue of a dead letter has to do with its message. */
   enum Fate {
@@ -67,7 +63,7 @@ record StoredLetters(QueryStore store, BulkOperations operations, WireFormat wir
       return new Verdict(Fate.OUTDATED, "succeeded");
     }
     String skipped =
-        operations.retryOnce(task, (earlier, content) -> again(earlier, content, changed));
+        operations.retryOnce(task, (earlier, content) -> retries.row(earlier, request(changed)));
     if (skipped == null) {
       return new Verdict(Fate.RETRIED, "");
     }
@@ -93,18 +89,16 @@ record StoredLetters(QueryStore store, BulkOperations operations, WireFormat wir
         .orElse(null);
   }
 
-  private NewRow again(StoredTask earlier, Content content, @Nullable WireMessage changed) {
-    Instant now = DatabaseTime.micros(clock.instant());
-    UUID id = StoreIds.next(now.toEpochMilli());
-    if (changed == null) {
-      return Resubmission.row(id, earlier, content, now);
+  private Retries.Request request(@Nullable WireMessage changed) {
+    ObjectNode change = null;
+    if (changed != null) {
+      TaskMessage call = Objects.requireNonNull(wire.readTask(changed).value());
+      change =
+          wire.mapper()
+              .valueToTree(
+                  Map.of("task", call.task(), "args", call.args(), "kwargs", call.kwargs()));
     }
-    TaskMessage call = Objects.requireNonNull(wire.readTask(changed).value());
-    return NewRow.due(
-        StoredTask.submitted(
-            id, call.task(), earlier.queue(), Resubmission.options(earlier), now, null),
-        wire.mapper().writeValueAsString(call.args()),
-        wire.mapper().writeValueAsString(call.kwargs()));
+    return new Retries.Request(null, change, null, null, true);
   }
 
   /** One requeue of many messages. Not thread-safe. */

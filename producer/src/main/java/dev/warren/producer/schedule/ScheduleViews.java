@@ -1,5 +1,6 @@
 package dev.warren.producer.schedule;
 
+import dev.warren.engine.accept.EditedCall;
 import dev.warren.engine.request.FieldErrors;
 import dev.warren.engine.schedule.ScheduleHealth;
 import dev.warren.engine.schedule.ScheduleStore;
@@ -10,7 +11,6 @@ import dev.warren.engine.schedule.StoredSchedule;
 import dev.warren.engine.schedule.StoredSchedule.Status;
 import dev.warren.engine.search.KnownSecrets;
 import dev.warren.producer.security.Scope;
-import dev.warren.producer.task.EditedCall;
 import dev.warren.wire.RefusalException.Refusal;
 import dev.warren.wire.codec.Secrets;
 import java.security.Principal;

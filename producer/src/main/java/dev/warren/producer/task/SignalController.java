@@ -2,8 +2,6 @@ package dev.warren.producer.task;
 
 import dev.warren.engine.durable.DurableTasks;
 import dev.warren.engine.durable.StepMachine;
-import dev.warren.engine.task.StepState;
-import dev.warren.engine.task.StoredTask;
 import dev.warren.producer.audit.AuditNote;
 import dev.warren.producer.audit.Audited;
 import dev.warren.producer.web.BasePath;
@@ -134,35 +132,16 @@ final class SignalController {
     return give(receiver, name, request);
   }
 
-  /**
-   * A task with {@code @Durable} that waits for the signal knows its shape. Any other sets a wrong
-   * one aside.
-   */
-  private void requireFitting(UUID id, String name, JsonNode value) {
-    StoredTask task = tasks.find(id);
-    StepState.Wait wait = task.waitsFor();
-    String schema =
-        wait == null || wait.signals() == null || !task.steps().durable().holdsFailures()
-            ? null
-            : wait.signals().get(name);
-    String misfit = schema == null ? null : SignalShape.misfit(json.readTree(schema), value);
-    if (misfit != null) {
-      throw new ProblemException(Problem.INVALID_SIGNAL, misfit)
-          .with("id", id)
-          .with("schema", json.readTree(schema));
-    }
-  }
-
   private ResponseEntity<SignalView> give(UUID task, String name, HttpServletRequest request) {
     IdempotencyKey given = IdempotencyKey.of(request);
     UUID key = given == null ? UUID.randomUUID() : Hash.uuid(task, name + "\n" + given.key());
     StepMachine.Signalled outcome;
     try (InflightBytes.Share memory = inflight.open()) {
       JsonNode sent = StrictJson.read(body.read(request, memory));
-      requireFitting(task, name, sent);
+      tasks.find(task); // it may still be in the intake
       JsonNode value = payloads.cipher(key.toString()).value(sent);
       String text = new String(json.writeValueAsBytes(value), StandardCharsets.UTF_8);
-      outcome = readLimiter.call(() -> durable.signal(task, key, name, text));
+      outcome = readLimiter.call(() -> durable.signal(task, key, name, text, sent));
     } catch (IllegalArgumentException e) {
       throw Parameters.invalid(String.valueOf(e.getMessage()));
     }

@@ -1,6 +1,7 @@
 package dev.warren.producer.task;
 
 import dev.warren.engine.ProducerProperties;
+import dev.warren.engine.accept.Resubmission;
 import dev.warren.engine.result.TaskWatch;
 import dev.warren.engine.search.KnownSecrets;
 import dev.warren.engine.search.QueryStore;
@@ -97,7 +98,7 @@ final class TaskController {
         .call(() -> store.content(known.id()))
         .map(content -> secrets.hide(known, content))
         .map(content -> new ArgumentsView(content.args(), content.kwargs()))
-        .orElseThrow(() -> RetryController.argumentsRemoved(task));
+        .orElseThrow(() -> Resubmission.argumentsRemoved(task));
   }
 
   /** The executions of a task, oldest first. */

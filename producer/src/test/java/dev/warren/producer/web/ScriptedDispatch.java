@@ -93,7 +93,7 @@ public final class ScriptedDispatch implements Submissions, Cancellations {
   }
 
   @Override
-  public CompletableFuture<@Nullable Submitted> again(
+  public CompletableFuture<Submitted> again(
       StoredTask finished, @Nullable Idempotency idempotency) {
     sent.add(new Sent(null, finished.id(), idempotency));
     return answer(StoreIds.next(Tasks.NOON.toEpochMilli()), "demo.sleep", null)

@@ -235,6 +235,13 @@ final class ProbeTasks extends ForwardingTasks implements Intake {
   }
 
   @Override
+  public <R> Optional<TaskId<R>> retryUnlessRetried(TaskId<R> id) {
+    Optional<TaskId<R>> next = super.retryUnlessRetried(id);
+    rig.submitted();
+    return next;
+  }
+
+  @Override
   public <T> void signal(TaskId<?> id, Signal<T> signal, T value) {
     super.signal(id, signal, value);
     rig.submitted();

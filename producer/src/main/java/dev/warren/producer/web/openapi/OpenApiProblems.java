@@ -115,6 +115,7 @@ final class OpenApiProblems {
               Problem.NOT_TERMINAL,
               Problem.PART_OF_GROUP,
               Problem.DUPLICATE,
+              Problem.ALREADY_RETRIED,
               Problem.ARGUMENTS_REMOVED),
           new Rule(".*/(queues|dead-letters|task-names|why).*", Problem.BROKER_UNAVAILABLE),
           new Rule("GET .*/arguments", Problem.ARGUMENTS_REMOVED),

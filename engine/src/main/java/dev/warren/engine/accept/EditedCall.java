@@ -1,4 +1,4 @@
-package dev.warren.producer.task;
+package dev.warren.engine.accept;
 
 import dev.warren.engine.request.FieldErrors;
 import dev.warren.wire.SecretPlaces;

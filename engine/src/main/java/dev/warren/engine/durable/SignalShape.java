@@ -1,4 +1,4 @@
-package dev.warren.producer.task;
+package dev.warren.engine.durable;
 
 import dev.warren.wire.codec.Envelope;
 import dev.warren.wire.codec.Secrets;

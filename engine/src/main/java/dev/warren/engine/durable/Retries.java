@@ -1,0 +1,179 @@
+package dev.warren.engine.durable;
+
+import dev.warren.engine.accept.ChangedRetry;
+import dev.warren.engine.accept.NewTask;
+import dev.warren.engine.accept.Resubmission;
+import dev.warren.engine.accept.Submitted;
+import dev.warren.engine.accept.TaskInserts;
+import dev.warren.engine.accept.TaskInserts.Earlier;
+import dev.warren.engine.db.Database;
+import dev.warren.engine.db.DatabaseTime;
+import dev.warren.engine.search.QueryStore;
+import dev.warren.engine.task.Content;
+import dev.warren.engine.task.Idempotency;
+import dev.warren.engine.task.Identity;
+import dev.warren.engine.task.NewRow;
+import dev.warren.engine.task.NotAcceptedException;
+import dev.warren.engine.task.NotAcceptedException.Reason;
+import dev.warren.engine.task.StepState.ParentStep;
+import dev.warren.engine.task.StoreIds;
+import dev.warren.engine.task.StoredTask;
+import dev.warren.engine.task.TaskCapacity;
+import dev.warren.engine.task.TaskState;
+import dev.warren.wire.RefusalException;
+import dev.warren.wire.RefusalException.Refusal;
+import dev.warren.wire.WireFormat;
+import dev.warren.wire.step.PlanFormat;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Runs one finished task again, as a new task, for REST, Java and dead letters. Thread-safe; blocks
+ * for the database. A {@link RefusalException} says why a task does not run again.
+ */
+@NullMarked
+public record Retries(
+    Database database,
+    QueryStore store,
+    StepStore steps,
+    Repairs repairs,
+    ChangedRetry changes,
+    TaskCapacity capacity,
+    WireFormat wire,
+    Clock clock) {
+
+  /**
+   * How a task is to run again.
+   *
+   * @param id of the new task, so that a request that arrives twice adds one; null for any
+   * @param change the members that replace those of the call, as {@link ChangedRetry} reads them
+   * @param from the first step that runs again; null keeps those that a plain retry keeps
+   * @param unlessRetried whether to refuse a task that has run again, alone or with its parent
+   */
+  public record Request(
+      @Nullable UUID id,
+      @Nullable JsonNode change,
+      @Nullable String from,
+      @Nullable Idempotency key,
+      boolean unlessRetried) {}
+
+  /** Throws if a task cannot run again. A changed call is judged when it is read. */
+  public void requireRetryable(StoredTask earlier, Request request) {
+    Repairs.Obstacle obstacle = repairs.againstRetry(earlier, request.from != null);
+    if (obstacle == null) {
+      return;
+    }
+    if (!obstacle.reason().equals(Repairs.Obstacle.REFUSED)) {
+      throw earlier.part() != null
+          ? new RefusalException(Refusal.PART_OF_GROUP, obstacle.detail())
+              .with("group", earlier.part().group())
+          : new RefusalException(Refusal.NOT_TERMINAL, obstacle.detail())
+              .with("state", earlier.state());
+    }
+    if (request.change == null) {
+      throw new RefusalException(Refusal.INVALID_TASK, obstacle.detail());
+    }
+  }
+
+  /**
+   * Stores the retry, which the outbox publishes.
+   *
+   * @throws NotAcceptedException if the store is full, another task holds the unique key, or the
+   *     idempotency key is another request's
+   */
+  public Submitted store(StoredTask earlier, Request request) {
+    requireRetryable(earlier, request);
+    NewRow row = row(earlier, request);
+    capacity.require(1);
+    Earlier first = database.<@Nullable Earlier>write(() -> insert(earlier, row, request));
+    if (first == null) {
+      return new Submitted(row.task(), false);
+    }
+    if (first.isDuplicate()) {
+      throw new NotAcceptedException(Reason.DUPLICATE, Resubmission.duplicateOf(first.id()));
+    }
+    StoredTask task = first.task();
+    if (task == null
+        || (request.key != null && !first.fingerprint().equals(request.key.fingerprint()))) {
+      throw new NotAcceptedException(
+          Reason.IDEMPOTENCY_MISMATCH, "this Idempotency-Key was used with another request");
+    }
+    return new Submitted(task, true);
+  }
+
+  /** Returns the new task, without storing it. */
+  public NewRow row(StoredTask earlier, Request request) {
+    Instant now = DatabaseTime.micros(clock.instant());
+    UUID id = Objects.requireNonNullElseGet(request.id, () -> StoreIds.next(now.toEpochMilli()));
+    NewRow row;
+    if (request.change == null) {
+      Content content =
+          store
+              .content(earlier.id())
+              .orElseThrow(() -> Resubmission.argumentsRemoved(earlier.id()));
+      row = Resubmission.row(id, earlier, content, now);
+    } else {
+      NewTask call = changes.read(earlier, request.change);
+      row =
+          NewRow.due(
+              StoredTask.submitted(id, call.task(), call.queue(), call.options(), now, null),
+              wire.mapper().writeValueAsString(call.args()),
+              wire.mapper().writeValueAsString(call.kwargs()));
+    }
+    return new NewRow(row.task(), row.args(), row.kwargs(), row.publishAt(), true, request.key);
+  }
+
+  /** Of two requests, the second waits for the lock, and then finds the retry of the first. */
+  private @Nullable Earlier insert(StoredTask earlier, NewRow row, Request request) {
+    database
+        .sql("select id from task where id = ? for update")
+        .param(earlier.id())
+        .query(UUID.class)
+        .list();
+    StoredTask stored = request.id == null ? null : store.find(request.id).orElse(null);
+    if (stored != null) {
+      return new Earlier("", stored.id(), stored, true);
+    }
+    TaskInserts inserts = steps.inserts();
+    if (request.unlessRetried && (request.key == null || !inserts.knows(request.key))) {
+      requireNotRetried(earlier);
+    }
+    Earlier first = inserts.addNow(List.of(row)).get(0);
+    if (first == null && request.from != null) {
+      steps.keepStepsBefore(earlier, row, request.from);
+    }
+    return first;
+  }
+
+  private void requireNotRetried(StoredTask earlier) {
+    for (StoredTask task = earlier; task != null; task = repeatingParent(task)) {
+      UUID retry = new Identity(database).retries(List.of(task.id())).get(task.id());
+      if (retry != null) {
+        throw new RefusalException(
+                Refusal.ALREADY_RETRIED,
+                "it has run again already, %sas task %s, which is %s"
+                    .formatted(
+                        task.id().equals(earlier.id()) ? "" : "with its parent, ",
+                        retry,
+                        store.find(retry).map(one -> one.state().name()).orElse("deleted")))
+            .with("retriedAs", retry);
+      }
+    }
+  }
+
+  /** The retry of a task repeats its children that have not succeeded, but not its undo. */
+  private @Nullable StoredTask repeatingParent(StoredTask child) {
+    ParentStep parent = child.steps().parent();
+    return parent == null
+            || child.state() == TaskState.SUCCEEDED
+            || child.task().equals(PlanFormat.UNDO)
+        ? null
+        : store.find(parent.task()).orElse(null);
+  }
+}
