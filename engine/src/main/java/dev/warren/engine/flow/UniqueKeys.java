@@ -12,10 +12,14 @@ import dev.warren.engine.task.TaskReads;
 import dev.warren.engine.task.TaskRows;
 import dev.warren.engine.task.TaskState;
 import dev.warren.schedule.Hash;
+import dev.warren.wire.step.PlanFormat;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,8 +27,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.cfg.JsonNodeFeature;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -90,9 +96,10 @@ public final class UniqueKeys {
     byKey.forEach(
         (key, calls) -> {
           NewRow newest = calls.get(calls.size() - 1);
-          Holder holder = Objects.requireNonNull(holders.get(key));
-          StoredTask task =
-              tasks.containsKey(holder.id) ? tasks.get(holder.id) : seriesWithoutLane(key, newest);
+          Holder known = Objects.requireNonNull(holders.get(key));
+          Holder holder =
+              tasks.containsKey(known.id) ? known : formerHolder(key, newest, tasks).orElse(known);
+          StoredTask task = tasks.get(holder.id);
           StoredTask first = calls.get(0).task();
           boolean isHeld = task != null && isHeld(task, holder, newest);
           UUID winner = task != null && isHeld ? task.id() : first.id();
@@ -120,25 +127,65 @@ public final class UniqueKeys {
     return new Sifted(List.copyOf(kept.values()), duplicates);
   }
 
-  /** The series of a call as format 3 of the store has it: under its debounce key alone. */
-  private @Nullable StoredTask seriesWithoutLane(UUID key, NewRow call) {
+  /**
+   * Finds the holder of a key under the hashes of earlier releases, and adds its task to the
+   * others. Format 3 has a series under its debounce key alone, and format 4 has all workflows
+   * under one name.
+   */
+  private Optional<Holder> formerHolder(UUID key, NewRow call, Map<UUID, StoredTask> tasks) {
+    Set<UUID> former = new HashSet<>();
+    former.add(hash(call, call.task().task()));
     Flow.Debounce debounce = call.task().options().flow().debounce();
-    return debounce == null
-        ? null
-        : database
-            .sql("select task_id from task_key where hash = ?")
-            .param(hash("debounce", call.task().task(), debounce.key()))
-            .query(UUID.class)
-            .optional()
-            .flatMap(reads::find)
-            .filter(task -> hash(NewRow.due(task, "[]", "{}")).equals(key))
-            .orElse(null);
+    if (debounce != null) {
+      former.add(hash("debounce", call.task().task(), debounce.key()));
+    }
+    former.remove(key);
+    if (former.isEmpty()) {
+      return Optional.empty();
+    }
+    for (Holder holder :
+        database
+            .sql("select * from task_key where hash = any(:keys)")
+            .param("keys", SqlValues.ids(former))
+            .query((row, index) -> holder(row))
+            .list()) {
+      StoredTask task = reads.find(holder.id).orElse(null);
+      String args = reads.content(holder.id).map(Content::args).orElse(call.args());
+      if (task != null && hash(NewRow.due(task, args, "{}")).equals(key)) {
+        tasks.put(task.id(), task);
+        return Optional.of(holder);
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static Holder holder(ResultSet row) throws SQLException {
+    return new Holder(TaskRows.uuid(row, "task_id"), TaskRows.timestamp(row, "held_until"));
   }
 
   /** The same for two unique or debounced calls if one may be the duplicate of the other. */
   public static UUID hash(NewRow row) {
-    Flow flow = row.task().options().flow();
     String task = row.task().task();
+    return hash(
+        row, task.equals(PlanFormat.WORKFLOW) ? task + members(ExactJson.read(row.args())) : task);
+  }
+
+  /** Names the tasks of each stage, which tell one workflow from another. */
+  private static List<Set<String>> members(JsonNode stages) {
+    List<Set<String>> names = new ArrayList<>();
+    for (JsonNode stage : stages) {
+      Set<String> its = new TreeSet<>();
+      for (JsonNode call : stage.has("call") ? List.of(stage.path("call")) : stage.path("calls")) {
+        String task = call.path("task").asString("");
+        its.add(task.equals(PlanFormat.WORKFLOW) ? task + members(call.path("args")) : task);
+      }
+      names.add(its);
+    }
+    return names;
+  }
+
+  private static UUID hash(NewRow row, String task) {
+    Flow flow = row.task().options().flow();
     if (flow.debounce() != null) {
       // A task cannot move to another lane, so calls for different ones are different series.
       return hash(
@@ -155,7 +202,9 @@ public final class UniqueKeys {
     if (unique.key() != null) {
       return hash("key", task, unique.key());
     }
-    return unique.digest() != null ? unique.digest() : ofArguments(task, row.content());
+    return unique.digest() != null
+        ? unique.digest()
+        : ofArguments(row.task().task(), row.content());
   }
 
   /** Returns the task that has taken a unique key last, if the store still has it. */
@@ -202,9 +251,7 @@ public final class UniqueKeys {
         .param("keys", SqlValues.ids(keys))
         .query(
             row -> {
-              holders.put(
-                  TaskRows.uuid(row, "hash"),
-                  new Holder(TaskRows.uuid(row, "task_id"), TaskRows.timestamp(row, "held_until")));
+              holders.put(TaskRows.uuid(row, "hash"), holder(row));
             });
     if (holders.size() < keys.size()) {
       throw Database.lostRace("a key was deleted with its task meanwhile");

@@ -305,4 +305,33 @@ public abstract class UniquenessContract extends FlowFixture {
     assertThat(submit(series + "'a'")).isEqualTo(waiting);
     assertThat(submit(series + "'a'")).isEqualTo(waiting);
   }
+
+  @Test
+  void workflowsShareAKeyOnlyIfTheyCallTheSameTasks() {
+    UUID mail = submit(workflow("mail", 1));
+    UUID invoice = submit(workflow("invoice", 1));
+
+    assertThat(invoice).isNotEqualTo(mail);
+    assertThat(submit(workflow("mail", 2))).isEqualTo(mail);
+    assertThat(submit(workflow("invoice", 2))).isEqualTo(invoice);
+  }
+
+  @Test
+  void aWorkflowOfAnEarlierReleaseKeepsItsKey() {
+    UUID mail = submit(workflow("mail", 1));
+    UUID hashOfFormat4 =
+        Hash.uuid(
+            UUID.fromString("e3a9415d-6c08-47b2-b1f7-90d52c7a8e64"), "key\nwarren.workflow\nk");
+    new JdbcTemplate(source).update("update task_key set hash = ?", hashOfFormat4);
+
+    assertThat(submit(workflow("invoice", 1))).isNotEqualTo(mail);
+    assertThat(submit(workflow("mail", 2))).isEqualTo(mail);
+  }
+
+  private NewRow workflow(String member, int argument) {
+    return call(
+        "warren.workflow",
+        "[{\"call\":{\"task\":\"%s\",\"args\":[%d]}}]".formatted(member, argument),
+        "'unique':'k'");
+  }
 }
