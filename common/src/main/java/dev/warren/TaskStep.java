@@ -10,6 +10,9 @@ import org.jspecify.annotations.Nullable;
  * @param error the type and the message of its failure, or null
  * @param child the task that it has started, or null
  * @param endedAt null while a wait lasts or a child runs
+ * @param state {@code WAITING}, {@code SUCCEEDED}, {@code FAILED} or {@code TIMED_OUT}; {@code
+ *     ABANDONED} if the task has finished during the wait. An undo is {@code ARMED} until it runs,
+ *     and {@code UNUSED} if it never will. Null from an engine of an earlier release
  */
 public record TaskStep(
     String name,
@@ -17,4 +20,22 @@ public record TaskStep(
     @Nullable String error,
     @Nullable TaskId<Object> child,
     Instant startedAt,
-    @Nullable Instant endedAt) {}
+    @Nullable Instant endedAt,
+    @Nullable String state) {
+
+  /**
+   * Creates a step without a state.
+   *
+   * @deprecated give the state too
+   */
+  @Deprecated
+  public TaskStep(
+      String name,
+      String kind,
+      @Nullable String error,
+      @Nullable TaskId<Object> child,
+      Instant startedAt,
+      @Nullable Instant endedAt) {
+    this(name, kind, error, child, startedAt, endedAt, null);
+  }
+}

@@ -8,6 +8,7 @@ import dev.warren.TaskCall;
 import dev.warren.TaskId;
 import dev.warren.TaskQuery;
 import dev.warren.TaskRef;
+import dev.warren.TaskStep;
 import dev.warren.Workflows;
 import dev.warren.worker.DoNotRetry;
 import dev.warren.worker.Durable;
@@ -215,5 +216,20 @@ class ChildRetriesTest {
     assertThat(tasks.retryUnlessRetried(child)).isEmpty();
     probe.drain();
     assertThat(ledger).containsExactly("a");
+  }
+
+  @Test
+  void theStepsOfATaskSayWhatBecameOfEachUndoCall() {
+    TaskId<?> failed = runBroken(DECLINED.with());
+    TaskId<?> undone = runBroken(DECLINED.with());
+
+    assertThat(tasks.steps(failed))
+        .filteredOn("kind", "undo")
+        .extracting(TaskStep::state)
+        .containsExactly("FAILED", "FAILED");
+    assertThat(tasks.steps(undone))
+        .filteredOn("kind", "undo")
+        .extracting(TaskStep::state)
+        .containsExactly("SUCCEEDED", "SUCCEEDED");
   }
 }

@@ -119,7 +119,8 @@ final class Management {
         json.path("error").stringValue(null),
         json.path("child").isString() ? TaskId.of(json.path("child").asString()) : null,
         Instant.parse(json.path("startedAt").asString("")),
-        time(json.path("endedAt")));
+        time(json.path("endedAt")),
+        json.path("state").stringValue(null));
   }
 
   /** Repeats one request: the first begins the operation, and each answers with its progress. */

@@ -14,6 +14,7 @@ import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskReads;
 import dev.warren.engine.task.TaskRows;
 import dev.warren.wire.RefusalException;
+import dev.warren.wire.TaskError;
 import dev.warren.wire.step.PlanFormat;
 import dev.warren.wire.step.StepRecord;
 import java.time.Instant;
@@ -48,12 +49,43 @@ public final class StepStore implements Relatives {
    *
    * @param children by their ids, without results; a child that is pruned is missing
    * @param undone the steps of the task that undoes this one, by their names
+   * @param undo the step that has started that task, if there is one
    */
   public record Timeline(
       List<StepRecord> steps,
       Map<UUID, StoredTask> children,
       Map<String, StepRecord> undone,
-      boolean hasMore) {}
+      @Nullable StepRecord undo,
+      boolean hasMore) {
+
+    /** Returns the state of one of the steps, as {@link dev.warren.TaskStep#state} names it. */
+    public String state(StoredTask task, StepRecord step) {
+      if (step.kind() != StepRecord.Kind.UNDO) {
+        return ownState(task, step);
+      }
+      StepRecord run = undone.get(step.name());
+      if (run != null) {
+        return ownState(task, run);
+      }
+      if (task.state().isFinished() && (undo == null || task.steps().durable().skipsUndo())) {
+        return "UNUSED";
+      }
+      return undo == null || undo.endedAt() == null ? "ARMED" : ownState(task, undo);
+    }
+
+    /** Returns the error of a step, which for an undo call is that of its run. */
+    public @Nullable TaskError error(StepRecord step) {
+      StepRecord run = step.kind() == StepRecord.Kind.UNDO ? undone.get(step.name()) : step;
+      return run == null ? null : run.error();
+    }
+
+    private static String ownState(StoredTask task, StepRecord step) {
+      if (step.endedAt() == null) {
+        return task.state().isFinished() && step.child() == null ? "ABANDONED" : "WAITING";
+      }
+      return step.error() != null ? "FAILED" : step.hasTimedOut() ? "TIMED_OUT" : "SUCCEEDED";
+    }
+  }
 
   public StepStore(Database database, AfterCommit after) {
     this.database = database;
@@ -190,13 +222,15 @@ public final class StepStore implements Relatives {
               .list()
               .forEach(child -> children.put(child.id(), child));
           Map<String, StepRecord> undone = new HashMap<>();
-          all.stream()
-              .filter(step -> step.name().equals(PlanFormat.UNDO))
-              .map(StepRecord::child)
-              .filter(Objects::nonNull)
-              .flatMap(undo -> rows.outline(undo).stream())
-              .forEach(step -> undone.put(step.name(), step));
-          return new Timeline(steps, children, undone, steps.size() < all.size());
+          StepRecord undo =
+              all.stream()
+                  .filter(step -> step.name().equals(PlanFormat.UNDO))
+                  .findFirst()
+                  .orElse(null);
+          if (undo != null && undo.child() != null) {
+            rows.outline(undo.child()).forEach(step -> undone.put(step.name(), step));
+          }
+          return new Timeline(steps, children, undone, undo, steps.size() < all.size());
         });
   }
 

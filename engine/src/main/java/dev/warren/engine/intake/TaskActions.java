@@ -110,15 +110,15 @@ record TaskActions(
     StepStore.Timeline timeline =
         stepStore.timeline(task.id(), request.path("after").asInt(0), STEPS_AT_ONCE, false);
     List<StepRecord> steps = timeline.steps();
-    List<TaskStep> items = fitting(steps.stream().map(TaskActions::step).toList());
+    List<TaskStep> items = fitting(steps.stream().map(step -> step(task, step, timeline)).toList());
     boolean hasMore = !items.isEmpty() && (timeline.hasMore() || items.size() < steps.size());
     return ClientActions.page(
         items.stream().map(JsonMapper.shared()::<JsonNode>valueToTree).toList(),
         hasMore ? steps.get(items.size() - 1).number() : null);
   }
 
-  private static TaskStep step(StepRecord step) {
-    TaskError error = step.error();
+  private static TaskStep step(StoredTask task, StepRecord step, StepStore.Timeline timeline) {
+    TaskError error = timeline.error(step);
     return new TaskStep(
         step.name(),
         step.kind() == StepRecord.Kind.ATTEMPT
@@ -127,7 +127,8 @@ record TaskActions(
         error == null ? null : error.type() + ": " + error.message(),
         step.child() == null ? null : TaskId.of(step.child().toString()),
         step.startedAt(),
-        step.endedAt());
+        step.endedAt(),
+        timeline.state(task, step));
   }
 
   Object bulk(Recipient from, JsonNode request) {

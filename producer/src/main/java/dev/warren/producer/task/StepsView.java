@@ -11,13 +11,11 @@ import dev.warren.engine.task.TaskState;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.codec.Secrets;
 import dev.warren.wire.step.FailedTries;
-import dev.warren.wire.step.PlanFormat;
 import dev.warren.wire.step.StepRecord;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
@@ -126,24 +124,13 @@ public record StepsView(
       List<StepRecord> outline,
       List<StepStore.Untaken> signals) {
     DurableState durable = task.steps().durable();
-    StepRecord undo =
-        outline.stream()
-            .filter(step -> step.name().equals(PlanFormat.UNDO))
-            .findFirst()
-            .orElse(null);
     Set<String> kept =
         StepEnds.keptByARetry(task, outline).stream()
             .map(StepRecord::name)
             .collect(Collectors.toSet());
     List<StepRecord> steps = timeline.steps();
     return new StepsView(
-        steps.stream()
-            .map(
-                step ->
-                    step.kind() == StepRecord.Kind.UNDO
-                        ? undo(task, step, undo, timeline.undone().get(step.name()))
-                        : of(task, step, timeline.children()))
-            .toList(),
+        steps.stream().map(step -> of(task, step, timeline)).toList(),
         timeline.hasMore() && !steps.isEmpty()
             ? String.valueOf(steps.get(steps.size() - 1).number())
             : null,
@@ -158,58 +145,25 @@ public record StepsView(
             : steps.stream().map(StepRecord::name).filter(kept::contains).toList());
   }
 
-  /**
-   * An undo call, with the state of its run.
-   *
-   * @param all the step of the task that runs all undo calls, if there is one
-   * @param run the step of that task for this call, if it has begun and is not pruned
-   */
-  private static StepView undo(
-      StoredTask task, StepRecord call, @Nullable StepRecord all, @Nullable StepRecord run) {
-    String state;
-    if (run != null) {
-      state = state(task, run);
-    } else if (task.state().isFinished() && (all == null || task.steps().durable().skipsUndo())) {
-      state = "UNUSED";
-    } else {
-      state = all == null || all.endedAt() == null ? "ARMED" : state(task, all);
-    }
-    return new StepView(
-        call.name(),
-        "undo",
-        state,
-        null,
-        run == null ? null : brief(run.error()),
-        null,
-        null,
-        new SpanView(call.startedAt(), call.endedAt()));
-  }
-
-  private static StepView of(StoredTask task, StepRecord step, Map<UUID, StoredTask> children) {
-    TaskError error = step.error();
-    String value = error != null || step.endedAt() == null ? null : step.value();
+  private static StepView of(StoredTask task, StepRecord step, StepStore.Timeline timeline) {
+    TaskError error = timeline.error(step);
+    boolean isUndo = step.kind() == StepRecord.Kind.UNDO;
+    String value = isUndo || error != null || step.endedAt() == null ? null : step.value();
     return new StepView(
         step.name(),
         step.kind() == StepRecord.Kind.ATTEMPT
             ? "step"
             : step.kind().name().toLowerCase(Locale.ROOT),
-        state(task, step),
+        timeline.state(task, step),
         value == null || value.isEmpty() ? null : Secrets.hideIfThere(value),
         brief(error),
-        step.child() == null ? null : child(step.child(), children.get(step.child())),
+        step.child() == null ? null : child(step.child(), timeline.children().get(step.child())),
         TriesView.of(task.steps().durable().story().of(step.name())),
         new SpanView(step.startedAt(), step.endedAt()));
   }
 
   private static TaskView.@Nullable ErrorView brief(@Nullable TaskError error) {
     return error == null ? null : new TaskView.ErrorView(error.type(), error.message(), null);
-  }
-
-  private static String state(StoredTask task, StepRecord step) {
-    if (step.endedAt() == null) {
-      return task.state().isFinished() && step.child() == null ? "ABANDONED" : "WAITING";
-    }
-    return step.error() != null ? "FAILED" : step.hasTimedOut() ? "TIMED_OUT" : "SUCCEEDED";
   }
 
   private static ChildView child(UUID id, @Nullable StoredTask child) {
