@@ -71,8 +71,8 @@ public interface StoredTasks {
 
   /**
    * Stores many tasks, much faster than one by one, and returns their ids in the same order. This
-   * is no transaction: after an exception, some of them may be stored. Calls with an {@link
-   * TaskCall#idempotencyKey} can all be enqueued again.
+   * is no transaction: after an exception, {@link PartlyStoredException#of} says which of them are
+   * stored. Calls with an {@link TaskCall#idempotencyKey} can all be enqueued again.
    *
    * @throws WarrenException as {@link #enqueue}, for the first call that fails
    */

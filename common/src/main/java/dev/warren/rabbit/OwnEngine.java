@@ -119,6 +119,10 @@ public final class OwnEngine {
     isIntakeForeign = is;
   }
 
+  public boolean isIntakeForeign() {
+    return isIntakeForeign;
+  }
+
   /** As {@link #door}, but null while the engine {@link #givesWay} or the intake is foreign. */
   public @Nullable Door workingDoor() {
     return givesWay || isIntakeForeign ? null : door;

@@ -1,8 +1,11 @@
 package dev.warren.client.stored;
 
 import dev.warren.WarrenException;
+import dev.warren.WarrenException.AccessRefusedException;
+import dev.warren.WarrenException.BrokerUnavailableException;
 import dev.warren.WarrenException.EngineUnavailableException;
 import dev.warren.WarrenException.OutcomeUnknownException;
+import dev.warren.WarrenException.PoolClosedException;
 import dev.warren.WarrenException.StoreFullException;
 import dev.warren.WarrenException.TaskRefusedException;
 import dev.warren.WarrenSettings;
@@ -97,7 +100,7 @@ final class IntakeSender {
   private final AtomicLong left = new AtomicLong(); // with the broker, since the last answer
   private final Lane common = new Lane();
   private final Lane overtaking = new Lane();
-  private boolean isFull; // guarded by this, as are the next two
+  private volatile long room = Long.MAX_VALUE; // written under the lock, which guards the next two
   private Deadline roomKnown = Deadline.in(Duration.ZERO);
   private @Nullable CompletableFuture<?> roomQuestion;
   // Both are written by the timer and by the thread of answers.
@@ -128,11 +131,27 @@ final class IntakeSender {
       log.debug("Failed to ask for room; sending the task shows why", e);
     }
     synchronized (this) {
-      if (isFull) {
+      if (room <= 0) {
         throw new StoreFullException(
             "the store has as many unfinished tasks as warren.producer.max-tasks allows: nothing was added; try again later, add workers, or raise the bound");
       }
     }
+  }
+
+  /**
+   * How many more tasks the store takes, by the latest answer. A caller sends no more at a time.
+   */
+  long room() {
+    return room;
+  }
+
+  /** Whether a caller's entry that has failed so will certainly not run. */
+  static boolean isCertain(@Nullable Throwable failure) {
+    return failure instanceof TaskRefusedException
+        || failure instanceof StoreFullException
+        || failure instanceof EngineUnavailableException
+        || failure instanceof BrokerUnavailableException
+        || failure instanceof AccessRefusedException;
   }
 
   private synchronized @Nullable CompletableFuture<?> askForRoom() {
@@ -144,7 +163,7 @@ final class IntakeSender {
   }
 
   private synchronized void noteRoom(@Nullable JsonNode answer) {
-    isFull = answer != null && answer.path("room").asLong(1) <= 0;
+    room = answer == null ? Long.MAX_VALUE : answer.path("room").asLong(Long.MAX_VALUE);
     roomKnown = Deadline.in(ROOM_HOLDS);
   }
 
@@ -155,6 +174,11 @@ final class IntakeSender {
 
   /** Never blocks. The future fails with a {@link TaskRefusedException} if the engine refuses. */
   CompletableFuture<Void> send(Intake.Entry entry, Origin origin) {
+    if (line.hasForeignIntake() && logLimit.tryAcquire("foreign")) {
+      log.error(
+          "This application's tasks go to another store than its own engine's, because queue '{}' belongs to that store. Give this store its own warren.intake, or set warren.engine.enabled=false",
+          settings.intake());
+    }
     boolean isOrdered = !entry.series().isEmpty();
     Waiting one =
         new Waiting(
@@ -304,7 +328,7 @@ final class IntakeSender {
             "the engine has not committed it",
             "",
             new EngineUnavailableException(
-                isFull
+                room <= 0
                     ? "the store has as many unfinished tasks as warren.producer.max-tasks allows"
                     : "the database does not answer"))
         : line.silent();
@@ -388,15 +412,31 @@ final class IntakeSender {
       String id = one.entry.id().toString();
       JsonNode refusal = answer == null ? null : answer.path("refused").get(String.valueOf(place));
       if (failure != null) {
-        one.sent.completeExceptionally(
-            failure instanceof OutcomeUnknownException
-                ? new OutcomeUnknownException(id, failure)
-                : failure);
+        one.sent.completeExceptionally(copy(failure, id));
       } else if (refusal != null) {
         one.sent.completeExceptionally(new TaskRefusedException(id, refusal.asString("")));
       } else {
         one.sent.complete(null);
       }
     }
+  }
+
+  /** The entries of a message have different callers, and each caller adds to its exception. */
+  private static Throwable copy(Throwable failure, String id) {
+    String message = String.valueOf(failure.getMessage());
+    if (failure instanceof OutcomeUnknownException) {
+      return new OutcomeUnknownException(id, failure);
+    } else if (failure instanceof BrokerUnavailableException away) {
+      return away.isBlocked()
+          ? new BrokerUnavailableException(message, true)
+          : new BrokerUnavailableException(message, away.getCause());
+    } else if (failure instanceof StoreFullException) {
+      return new StoreFullException(message);
+    } else if (failure instanceof EngineUnavailableException) {
+      return new EngineUnavailableException(message);
+    } else if (failure instanceof AccessRefusedException) {
+      return new AccessRefusedException(message, failure.getCause());
+    }
+    return failure instanceof PoolClosedException ? new PoolClosedException(message) : failure;
   }
 }

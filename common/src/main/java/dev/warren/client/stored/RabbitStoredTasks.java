@@ -4,6 +4,7 @@ import dev.warren.AsyncResult;
 import dev.warren.BulkResult;
 import dev.warren.Limits;
 import dev.warren.Page;
+import dev.warren.PartlyStoredException;
 import dev.warren.Schedules;
 import dev.warren.Signal;
 import dev.warren.StoredMap;
@@ -36,6 +37,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -43,6 +45,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -144,41 +147,69 @@ public final class RabbitStoredTasks implements StoredTasks, Intake, AutoCloseab
   public <R> List<TaskId<R>> enqueueAll(
       Iterable<? extends TaskCall<R>> calls, Predicate<Entry> goesAnotherWay) {
     List<TaskId<R>> ids = new ArrayList<>();
-    Deque<CompletableFuture<Void>> open = new ArrayDeque<>();
-    int begun = 0;
+    Deque<Sent> open = new ArrayDeque<>();
     try {
       for (TaskCall<R> call : calls) {
-        begun++;
         Entry entry = write(Objects.requireNonNull(call, "a call is null"));
+        while (!open.isEmpty() && open.size() >= Math.min(WINDOW, sender.room())) {
+          awaitOldest(open);
+        }
         if (!entry.changesSchedule()) {
           sender.requireRoom();
         }
-        ids.add(TaskId.of(entry.id().toString(), call.task()));
         if (!goesAnotherWay.test(entry)) {
-          open.add(send(entry, Origin.CALLER));
+          open.add(new Sent(ids.size(), send(entry, Origin.CALLER)));
         }
-        if (open.size() == WINDOW) {
-          EngineLine.await(open.remove());
-        }
+        ids.add(TaskId.of(entry.id().toString(), call.task()));
       }
-      for (CompletableFuture<Void> sent : open) {
-        EngineLine.await(sent);
+      while (!open.isEmpty()) {
+        awaitOldest(open);
       }
       return ids;
-    } catch (WarrenException e) {
-      if (begun > 1) {
-        e.addSuppressed(
-            new WarrenException(
-                "this is about one call of enqueueAll; any of its first %d calls may be stored. To repeat them safely, give each call an idempotencyKey"
-                    .formatted(ids.size())));
-      }
-      throw e;
+    } catch (RuntimeException e) {
+      throw withStoredCalls(e, ids, open);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw ids.isEmpty()
           ? new WarrenException("interrupted: nothing was added", e)
-          : new OutcomeUnknownException(ids.get(ids.size() - 1).toString(), e);
+          : withStoredCalls(
+              new OutcomeUnknownException(ids.get(ids.size() - 1).toString(), e), ids, open);
     }
+  }
+
+  /** The call with this number in its {@link #enqueueAll}. */
+  private record Sent(int number, CompletableFuture<Void> stored) {}
+
+  private static void awaitOldest(Deque<Sent> open) throws InterruptedException {
+    EngineLine.await(open.element().stored);
+    open.remove();
+  }
+
+  /** Waits for the calls that are on their way, each of which has a timeout. */
+  private static RuntimeException withStoredCalls(
+      RuntimeException failure, List<? extends TaskId<?>> ids, Deque<Sent> open) {
+    Map<Integer, TaskId<?>> stored = new HashMap<>();
+    Map<Integer, TaskId<?>> unknown = new HashMap<>();
+    for (int number = 0; number < ids.size(); number++) {
+      stored.put(number, ids.get(number));
+    }
+    for (Sent sent : open) {
+      try {
+        sent.stored.get();
+      } catch (ExecutionException | InterruptedException e) {
+        if (e instanceof InterruptedException) {
+          Thread.currentThread().interrupt();
+        }
+        stored.remove(sent.number);
+        if (!IntakeSender.isCertain(e.getCause())) {
+          unknown.put(sent.number, ids.get(sent.number));
+        }
+      }
+    }
+    if (stored.size() + unknown.size() > (failure instanceof OutcomeUnknownException ? 1 : 0)) {
+      failure.addSuppressed(new PartlyStoredException(stored, unknown));
+    }
+    return failure;
   }
 
   @Override

@@ -5,11 +5,13 @@ import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.junit.jupiter.api.Assertions.assertTimeout;
 
 import com.rabbitmq.client.GetResponse;
 import dev.warren.Chain;
+import dev.warren.PartlyStoredException;
 import dev.warren.StoredTasks;
 import dev.warren.TaskCall;
 import dev.warren.TaskId;
@@ -32,6 +34,7 @@ import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.WorkerProcess;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -163,6 +166,17 @@ class IntakeFaultsTest {
         () -> assertThatCode(() -> tasks.enqueue(COUNT.with(tag))).doesNotThrowAnyException());
     Deadline.await("all have run", Deadline.TASK, () -> StoredWork.runs(tag) == 4);
     assertThat(StoredWork.runs("refused" + tag)).isZero();
+  }
+
+  @Test
+  void manyCallsStopAtTheBoundOfTheStore() {
+    producer = engine.set("warren.producer.max-tasks", 30).startEmbedded();
+
+    Throwable failure =
+        catchThrowable(() -> tasks.enqueueAll(Collections.nCopies(300, COUNT.with(tag))));
+
+    assertThat(failure).isInstanceOf(StoreFullException.class);
+    assertThat(PartlyStoredException.of(failure).orElseThrow().stored()).hasSize(30);
   }
 
   @Test

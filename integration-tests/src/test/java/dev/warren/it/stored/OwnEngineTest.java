@@ -40,7 +40,10 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.boot.web.server.context.WebServerApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -122,7 +125,9 @@ class OwnEngineTest {
   }
 
   @Test
-  void anApplicationWhoseIntakeIsAnotherStoresKeepsAllItsTasksThere() {
+  @ExtendWith(OutputCaptureExtension.class)
+  void anApplicationWhoseIntakeIsAnotherStoresKeepsAllItsTasksThereAndSaysSo(
+      CapturedOutput output) {
     try (ConfigurableApplicationContext second =
         withANewStore(uri, PoolWorker.class, Tasks.class)) {
       StoredTasks its = second.getBean(StoredTasks.class);
@@ -134,6 +139,7 @@ class OwnEngineTest {
         assertThat(its.find(task)).isPresent();
         assertThat(tasks.cancel(task)).isTrue();
       }
+      assertThat(output).contains("tasks go to another store");
     }
   }
 

@@ -3,9 +3,11 @@ package dev.warren.it.stored;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.AsyncResult;
+import dev.warren.PartlyStoredException;
 import dev.warren.Progress;
 import dev.warren.Signal;
 import dev.warren.StoredTasks;
@@ -128,12 +130,18 @@ class StoredTasksTest {
   }
 
   @Test
-  void theFailureOfOneOfManyCallsSaysThatTheOthersMayBeStored() {
-    List<TaskCall<Integer>> calls = List.of(COUNT.with(tag), COUNT.with(tag).limits("unknown"));
+  void theFailureOfOneOfManyCallsSaysWhichOthersAreStored() {
+    TaskCall<Integer> right = COUNT.with(tag);
 
-    assertThatThrownBy(() -> tasks.enqueueAll(calls))
-        .isInstanceOf(TaskRefusedException.class)
-        .hasStackTraceContaining("any of its first 2 calls may be stored");
+    Throwable failure =
+        catchThrowable(() -> tasks.enqueueAll(List.of(right, right.limits("unknown"), right)));
+
+    assertThat(failure).isInstanceOf(TaskRefusedException.class);
+    PartlyStoredException part = PartlyStoredException.of(failure).orElseThrow();
+    assertThat(part.stored())
+        .containsOnlyKeys(0, 2)
+        .allSatisfy((number, id) -> assertThat(tasks.find(id)).isPresent());
+    assertThat(part.unknown()).isEmpty();
   }
 
   @Test
