@@ -171,4 +171,27 @@ final class StepHistory {
   boolean isBehind() {
     return unasked.values().stream().anyMatch(step -> isBinding(step) || step.number() > reached);
   }
+
+  /** Returns whether any step may be the {@linkplain #isCleanUp clean-up} of a failed try. */
+  boolean mayHaveCleanUp(StepRecord attempt) {
+    return FailedStep.of(attempt).tries() == 0
+        && unasked.keySet().stream().anyMatch(name -> isCleanUp(name, attempt));
+  }
+
+  /** Returns whether a step ran after a failed try, while its exception left the method. */
+  boolean isCleanUp(String name, StepRecord attempt) {
+    StepRecord step = unasked.get(name);
+    if (step == null
+        || !loose.contains(name)
+        || step.kind() == Kind.ATTEMPT
+        || step.kind() == Kind.UNDO) {
+      return false;
+    }
+    // The next try of a child is recorded without a value, when the exception has left.
+    StepRecord failed =
+        attempt.value() == null
+            ? known.get(ChildTry.of(attempt.name()).previous().name())
+            : attempt;
+    return failed != null && step.number() > failed.number();
+  }
 }

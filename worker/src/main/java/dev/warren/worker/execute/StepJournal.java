@@ -20,6 +20,7 @@ import dev.warren.wire.step.StepRequest.Condition;
 import dev.warren.wire.step.StepRequest.Verb;
 import dev.warren.worker.DoNotRetry;
 import dev.warren.worker.Rehearsal;
+import dev.warren.worker.Snooze;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -48,6 +49,9 @@ import org.slf4j.LoggerFactory;
  *       still recorded, unless the store has released the run.
  *   <li>J3: a failure that the code has gone on from is recorded before whatever follows it.
  *   <li>J4: a wait, and the end of the run, come after the steps that run in other threads.
+ *   <li>J5: a step that has held its task does not run behind the steps of its finally block. Only
+ *       an error tells that block from a catch block, so a run first unwinds at that step. It holds
+ *       the task if the code then asks for a recorded step. Otherwise the next run begins the step.
  * </ul>
  */
 final class StepJournal {
@@ -117,6 +121,7 @@ final class StepJournal {
   private boolean isReleased;
   private @Nullable CallSite waitedAt;
   private @Nullable Progress sentProgress;
+  private @Nullable StepRecord probed; // the failed try at which this run unwinds; see J5
 
   // How the run ends, if the task's own rules for retries do not say that.
   private @Nullable Throwable cause;
@@ -319,6 +324,13 @@ final class StepJournal {
 
   /** Asks for a step. Throws unless the run may go on with it. */
   synchronized Begun begin(String given, Kind kind) {
+    if (probed != null
+        && own.equals(Thread.currentThread())
+        && history.isCleanUp(history.recordedAs(given, kind), probed)) {
+      throw hold(
+          "step '%s' would run after its clean-up '%s', which a finally block has run; fail the task and retry it from an earlier step, or declare the clean-up as dropped"
+              .formatted(probed.name(), given));
+    }
     if (kind == Kind.UNDO
         && !isUnwinding) { // what a cancelled run has just done must be undone, too
       requireOwned();
@@ -352,6 +364,10 @@ final class StepJournal {
           "step '%s' is no longer asked for, and '%s' would begin in its place; declare the change with renamed, dropped or since"
               .formatted(missed.name(), name));
       history.dropped("*"); // one warning is enough
+    }
+    if (step != null && rules.isStrict() && !site.isLoose() && history.mayHaveCleanUp(step)) {
+      probed = step;
+      throw unwind();
     }
     if (line instanceof RehearsalLine rehearsal) {
       rehearsal.reachesItsEnd();
@@ -628,6 +644,16 @@ final class StepJournal {
         escaped(thrown);
       }
       return thrown;
+    }
+    if (probed != null && note == null && !isReleased) {
+      // The try gets a number behind the steps of the catch block, so no run unwinds at it again.
+      thrown =
+          backOff(
+              probed.name(),
+              FailedStep.of(probed),
+              Objects.requireNonNull(probed.error()),
+              Snooze.of(Duration.ZERO),
+              Duration.ZERO);
     }
     if (waitedAt != null
         && (thrown == null || Causes.of(thrown).stream().noneMatch(Unwinding.class::isInstance))) {
