@@ -167,6 +167,13 @@ final class StepHistory {
     return unasked.values().stream().anyMatch(this::isBinding);
   }
 
+  /** Returns whether a {@link #missed} step precedes a step that this run has not asked for. */
+  boolean hasMissedBefore(String name) {
+    StepRecord later = unasked.get(name);
+    StepRecord first = later == null ? null : missed();
+    return later != null && first != null && first.number() < later.number();
+  }
+
   /** Whether an earlier run has come further than this one is now. */
   boolean isBehind() {
     return unasked.values().stream().anyMatch(step -> isBinding(step) || step.number() > reached);

@@ -306,10 +306,16 @@ final class StepJournal {
     return history.names(name);
   }
 
-  /** Only "true" is recorded: a task that is behind this place in one run is so in each. */
+  /**
+   * Records only the first "true". A call before that place, as in an earlier round of a loop, is
+   * false in each run.
+   */
   synchronized boolean since(String change) {
     requireLive();
     String name = StepRecord.requireName("change", SINCE + change);
+    if (own.equals(Thread.currentThread()) && history.hasMissedBefore(name)) {
+      return false;
+    }
     if (history.get(name) == null) {
       if (history.isBehind()) {
         return false;
