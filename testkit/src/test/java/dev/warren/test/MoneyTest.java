@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.warren.Cron;
 import dev.warren.Signal;
+import dev.warren.StoredMap;
 import dev.warren.StoredTasks;
 import dev.warren.TaskId;
 import dev.warren.TaskRef;
@@ -263,5 +264,132 @@ class MoneyTest {
 
     assertThat(ledger).containsExactly("closed");
     assertThat(probe.rehearse().findings()).isEmpty();
+  }
+
+  private void guarded(TaskContext c, Runnable work) {
+    c.step("lock", () -> ledger.add("lock"));
+    try {
+      work.run();
+    } finally {
+      c.step("unlock", () -> ledger.add("unlock"));
+    }
+  }
+
+  @Test
+  void aStepDoesNotRunBehindItsFinallyBlockUnlessTheCodeDropsThatBlock() {
+    Refunds refunds = new Refunds();
+    refundsFail = true;
+    Consumer<TaskContext> first = c -> guarded(c, () -> c.step("work", refunds::refund));
+    TaskId<Object> id = start(first);
+    probe.advance(Duration.ofMinutes(1));
+    refundsFail = false;
+
+    assertThat(probe.rehearse().toString()).contains("would stay broken");
+    probe.resumeHeld().advance(Duration.ofMinutes(1));
+    assertHeld(id, "step 'work' would run after its clean-up 'unlock'");
+    assertThat(ledger).containsExactly("lock", "unlock");
+
+    code = c -> c.dropped("unlock");
+    code = code.andThen(first);
+    probe.resumeHeld();
+    assertThat(ledger).containsExactly("lock", "unlock", "refund");
+  }
+
+  @Test
+  void aChildDoesNotRunBehindItsFinallyBlock() {
+    refundsFail = true;
+    TaskId<Object> id = start(c -> guarded(c, () -> c.apply("work", REFUND.with())));
+    refundsFail = false;
+
+    probe.resumeHeld().advance(Duration.ofMinutes(1));
+
+    assertHeld(id, "would run after its clean-up 'unlock'");
+    assertThat(ledger).containsExactly("lock", "unlock");
+  }
+
+  @Test
+  void stepsAndChildrenRunAgainBehindACatchBlockThatHasRethrown() {
+    Refunds refunds = new Refunds();
+    for (Consumer<TaskContext> work :
+        List.<Consumer<TaskContext>>of(
+            c -> c.step("work", refunds::refund), c -> c.apply("work", REFUND.with()))) {
+      refundsFail = true;
+      ledger.clear();
+      start(
+          c -> {
+            try {
+              work.accept(c);
+            } catch (RuntimeException e) {
+              c.step("alert", () -> ledger.add("alert"));
+              throw e;
+            }
+          });
+      probe.advance(Duration.ofMinutes(1));
+      refundsFail = false;
+
+      probe.resumeHeld().advance(Duration.ofMinutes(1));
+
+      assertThat(ledger).containsExactly("alert", "refund");
+    }
+  }
+
+  private void instalments(TaskContext c, boolean sendsReceipts) {
+    for (int month = 0; month < 4; month++) {
+      String receipt = "receipt-" + month;
+      if (sendsReceipts && c.since("receipts")) {
+        c.step(receipt, () -> ledger.add(receipt));
+      }
+      c.sleep("wait-" + month, Duration.ofMinutes(1));
+    }
+  }
+
+  @Test
+  void aStepThatIsAddedToALoopRunsOnlyInTheRoundsThatAreLeft() {
+    start(c -> instalments(c, false));
+    probe.advance(Duration.ofSeconds(70));
+    code = c -> instalments(c, true);
+
+    probe.advance(Duration.ofMinutes(10));
+
+    assertThat(ledger).containsExactly("receipt-2", "receipt-3");
+  }
+
+  static final class RefundsOfAnAmount {
+    @Task("refund")
+    public void refund(After charge) {}
+  }
+
+  @Test
+  void aRehearsalFindsARenamedFieldOfAnArgument() {
+    tasks.enqueue(REFUND.with(new Before(200)).countdown(Duration.ofDays(1)));
+
+    assertThat(probe.drain().rehearse(new RefundsOfAnAmount()).toString())
+        .contains("has no field 'cents'", "Not safe");
+  }
+
+  private StoredMap<Object> refundsInAnHour(String key) {
+    return tasks.map(
+        REFUND.with().countdown(Duration.ofHours(1)).idempotencyKey(key), List.of(1, 2, 3));
+  }
+
+  @Test
+  void aCancelledTaskCancelsTheMapThatItHasStoredAndAwaitsButNoOther() {
+    StoredMap<Object> foreign = refundsInAnHour("foreign");
+    List<StoredMap<Object>> own = new CopyOnWriteArrayList<>();
+    TaskId<Object> id =
+        start(
+            c -> {
+              c.step("store", () -> own.add(refundsInAnHour(c.idempotencyKey())));
+              c.undoWith("refund", REFUND.with());
+              c.start("foreign", StoredMap.end(c.step("find", String.class, foreign::id)));
+              c.apply("own", StoredMap.end(own.get(0).id()));
+            });
+
+    tasks.cancel(id);
+    probe.advance(Duration.ofSeconds(2));
+
+    assertThat(own.get(0).status()).isEqualTo(new StoredMap.Status(3, 3, 3, true));
+    assertThat(foreign.status().done()).isZero();
+    assertThat(ledger).containsExactly("refund");
   }
 }

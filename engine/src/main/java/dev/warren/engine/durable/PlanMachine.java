@@ -63,6 +63,11 @@ public final class PlanMachine {
 
   static final String DELIVERED = "delivered";
 
+  /** The keyword argument with which the wait for a map cancels that map. */
+  static final String CANCELS_MAP = "cancel";
+
+  private static final int MAX_CANCELLED_AT_ONCE = 1000;
+
   private final StepTables tables;
   private final StepMachine steps;
   private final Instant now;
@@ -111,7 +116,8 @@ public final class PlanMachine {
         return deliver(task, ExactJson.read(plan.args()), ExactJson.read(plan.kwargs()));
       }
       if (ExactJson.read(plan.kwargs()).path(StoredMap.AWAITED) instanceof StringNode map) {
-        return awaitMap(task, UUID.fromString(map.asString()));
+        return awaitMap(
+            task, UUID.fromString(map.asString()), ExactJson.read(plan.kwargs()).has(CANCELS_MAP));
       }
       List<Stage> stages = stages(ExactJson.read(plan.args()));
       JsonNode group = ExactJson.read(plan.kwargs()).path(GroupEnd.GROUP);
@@ -189,7 +195,11 @@ public final class PlanMachine {
    * Any number of tasks may wait for a map, so each looks for itself, and the more rarely the
    * longer it waits.
    */
-  private @Nullable TaskUpdate awaitMap(StoredTask task, UUID id) {
+  private @Nullable TaskUpdate awaitMap(StoredTask task, UUID id, boolean cancels) {
+    List<UUID> parts = cancels ? tables.uncancelledParts(id, MAX_CANCELLED_AT_ONCE) : List.of();
+    if (!parts.isEmpty()) {
+      tables.cancel(parts, now);
+    }
     TaskGroup map =
         tables
             .group(id)
@@ -201,7 +211,8 @@ public final class PlanMachine {
       return end(
           task, TaskStatus.SUCCESS, JsonMapper.shared().writeValueAsString(map.status()), null);
     }
-    long pause = Duration.between(task.submittedAt(), now).dividedBy(20).toMillis();
+    long pause =
+        parts.isEmpty() ? Duration.between(task.submittedAt(), now).dividedBy(20).toMillis() : 0;
     tables.released(
         StepMachine.waiting(
             task,

@@ -354,6 +354,26 @@ final class StepRows implements StepTables {
     return reads.parts(group, from, limit);
   }
 
+  @Override
+  public List<String> idempotencyKeys(UUID group) {
+    return database
+        .sql("select request_key from idempotency where task_id = ?")
+        .param(group)
+        .query((row, index) -> TaskRows.text(row, "request_key"))
+        .list();
+  }
+
+  @Override
+  public List<UUID> uncancelledParts(UUID group, int limit) {
+    return database
+        .sql(
+            "select id from task where group_id = ? and finished_at is null"
+                + " and cancel_requested = false limit ?")
+        .params(group, limit)
+        .query((row, index) -> TaskRows.uuid(row, "id"))
+        .list();
+  }
+
   // --- steps -------------------------------------------------------------------------------------
 
   @Override

@@ -78,6 +78,12 @@ public interface StepTables {
   /** The parts of a group from the one that has an item on, with their results. */
   List<StoredTask> parts(UUID group, int from, int limit);
 
+  /** Returns the idempotency keys that lead to a group. */
+  List<String> idempotencyKeys(UUID group);
+
+  /** Returns unfinished parts of a group that nobody has cancelled. */
+  List<UUID> uncancelledParts(UUID group, int limit);
+
   /** All steps of a task by their numbers. Each value is left out, or an empty text. */
   List<StepRecord> outline(UUID task);
 

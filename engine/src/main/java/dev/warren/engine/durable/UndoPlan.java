@@ -1,9 +1,13 @@
 package dev.warren.engine.durable;
 
+import dev.warren.StoredMap;
 import dev.warren.engine.task.ExactJson;
+import dev.warren.engine.task.Idempotency;
 import dev.warren.engine.task.StepState;
 import dev.warren.engine.task.StoredTask;
+import dev.warren.engine.task.TaskGroup;
 import dev.warren.engine.task.TaskState;
+import dev.warren.wire.TaskIds;
 import dev.warren.wire.step.FailedStep;
 import dev.warren.wire.step.PlanFormat;
 import dev.warren.wire.step.StepRecord;
@@ -12,8 +16,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -31,10 +37,18 @@ record UndoPlan(StepTables tables) {
   private static final int RETRIES_OF_A_FENCE = 20;
 
   /**
-   * The calls of a task that has ended: fences for its open transactions, then the newest first.
+   * The calls of a task that has ended: those that cancel its maps, fences for its open
+   * transactions, then the newest first.
    */
   ArrayNode stages(StoredTask task, List<StepRecord> outline) {
     ArrayNode plan = JsonNodeFactory.instance.arrayNode();
+    for (UUID map : ownAwaitedMaps(task, outline)) {
+      ObjectNode call = plan.addObject().put("name", "cancel map " + map).putObject("call");
+      call.put("task", PlanFormat.WORKFLOW).putArray("args").addObject().putArray("calls");
+      call.putObject("kwargs")
+          .put(StoredMap.AWAITED, map.toString())
+          .put(PlanMachine.CANCELS_MAP, true);
+    }
     List<StepRecord> calls =
         task.steps().durable().skipsUndo()
             ? List.of()
@@ -66,6 +80,34 @@ record UndoPlan(StepTables tables) {
       plan.addObject().put("name", step.name()).set("call", call);
     }
     return plan;
+  }
+
+  /** Returns the unfinished maps that a task waits for, and that one of its steps has stored. */
+  private List<UUID> ownAwaitedMaps(StoredTask task, List<StepRecord> outline) {
+    List<UUID> awaited =
+        outline.stream()
+            .filter(step -> step.endedAt() == null)
+            .map(StepRecord::child)
+            .filter(Objects::nonNull)
+            .toList();
+    return tables.find(awaited).stream()
+        .filter(child -> child.task().equals(PlanFormat.WORKFLOW))
+        .flatMap(child -> tables.content(child.id()).stream())
+        .map(call -> ExactJson.read(call.kwargs()).path(StoredMap.AWAITED).asString(""))
+        .flatMap(id -> Stream.ofNullable(TaskIds.parse(id)))
+        .distinct()
+        .flatMap(id -> tables.group(id).stream())
+        .filter(map -> !map.isFinished() && hasKeyOfAStep(map, task, outline))
+        .map(TaskGroup::id)
+        .toList();
+  }
+
+  /** A client puts the name of a map's task before its idempotency key. */
+  private boolean hasKeyOfAStep(TaskGroup map, StoredTask task, List<StepRecord> outline) {
+    List<String> keys = tables.idempotencyKeys(map.id());
+    return outline.stream()
+        .map(step -> map.task() + "\n" + StepRecord.idempotencyKey(task.scope(), step.name()))
+        .anyMatch(key -> keys.contains(Idempotency.ofMap(key).key()));
   }
 
   private List<StepRecord> read(

@@ -19,7 +19,6 @@ import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskGroup;
 import dev.warren.engine.task.TaskOptions;
 import dev.warren.engine.task.TaskOrigin;
-import dev.warren.schedule.Hash;
 import dev.warren.wire.MapVerb;
 import dev.warren.wire.TraceHeaders;
 import java.time.Clock;
@@ -114,11 +113,11 @@ record MapRequests(
     return Math.max(0, request.path(member).asInt(0));
   }
 
-  /** A key of the REST API begins with its caller. The items of a map are not compared. */
+  /** A key of the REST API begins with its caller. */
   private static Optional<Idempotency> key(JsonNode request) {
     return Optional.of(request.path("key").asString(""))
         .filter(key -> !key.isEmpty())
-        .map(key -> new Idempotency("map " + Hash.of(key).hex(), Hash.of("").hex()));
+        .map(Idempotency::ofMap);
   }
 
   private void add(UUID id, NewGroup group, int first, List<JsonNode> items) {
