@@ -20,6 +20,9 @@ public record TaskError(
   /** The type of what a task shows while it snoozes. */
   public static final String SNOOZE = "Snooze";
 
+  /** The type of the error of a stored chunk that has ended early, with no item at fault. */
+  public static final String CHUNK_FULL = "ChunkFull";
+
   /** The type of the error of a task whose arguments a payload codec cannot decode. */
   public static final String NOT_DECODABLE = "PayloadNotDecodable";
 

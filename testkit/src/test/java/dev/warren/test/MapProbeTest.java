@@ -9,10 +9,12 @@ import dev.warren.StoredTasks;
 import dev.warren.TaskQuery;
 import dev.warren.TaskRef;
 import dev.warren.worker.Batch;
+import dev.warren.worker.Snooze;
 import dev.warren.worker.Task;
 import dev.warren.worker.TaskContext;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -137,5 +139,83 @@ class MapProbeTest {
   void aBatchThatIsNoTaskStopsTheStart() {
     assertThatThrownBy(() -> WarrenProbe.of(new Forgetful()).close())
         .hasMessageContaining("needs @Task");
+  }
+
+  static final class Items {
+    final List<Integer> done = new CopyOnWriteArrayList<>();
+
+    @Task(value = "retried", maxRetries = 2)
+    public int retried(int failures, TaskContext context) {
+      if (context.retries() < failures) {
+        throw new IllegalStateException("not yet");
+      }
+      done.add(failures);
+      return failures;
+    }
+
+    @Task(value = "snoozing", maxRetries = 1)
+    public int snoozing(int snoozes, TaskContext context) {
+      if (context.retries() < snoozes) {
+        throw Snooze.of(Duration.ofSeconds(1));
+      }
+      if (snoozes > 0 && context.retries() == snoozes) {
+        throw new IllegalStateException("needs the one retry");
+      }
+      done.add(snoozes);
+      return snoozes;
+    }
+
+    @Task("batched")
+    @Batch
+    public List<Integer> batched(List<Integer> numbers) {
+      if (numbers.contains(0)) {
+        throw new IllegalStateException("poison");
+      }
+      done.addAll(numbers);
+      return numbers;
+    }
+
+    @Task("sized")
+    public String sized(int kilobytes, TaskContext context) {
+      done.add(kilobytes * context.attempt());
+      return "x".repeat(kilobytes * 1024);
+    }
+  }
+
+  private static void assertChunk(
+      String task, List<Integer> items, int failed, List<Integer> done) {
+    Items work = new Items();
+    try (WarrenProbe own = WarrenProbe.of(work)) {
+      StoredMap<Object> map =
+          own.warren().stored().map(TaskRef.of(task, Object.class).with(), items, items.size());
+
+      own.advance(Duration.ofMinutes(1));
+
+      assertThat(work.done).isEqualTo(done);
+      assertThat(map.status())
+          .isEqualTo(new StoredMap.Status(items.size(), items.size(), failed, true));
+    }
+  }
+
+  @Test
+  void eachItemOfAChunkGetsTheRetriesOfItsTask() {
+    assertChunk("retried", List.of(0, 2, 3, 0, 1), 1, List.of(0, 2, 0, 1));
+  }
+
+  @Test
+  void anItemOfAChunkSnoozesWithoutUsingUpARetry() {
+    assertChunk("snoozing", List.of(0, 3, 0, 2), 0, List.of(0, 3, 0, 2));
+  }
+
+  @Test
+  void theItemsBehindOneThatMakesItsBatchThrowSucceedOnce() {
+    assertChunk("batched", List.of(1, 0, 2, 3, 0, 4), 2, List.of(1, 2, 3, 4));
+  }
+
+  @Test
+  void aResultThatIsTooLargeFailsItsItemAloneAndTheOthersNeedNotShareAMessage() {
+    List<Integer> kilobytes = List.of(1, 2000, 400, 401, 402, 403, 2);
+
+    assertChunk("sized", kilobytes, 1, kilobytes);
   }
 }

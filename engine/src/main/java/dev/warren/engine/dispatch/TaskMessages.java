@@ -154,7 +154,7 @@ public final class TaskMessages {
           .readTree(own)
           .forEachEntry((name, value) -> headers.putIfAbsent(name, CustomHeaders.plain(value)));
     }
-    if (task.options().maxRetries() > 0 || task.takesTurns()) { // a back-off holds no permit
+    if (task.isRetriedByStore()) {
       headers.put(
           RetryBudget.HEADER, new RetryBudget(task.retries(), task.options().maxRetries()).text());
     }

@@ -68,6 +68,10 @@ final class PartStateMachine {
       reached = part.withOutcomes(before.size(), 0);
       draft.part = reached;
     }
+    if (moved && TaskStateMachine.has(update, TaskError.CHUNK_FULL)) {
+      goOn(draft, now, mayRunAgain);
+      return draft.done();
+    }
     int retries = moved ? 0 : task.retries(); // I3
     if (mayRunAgain && TaskStateMachine.isRetried(task, update, retries)) {
       if (moved) {

@@ -154,7 +154,7 @@ public final class TaskStateMachine {
 
   /** Whether the failed attempt has already been followed by another one (I2). */
   private static boolean isOldFailure(StoredTask task, TaskUpdate update) {
-    if (task.options().maxRetries() == 0 && !task.takesTurns()) {
+    if (!task.isRetriedByStore()) {
       return false;
     }
     boolean retrying =
@@ -195,7 +195,7 @@ public final class TaskStateMachine {
         || (task.steps().durable().holdsFailures() && !isRetried(task, update, task.retries()));
   }
 
-  private static boolean has(TaskUpdate update, String error) {
+  static boolean has(TaskUpdate update, String error) {
     return update.error() != null && update.error().type().equals(error);
   }
 
@@ -264,7 +264,9 @@ public final class TaskStateMachine {
       TaskBuilder draft, TaskUpdate update, int retries, Instant now, DoubleSupplier jitter) {
     BigDecimal least = draft.done().options().more().retryDelay();
     draft.state = TaskState.RETRYING;
-    boolean snoozes = EndNote.read(update.result()) == EndNote.SNOOZED;
+    boolean snoozes =
+        EndNote.read(update.result()) == EndNote.SNOOZED
+            || (draft.part != null && has(update, TaskError.SNOOZE));
     draft.retries = snoozes ? retries : retries + 1;
     if (draft.steps.isClaimed()) {
       draft.steps = draft.steps.next(null);

@@ -196,13 +196,13 @@ class StoredMapTest {
   }
 
   @Test
-  void largeResultsFitUnlessTheyShareAChunkWhichThenSaysSo() throws Exception {
+  void largeResultsFitAlsoInAChunk() {
     TaskRef<String> large = TaskRef.of("b.large", String.class);
     List<Integer> lengths = Collections.nCopies(100, 12_000);
 
     assertThat(tasks.map(large, lengths).results().stream().map(String::length)).isEqualTo(lengths);
-    assertThatThrownBy(() -> tasks.map(large.with(), lengths, 100).results().next(Deadline.TASK))
-        .hasMessageContaining("smaller chunk size");
+    assertThat(tasks.map(large.with(), lengths, 100).results().stream().map(String::length))
+        .isEqualTo(lengths);
   }
 
   @Test

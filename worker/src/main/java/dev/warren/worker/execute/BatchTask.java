@@ -13,8 +13,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -86,7 +89,7 @@ record BatchTask(
     List<TaskMessage> calls = BatchMessage.callsIn(args);
     if (calls == null) {
       Item alone = new Item(args, kwargs, batch.ofCall(batch.message()));
-      run(List.of(alone), alone.context);
+      run(List.of(alone), alone.context, UnaryOperator.identity());
       if (alone.failure != null) {
         throw alone.failure;
       }
@@ -97,19 +100,20 @@ record BatchTask(
       items.add(
           new Item(ThreadExecutor.args(call), ThreadExecutor.kwargs(call), batch.ofCall(call)));
     }
-    run(items, batch.ofCall(batch.message()));
+    run(items, batch.ofCall(batch.message()), UnaryOperator.identity());
     return new Ends(items);
   }
 
   /**
-   * Runs the next items of a chunk as a batch, and adds their values up to the first failure.
+   * Runs the next items of a chunk as a batch, and adds their values up to the first failure. The
+   * items behind that one are sent again, so no batch or half begins with them.
    *
    * @throws Throwable that failure
    */
-  void runItems(List<List<JsonNode>> arguments, RunningTask chunk, List<@Nullable Object> values)
+  void runItems(List<List<JsonNode>> arguments, RunningTask chunk, ChunkResults values)
       throws Throwable {
     List<Item> items = arguments.stream().map(args -> new Item(args, Map.of(), chunk)).toList();
-    run(items, chunk);
+    run(items, chunk, some -> beforeFirstFailure(some, items));
     for (Item item : items) {
       if (item.failure != null) {
         throw item.failure;
@@ -118,7 +122,17 @@ record BatchTask(
     }
   }
 
-  private void run(List<Item> items, RunningTask batch) throws Throwable {
+  private static List<Item> beforeFirstFailure(List<Item> some, List<Item> all) {
+    Set<Item> before =
+        all.stream().takeWhile(item -> item.failure == null).collect(Collectors.toSet());
+    return some.stream().filter(before::contains).toList();
+  }
+
+  /**
+   * @param wanted picks the items that are still to run
+   */
+  private void run(List<Item> items, RunningTask batch, UnaryOperator<List<Item>> wanted)
+      throws Throwable {
     Map<Object, List<Item>> byKey = new LinkedHashMap<>();
     for (Item item : items) {
       TaskHandler binding =
@@ -143,7 +157,7 @@ record BatchTask(
       SecretTexts.ofThisThread().keep();
     }
     for (List<Item> together : byKey.values()) {
-      runOrHalve(together, batch);
+      runOrHalve(together, batch, wanted);
     }
   }
 
@@ -158,7 +172,12 @@ record BatchTask(
     return values;
   }
 
-  private void runOrHalve(List<Item> items, RunningTask batch) throws Throwable {
+  private void runOrHalve(List<Item> given, RunningTask batch, UnaryOperator<List<Item>> wanted)
+      throws Throwable {
+    List<Item> items = wanted.apply(given);
+    if (items.isEmpty()) {
+      return;
+    }
     Try its = new Try(items, new ConcurrentHashMap<>());
     Object returned;
     try {
@@ -174,8 +193,8 @@ record BatchTask(
         items.forEach(item -> item.failure = e);
       } else {
         Thread.interrupted(); // the method's own interrupt must not fail the halves
-        runOrHalve(items.subList(0, items.size() / 2), batch);
-        runOrHalve(items.subList(items.size() / 2, items.size()), batch);
+        runOrHalve(items.subList(0, items.size() / 2), batch, wanted);
+        runOrHalve(items.subList(items.size() / 2, items.size()), batch, wanted);
       }
       return;
     }

@@ -1,6 +1,7 @@
 package dev.warren.worker.execute;
 
 import dev.warren.wire.ChunkMessage;
+import dev.warren.wire.RetryBudget;
 import dev.warren.wire.TaskMessage;
 import dev.warren.worker.TaskContext;
 import dev.warren.worker.current.CurrentTask;
@@ -51,6 +52,11 @@ final class MapTask implements TaskHandler {
     return signature instanceof JsonNode node ? node.path("task").asString("") : "";
   }
 
+  /** Returns whether a store sends a chunk again from the item at which it has ended. */
+  static boolean isRetriedByItem(TaskMessage chunk) {
+    return chunk.wantsPartial() && RetryBudget.of(chunk.headers()) != null;
+  }
+
   @Override
   public @Nullable Object call(
       List<JsonNode> args, Map<String, JsonNode> kwargs, TaskContext context) throws Throwable {
@@ -76,7 +82,9 @@ final class MapTask implements TaskHandler {
       throw new TaskArgumentException(
           "runs one task for each item: 'task' must not be " + task + " itself");
     }
-    List<@Nullable Object> results = new ArrayList<>(items.size());
+    ChunkResults collected =
+        new ChunkResults(isRetriedByItem(itemsContext.message()) ? registry.wire() : null);
+    List<@Nullable Object> results = collected.values();
     TaskHandler handler = registry.handler(task);
     ThreadState clean = ThreadState.now();
     int together = handler instanceof BatchTask batch ? batch.rules().size() : 1;
@@ -88,15 +96,16 @@ final class MapTask implements TaskHandler {
       }
       itemsContext.beginItem(results.size());
       try {
+        collected.requireRoom();
         if (handler instanceof BatchTask batch) {
           batch.runItems(
               IntStream.range(results.size(), Math.min(items.size(), results.size() + together))
                   .mapToObj(place -> arguments(items.get(place)))
                   .toList(),
               itemsContext,
-              results);
+              collected);
         } else {
-          results.add(handler.call(arguments(items.get(results.size())), Map.of(), itemsContext));
+          collected.add(handler.call(arguments(items.get(results.size())), Map.of(), itemsContext));
         }
       } catch (UnknownTaskException e) {
         throw e;

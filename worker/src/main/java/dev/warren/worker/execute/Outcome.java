@@ -1,5 +1,6 @@
 package dev.warren.worker.execute;
 
+import dev.warren.wire.ChunkMessage;
 import dev.warren.wire.LogLine;
 import dev.warren.wire.PythonError;
 import dev.warren.wire.RetryBudget;
@@ -73,7 +74,7 @@ public record Outcome(
     Object partial = note == null ? value : note;
     return wait != null
         ? new Outcome(Kind.RETRY, partial, error, wait, log)
-        : retries > 0 && own.exist()
+        : retries > 0 && own.exist() && !ChunkMessage.is(task.task())
             ? new Outcome(Kind.GAVE_UP, note, error, null, log)
             : new Outcome(kind, partial, error, null, log);
   }
@@ -95,12 +96,12 @@ public record Outcome(
         : new Outcome(Kind.RETRY, closing(thrown), error, wait, log);
   }
 
-  /** This failure as one that uses up no retry. */
+  /** This failure as one that uses up no retry. A chunk keeps its values in place of a note. */
   Outcome snoozed(Snooze snooze) {
     TaskError why = new TaskError(TaskError.SNOOZE, String.valueOf(snooze.getMessage()), null);
     return new Outcome(
         Kind.RETRY,
-        EndNote.SNOOZED.beside(closing(snooze.later())),
+        value instanceof List<?> ? value : EndNote.SNOOZED.beside(closing(snooze.later())),
         why,
         snooze.later().after(),
         log);

@@ -51,6 +51,7 @@ public final class TaskRegistry {
   private final Payloads payloads;
   private final SharedValues shared;
   private CallClock clock = new CallClock(); // set by a constructor
+  private @Nullable WireFormat wire; // the same
   private final Map<String, SecretPlaces> secrets = new ConcurrentHashMap<>();
   private final PythonNames pythonNames;
   private final PythonValues pythonValues;
@@ -88,6 +89,7 @@ public final class TaskRegistry {
       WireFormat wire, Map<String, String> exceptions, CeleryProperties.Results results) {
     this(wire.mapper(), wire.payloads(), exceptions, results);
     this.clock = wire.clock();
+    this.wire = wire;
   }
 
   private TaskRegistry(
@@ -267,12 +269,17 @@ public final class TaskRegistry {
 
   /**
    * The rules of the task that a message runs. For a chunk, the rules of the items' task, without
-   * retries.
+   * retries unless a store retries its items.
    */
   TaskRules rules(TaskMessage task) {
     String called = MapTask.called(task);
     TaskRules its = rules.getOrDefault(called, TaskRules.NONE);
-    return called.equals(task.task()) ? its : its.withoutRetries();
+    return called.equals(task.task()) || MapTask.isRetriedByItem(task) ? its : its.withoutRetries();
+  }
+
+  /** Returns the format of replies; null if this registry has only a mapper. */
+  @Nullable WireFormat wire() {
+    return wire;
   }
 
   PythonValues pythonValues() {

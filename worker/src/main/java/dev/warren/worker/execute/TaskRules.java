@@ -37,7 +37,7 @@ public record TaskRules(
         quota == null ? others.quota : quota);
   }
 
-  /** These rules for a chunk, which is never retried as a whole. The store may retry an item. */
+  /** These rules for a chunk, which is never retried as a whole. */
   TaskRules withoutRetries() {
     return new TaskRules(isolation, softTimeLimit, timeLimit, retries.atMost(0), quota);
   }

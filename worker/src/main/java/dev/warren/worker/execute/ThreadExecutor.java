@@ -144,8 +144,17 @@ public final class ThreadExecutor implements TaskExecutor {
       if (e.failure() instanceof UndecodableException item) {
         return item.outcome();
       }
-      return ended(task, e.failure(), task.wantsPartial() ? e.values() : null, limits, revoked)
-          .retried(registry.rules(task).retries(), e.failure(), task);
+      if (e.failure() instanceof ChunkResults.Overflow overflow && limits.hard() == null) {
+        return overflow.outcome(e.values());
+      }
+      Outcome ended =
+          ended(task, e.failure(), task.wantsPartial() ? e.values() : null, limits, revoked);
+      return e.failure() instanceof Snooze snooze
+              && MapTask.isRetriedByItem(task)
+              && ended.kind() == Outcome.Kind.FAILED
+              && !ended.isTimeLimitExceeded()
+          ? ended.snoozed(snooze)
+          : ended.retried(registry.rules(task).retries(), e.failure(), task);
     } catch (Throwable thrown) {
       return failed(context, thrown, limits, revoked);
     } finally {
