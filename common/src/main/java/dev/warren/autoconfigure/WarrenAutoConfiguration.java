@@ -48,6 +48,7 @@ import tools.jackson.databind.JacksonModule;
 @AutoConfiguration
 @ConditionalOnClass(CachingConnectionFactory.class)
 @EnableConfigurationProperties({
+  ApplicationSettings.class,
   WarrenSettings.class,
   ContextSettings.class,
   PayloadSettings.class,

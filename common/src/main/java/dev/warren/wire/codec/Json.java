@@ -24,6 +24,7 @@ import tools.jackson.databind.BeanDescription;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JacksonModule;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.MapperFeature;
 import tools.jackson.databind.ObjectReader;
 import tools.jackson.databind.SerializationConfig;
 import tools.jackson.databind.SerializationContext;
@@ -83,6 +84,9 @@ public final class Json {
                 ZonedDateTime.class,
                 type -> type.setFormat(JsonFormat.Value.forShape(JsonFormat.Shape.STRING)))
             .addHandler(new DroppedFields())
+            .enable(MapperFeature.ALLOW_FINAL_FIELDS_AS_MUTATORS)
+            .addModule(
+                new SimpleModule("warren-final-fields").setDeserializerModifier(new FinalFields()))
             .addModule(
                 new SimpleModule("warren-sets")
                     .addAbstractTypeMapping(Set.class, LinkedHashSet.class))

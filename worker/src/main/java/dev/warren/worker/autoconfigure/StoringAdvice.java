@@ -10,7 +10,9 @@ import dev.warren.autoconfigure.TransactionalTasks;
 import dev.warren.worker.TaskContext;
 import dev.warren.worker.execute.DeclaredTask;
 import dev.warren.worker.execute.JsonFaults;
+import dev.warren.worker.execute.RoundTrip;
 import java.lang.reflect.Parameter;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
@@ -32,19 +34,22 @@ final class StoringAdvice implements MethodInterceptor {
   private final @Nullable KeyExpression key;
   private final Supplier<StoredTasks> tasks;
   private final Supplier<JsonMapper> json;
+  private final Supplier<RoundTrip> roundTrip;
 
   /** The suppliers are asked only once the application's beans can be created. */
   StoringAdvice(
       StoredMethod stored,
       DeclaredTask task,
       Supplier<StoredTasks> tasks,
-      Supplier<JsonMapper> json) {
+      Supplier<JsonMapper> json,
+      Supplier<RoundTrip> roundTrip) {
     this.stored = stored;
     this.task = task;
     this.calls = Calls.ofMethod(Objects.requireNonNull(task.api()));
     this.key = stored.annotation().key().isEmpty() ? null : new KeyExpression(stored);
     this.tasks = tasks;
     this.json = json;
+    this.roundTrip = roundTrip;
     if (stored.annotation().inOrder() && !hasKey()) {
       throw stored.refused("inOrder needs a key; set key, as in key = \"#event.customer\"");
     }
@@ -88,6 +93,23 @@ final class StoringAdvice implements MethodInterceptor {
     }
   }
 
+  /** Returns what the arguments and the result may lose in JSON, each loss with its remedy. */
+  List<String> losses() {
+    List<String> losses = new ArrayList<>();
+    for (Parameter parameter : stored.method().getParameters()) {
+      if (parameter.getType() != TaskContext.class) {
+        for (String loss : roundTrip.get().losses(type(parameter))) {
+          losses.add("argument '%s': %s".formatted(parameter.getName(), loss));
+        }
+      }
+    }
+    JavaType result = Objects.requireNonNull(task.api()).task().resultType();
+    if (!result.isJavaLangObject()) { // the caller of a CompletableFuture<?> expects no class
+      roundTrip.get().losses(result).forEach(loss -> losses.add("result: " + loss));
+    }
+    return losses;
+  }
+
   private JavaType type(Parameter parameter) {
     return json.get().constructType(stored.resolved(parameter.getParameterizedType()));
   }
@@ -95,7 +117,7 @@ final class StoringAdvice implements MethodInterceptor {
   @Override
   public @Nullable Object invoke(MethodInvocation invocation) {
     @Nullable Object[] arguments = invocation.getArguments();
-    requireDeclaredClasses(arguments);
+    requireSameOnArrival(arguments);
     TaskCall<?> call = calls.apply(arguments);
     String named = key == null ? null : key.of(arguments);
     call = named == null ? call : call.key(named);
@@ -109,14 +131,10 @@ final class StoringAdvice implements MethodInterceptor {
         : null;
   }
 
-  private void requireDeclaredClasses(@Nullable Object[] arguments) {
+  private void requireSameOnArrival(@Nullable Object[] arguments) {
     Parameter[] parameters = stored.method().getParameters();
     for (int i = 0; i < arguments.length; i++) {
-      Object argument = arguments[i];
-      String fault =
-          argument == null
-              ? null
-              : JsonFaults.ofSubclass(argument.getClass(), type(parameters[i]), json.get());
+      String fault = roundTrip.get().mismatch(arguments[i], type(parameters[i]));
       if (fault != null) {
         throw new EncodingException(
             "the call of %s is not stored: %s".formatted(stored, fault), null);

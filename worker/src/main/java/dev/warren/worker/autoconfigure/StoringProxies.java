@@ -1,10 +1,12 @@
 package dev.warren.worker.autoconfigure;
 
 import dev.warren.StoredTasks;
+import dev.warren.autoconfigure.ApplicationSettings;
 import dev.warren.autoconfigure.EmbeddedSettings;
 import dev.warren.autoconfigure.TransactionOutbox;
 import dev.warren.wire.WireFormat;
 import dev.warren.worker.execute.DeclaredTask;
+import dev.warren.worker.execute.RoundTrip;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.HashMap;
@@ -15,6 +17,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.aop.Advisor;
 import org.springframework.aop.framework.Advised;
 import org.springframework.aop.framework.AopInfrastructureBean;
@@ -37,10 +41,13 @@ import tools.jackson.databind.json.JsonMapper;
 final class StoringProxies
     implements SmartInstantiationAwareBeanPostProcessor, SmartInitializingSingleton {
 
+  private static final Logger log = LoggerFactory.getLogger(StoringProxies.class);
+
   private final ConfigurableListableBeanFactory beans;
   private final Environment environment;
   private final Supplier<StoredTasks> tasks;
   private final Supplier<JsonMapper> json;
+  private final Supplier<RoundTrip> roundTrip;
   private final Map<Class<?>, List<StoringAdvice>> byClass = new ConcurrentHashMap<>();
   private final Map<String, List<StoringAdvice>> byBean = new ConcurrentSkipListMap<>();
   private final Set<String> advisedEarly = ConcurrentHashMap.newKeySet();
@@ -50,6 +57,7 @@ final class StoringProxies
     this.environment = environment;
     this.tasks = SingletonSupplier.of(() -> beans.getBean(StoredTasks.class))::obtain;
     this.json = SingletonSupplier.of(() -> beans.getBean(WireFormat.class).mapper())::obtain;
+    this.roundTrip = SingletonSupplier.of(() -> new RoundTrip(json.get()))::obtain;
   }
 
   private List<StoringAdvice> adviceOf(Class<?> type) {
@@ -65,7 +73,11 @@ final class StoringProxies
         .map(
             stored ->
                 new StoringAdvice(
-                    stored, Objects.requireNonNull(declared.get(stored.method())), tasks, json))
+                    stored,
+                    Objects.requireNonNull(declared.get(stored.method())),
+                    tasks,
+                    json,
+                    roundTrip))
         .toList();
   }
 
@@ -149,6 +161,7 @@ final class StoringProxies
       }
     }
     advice.requireJson();
+    reportLosses(advice);
     LocalScheduling.requireAlone(stored, beans);
     if (stored.transactionalListener() != null
         && beans.getBeanNamesForType(TransactionOutbox.class, true, false).length == 0) {
@@ -156,5 +169,21 @@ final class StoringProxies
           "its events need an outbox; add the dependency dev.warren:warren-jdbc-spring-boot-starter,"
               + " and configure a data source");
     }
+  }
+
+  private void reportLosses(StoringAdvice advice) {
+    String losses = String.join("\n  ", advice.losses());
+    if (losses.isEmpty()) {
+      return;
+    }
+    if (ApplicationSettings.of(environment).strictValues()) {
+      throw advice
+          .method()
+          .refused("warren.strict-values is true, and its values may change in JSON:\n  " + losses);
+    }
+    log.warn(
+        "The values of {} may change in JSON. Set warren.strict-values=true to refuse that:\n  {}",
+        advice.method(),
+        losses);
   }
 }

@@ -24,7 +24,7 @@ import tools.jackson.databind.ser.BeanPropertyWriter;
  */
 public final class JsonFaults {
 
-  private static final String TYPE_INFO =
+  static final String TYPE_INFO =
       "annotate it with @JsonTypeInfo, and seal it or name its @JsonSubTypes";
 
   private final JsonMapper mapper;
@@ -52,19 +52,6 @@ public final class JsonFaults {
     return type.isJavaLangObject()
         ? "an Object would arrive as a map; declare its class"
         : of(type, mapper);
-  }
-
-  /** Returns why a value of this class would arrive as one of its declared class; else null. */
-  public static @Nullable String ofSubclass(Class<?> actual, JavaType declared, JsonMapper mapper) {
-    if (declared.hasRawClass(actual) || declared.isFinal()) {
-      return null;
-    }
-    DeserializationContext context = mapper._deserializationContext();
-    return context.findNonContextualValueDeserializer(declared) instanceof BeanDeserializerBase
-            && context.findTypeDeserializer(declared) == null
-        ? "its %s would arrive as a plain %s; %s"
-            .formatted(actual.getName(), declared.getRawClass().getName(), TYPE_INFO)
-        : null;
   }
 
   private @Nullable String fault(JavaType type) {

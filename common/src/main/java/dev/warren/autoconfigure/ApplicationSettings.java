@@ -1,0 +1,34 @@
+package dev.warren.autoconfigure;
+
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.core.env.Environment;
+
+/**
+ * The switches of Warren in a Spring application.
+ *
+ * @param enabled whether Spring Boot configures Warren at all. If not, the application has none of
+ *     its beans, and stored methods run as Spring alone would run them. Default: true
+ * @param strictValues whether the start fails if an argument or the result of a stored method may
+ *     lose something in JSON. If not, the start logs a warning. Default: false
+ */
+@NullMarked
+@ConfigurationProperties("warren")
+public record ApplicationSettings(Boolean enabled, Boolean strictValues) {
+
+  /** Sets the defaults for null. */
+  public ApplicationSettings(@Nullable Boolean enabled, @Nullable Boolean strictValues) {
+    this.enabled = enabled == null || enabled;
+    this.strictValues = strictValues != null && strictValues;
+  }
+
+  /** Reads the settings, for code that runs before beans exist. */
+  public static ApplicationSettings of(Environment environment) {
+    Binder binder = Binder.get(environment);
+    return new ApplicationSettings(
+        binder.bind("warren.enabled", Boolean.class).orElse(null),
+        binder.bind("warren.strict-values", Boolean.class).orElse(null));
+  }
+}
