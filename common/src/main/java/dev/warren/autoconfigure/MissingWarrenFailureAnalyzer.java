@@ -29,7 +29,7 @@ class MissingWarrenFailureAnalyzer extends AbstractFailureAnalyzer<NoSuchBeanDef
     return new FailureAnalysis(
         "There is no bean of type dev.warren.Warren, because Spring AMQP is missing or its"
             + " auto-configuration is excluded.",
-        "Add the dependency dev.warren:warren-client-spring-boot-starter.",
+        "Add the dependency dev.warren:warren-client-spring-boot-starter, and do not set warren.enabled=false.",
         cause);
   }
 }

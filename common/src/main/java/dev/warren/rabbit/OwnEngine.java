@@ -92,12 +92,12 @@ public final class OwnEngine {
   /** As {@link #needsAny}, for a message that no other engine may get. */
   public void needsThis() {
     Runnable start = starter;
+    if (start != null && door == null && !hasStopped) {
+      start.run();
+    }
     if (hasStopped) {
       throw new EngineUnavailableException(
           "the engine has stopped with its application, and nothing was done; a transaction can still enqueue for the next start");
-    }
-    if (start != null && door == null) {
-      start.run();
     }
   }
 

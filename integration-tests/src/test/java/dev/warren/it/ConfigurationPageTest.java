@@ -3,6 +3,7 @@ package dev.warren.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.WarrenSettings;
+import dev.warren.autoconfigure.ApplicationSettings;
 import dev.warren.engine.ClientPermissions;
 import dev.warren.engine.GroupProperties;
 import dev.warren.engine.ObserveProperties;
@@ -89,7 +90,12 @@ class ConfigurationPageTest {
 
   /** The modules with settings, in the order of the page. */
   private enum Module {
-    COMMON("Clients, workers and producers", "warren", QUEUES, WarrenSettings.class),
+    COMMON(
+        "Clients, workers and producers",
+        "warren",
+        QUEUES,
+        WarrenSettings.class,
+        ApplicationSettings.class),
     WORKER("Workers", "warren.worker", "", WorkerProperties.class, RehearsalProperties.class),
     PRODUCER(
         "Producers",

@@ -74,6 +74,11 @@ public final class Outbox implements AutoCloseable {
     return outbox;
   }
 
+  /** Returns an outbox that sends nothing. An enqueue in a transaction fails in the database. */
+  static Outbox withoutTables(StoredTasks tasks, DataSource source, JdbcSettings settings) {
+    return new Outbox(tasks.atOnce(), source, settings);
+  }
+
   /** See {@link StoredTasks#on}. The connection must be to the database of this outbox. */
   public StoredTasks on(Connection connection) {
     return new OutboxTasks(this, new PlainTransaction(connection, this));

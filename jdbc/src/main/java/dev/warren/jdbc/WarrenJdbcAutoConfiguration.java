@@ -3,7 +3,9 @@ package dev.warren.jdbc;
 import dev.warren.OutboxBacklog;
 import dev.warren.StoredTasks;
 import dev.warren.Warren;
+import dev.warren.WarrenException.ConfigurationException;
 import dev.warren.autoconfigure.EmbeddedSettings;
+import dev.warren.autoconfigure.IdleWorker;
 import dev.warren.autoconfigure.TransactionOutbox;
 import dev.warren.autoconfigure.WarrenAutoConfiguration;
 import dev.warren.autoconfigure.WarrenHealthAutoConfiguration;
@@ -59,10 +61,16 @@ public class WarrenJdbcAutoConfiguration {
       Warren warren,
       SpringTransactions transactions,
       JdbcSettings settings,
-      Environment environment) {
-    return EmbeddedSettings.isChildOfEmbedded(environment)
-        ? Outbox.forOthersToSend(warren.stored(), transactions.source(), settings)
-        : Outbox.start(warren.stored(), transactions.source(), settings);
+      Environment environment,
+      ListableBeanFactory beans) {
+    try {
+      return EmbeddedSettings.isChildOfEmbedded(environment)
+          ? Outbox.forOthersToSend(warren.stored(), transactions.source(), settings)
+          : Outbox.start(warren.stored(), transactions.source(), settings);
+    } catch (ConfigurationException e) {
+      IdleWorker.tolerate(beans, "outbox", e);
+      return Outbox.withoutTables(warren.stored(), transactions.source(), settings);
+    }
   }
 
   @Bean

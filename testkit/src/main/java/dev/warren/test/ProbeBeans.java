@@ -88,6 +88,8 @@ record ProbeBeans(WarrenProbe.Mode mode) implements ContextCustomizer {
             new MapPropertySource(
                 "warren-test",
                 Map.of(
+                    "warren.enabled",
+                    true,
                     "warren.embedded",
                     false,
                     "warren.engine.enabled",

@@ -1,6 +1,9 @@
 package dev.warren.engine.embed;
 
+import com.zaxxer.hikari.HikariDataSource;
+import dev.warren.WarrenException.ConfigurationException;
 import dev.warren.autoconfigure.EarlyEngine;
+import dev.warren.autoconfigure.IdleWorker;
 import dev.warren.engine.db.StoreHealth;
 import dev.warren.engine.dispatch.EngineLease;
 import dev.warren.engine.schema.OwnDatabase;
@@ -36,6 +39,7 @@ public final class EmbeddedEngine implements SmartLifecycle, EarlyEngine {
   private final ApplicationContext application;
   private final EngineSettings settings;
   private volatile @Nullable Running running; // written by the thread that starts or stops
+  private volatile boolean isOff; // for lack of a database; written by the thread that starts
 
   EmbeddedEngine(ApplicationContext application, EngineSettings settings) {
     this.application = application;
@@ -47,16 +51,22 @@ public final class EmbeddedEngine implements SmartLifecycle, EarlyEngine {
     if (running != null) {
       return;
     }
-    OwnDatabase database =
-        OwnDatabase.open(
-            EngineAddress.pool(settings, application.getBeanProvider(DataSource.class)),
-            settings.schema());
+    HikariDataSource pool;
+    try {
+      pool = EngineAddress.pool(settings, application.getBeanProvider(DataSource.class));
+    } catch (ConfigurationException e) {
+      IdleWorker.tolerate(application, "engine", e);
+      application.getBean(Broker.class).ownEngine().stopped();
+      isOff = true;
+      return;
+    }
+    OwnDatabase database = OwnDatabase.open(pool, settings.schema());
     try {
       GenericApplicationContext context = new GenericApplicationContext();
       PrivateContext.scan(context, application, "dev.warren.engine");
       Broker broker = application.getBean(Broker.class);
       ConsumedQueues consumed = application.getBeanProvider(ConsumedQueues.class).getIfUnique();
-      broker.ownEngine().lacksWorker(consumed == null);
+      broker.ownEngine().lacksWorker(consumed == null || IdleWorker.isIn(application));
       if (consumed != null) {
         consumed.names().forEach(broker.knownQueues()::learn);
       }
@@ -95,7 +105,7 @@ public final class EmbeddedEngine implements SmartLifecycle, EarlyEngine {
   Health health() {
     Running now = running;
     if (now == null) {
-      return Health.outOfService().build();
+      return (isOff ? Health.unknown() : Health.outOfService()).build();
     }
     Health store = now.context().getBean(StoreHealth.class).health();
     return Health.status(store.getStatus())

@@ -53,6 +53,9 @@ final class EmbeddedConsole implements SmartLifecycle {
 
   @Override
   public void start() {
+    if (!application.getBean(EmbeddedEngine.class).isRunning()) {
+      return; // it stays off in an application without tasks and database
+    }
     GenericWebApplicationContext context = new GenericWebApplicationContext();
     context.setParent(engine());
     context.setServletContext(application.getServletContext());

@@ -1,8 +1,10 @@
 package dev.warren.producer.embed;
 
 import dev.warren.WarrenException.ConfigurationException;
+import dev.warren.autoconfigure.IdleWorker;
 import dev.warren.engine.embed.EmbeddedEngine;
 import dev.warren.engine.embed.WarrenEngineAutoConfiguration;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
@@ -14,10 +16,13 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingClas
 @ConditionalOnBean(EmbeddedEngine.class)
 @ConditionalOnBooleanProperty(name = "warren.console.enabled", matchIfMissing = true)
 public class MissingMvcAutoConfiguration {
-  MissingMvcAutoConfiguration() {
-    throw new ConfigurationException(
-        "the console needs Spring MVC: add spring-boot-starter-webmvc, or set"
-            + " warren.console.enabled=false",
-        null);
+  MissingMvcAutoConfiguration(BeanFactory beans) {
+    IdleWorker.tolerate(
+        beans,
+        "console",
+        new ConfigurationException(
+            "the console needs Spring MVC: add spring-boot-starter-webmvc, or set"
+                + " warren.console.enabled=false",
+            null));
   }
 }

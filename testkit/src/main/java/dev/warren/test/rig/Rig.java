@@ -136,7 +136,9 @@ public final class Rig implements AutoCloseable {
   /** Waits until the worker is ready, and lets the engine take over what it declares. */
   public void begin() {
     WorkerRuntime runtime = worker;
-    if (runtime != null) {
+    if (runtime != null && runtime.registry().names().isEmpty()) {
+      site.consumeNothing();
+    } else if (runtime != null) {
       runtime.registry().countRatesBy(site.clock);
       Patience.await(
           "the worker is ready",

@@ -119,6 +119,10 @@ final class Site implements AutoCloseable {
     consumed.add(Topology.due(queue));
   }
 
+  void consumeNothing() {
+    consumed.clear();
+  }
+
   boolean isConsumed(String queue) {
     return consumed.contains(queue);
   }

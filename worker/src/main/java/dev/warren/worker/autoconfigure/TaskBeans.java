@@ -22,6 +22,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -46,12 +47,7 @@ final class TaskBeans {
     this.registry = registry;
   }
 
-  /**
-   * Registers every task.
-   *
-   * @throws ConfigurationException if there is no task: such a worker would take tasks that it
-   *     cannot run
-   */
+  /** Registers every task. */
   void register() {
     new BeanClasses(beans).revealLazy();
     new BeanClasses(beans).revealApis();
@@ -68,6 +64,14 @@ final class TaskBeans {
     registerKnown();
   }
 
+  /** Returns whether a bean shows a task. One that does not exist yet may hide its class. */
+  boolean hasAny() {
+    AtomicBoolean isFound = new AtomicBoolean();
+    AnnotatedMethods.forEachClass(
+        beans, (name, type) -> isFound.set(isFound.get() || !of(type).isEmpty()));
+    return isFound.get();
+  }
+
   /** The beans with tasks or initializers, one in a line. */
   String names() {
     Set<String> names = new LinkedHashSet<>();
@@ -78,12 +82,6 @@ final class TaskBeans {
 
   private void registerKnown() {
     forEach(beans, this::register);
-    if (registry.names().isEmpty()) {
-      throw new ConfigurationException(
-          "this worker knows no task: annotate a public method of a Spring bean with"
-              + " @Task(\"name\"), or set warren.worker.enabled=false",
-          null);
-    }
     registry.eraseIn(() -> beans.getBeanProvider(OnceTransactions.class).getIfAvailable());
     registry.intercept(
         beans.getBeanProvider(ContextCarrier.class).orderedStream().toList(),

@@ -2,6 +2,7 @@ package dev.warren.worker.autoconfigure;
 
 import dev.warren.WarrenException.ConfigurationException;
 import dev.warren.WarrenSettings;
+import dev.warren.autoconfigure.IdleWorker;
 import dev.warren.autoconfigure.WarrenAutoConfiguration;
 import dev.warren.rabbit.Broker;
 import dev.warren.telemetry.WarrenTelemetry;
@@ -252,9 +253,20 @@ public class WorkerAutoConfiguration {
     }
 
     @Bean
+    IdleWorker warrenIdleWorker(TaskBeans tasks) {
+      return new IdleWorker(tasks::hasAny);
+    }
+
+    @Bean
+    ContextPause warrenContextPause(WorkerRuntime runtime) {
+      return new ContextPause(runtime);
+    }
+
+    @Bean
     WorkerLifecycle warrenWorkerLifecycle(
         WorkerRuntime runtime,
         TaskBeans tasks,
+        IdleWorker idle,
         TaskRegistry registry,
         ScheduleBeans schedules,
         Initializer initializer,
@@ -263,6 +275,7 @@ public class WorkerAutoConfiguration {
       return new WorkerLifecycle(
           runtime,
           tasks,
+          idle,
           () -> {
             if (properties.declareSchedules()) {
               DeclaredSchedules found = schedules.find();

@@ -1,5 +1,8 @@
 package dev.warren.worker.autoconfigure;
 
+import dev.warren.WarrenException.ConfigurationException;
+import dev.warren.autoconfigure.IdleWorker;
+import dev.warren.process.ProcessOrders;
 import dev.warren.worker.execute.Initializer;
 import dev.warren.worker.runtime.WorkerRuntime;
 import java.nio.file.Path;
@@ -17,6 +20,7 @@ final class WorkerLifecycle implements SmartLifecycle, BeanFactoryAware {
 
   private final WorkerRuntime runtime;
   private final TaskBeans tasks;
+  private final IdleWorker idle;
   private final Runnable schedules;
   private final Initializer initializer;
   private final StartRehearsal rehearsal;
@@ -30,6 +34,7 @@ final class WorkerLifecycle implements SmartLifecycle, BeanFactoryAware {
   WorkerLifecycle(
       WorkerRuntime runtime,
       TaskBeans tasks,
+      IdleWorker idle,
       Runnable schedules,
       Initializer initializer,
       StartRehearsal rehearsal,
@@ -37,6 +42,7 @@ final class WorkerLifecycle implements SmartLifecycle, BeanFactoryAware {
     this.rehearsal = rehearsal;
     this.runtime = runtime;
     this.tasks = tasks;
+    this.idle = idle;
     this.schedules = schedules;
     this.initializer = initializer;
     this.readyFile =
@@ -47,12 +53,24 @@ final class WorkerLifecycle implements SmartLifecycle, BeanFactoryAware {
 
   @Override
   public void start() {
-    SigtermExitCode.install();
     tasks.register();
+    boolean hasTasks = !runtime.registry().names().isEmpty();
+    if (hasTasks) {
+      idle.rethrow();
+      SigtermExitCode.install();
+    } else if (Boolean.getBoolean(ProcessOrders.STARTING)) { // the process has no other purpose
+      throw new ConfigurationException(
+          "this worker knows no task: annotate a public method of the pool's classes with @Task(\"name\")",
+          null);
+    }
     schedules.run();
     initializer.run();
     rehearsal.run();
-    runtime.start();
+    if (hasTasks) {
+      runtime.start();
+    } else {
+      runtime.idle();
+    }
     if (readyFile != null) {
       readyFile.start();
     }

@@ -28,6 +28,7 @@ public final class WorkerHealth {
   private final Consumers consumers;
   private final MainLoop loop;
   private volatile boolean draining;
+  private volatile boolean isIdle;
 
   WorkerHealth(
       Broker broker, SlotParts slot, Consumers consumers, ScheduledExecutorService mainLoop) {
@@ -62,6 +63,11 @@ public final class WorkerHealth {
     draining = true;
   }
 
+  /** Records that the worker has no tasks, and so needs nothing to be ready. */
+  void idles() {
+    isIdle = true;
+  }
+
   /** Whether the main loop has turned within 30 s; if not, only a restart helps. */
   public boolean isAlive() {
     return loop.isTurning();
@@ -71,6 +77,9 @@ public final class WorkerHealth {
   public @Nullable String reasonNotReady() {
     if (draining) {
       return "the worker stops";
+    }
+    if (isIdle) {
+      return null;
     }
     return switch (broker.state()) {
       case DOWN -> "the broker is not connected";

@@ -10,6 +10,7 @@ import dev.warren.wire.SecretPlaces;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.step.CodeVersion;
+import dev.warren.worker.ConsumedQueue;
 import dev.warren.worker.Rehearsal;
 import dev.warren.worker.WorkerProperties;
 import dev.warren.worker.consume.CeleryDelays;
@@ -23,6 +24,7 @@ import dev.warren.worker.execute.TaskRegistry;
 import dev.warren.worker.slot.TaskRunner;
 import dev.warren.worker.telemetry.WorkerTelemetry;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -63,6 +65,10 @@ public final class WorkerRuntime {
 
   private final CompletableFuture<Void> spent = new CompletableFuture<>();
   private final CountDownLatch stopped = new CountDownLatch(1);
+  private volatile boolean isConsuming; // from the start to the stop; written by their threads
+
+  /** The queues that {@link #pause} has left. Guarded by itself. */
+  private final List<ConsumedQueue> left = new ArrayList<>();
 
   /**
    * Creates a worker without starting it.
@@ -166,6 +172,33 @@ public final class WorkerRuntime {
     start(true);
   }
 
+  /** Takes the place of the start in a worker without tasks: it is ready, and consumes nothing. */
+  public void idle() {
+    health.idles();
+    log.info("No bean has a @Task or @Stored method, so this application takes no tasks");
+  }
+
+  /**
+   * Leaves all queues until {@link #resume}. Tasks that were delivered still run, and the pauses of
+   * operators stay as they are. Blocks for the broker. The test kit holds tasks back itself.
+   */
+  public void pause() {
+    synchronized (left) {
+      if (isConsuming && !broker.isStepped()) {
+        left.addAll(consume.queues().all());
+        left.forEach(queue -> consume.consumers().cancel(queue.name()));
+      }
+    }
+  }
+
+  /** Consumes the queues that {@link #pause} has left. Blocks for the broker. */
+  public void resume() {
+    synchronized (left) {
+      left.forEach(consume.consumers()::add);
+      left.clear();
+    }
+  }
+
   private void start(boolean isDaemon) {
     context.queueNames().forEach(broker::declare);
     settle.shared().inspect(context.queueNames());
@@ -193,6 +226,7 @@ public final class WorkerRuntime {
     consume.consumers().start();
     settle.replies().start();
     events.start();
+    isConsuming = true;
     log.info(
         broker.state() == Broker.State.DOWN
             ? "worker {} waits for the broker, to take tasks from '{}' with {} slots: {}"
@@ -301,6 +335,7 @@ public final class WorkerRuntime {
 
   /** Stops gracefully. Blocks until that is done. */
   public void stop() {
+    isConsuming = false;
     health.drains();
     heartbeat.drains();
     sweeper.close();
