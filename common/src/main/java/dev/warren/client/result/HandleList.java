@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /** Handles of unfinished tasks, the oldest first. Thread-safe. */
 @NullMarked
 final class HandleList {
-  private static final int FEW = 64;
+  private static final int MAX_INSPECTED = 1_000;
 
   private record Handle(Supplier<@Nullable String> queue, long createdAt) {}
 
@@ -45,6 +45,6 @@ final class HandleList {
   }
 
   private synchronized List<Handle> oldest() {
-    return open.values().stream().limit(FEW).toList();
+    return open.values().stream().limit(MAX_INSPECTED).toList();
   }
 }

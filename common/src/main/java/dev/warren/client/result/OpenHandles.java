@@ -31,6 +31,8 @@ public final class OpenHandles {
 
   private static final ThreadLocal<@Nullable OpenHandles> CURRENT = new ThreadLocal<>();
 
+  private static final ThreadLocal<@Nullable CompletableFuture<?>> WRAPPER = new ThreadLocal<>();
+
   /** A JVM without a worker need not know where handles come from. */
   private static volatile boolean runsTasks;
 
@@ -109,6 +111,19 @@ public final class OpenHandles {
   }
 
   /**
+   * Creates a handle that the application sees only through a future. Nobody waits for its task
+   * while that future has no waiter and no stage.
+   */
+  public static <T> T wrappedBy(CompletableFuture<?> wrapper, Supplier<T> creation) {
+    WRAPPER.set(wrapper);
+    try {
+      return creation.get();
+    } finally {
+      WRAPPER.remove();
+    }
+  }
+
+  /**
    * Adds a handle that the calling thread has created.
    *
    * @param queue returns the queue of its task without blocking; null while that is unknown
@@ -116,10 +131,15 @@ public final class OpenHandles {
   public static void add(CompletableFuture<?> end, Supplier<@Nullable String> queue) {
     OpenHandles current = CURRENT.get();
     if (current != null) {
-      current.handles.add(end, queue);
+      current.handles.add(end, ifAwaited(queue));
     } else if (runsTasks) {
-      CallSites.add(end, queue);
+      CallSites.add(end, ifAwaited(queue));
     }
+  }
+
+  private static Supplier<@Nullable String> ifAwaited(Supplier<@Nullable String> queue) {
+    CompletableFuture<?> wrapper = WRAPPER.get();
+    return wrapper == null ? queue : () -> wrapper.getNumberOfDependents() > 0 ? queue.get() : null;
   }
 
   /**
@@ -140,7 +160,7 @@ public final class OpenHandles {
       return Set.of();
     }
     Future<?> awaited = stage;
-    if (!handles.hasOpen() && awaited != null && !awaited.isDone()) {
+    if (awaited != null && !awaited.isDone() && handles.queues().findAny().isEmpty()) {
       return Set.of(ANY_QUEUE);
     }
     return Stream.concat(Stream.of(handles), CallSites.matching(this::mayWaitFor))

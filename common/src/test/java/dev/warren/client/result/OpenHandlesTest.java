@@ -84,4 +84,25 @@ class OpenHandlesTest {
     assertThat(run.suspect(List.of(QUEUE), 0, true)).isTrue();
     assertThat(run.awaitedQueues()).contains(QUEUE);
   }
+
+  @Test
+  void aFutureThatTheRunHasDroppedCountsOnlyOnceSomethingDependsOnIt() throws Exception {
+    CompletableFuture<Void> dropped = new CompletableFuture<>();
+    OpenHandles run =
+        waitingRun(
+            () -> {
+              var unused =
+                  OpenHandles.wrappedBy(
+                      dropped,
+                      () -> {
+                        OpenHandles.add(end.copy(), () -> QUEUE);
+                        return true;
+                      });
+              end.join();
+            });
+
+    assertThat(run.awaitedQueues()).isEmpty();
+    var unused = CompletableFuture.allOf(dropped);
+    assertThat(run.awaitedQueues()).contains(QUEUE);
+  }
 }

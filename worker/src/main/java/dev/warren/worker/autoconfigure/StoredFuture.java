@@ -108,7 +108,7 @@ final class StoredFuture<T> extends CompletableFuture<T> {
 
   private void follow(TaskId<T> id, StoredTasks tasks) {
     try {
-      AsyncResult<T> handle = tasks.result(id);
+      AsyncResult<T> handle = OpenHandles.wrappedBy(this, () -> tasks.result(id));
       origin.handle = handle;
       var unused = handle.toCompletableFuture().whenComplete(this::end);
     } catch (WarrenException | IllegalStateException e) {
