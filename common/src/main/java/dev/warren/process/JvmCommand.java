@@ -167,7 +167,7 @@ public final class JvmCommand {
     try {
       Path file = Files.createTempFile("warren-process-", ".args");
       String quoted = classPath.replace("\\", "\\\\").replace("\"", "\\\"");
-      return Files.writeString(file, "-cp \"" + quoted + "\"\n", Charset.defaultCharset());
+      return Files.writeString(file, "-cp \"" + quoted + "\"\n", launcherCharset());
     } catch (IOException e) {
       throw new ConfigurationException(
           "the class path of a process cannot be written to a file: " + e, e);
@@ -188,5 +188,13 @@ public final class JvmCommand {
         argumentFile.toFile().deleteOnExit();
       }
     }
+  }
+
+  /** The launcher reads the file in the charset of file names, which on Windows is not UTF-8. */
+  private static Charset launcherCharset() {
+    String name = System.getProperty("sun.jnu.encoding");
+    return name != null && Charset.isSupported(name)
+        ? Charset.forName(name)
+        : Charset.defaultCharset();
   }
 }

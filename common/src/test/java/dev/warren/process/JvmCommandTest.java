@@ -6,6 +6,8 @@ import dev.warren.WarrenException;
 import java.io.File;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -43,5 +45,21 @@ class JvmCommandTest {
           .asString()
           .startsWith(application + File.pathSeparator);
     }
+  }
+
+  @Test
+  void theArgumentFileHasTheCharsetInWhichTheLauncherReadsIt() throws Exception {
+    String own = System.setProperty("sun.jnu.encoding", "ISO-8859-1");
+    JvmCommand command;
+    try {
+      command = JvmCommand.of("Main", List.of(), "Zo\u00eb".repeat(6_000));
+    } finally {
+      System.setProperty("sun.jnu.encoding", own);
+    }
+    String file = command.words().stream().filter(w -> w.startsWith("@")).findFirst().orElseThrow();
+    String text = Files.readString(Path.of(file.substring(1)), StandardCharsets.ISO_8859_1);
+    command.discard();
+
+    assertThat(text.substring(0, 9)).isEqualTo("-cp \"Zo\u00ebZ");
   }
 }
