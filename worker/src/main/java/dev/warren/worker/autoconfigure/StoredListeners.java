@@ -16,6 +16,8 @@ import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.transaction.event.TransactionalEventListener;
 import org.springframework.transaction.reactive.TransactionContext;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.ClassUtils;
 
 /**
@@ -44,6 +46,7 @@ final class StoredListeners implements EventListenerFactory, Ordered {
   }
 
   private static final class Listener extends ApplicationListenerMethodAdapter {
+    private final boolean isTransactional;
     private final boolean needsTransaction;
     private final Class<?> eventClass;
     private final OncePerMinute logLimit = new OncePerMinute();
@@ -53,6 +56,7 @@ final class StoredListeners implements EventListenerFactory, Ordered {
       TransactionalEventListener annotation =
           AnnotatedElementUtils.findMergedAnnotation(
               AopUtils.getMostSpecificMethod(method, type), TransactionalEventListener.class);
+      this.isTransactional = annotation != null;
       this.needsTransaction = annotation != null && !annotation.fallbackExecution();
       this.eventClass =
           method.getParameterCount() == 0
@@ -74,6 +78,16 @@ final class StoredListeners implements EventListenerFactory, Ordered {
           : null;
     }
 
+    private void afterCommit(ApplicationEvent event) {
+      TransactionSynchronizationManager.registerSynchronization(
+          new TransactionSynchronization() {
+            @Override
+            public void afterCommit() {
+              processEvent(event);
+            }
+          });
+    }
+
     /** A multicaster's executor would take the call out of the publisher's transaction. */
     @Override
     public boolean supportsAsyncExecution() {
@@ -83,7 +97,11 @@ final class StoredListeners implements EventListenerFactory, Ordered {
     @Override
     public void onApplicationEvent(ApplicationEvent event) {
       // The event of a reactive transaction goes on, so that its publisher learns of the refusal.
-      if (!needsTransaction
+      if (isTransactional
+          && TransactionalTasks.isInTransaction()
+          && TransactionSynchronizationManager.isCurrentTransactionReadOnly()) {
+        afterCommit(event); // it has no outbox row that would roll back
+      } else if (!needsTransaction
           || TransactionalTasks.isInTransaction()
           || event.getSource() instanceof TransactionContext) {
         processEvent(event);

@@ -337,14 +337,20 @@ class StoredMethodsTest {
   }
 
   @Test
-  void aReadOnlyTransactionStoresAtOnce() {
+  void aListenerHearsOfAReadOnlyTransactionOnlyIfItCommits() {
     TransactionTemplate reading = new TransactionTemplate(transaction.getTransactionManager());
     reading.setReadOnly(true);
 
     reading.executeWithoutResult(open -> events.publishEvent(new Placed("ann", 5)));
+    reading.executeWithoutResult(
+        open -> {
+          events.publishEvent(new Placed("bob", 6));
+          mailer.send("at once");
+          open.setRollbackOnly();
+        });
 
     warren.drain();
-    assertThat(notes.all()).contains("billed 5");
+    assertThat(notes.all()).contains("billed 5", "mailed at once").doesNotContain("billed 6");
   }
 
   @Test
