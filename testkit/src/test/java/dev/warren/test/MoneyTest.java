@@ -354,19 +354,6 @@ class MoneyTest {
     assertThat(ledger).containsExactly("receipt-2", "receipt-3");
   }
 
-  static final class RefundsOfAnAmount {
-    @Task("refund")
-    public void refund(After charge) {}
-  }
-
-  @Test
-  void aRehearsalFindsARenamedFieldOfAnArgument() {
-    tasks.enqueue(REFUND.with(new Before(200)).countdown(Duration.ofDays(1)));
-
-    assertThat(probe.drain().rehearse(new RefundsOfAnAmount()).toString())
-        .contains("has no field 'cents'", "Not safe");
-  }
-
   private StoredMap<Object> refundsInAnHour(String key) {
     return tasks.map(
         REFUND.with().countdown(Duration.ofHours(1)).idempotencyKey(key), List.of(1, 2, 3));

@@ -163,19 +163,14 @@ public final class Rehearser {
     }
     String shape = call.shape();
     TaskMessage task = message(call, text);
-    List<String> dropped = new ArrayList<>();
-    String misfit =
-        task == null
-            ? "its arguments cannot be read"
-            : DroppedFields.during(dropped::add, () -> Optional.ofNullable(registry.misfit(task)))
-                .orElse(null);
+    String misfit = task == null ? "its arguments cannot be read" : registry.misfit(task);
     if (task == null || misfit != null) {
       return new Verdict(
           shape != null || registry.holdsFailures(call.task()) ? Effect.HELD : Effect.FAILED,
           String.valueOf(misfit));
     }
-    if (shape == null) { // a replay binds the arguments again
-      return dropped.isEmpty() ? null : new Verdict(Effect.WARNED, dropped.get(0));
+    if (shape == null) {
+      return null;
     }
     if (!registry.isDurable(call.task())) {
       return new Verdict(Effect.WARNED, "it is no longer durable, so all its code would run again");
