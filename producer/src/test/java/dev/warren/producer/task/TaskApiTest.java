@@ -6,6 +6,7 @@ import dev.warren.engine.Await;
 import dev.warren.engine.MapTaskStore;
 import dev.warren.engine.Tasks;
 import dev.warren.engine.accept.NewTask;
+import dev.warren.engine.accept.Resubmission;
 import dev.warren.engine.result.TaskWatch;
 import dev.warren.engine.search.TaskQuery.Place;
 import dev.warren.engine.task.Attempt;
@@ -546,7 +547,7 @@ class TaskApiTest {
   @Test
   void aTaskWhoseArgumentsTheStoreHasRemovedDoesNotRunAgain() throws Exception {
     StoredTask task = stored(Tasks.failed(Tasks.queued(), "planned"));
-    dispatch.answersLater().complete(null);
+    dispatch.answersLater().completeExceptionally(Resubmission.argumentsRemoved(task.id()));
 
     send("POST", path(task) + "/retry").isProblem(410, "arguments-removed");
   }
