@@ -172,16 +172,33 @@ public final class CodeDeclarations {
     if (initialDelay == null || !(definition.at("/when/0") instanceof ObjectNode)) {
       return definition;
     }
-    Instant first = now.plus(initialDelay.isZero() ? Duration.ofNanos(1) : initialDelay);
-    String start =
-        store
-            .find(id)
-            .map(StoredSchedule::declaration)
-            .map(known -> Schedules.json(known.json()).path("start").stringValue(null))
-            .orElse(Ticks.roundedUp(first).toString());
+    Duration delay = initialDelay.isZero() ? Duration.ofNanos(1) : initialDelay;
+    String start = start(store.find(id).orElse(null), delay, now).toString();
     ObjectNode fields = ((ObjectNode) definition).deepCopy().put("start", start);
     ((ObjectNode) fields.at("/when/0")).put("anchor", start);
     return fields;
+  }
+
+  /** Moves a first tick that is still to come only if the initial delay has changed. */
+  private static Instant start(@Nullable StoredSchedule known, Duration delay, Instant now) {
+    Instant fromNow = Ticks.roundedUp(now.plus(delay));
+    Declaration declaration = known == null ? null : known.declaration();
+    String text =
+        declaration == null
+            ? null
+            : Schedules.json(declaration.json()).path("start").stringValue(null);
+    if (known == null || text == null) {
+      return fromNow;
+    }
+    Instant start = Instant.parse(text);
+    if (known.progress().lastTick() != null || !start.isAfter(now)) {
+      return start;
+    }
+    Instant fromCreation = Ticks.roundedUp(known.revision().createdAt().plus(delay));
+    if (fromCreation.isAfter(now)) {
+      return fromCreation;
+    }
+    return fromNow.isBefore(start) ? fromNow : start;
   }
 
   /** Whether a known declaration makes a new one superfluous. */

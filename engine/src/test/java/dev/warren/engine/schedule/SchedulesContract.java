@@ -67,6 +67,23 @@ public abstract class SchedulesContract {
     other = new ScheduleFixture(source, clock, 1_000_000);
   }
 
+  @ParameterizedTest
+  @CsvSource({"PT24H, PT2H, 14:00", "PT24H, PT1M, 12:11", "PT1H, PT3H, 15:00"})
+  void aScheduleThatHasNeverFiredFollowsANewInitialDelay(
+      Duration old, Duration corrected, String expected) {
+    JsonNode definition = ScheduleFixture.json("{'when':[{'every':'6h'}],'task':'t'}");
+    one.declarations.declare("feed", definition, old, clock.instant(), false);
+    clock.tick(Duration.ofMinutes(10));
+    Instant build = clock.instant();
+
+    one.declarations.declare("feed", definition, corrected, build, false);
+    clock.tick(Duration.ofSeconds(30));
+    one.declarations.declare("feed", definition, corrected, build, false);
+
+    assertThat(one.schedules.find("feed").progress().nextTick())
+        .isEqualTo(Instant.parse("2026-11-22T" + expected + ":00Z"));
+  }
+
   @Test
   void aTickHasOneTaskWithItsArguments() {
     one.put("hourly", "{" + HOURLY + ",'task':'t','args':['${tick}','${previousTick}']}");
