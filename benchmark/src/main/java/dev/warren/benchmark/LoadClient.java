@@ -1,5 +1,6 @@
 package dev.warren.benchmark;
 
+
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;

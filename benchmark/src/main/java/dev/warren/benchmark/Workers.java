@@ -1,5 +1,6 @@
 package dev.warren.benchmark;
 
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,6 +1,7 @@
 package dev.warren.control;
 
 import dev.warren.rabbit.Broker;
+import dev.warren.rabbit.connection.Pace;
 import dev.warren.rabbit.connection.Threads;
 import dev.warren.rabbit.reply.ReplyListener;
 import dev.warren.wire.ReplyMessage;

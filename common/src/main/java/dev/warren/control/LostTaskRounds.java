@@ -7,6 +7,7 @@ import dev.warren.control.LostTaskDetector.Silent;
 import dev.warren.control.LostTaskDetector.Tracked;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.TaskSender;
+import dev.warren.rabbit.connection.Pace;
 import dev.warren.rabbit.connection.QueueCounts;
 import dev.warren.rabbit.publish.DelayQueues;
 import dev.warren.rabbit.publish.PublishOutcome;

@@ -2,6 +2,7 @@ package dev.warren.control;
 
 import dev.warren.control.LostTaskDetector.Silent;
 import dev.warren.rabbit.connection.Backoff;
+import dev.warren.rabbit.connection.Pace;
 import dev.warren.rabbit.connection.QueueCounts;
 import dev.warren.rabbit.publish.DelayQueues;
 import java.time.Duration;

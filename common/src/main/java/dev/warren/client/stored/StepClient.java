@@ -1,10 +1,10 @@
 package dev.warren.client.stored;
 
 import dev.warren.WarrenException;
-import dev.warren.control.Pace;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.connection.Backoff;
 import dev.warren.rabbit.connection.Deadline;
+import dev.warren.rabbit.connection.Pace;
 import dev.warren.wire.IntakeFormat.Operation;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.step.StepAnswer;

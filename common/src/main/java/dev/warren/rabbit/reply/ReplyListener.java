@@ -2,11 +2,11 @@ package dev.warren.rabbit.reply;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.QueueType;
-import dev.warren.control.Pace;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.connection.AmqpMessages;
 import dev.warren.rabbit.connection.BrokerLink;
 import dev.warren.rabbit.connection.ErrorText;
+import dev.warren.rabbit.connection.Pace;
 import dev.warren.rabbit.connection.QueueInspection;
 import dev.warren.rabbit.connection.QueueState;
 import dev.warren.rabbit.connection.Threads;

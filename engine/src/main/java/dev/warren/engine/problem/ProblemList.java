@@ -1,12 +1,12 @@
 package dev.warren.engine.problem;
 
 import dev.warren.WarrenException;
-import dev.warren.control.Pace;
 import dev.warren.engine.db.Database;
 import dev.warren.engine.db.Periodic;
 import dev.warren.engine.schedule.WorkerDeclarations;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.connection.Deadline;
+import dev.warren.rabbit.connection.Pace;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

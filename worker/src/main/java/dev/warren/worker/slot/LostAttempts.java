@@ -1,8 +1,8 @@
 package dev.warren.worker.slot;
 
-import dev.warren.control.Pace;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.connection.Deadline;
+import dev.warren.rabbit.connection.Pace;
 import dev.warren.rabbit.inprocess.InProcessBroker;
 import dev.warren.wire.WireFormat;
 import dev.warren.worker.settle.Delivery;

@@ -1,8 +1,8 @@
 package dev.warren.worker.slot;
 
 import dev.warren.client.result.OpenHandles;
-import dev.warren.control.Pace;
 import dev.warren.rabbit.connection.OncePerMinute;
+import dev.warren.rabbit.connection.Pace;
 import dev.warren.worker.execute.SlotNumber;
 import java.time.Duration;
 import java.util.ArrayDeque;

@@ -1,4 +1,4 @@
-package dev.warren.control;
+package dev.warren.rabbit.connection;
 
 import java.time.Duration;
 
