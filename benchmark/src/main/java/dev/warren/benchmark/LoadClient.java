@@ -1,6 +1,5 @@
 package dev.warren.benchmark;
 
-
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;

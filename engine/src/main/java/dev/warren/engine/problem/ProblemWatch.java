@@ -276,7 +276,8 @@ final class ProblemWatch {
     private void workers() {
       List<KnownWorker> online = is.workers().online();
       if (online.isEmpty() && is.workers().areHeard() && is.broker() == Broker.State.UP) {
-        present(Cause.WORKERS_ABSENT, null, 1, "No worker reports");
+        // After an outage of the broker, workers need a moment to connect again.
+        lasting(Cause.WORKERS_ABSENT, null, 1, "No worker reports", NO_WORKER);
       }
       Set<String> versions =
           online.stream()

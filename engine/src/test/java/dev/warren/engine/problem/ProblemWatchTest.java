@@ -297,11 +297,13 @@ class ProblemWatchTest {
   void workersAreMissedAndComparedWithEachOther() {
     workers = new Workers(true, List.of(), Map.of());
     observe(0, IDLE);
+    assertThat(codes()).isEmpty();
+    observe(10, IDLE);
     assertThat(codes()).containsExactly("workers-absent");
 
     workers =
         new Workers(true, List.of(worker("a", "mail", "1"), worker("b", "mail", "2")), Map.of());
-    observe(5, IDLE);
+    observe(15, IDLE);
     assertThat(latest)
         .map(FoundProblem::detail)
         .containsExactly("Workers have several versions of Warren: 1, 2");
