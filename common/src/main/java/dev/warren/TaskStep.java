@@ -29,6 +29,7 @@ public record TaskStep(
    * @deprecated give the state too
    */
   @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
   public TaskStep(
       String name,
       String kind,

@@ -1,6 +1,7 @@
 package dev.warren.client.result;
 
 import java.lang.reflect.Method;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
@@ -29,6 +30,9 @@ public final class OpenHandles {
   /** Packages whose waits may be for a task, beside the application's own. */
   private static final List<String> WAIT_FOR_TASKS = List.of("dev.warren.", "kotlin");
 
+  /** After this time, a wait inside a library counts as a wait for a task, too. */
+  public static final Duration LONG_WAIT = Duration.ofMinutes(1);
+
   private static final ThreadLocal<@Nullable OpenHandles> CURRENT = new ThreadLocal<>();
 
   private static final ThreadLocal<@Nullable CompletableFuture<?>> WRAPPER = new ThreadLocal<>();
@@ -38,6 +42,8 @@ public final class OpenHandles {
 
   private final Thread thread = Thread.currentThread();
   private final HandleList handles = new HandleList();
+  private final long began = System.nanoTime();
+  private final boolean isAlone;
   private volatile @Nullable Future<?> stage; // written by the run, as are the next two
   private volatile @Nullable Method task;
   private volatile @Nullable Supplier<Set<String>> ofChild;
@@ -47,11 +53,22 @@ public final class OpenHandles {
   /** Reading another thread's stack pauses the JVM, so it is read once for each wait. */
   private record Wait(@Nullable Object blocker, Set<String> methods, boolean isInLibrary) {}
 
-  private OpenHandles() {}
+  private OpenHandles(boolean isAlone) {
+    this.isAlone = isAlone;
+  }
 
   /** Collects the handles that the calling thread creates from now on. */
   public static OpenHandles begin() {
-    OpenHandles fresh = new OpenHandles();
+    return begin(false);
+  }
+
+  /** As {@link #begin}, for the only run of a child process: all other threads work for it. */
+  public static OpenHandles beginAlone() {
+    return begin(true);
+  }
+
+  private static OpenHandles begin(boolean isAlone) {
+    OpenHandles fresh = new OpenHandles(isAlone);
     CURRENT.set(fresh);
     runsTasks = true;
     return fresh;
@@ -152,7 +169,9 @@ public final class OpenHandles {
       return child.get();
     }
     Set<String> queues = queuesIfParked();
-    return queues.isEmpty() || isSuspected || !currentWait().isInLibrary ? queues : Set.of();
+    boolean countsAnyWait =
+        isSuspected || (isAlone && System.nanoTime() - began > LONG_WAIT.toNanos());
+    return queues.isEmpty() || countsAnyWait || !currentWait().isInLibrary ? queues : Set.of();
   }
 
   private Set<String> queuesIfParked() {
@@ -169,7 +188,7 @@ public final class OpenHandles {
   }
 
   private boolean mayWaitFor(CallSites.Site site) {
-    return (isSuspected && site.computesFuture())
+    return ((isSuspected || isAlone) && site.computesFuture())
         || site.senders().stream().anyMatch(method -> currentWait().methods.contains(method));
   }
 

@@ -2,6 +2,7 @@ package dev.warren.it.harm;
 
 import dev.warren.TaskRef;
 import dev.warren.Warren;
+import dev.warren.WorkerPool;
 import dev.warren.worker.Isolation;
 import dev.warren.worker.PoolInitializer;
 import dev.warren.worker.Task;
@@ -12,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.TimeUnit;
@@ -278,10 +280,18 @@ public class HarmTasks implements CommandLineRunner {
 
   /** Waits for another task. A child does not get the broker's address from its worker. */
   @Task("harm.nest")
-  public boolean nest(String uri, String queue) throws InterruptedException {
+  public boolean nest(String uri, String queue, boolean isIndirect) throws InterruptedException {
     try (Warren warren = Warren.connect(uri)) {
-      return warren.pool(queue).apply(TaskRef.of("harm.pid", Long.class)) != pid();
+      return (isIndirect
+              ? pidInBackground(warren.pool(queue)).join()
+              : warren.pool(queue).apply(TaskRef.of("harm.pid", Long.class)))
+          != pid();
     }
+  }
+
+  private static CompletableFuture<Long> pidInBackground(WorkerPool pool) {
+    return CompletableFuture.supplyAsync(
+        () -> pool.applyAsync(TaskRef.of("harm.pid", Long.class)).toCompletableFuture().join());
   }
 
   /** Waits for a task of its own name. */

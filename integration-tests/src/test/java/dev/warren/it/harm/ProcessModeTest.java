@@ -102,13 +102,17 @@ class ProcessModeTest {
     assertThat(pids).hasSizeBetween(1, 2).doesNotContain(worker.pid());
   }
 
-  @Test
-  void moreTasksThanChildrenWaitForOtherTasksAndAllEnd() throws Exception {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void moreTasksThanChildrenWaitForOtherTasksAndAllEnd(boolean isIndirect) throws Exception {
     List<AsyncResult<Boolean>> all =
         Stream.generate(
                 () ->
                     pool.applyAsync(
-                        TaskRef.of("harm.nest", Boolean.class), TestBroker.shared().uri(), QUEUE))
+                        TaskRef.of("harm.nest", Boolean.class),
+                        TestBroker.shared().uri(),
+                        QUEUE,
+                        isIndirect))
             .limit(5)
             .toList();
 

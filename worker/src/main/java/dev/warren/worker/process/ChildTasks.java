@@ -82,7 +82,7 @@ public final class ChildTasks {
   private void run(ParentConnection line, TaskMessage task, boolean isDurable) {
     TaskLogContext.put(task, queue(task));
     descendants.taskBegins();
-    line.onPing(OpenHandles.begin()::awaitedQueues);
+    line.onPing(OpenHandles.beginAlone()::awaitedQueues);
     Outcome outcome;
     WarrenTelemetry.Scope trace = telemetry.resume(task);
     try (ProgressReports reports =

@@ -140,7 +140,7 @@ final class SlotNumbers {
     long oldest = all.stream().mapToLong(run -> run.since).min().orElse(0);
     for (Held run : all) {
       if (!run.waitsForTaskOf(queues)
-          && run.handles.suspect(queues, oldest, still.compareTo(LONG_WAIT) >= 0)
+          && run.handles.suspect(queues, oldest, still.compareTo(OpenHandles.LONG_WAIT) >= 0)
           && warnings.tryAcquire("deadlock")) {
         log.warn(
             "No slot has been free for {} s, and tasks seem to wait for other tasks of this worker; adding spare slots. To get them at once, wait with get or join, and make the call in that method or in a lambda written there",
