@@ -28,6 +28,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -155,13 +156,16 @@ public record Retries(
     for (StoredTask task = earlier; task != null; task = repeatingParent(task)) {
       UUID retry = new Identity(database).retries(List.of(task.id())).get(task.id());
       if (retry != null) {
+        Optional<StoredTask> next = store.find(retry);
+        boolean isAlone =
+            task.id().equals(earlier.id()) && next.map(one -> one.steps().parent()).isEmpty();
         throw new RefusalException(
                 Refusal.ALREADY_RETRIED,
                 "it has run again already, %sas task %s, which is %s"
                     .formatted(
-                        task.id().equals(earlier.id()) ? "" : "with its parent, ",
+                        isAlone ? "" : "with its parent, ",
                         retry,
-                        store.find(retry).map(one -> one.state().name()).orElse("deleted")))
+                        next.map(one -> one.state().name()).orElse("deleted")))
             .with("retriedAs", retry);
       }
     }

@@ -171,7 +171,7 @@ class ApiCommandsTest {
     assertThat(run("task", "wait", again, "--for", "30s").json().at("/result/by").asString())
         .as("the signal is kept")
         .isEqualTo("me");
-    assertThat(run("task", "retry", "--from", "none", id).err())
+    assertThat(run("task", "retry", "--again", "--from", "none", id).err())
         .contains("one of the task's steps");
     Result late = run("task", "signal", id, "approval");
     assertThat(late.exitCode()).isEqualTo(5);

@@ -38,7 +38,7 @@ public enum Problem {
   NOT_RUNNING(409, "not-running", "The task does not run"),
   PART_OF_GROUP(409, "part-of-group", "The task is a part of a group"),
   DUPLICATE(409, "duplicate", "Another task holds the unique key"),
-  ALREADY_RETRIED(409, "already-retried", "The task has run again already"),
+  ALREADY_RETRIED(409, "already-retried", "The task is not retried twice"),
   CANNOT_RUN_AGAIN(409, "cannot-run-again", "The stored task of the message does not run again"),
   NOT_HELD(409, "not-held", "The task is not held"),
   NOT_STOPPED(409, "not-stopped", "The task has stopped no key"),
