@@ -238,7 +238,7 @@ public final class CodeDeclarations {
     }
     boolean wasOff = known != null && known.json().equals(OFF);
     boolean isUnchanged =
-        wasOff || known != null && before.definition().json().equals(known.json());
+        wasOff || (known != null && before.definition().json().equals(known.json()));
     if (wasOff && OFF_NOTE.equals(before.note())) {
       declared = switchedOn(declared, schedule, now);
     }
