@@ -112,6 +112,9 @@ final class RabbitWorkerPool extends BlockingCalls {
     } catch (RuntimeException | Error e) {
       handle.fail(new WarrenException("the task could not be submitted: " + ErrorText.of(e), e));
     }
+    if (call.callbacks().isEmpty()) { // a callback may be what its caller waits for
+      handle.passesToCaller();
+    }
     return handle;
   }
 

@@ -47,6 +47,7 @@ public final class PendingResult<R> extends FutureResult<R> {
   private volatile @Nullable PendingResult<?> whole; // written before the task is sent
   private volatile boolean keepsBlobs; // written before a task of the whole is sent
   private volatile boolean isDecoding; // written by the reply thread
+  private volatile int ownDependents = -1; // written once, by the caller
 
   public PendingResult(
       String id,
@@ -61,7 +62,16 @@ public final class PendingResult<R> extends FutureResult<R> {
     this.resultType = resultType;
     this.reader = reader;
     this.revoker = revoker;
-    OpenHandles.add(future(), this::queue);
+    OpenHandles.add(
+        future(), () -> future().getNumberOfDependents() > ownDependents ? queue : null);
+  }
+
+  /**
+   * Notes that only the caller adds waiters and stages from now on. Without one, nobody waits for
+   * the task.
+   */
+  public void passesToCaller() {
+    ownDependents = future().getNumberOfDependents();
   }
 
   // --- blobs -----------------------------------------------------------------------------------

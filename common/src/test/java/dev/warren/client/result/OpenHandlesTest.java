@@ -3,10 +3,12 @@ package dev.warren.client.result;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.warren.Callbacks;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
@@ -103,6 +105,25 @@ class OpenHandlesTest {
 
     assertThat(run.awaitedQueues()).isEmpty();
     var unused = CompletableFuture.allOf(dropped);
+    assertThat(run.awaitedQueues()).contains(QUEUE);
+  }
+
+  @Test
+  void aHandleThatTheRunHasDroppedCountsOnlyOnceSomethingDependsOnIt() throws Exception {
+    List<PendingResult<String>> dropped = new CopyOnWriteArrayList<>();
+    OpenHandles run =
+        waitingRun(
+            () -> {
+              PendingResult<String> handle =
+                  new PendingResult<>("id", "task", null, null, Callbacks.none(), null, null);
+              handle.acceptedBy(QUEUE);
+              handle.passesToCaller();
+              dropped.add(handle);
+              end.join();
+            });
+
+    assertThat(run.awaitedQueues()).isEmpty();
+    var unused = dropped.get(0).future().copy();
     assertThat(run.awaitedQueues()).contains(QUEUE);
   }
 }
