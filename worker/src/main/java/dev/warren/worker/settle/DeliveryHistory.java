@@ -67,15 +67,15 @@ public record DeliveryHistory(WireMessage message, String queue) {
   }
 
   /**
-   * Whether the task was created, and its losses were last counted, before a time. False if
-   * unknown.
+   * Whether the task was created, and its losses were last counted, before a time. True if unknown,
+   * as for Celery's tasks: their next copy has the time.
    */
   public boolean isOlderThan(long epochMillis) {
     if (message.headers().get(WireFormat.COUNTED_AT) instanceof Number countedAt) {
       return countedAt.longValue() < epochMillis;
     }
     Instant createdAt = TaskIds.createdAt(String.valueOf(WireFormat.taskId(message)));
-    return createdAt != null && createdAt.toEpochMilli() < epochMillis;
+    return createdAt == null || createdAt.toEpochMilli() < epochMillis;
   }
 
   /** As {@link WireFormat#UNRECORDED}. */

@@ -71,6 +71,16 @@ class LostAttemptsTest {
   }
 
   @Test
+  void anOutageAlsoExcusesATaskWhoseIdHasNoTimeButOnlyOnce() {
+    when(link.lastOutageMillis()).thenReturn(OUTAGE);
+
+    Delivery marked = redelivered(Map.of());
+
+    assertThat(marked.countLost()).isZero();
+    assertThat(redelivered(marked.lossHeaders(0)).countLost()).isOne();
+  }
+
+  @Test
   void theRecordOfALastAttemptEndsItsTaskUnlessTheBrokerWasAway() {
     Map<String, Object> record =
         Map.of(
