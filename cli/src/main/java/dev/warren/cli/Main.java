@@ -176,6 +176,11 @@ public final class Main {
                               + near
                               + "?"));
     }
+    if (e instanceof UnmatchedArgumentException unknown
+        && unknown.isUnknownOption()
+        && !command.getSubcommands().isEmpty()) {
+      command.getErr().println("Options follow the command, as in: warren task list --url URL");
+    }
     command.getErr().println("Help: " + command.getCommandSpec().qualifiedName() + " --help");
     return ExitCode.USAGE;
   }

@@ -41,6 +41,12 @@ class MainTest {
   }
 
   @Test
+  void anOptionBeforeItsCommandIsToldItsPlace() {
+    assertThat(errorOf("--url", "http://127.0.0.1:1", "doctor")).contains("follow the command");
+    assertThat(errorOf("doctor", "--uri", "x")).doesNotContain("follow the command");
+  }
+
+  @Test
   void theHelpGroupsItsCommands() {
     assertThat(Main.commandLine().getUsageMessage())
         .containsSubsequence(

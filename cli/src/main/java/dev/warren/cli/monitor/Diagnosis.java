@@ -34,12 +34,11 @@ public final class Diagnosis {
       findings.add(
           new Finding(
               Level.OK,
-              "nothing is stuck: %s of %s slots are busy, %s tasks wait, %s are dead letters"
+              "nothing is stuck: %s of %s slots are busy, %s"
                   .formatted(
                       tiles.at("/slots/busy").asLong(0),
                       tiles.at("/slots/all").asLong(0),
-                      tiles.path("waiting").asLong(0),
-                      tiles.path("deadLetters").asLong(0)),
+                      queues(tiles)),
               ""));
     }
     if (overview.path("embedded").asBoolean(false)) {
@@ -50,6 +49,13 @@ public final class Diagnosis {
               ""));
     }
     return findings;
+  }
+
+  private static String queues(JsonNode tiles) {
+    return tiles.hasNonNull("waiting") && tiles.hasNonNull("deadLetters")
+        ? "%s tasks wait, %s are dead letters"
+            .formatted(tiles.path("waiting"), tiles.path("deadLetters"))
+        : "and the waiting tasks are not counted yet; ask again in a few seconds";
   }
 
   private static Finding finding(JsonNode problem) {

@@ -50,4 +50,11 @@ class DiagnosisTest {
                 "{'code':'job-stalled','level':'warn','kind':'job','name':'retention','detail':'It fails'}"))
         .containsExactly("WARN  job retention: It fails");
   }
+
+  @Test
+  void aCountThatTheProducerLacksIsNotZero() {
+    JsonNode overview = JsonText.parse("{\"tiles\":{\"waiting\":null,\"deadLetters\":null}}");
+
+    assertThat(Diagnosis.of(overview).toString()).contains("not counted").doesNotContain("0 tasks");
+  }
 }
