@@ -28,7 +28,18 @@ public final class RefusalException extends WarrenException {
     NOT_TERMINAL,
     PART_OF_GROUP,
     ARGUMENTS_REMOVED,
-    ALREADY_RETRIED
+    ALREADY_RETRIED,
+    ALREADY_TERMINAL,
+    TOO_MANY_SIGNALS,
+    TASK_NOT_FOUND,
+    QUEUE_NOT_FOUND,
+    LIMIT_NOT_FOUND,
+    ERROR_NOT_FOUND,
+    OPERATION_NOT_FOUND,
+    TOO_MANY_OPERATIONS,
+    TOKEN_REQUIRED,
+    TOKEN_MISMATCH,
+    TOKEN_EXPIRED
   }
 
   private final Refusal refusal;
@@ -42,6 +53,12 @@ public final class RefusalException extends WarrenException {
   public RefusalException(Refusal refusal, String detail) {
     super(detail);
     this.refusal = refusal;
+  }
+
+  /** Refuses a parameter that breaks a rule, such as "must be a number". */
+  public static RefusalException invalid(String parameter, String rule) {
+    return new RefusalException(Refusal.INVALID_PARAMETER, parameter + " " + rule)
+        .with("parameter", parameter);
   }
 
   /** Adds a fact for programs, such as the line of an error. */

@@ -221,10 +221,12 @@ class ArchitectureTest {
           "group",
           "schedule",
           "bulk",
-          "intake",
           "observe",
           "load",
           "problem",
+          "why",
+          "api",
+          "intake",
           "runtime",
           "embed");
 

@@ -1,23 +1,18 @@
 package dev.warren.test;
 
 import dev.warren.TaskId;
-import dev.warren.engine.durable.StepStore;
-import dev.warren.engine.search.FoundTasks;
-import dev.warren.engine.search.QueryStore;
-import dev.warren.engine.search.TaskFilter;
-import dev.warren.engine.search.TaskFilterReader;
-import dev.warren.engine.search.TaskQuery;
+import dev.warren.engine.api.ApiCaller;
+import dev.warren.engine.api.QueriesApi;
 import dev.warren.engine.task.Attempt;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.test.rig.Rig;
+import dev.warren.wire.LogLine;
 import dev.warren.wire.RefusalException;
 import dev.warren.wire.TaskError;
-import dev.warren.wire.codec.Json;
 import dev.warren.wire.step.StepRecord;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Asks the kit's store what the console asks. No task begins for that. Thread-safe. */
@@ -26,33 +21,25 @@ record LookUps(Rig rig) {
 
   /** The oldest first. */
   List<TaskId<Object>> search(String text) {
-    TaskFilter filter;
+    List<TaskId<Object>> ids = new ArrayList<>();
     try {
-      filter = new TaskFilterReader("search", rig.clock().instant()).read(text);
+      for (String next = ""; next != null; ) {
+        String cursor = next;
+        QueriesApi.Found page =
+            rig.ask(QueriesApi.class, api -> api.search(ApiCaller.TEST, text, cursor, PAGE));
+        page.tasks().forEach(task -> ids.add(TaskId.of(task.id().toString())));
+        next = page.next();
+      }
     } catch (RefusalException e) {
       throw new IllegalArgumentException(e.getMessage(), e);
     }
-    return rig.ask(QueryStore.class, store -> all(store, filter));
-  }
-
-  private static List<TaskId<Object>> all(QueryStore store, TaskFilter filter) {
-    List<TaskId<Object>> ids = new ArrayList<>();
-    TaskQuery.Place next = null;
-    do {
-      FoundTasks page = store.list(new TaskQuery(Set.of(), null, null, null, filter, next, PAGE));
-      page.tasks().forEach(task -> ids.add(TaskId.of(task.id().toString())));
-      next = page.next();
-    } while (next != null);
     Collections.reverse(ids);
     return ids;
   }
 
   List<StepStatus> steps(TaskId<?> id) {
     StoredTask task = find(id);
-    return rig
-        .ask(StepStore.class, store -> store.timeline(task.id(), 0, Integer.MAX_VALUE, false))
-        .steps()
-        .stream()
+    return rig.ask(QueriesApi.class, api -> api.stepRecords(task)).stream()
         .map(LookUps::status)
         .toList();
   }
@@ -71,23 +58,19 @@ record LookUps(Rig rig) {
   List<AttemptStatus> attempts(TaskId<?> id) {
     StoredTask task = find(id);
     return rig.ask(
-        QueryStore.class,
-        store ->
-            store.attempts(task).stream()
-                .map(attempt -> status(attempt, store.log(task, attempt.number()).orElse("[]")))
+        QueriesApi.class,
+        api ->
+            api.attempts(task).stream()
+                .map(attempt -> status(attempt, api.log(task, attempt.number())))
                 .toList());
   }
 
-  private static AttemptStatus status(Attempt attempt, String log) {
+  private static AttemptStatus status(Attempt attempt, List<LogLine> log) {
     String type = attempt.errorType();
     return new AttemptStatus(
         attempt.number(),
         type == null ? null : text(type, attempt.errorMessage()),
-        Json.forTrees()
-            .readTree(log)
-            .valueStream()
-            .map(line -> line.path("text").asString())
-            .toList());
+        log.stream().map(LogLine::text).toList());
   }
 
   private static String text(String type, @Nullable String message) {
@@ -95,7 +78,7 @@ record LookUps(Rig rig) {
   }
 
   private StoredTask find(TaskId<?> id) {
-    return rig.ask(QueryStore.class, store -> store.find(id.uuid()))
+    return rig.ask(QueriesApi.class, store -> store.find(id.uuid()))
         .orElseThrow(() -> new AssertionError("the store has no task " + id));
   }
 }

@@ -1,5 +1,6 @@
 package dev.warren.engine.accept;
 
+import dev.warren.WarrenException.OutcomeUnknownException;
 import dev.warren.engine.FailPoint;
 import dev.warren.engine.accept.TaskInserts.Earlier;
 import dev.warren.engine.db.Failures;
@@ -129,7 +130,7 @@ public final class AsyncSubmissionStore implements AutoCloseable {
             if (isStored(id)) {
               return Optional.empty();
             }
-            throw new OutcomeUnknownException(id, unavailable);
+            throw new OutcomeUnknownException(id.toString(), unavailable);
           },
           blocking);
     }

@@ -3,6 +3,7 @@ package dev.warren.engine.accept;
 import dev.warren.WarrenException;
 import dev.warren.WarrenException.BrokerUnavailableException;
 import dev.warren.WarrenException.EncodingException;
+import dev.warren.WarrenException.OutcomeUnknownException;
 import dev.warren.engine.FailPoint;
 import dev.warren.engine.dispatch.OutboxRelay;
 import dev.warren.engine.dispatch.PublishedMarker;
@@ -91,7 +92,7 @@ public final class FirstPublish implements AutoCloseable {
               try {
                 settle(task, answer, caller);
               } catch (Throwable e) { // the caller must not wait forever; the relay takes over
-                caller.fail(new OutcomeUnknownException(task.id(), e));
+                caller.fail(new OutcomeUnknownException(task.id().toString(), e));
               }
             });
     return caller.answer;
@@ -166,7 +167,7 @@ public final class FirstPublish implements AutoCloseable {
         .whenComplete(
             (removed, failure) -> {
               if (failure != null) {
-                caller.fail(new OutcomeUnknownException(task.id(), failure));
+                caller.fail(new OutcomeUnknownException(task.id().toString(), failure));
               } else if (removed) {
                 caller.fail(why);
               } else {

@@ -1,5 +1,6 @@
 package dev.warren.engine.accept;
 
+import dev.warren.WarrenException.OutcomeUnknownException;
 import dev.warren.engine.task.Idempotency;
 import dev.warren.engine.task.NotAcceptedException;
 import dev.warren.engine.task.StoredTask;

@@ -21,7 +21,7 @@ public final class ConsoleSessions implements SessionStore, OldRows {
   }
 
   @Override
-  public void add(ConsoleSession session) {
+  public void add(SessionStore.Entry session) {
     database.write(
         () -> {
           database
@@ -38,7 +38,7 @@ public final class ConsoleSessions implements SessionStore, OldRows {
   }
 
   @Override
-  public Optional<ConsoleSession> find(String id) {
+  public Optional<SessionStore.Entry> find(String id) {
     return database.read(
         () ->
             database
@@ -69,9 +69,9 @@ public final class ConsoleSessions implements SessionStore, OldRows {
     return false;
   }
 
-  private static ConsoleSession session(ResultSet row, int index) throws SQLException {
+  private static SessionStore.Entry session(ResultSet row, int index) throws SQLException {
     String scopes = TaskRows.text(row, "scopes");
-    return new ConsoleSession(
+    return new SessionStore.Entry(
         TaskRows.text(row, "id"),
         TaskRows.text(row, "caller"),
         row.getString("key_hash"),

@@ -1,7 +1,10 @@
 package dev.warren.engine.console;
 
 import dev.warren.engine.db.StoreUnavailableException;
+import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The sessions of the console, which all producers of the database accept. Thread-safe; blocks for
@@ -9,10 +12,21 @@ import java.util.Optional;
  */
 public interface SessionStore {
 
-  void add(ConsoleSession session);
+  /**
+   * A browser that has signed in to the console.
+   *
+   * @param id the SHA-256 of the cookie's value, in hex
+   * @param caller the name of the API key, or of the token's subject
+   * @param keyHash the SHA-256 of the API key in hex; null if the browser showed a token
+   * @param scopes the scopes of the token; empty for an API key, whose scopes are in the settings
+   */
+  record Entry(
+      String id, String caller, @Nullable String keyHash, List<String> scopes, Instant expiresAt) {}
+
+  void add(Entry session);
 
   /** A session, whether or not it has expired. */
-  Optional<ConsoleSession> find(String id);
+  Optional<Entry> find(String id);
 
   void delete(String id);
 }

@@ -32,6 +32,10 @@ public final class EmbeddedEngine implements SmartLifecycle, EarlyEngine {
   /** The phase in which the engine starts and stops. */
   public static final int PHASE = -1000;
 
+  /** The auto-configuration that creates the engine, for those that must come after it. */
+  public static final String CONFIGURATION =
+      "dev.warren.engine.embed.WarrenEngineAutoConfiguration";
+
   private static final Logger log = LoggerFactory.getLogger(EmbeddedEngine.class);
 
   private record Running(OwnDatabase database, GenericApplicationContext context) {}
@@ -100,6 +104,12 @@ public final class EmbeddedEngine implements SmartLifecycle, EarlyEngine {
       throw new IllegalStateException("the engine does not run");
     }
     return now.context();
+  }
+
+  /** Makes a context the child of the engine's, and registers the components of a package in it. */
+  public void extend(GenericApplicationContext child, String root) {
+    child.setParent(context());
+    PrivateContext.scan(child, application, root);
   }
 
   Health health() {

@@ -19,12 +19,11 @@ import org.springframework.validation.beanvalidation.LocalValidatorFactoryBean;
  * Fills a context that reads the settings of an application, but is no child of it. So neither side
  * sees beans or events of the other, and their names and types cannot collide.
  */
-public final class PrivateContext {
+final class PrivateContext {
   private PrivateContext() {}
 
   /** Registers the components of a package, except those that are {@link Standalone}. */
-  public static void scan(
-      GenericApplicationContext context, ApplicationContext application, String root) {
+  static void scan(GenericApplicationContext context, ApplicationContext application, String root) {
 
     context.setClassLoader(application.getClassLoader());
     context.setEnvironment((ConfigurableEnvironment) application.getEnvironment());

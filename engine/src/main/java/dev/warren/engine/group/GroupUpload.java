@@ -1,14 +1,13 @@
 package dev.warren.engine.group;
 
 import dev.warren.WarrenException.EncodingException;
-import dev.warren.engine.accept.OutcomeUnknownException;
+import dev.warren.WarrenException.OutcomeUnknownException;
 import dev.warren.engine.accept.TaskInserts.Earlier;
 import dev.warren.engine.accept.TaskInserts.EarlierGroup;
 import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.engine.durable.GroupEnd;
 import dev.warren.engine.durable.StepEnds;
 import dev.warren.engine.durable.StepMachine;
-import dev.warren.engine.group.Groups.Taken;
 import dev.warren.engine.search.QueryStore;
 import dev.warren.engine.task.Flow;
 import dev.warren.engine.task.GroupPart;
@@ -136,7 +135,7 @@ public final class GroupUpload implements AutoCloseable {
       return repeated(earlier, idempotency);
     }
 
-    return new Taken(sealed(), false, group.end() != null);
+    return accepted(sealed(), false);
   }
 
   /** Stores the items that have arrived. */
@@ -247,12 +246,12 @@ public final class GroupUpload implements AutoCloseable {
       finished = true;
       if (isSealed) {
 
-        return new Taken(sealed(), false, group.end() != null);
+        return accepted(sealed(), false);
       }
       capacity.added(-parts);
     } catch (StoreUnavailableException e) {
       finished = true; // it may be sealed, so close() must not drop it
-      throw new OutcomeUnknownException(id, e);
+      throw new OutcomeUnknownException(id.toString(), e);
     }
     return notTaken(unknown);
   }
@@ -272,7 +271,7 @@ public final class GroupUpload implements AutoCloseable {
                     new NotAcceptedException(
                         Reason.IN_PROGRESS,
                         "the group of this Idempotency-Key is being deleted; try again"));
-    return new Taken(group, true, this.group.end() != null);
+    return accepted(group, true);
   }
 
   /** The group as the store has it now, without a query. */
@@ -290,5 +289,17 @@ public final class GroupUpload implements AutoCloseable {
         parts == 0 ? Map.of() : Map.of(state, parts),
         now,
         parts == 0 ? now : null);
+  }
+
+  /**
+   * An accepted group.
+   *
+   * @param repeated whether an earlier request with the same idempotency key had submitted it
+   * @param follower the workflow that waits for it, or null
+   */
+  public record Taken(TaskGroup group, boolean repeated, @Nullable UUID follower) {}
+
+  private Taken accepted(TaskGroup sealed, boolean repeated) {
+    return new Taken(sealed, repeated, group.end() == null ? null : GroupEnd.idFor(sealed.id()));
   }
 }

@@ -5,7 +5,6 @@ import dev.warren.engine.search.QueryStore;
 import dev.warren.engine.task.NotAcceptedException;
 import dev.warren.engine.task.StoreIds;
 import dev.warren.engine.task.TaskCapacity;
-import dev.warren.engine.task.TaskGroup;
 import dev.warren.wire.WireFormat;
 import java.time.Clock;
 import java.time.Instant;
@@ -48,14 +47,6 @@ public final class Groups {
     this.clock = clock;
     this.trace = trace;
   }
-
-  /**
-   * An accepted group.
-   *
-   * @param repeated whether an earlier request with the same idempotency key had submitted it
-   * @param isFollowed whether a workflow waits for it
-   */
-  public record Taken(TaskGroup group, boolean repeated, boolean isFollowed) {}
 
   /**
    * Opens a group. Blocks for the database.

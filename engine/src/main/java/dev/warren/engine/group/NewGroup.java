@@ -48,7 +48,7 @@ public record NewGroup(
   }
 
   /** Returns this group with parts that belong to a trace, or to none. */
-  NewGroup tracedBy(@Nullable String parent) {
+  public NewGroup tracedBy(@Nullable String parent) {
     return new NewGroup(task, queue, options.tracedBy(parent), star, chunkSize, end);
   }
 }

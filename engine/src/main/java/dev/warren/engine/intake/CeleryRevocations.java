@@ -1,7 +1,7 @@
 package dev.warren.engine.intake;
 
-import dev.warren.engine.result.Cancellations;
-import dev.warren.engine.search.QueryStore;
+import dev.warren.engine.api.QueriesApi;
+import dev.warren.engine.api.TasksApi;
 import dev.warren.engine.task.TaskState;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.celery.ControlRequest;
@@ -16,11 +16,7 @@ import tools.jackson.databind.JsonNode;
  * waits in the store is with none of them. Thread-safe.
  */
 record CeleryRevocations(
-    QueryStore store,
-    Cancellations cancellations,
-    IntakeBarrier barrier,
-    RequestAudit audit,
-    ExecutorService blockingExecutor) {
+    QueriesApi queries, TasksApi tasks, RequestAudit audit, ExecutorService blockingExecutor) {
   private static final Logger log = LoggerFactory.getLogger(CeleryRevocations.class);
 
   /** Never blocks. The revoked task may still be in the intake. */
@@ -34,8 +30,8 @@ record CeleryRevocations(
               || (command.arguments().get("terminate") instanceof JsonNode flag
                   && flag.asBoolean(false));
       var unused =
-          barrier
-              .passed()
+          queries
+              .intakePassed()
               .thenRunAsync(() -> ids.forEach(id -> cancel(id, interrupts)), blockingExecutor)
               .exceptionally(
                   failure -> {
@@ -49,13 +45,10 @@ record CeleryRevocations(
   }
 
   private void cancel(String id, boolean interrupts) {
-    store
+    queries
         .find(OfferReader.storable(id))
         .filter(
             task -> !task.state().isFinished() && (interrupts || task.state() != TaskState.STARTED))
-        .flatMap(task -> cancellations.cancel(task.id()))
-        .filter(done -> done.ended() || done.requested())
-        .ifPresent(
-            done -> audit.changed(null, "task.cancel", done.task().id(), "revoked by Celery"));
+        .ifPresent(task -> tasks.cancel(audit.caller(null), task.id(), "revoked by Celery"));
   }
 }

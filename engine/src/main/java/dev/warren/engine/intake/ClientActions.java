@@ -1,7 +1,7 @@
 package dev.warren.engine.intake;
 
-import dev.warren.engine.queue.QueuePauses;
-import dev.warren.rabbit.Broker;
+import dev.warren.engine.api.ApiCaller;
+import dev.warren.engine.api.QueuesApi;
 import dev.warren.wire.ClientAction;
 import dev.warren.wire.codec.OneLine;
 import java.util.Arrays;
@@ -19,11 +19,8 @@ record ClientActions(
     TaskActions tasks,
     ScheduleActions schedules,
     LimitActions limits,
-    QueuePauses pauses,
-    Broker broker,
+    QueuesApi queues,
     RequestAudit audit) {
-
-  private static final int LONGEST_REASON = 200;
 
   /**
    * Returns the answer; empty if no task has the request's id.
@@ -43,19 +40,25 @@ record ClientActions(
                         "this engine does not know the request '%s'; upgrade it"
                             .formatted(OneLine.of(name))));
     audit.require(from, action.permission());
+    ApiCaller by = audit.caller(from);
     return Optional.ofNullable(
         switch (action) {
           case SEARCH -> tasks.search(from, request);
           case COUNT -> tasks.count(from, request);
           case STEPS -> tasks.steps(from, request);
           case BULK -> tasks.bulk(from, request);
-          case PAUSE_QUEUE -> pause(from, queue(request), text(request, "reason"));
-          case RESUME_QUEUE -> resume(from, queue(request));
+          case PAUSE_QUEUE ->
+              Map.of(
+                  "paused",
+                  queues
+                      .pause(by, text(request, "queue"), textOrNull(request, "reason"), null)
+                      .paused());
+          case RESUME_QUEUE -> Map.of("paused", queues.resume(by, text(request, "queue")).paused());
           case FIND_SCHEDULES -> schedules.find(request);
-          case RUN_SCHEDULE -> schedules.run(from, request);
+          case RUN_SCHEDULE -> schedules.run(by, request);
           case FIND_LIMITS -> limits.find(request);
-          case PUT_LIMIT -> limits.put(from, request);
-          case DELETE_LIMIT -> limits.delete(from, request);
+          case PUT_LIMIT -> limits.put(by, request);
+          case DELETE_LIMIT -> limits.delete(by, request);
         });
   }
 
@@ -68,34 +71,13 @@ record ClientActions(
     return text;
   }
 
+  static @Nullable String textOrNull(JsonNode request, String member) {
+    String text = text(request, member);
+    return text.isEmpty() ? null : text;
+  }
+
   /** The answer with a list. */
   static Map<String, Object> page(List<?> items, @Nullable Object next) {
     return next == null ? Map.of("items", items) : Map.of("items", items, "next", next.toString());
-  }
-
-  private String queue(JsonNode request) {
-    String queue = text(request, "queue");
-    if (!broker.knownQueues().accepts(queue)) {
-      throw new IllegalArgumentException(
-          "the engine knows no queue '%s'; it knows %s"
-              .formatted(OneLine.of(queue), String.join(", ", broker.knownQueues().names())));
-    }
-    return queue;
-  }
-
-  private Object pause(Recipient by, String queue, String reason) {
-    if (reason.length() > LONGEST_REASON) {
-      throw new IllegalArgumentException(
-          "the reason must have at most " + LONGEST_REASON + " characters");
-    }
-    pauses.pause(queue, reason.isEmpty() ? null : reason, audit.caller(by), null);
-    audit.changed(by, "queue.pause", queue, reason);
-    return Map.of();
-  }
-
-  private Object resume(Recipient by, String queue) {
-    pauses.resume(queue, audit.caller(by));
-    audit.changed(by, "queue.resume", queue, "");
-    return Map.of();
   }
 }

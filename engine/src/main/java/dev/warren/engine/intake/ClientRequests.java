@@ -1,19 +1,11 @@
 package dev.warren.engine.intake;
 
 import dev.warren.WarrenException.BrokerUnavailableException;
+import dev.warren.engine.accept.IntakeBarrier;
 import dev.warren.engine.db.StoreUnavailableException;
-import dev.warren.engine.dispatch.EngineLease;
-import dev.warren.engine.durable.DurableTasks;
-import dev.warren.engine.durable.Repairs;
-import dev.warren.engine.durable.Retries;
-import dev.warren.engine.durable.StepMachine;
 import dev.warren.engine.durable.UnfinishedTasks;
-import dev.warren.engine.result.Cancellations;
 import dev.warren.engine.retention.BlobOwners;
-import dev.warren.engine.search.QueryStore;
-import dev.warren.engine.task.ExactJson;
 import dev.warren.engine.task.NotAcceptedException;
-import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskCapacity;
 import dev.warren.rabbit.connection.Deadline;
 import dev.warren.rabbit.connection.IntakeTopology;
@@ -28,7 +20,6 @@ import dev.warren.wire.codec.WireMessage;
 import dev.warren.wire.step.StepAnswer;
 import dev.warren.wire.step.StepRequestReader;
 import java.nio.charset.StandardCharsets;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -53,7 +44,14 @@ import tools.jackson.databind.util.RawValue;
  * elsewhere: a question about an unknown id, which first waits for the {@link IntakeBarrier}, one
  * about blobs, a rehearsal, a search, and all that the engine's own application asks.
  */
-final class ClientRequests {
+record ClientRequests(
+    Runs runs,
+    Handlers helpers,
+    IntakeBarrier barrier,
+    RequestThreads threads,
+    ExecutorService blockingExecutor,
+    Answers answers,
+    WireFormat wire) {
 
   static final String UNAVAILABLE = "Unavailable";
 
@@ -63,61 +61,18 @@ final class ClientRequests {
   /** A request, and who waits for its answer. */
   public record Request(Recipient from, JsonNode body) {}
 
-  /** What the requests act on. */
-  record Parts(
-      QueryStore store,
-      Retries retries,
-      Cancellations cancellations,
-      TaskCapacity capacity,
-      StatusReports reports,
-      IntakeBarrier barrier,
-      EngineLease lease,
-      ExecutorService blockingExecutor) {}
+  /** What the requests of workers act on. */
+  record Runs(StepRequests steps, UnfinishedTasks unfinished, BlobOwners blobs) {}
 
-  private final Parts parts;
-  private final DurableTasks durable;
-  private final Repairs repairs;
-  private final UnfinishedTasks unfinished;
-  private final BlobOwners blobs;
-  private final Helpers helpers;
-  private final Answers answers;
-  private final RequestAudit audit;
-  private final WireFormat wire;
-  private final Clock clock;
-
-  /** What answers the requests that have a class of their own. */
-  record Helpers(
+  /** What answers the requests of clients. */
+  record Handlers(
+      TaskActions tasks,
       ClientWatches watches,
       ClientActions actions,
       OutputRequests outputs,
       MapRequests maps,
       IntakeWriter writer,
-      OfferRules rules,
-      RequestThreads threads) {}
-
-  /** What the requests about durable tasks act on. */
-  record DurableParts(DurableTasks tasks, Repairs repairs, UnfinishedTasks unfinished) {}
-
-  ClientRequests(
-      Parts parts,
-      DurableParts durable,
-      BlobOwners blobs,
-      Helpers helpers,
-      Answers answers,
-      RequestAudit audit,
-      WireFormat wire,
-      Clock clock) {
-    this.audit = audit;
-    this.parts = parts;
-    this.durable = durable.tasks;
-    this.repairs = durable.repairs;
-    this.unfinished = durable.unfinished;
-    this.blobs = blobs;
-    this.helpers = helpers;
-    this.answers = answers;
-    this.wire = wire.ofAnySize();
-    this.clock = clock;
-  }
+      TaskCapacity capacity) {}
 
   /** The requests in a message; none if nobody could be answered. */
   List<Request> read(WireMessage message) {
@@ -125,7 +80,7 @@ final class ClientRequests {
     List<Request> requests = new ArrayList<>();
     for (WireMessage one : CoalescedReplies.parts(message)) {
       if (replyTo != null && one.correlationId() != null) {
-        JsonNode body = wire.intake().body(one).value();
+        JsonNode body = wire.ofAnySize().intake().body(one).value();
         requests.add(
             new Request(
                 new Recipient(replyTo, one.correlationId()),
@@ -137,13 +92,12 @@ final class ClientRequests {
 
   void answer(List<Request> requests) {
     Deadline wanted = Deadline.in(IntakeTopology.REQUEST_TIMEOUT);
-    new StepRequests(durable, answers, parts.lease)
-        .answer(requests.stream().filter(StepRequests::is).toList());
+    runs.steps.answer(requests.stream().filter(StepRequests::is).toList());
     for (Request request : requests) {
       if (request.body.path("operation").asString("").equals(Operation.REHEARSE.name())) {
-        parts.blockingExecutor.execute(() -> guarded(request, wanted, false));
+        blockingExecutor.execute(() -> guarded(request, wanted, false));
       } else if (SLOW.contains(request.body.path("operation").asString(""))) {
-        helpers.threads.run(request.from, () -> answer(request, wanted));
+        threads.run(request.from, () -> answer(request, wanted));
       } else if (!StepRequests.is(request)) {
         answer(request, wanted);
       }
@@ -153,14 +107,13 @@ final class ClientRequests {
   /** Answers a request of the engine's own application on another thread. Never blocks. */
   void answerApart(Request request) {
     Deadline wanted = Deadline.in(IntakeTopology.REQUEST_TIMEOUT);
-    helpers.threads.run(request.from, () -> answer(request, wanted));
+    threads.run(request.from, () -> answer(request, wanted));
   }
 
   private void answer(Request request, Deadline wanted) {
     if (!guarded(request, wanted, false)) {
       var unused =
-          parts
-              .barrier
+          barrier
               .passed()
               .thenAcceptAsync(
                   hasPassed -> {
@@ -170,7 +123,7 @@ final class ClientRequests {
                       answers.fail(request.from, UNAVAILABLE, IntakeBarrier.UNSURE);
                     }
                   },
-                  parts.blockingExecutor);
+                  blockingExecutor);
     }
   }
 
@@ -221,54 +174,17 @@ final class ClientRequests {
     Optional<?> value =
         switch (operation) {
           case OUTPUT -> Optional.empty();
-          case ROOM -> Optional.of(Map.of("room", parts.capacity.room()));
+          case ROOM -> Optional.of(Map.of("room", helpers.capacity.room()));
           case REHEARSE -> Optional.of(rehearse(request));
-          case RESUME ->
-              parts
-                  .store
-                  .find(id(request.body.path("id")))
-                  .map(
-                      task ->
-                          repaired(
-                              to,
-                              "task.resume",
-                              task,
-                              repairs.resume(List.of(task.id()), clock.instant())));
-          case FAIL ->
-              parts
-                  .store
-                  .find(id(request.body.path("id")))
-                  .map(
-                      task ->
-                          repaired(
-                              to,
-                              "task.fail",
-                              task,
-                              repairs.fail(
-                                  List.of(task.id()),
-                                  request.body.path("undo").asBoolean(false),
-                                  clock.instant())));
+          case FIND, CANCEL, RETRY, RETRY_UNLESS_RETRIED, SIGNAL, RESUME, FAIL ->
+              helpers.tasks.answer(to, operation, request.body);
           case STEP, STRICT_STEP, WATCH ->
               throw new IllegalStateException(operation + " is answered elsewhere");
-          case SIGNAL -> signal(to, request.body);
+
           case MANAGE -> helpers.actions.answer(to, request.body);
           case MAP -> helpers.maps.answer(to, request.body);
           case TAKE -> Optional.of(take(to, request.body));
           case BLOBS -> isBehindIntake ? Optional.of(unneeded(request.body)) : Optional.empty();
-          case FIND -> parts.store.find(id(request.body.path("id"))).map(parts.reports::of);
-          case CANCEL ->
-              parts
-                  .cancellations
-                  .cancel(id(request.body.path("id")))
-                  .map(done -> cancelled(to, done));
-          case RETRY, RETRY_UNLESS_RETRIED ->
-              parts
-                  .store
-                  .find(id(request.body.path("id")))
-                  .map(
-                      task ->
-                          retry(
-                              to, task, id(request.body.path("as")), operation != Operation.RETRY));
         };
     if (value.isPresent()) {
       answers.answer(to, value.get());
@@ -290,8 +206,8 @@ final class ClientRequests {
         JsonMapper.shared()
             .writeValueAsString(
                 body.has("request")
-                    ? unfinished.read(StepRequestReader.read(body.path("request")))
-                    : unfinished.page(
+                    ? runs.unfinished.read(StepRequestReader.read(body.path("request")))
+                    : runs.unfinished.page(
                         body.path("queues").valueStream().map(queue -> queue.asString("")).toList(),
                         body.path("cursor").asString(""))));
   }
@@ -310,13 +226,6 @@ final class ClientRequests {
     return Map.of();
   }
 
-  private Object repaired(Recipient by, String action, StoredTask task, int changed) {
-    if (changed > 0) {
-      audit.changed(by, action, task.id(), "");
-    }
-    return Map.of("held", changed > 0);
-  }
-
   /**
    * An answer with a cursor is not final. Workers of earlier releases know no cursor, and get none.
    */
@@ -325,8 +234,8 @@ final class ClientRequests {
         new HashSet<>(request.path("ids").valueStream().map(ClientRequests::id).toList());
     BlobOwners.Found found =
         request.has("cursor")
-            ? blobs.search(ids, id(request.path("cursor")), Deadline.in(Duration.ofSeconds(1)))
-            : new BlobOwners.Found(blobs.needed(ids), null);
+            ? runs.blobs.search(ids, id(request.path("cursor")), Deadline.in(Duration.ofSeconds(1)))
+            : new BlobOwners.Found(runs.blobs.needed(ids), null);
     ids.removeAll(found.needed());
     UUID next = found.next();
     return next == null ? Map.of("unneeded", ids) : Map.of("unneeded", ids, "cursor", next);
@@ -338,55 +247,5 @@ final class ClientRequests {
       throw new IllegalArgumentException("an id is a UUID");
     }
     return id;
-  }
-
-  private Object cancelled(Recipient by, Cancellations.Cancelled done) {
-    boolean wasUnfinished = done.ended() || !done.task().state().isFinished();
-    if (wasUnfinished) {
-      audit.changed(by, "task.cancel", done.task().id(), "");
-    }
-    return Map.of("unfinished", wasUnfinished);
-  }
-
-  private Optional<Object> signal(Recipient by, JsonNode request) {
-    String value = request.path("value").asString("");
-    StepMachine.Signalled outcome =
-        durable.signal(
-            id(request.path("id")),
-            id(request.path("key")),
-            request.path("name").asString(""),
-            value,
-            value.isEmpty() ? MissingNode.getInstance() : ExactJson.read(value));
-    if (outcome == StepMachine.Signalled.NO_SUCH_TASK) {
-      return Optional.empty();
-    }
-    String refusal = StepMachine.refusal(outcome);
-    if (refusal != null) {
-      throw new IllegalArgumentException(refusal);
-    }
-    if (outcome == StepMachine.Signalled.ACCEPTED) {
-      audit.changed(by, "task.signal", id(request.path("id")), request.path("name").asString(""));
-    }
-    return Optional.of(Map.of());
-  }
-
-  private Object retry(Recipient by, StoredTask task, UUID as, boolean unlessRetried) {
-    if (task.wasRefused()) { // its queue may have got a worker a moment ago
-      helpers.rules.discover(task.queue(), new HashSet<>());
-    }
-    try {
-      if (!parts
-          .retries
-          .store(task, new Retries.Request(as, null, null, null, unlessRetried))
-          .repeated()) {
-        audit.changed(by, "task.retry", task.id(), "task " + as);
-      }
-      return Map.of("retried", true);
-    } catch (RefusalException e) {
-      if (e.refusal() != RefusalException.Refusal.ALREADY_RETRIED) {
-        throw e;
-      }
-      return Map.of("retried", false);
-    }
   }
 }

@@ -1,9 +1,8 @@
 package dev.warren.engine.intake;
 
+import dev.warren.engine.api.QueriesApi;
 import dev.warren.engine.result.TaskWatch;
 import dev.warren.engine.result.Watch;
-import dev.warren.engine.result.WatchListener;
-import dev.warren.engine.search.QueryStore;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.schedule.Hash;
 import dev.warren.wire.IntakeFormat;
@@ -25,10 +24,9 @@ import tools.jackson.databind.JsonNode;
  * for the database. A task that finds no place among the watchers is reported by the next request.
  */
 record ClientWatches(
-    QueryStore store,
+    QueriesApi store,
     StatusReports reports,
     TaskWatch watch,
-    IntakeBarrier barrier,
     Answers answers,
     ExecutorService blockingExecutor) {
 
@@ -52,8 +50,8 @@ record ClientWatches(
     answers.answer(to, Map.of("watched", ids));
     if (!unknown.isEmpty()) {
       var unused =
-          barrier
-              .passed()
+          store
+              .intakePassed()
               .thenAcceptAsync(
                   hasPassed -> {
                     if (hasPassed) {
@@ -96,7 +94,7 @@ record ClientWatches(
     return new HashSet<>(offers.keySet());
   }
 
-  private static final class Reporter implements WatchListener<StoredTask> {
+  private static final class Reporter implements Watch.Listener<StoredTask> {
     private final Answers answers;
     private final StatusReports reports;
     private final Recipient to;

@@ -2,6 +2,7 @@ package dev.warren.engine.intake;
 
 import dev.warren.engine.ClientPermissions;
 import dev.warren.engine.ProducerProperties;
+import dev.warren.engine.accept.IntakeBarrier;
 import dev.warren.engine.accept.TaskReader;
 import dev.warren.engine.db.StoreHealth;
 import dev.warren.engine.result.ResultConsumer;
@@ -26,15 +27,14 @@ import org.springframework.context.annotation.Import;
   IntakeWriter.class,
   Answers.class,
   ClientRequests.class,
-  ClientRequests.Parts.class,
-  ClientRequests.Helpers.class,
-  ClientRequests.DurableParts.class,
+  ClientRequests.Runs.class,
+  ClientRequests.Handlers.class,
+  StepRequests.class,
   CeleryRevocations.class,
   ClientActions.class,
   ClientWatches.class,
   LimitActions.class,
   MapRequests.class,
-  MapRequests.Heads.class,
   OutputRequests.class,
   OwnDoor.class,
   RequestAudit.class,

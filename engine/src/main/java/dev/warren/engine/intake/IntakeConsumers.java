@@ -4,6 +4,7 @@ import dev.warren.WarrenException;
 import dev.warren.WarrenException.AccessRefusedException;
 import dev.warren.WarrenException.BrokerUnavailableException;
 import dev.warren.WarrenException.TopologyMismatchException;
+import dev.warren.engine.accept.IntakeBarrier;
 import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.engine.result.ResultQueue;
 import dev.warren.rabbit.Broker;

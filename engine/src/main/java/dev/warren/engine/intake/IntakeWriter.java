@@ -2,6 +2,7 @@ package dev.warren.engine.intake;
 
 import dev.warren.WarrenException.BrokerUnavailableException;
 import dev.warren.engine.FailPoint;
+import dev.warren.engine.accept.IntakeBarrier;
 import dev.warren.engine.db.DatabaseTime;
 import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.engine.dispatch.OutboxRelay;

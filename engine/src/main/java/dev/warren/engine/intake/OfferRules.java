@@ -136,7 +136,7 @@ final class OfferRules implements StepMachine.CallRules {
   }
 
   /** A worker may have declared a queue a moment ago, or send no events. */
-  void discover(String queue, Set<String> absent) {
+  private void discover(String queue, Set<String> absent) {
     KnownQueues known = broker.knownQueues();
     if (known.accepts(queue)
         || queue.equals(Signal.QUEUE)

@@ -4,9 +4,7 @@ import dev.warren.TaskStream;
 import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.engine.output.Outputs;
 import dev.warren.engine.result.OutputWatch;
-import dev.warren.engine.result.TooManyWaitersException;
 import dev.warren.engine.result.Watch;
-import dev.warren.engine.result.WatchListener;
 import dev.warren.rabbit.connection.Deadline;
 import dev.warren.wire.IntakeFormat;
 import dev.warren.wire.step.OutputPage;
@@ -99,7 +97,7 @@ final class OutputRequests {
         }
       } catch (Outputs.RemovedException e) {
         answers.fail(to, IntakeFormat.REFUSED, Outputs.REMOVED);
-      } catch (StoreUnavailableException | TooManyWaitersException e) {
+      } catch (StoreUnavailableException | Watch.TooManyWaitersException e) {
         answers.fail(to, ClientRequests.UNAVAILABLE, String.valueOf(e.getMessage()));
       } catch (RuntimeException e) {
         log.error("Failed to read the output of task {}", state.task(), e);
@@ -113,7 +111,7 @@ final class OutputRequests {
           watch.register(
               seen.task(),
               end.left(),
-              new WatchListener<>() {
+              new Watch.Listener<>() {
                 @Override
                 public void onChange(Outputs.State now, boolean isLast) {
                   if (isLast || now.changes() > seen.changes()) {

@@ -1,16 +1,13 @@
 package dev.warren.engine.intake;
 
 import dev.warren.engine.ClientPermissions;
-import dev.warren.engine.history.AuditEntry;
-import dev.warren.engine.history.AuditWriter;
-import dev.warren.engine.task.StoreIds;
+import dev.warren.engine.api.ApiCaller;
+import dev.warren.engine.api.HistoryApi;
 import dev.warren.engine.task.TaskStateMachine;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.connection.OncePerMinute;
 import dev.warren.wire.ClientAction;
 import dev.warren.wire.codec.OneLine;
-import java.time.Clock;
-import java.time.Instant;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
@@ -30,22 +27,36 @@ final class RequestAudit {
   private static final int FORBIDDEN = 403;
   private static final int LONGEST_TEXT = 200;
 
-  private final AuditWriter writer;
+  private final HistoryApi history;
   private final ClientPermissions permissions;
   private final boolean isOneProcess;
-  private final Clock clock;
+
   private final OncePerMinute repeats = new OncePerMinute();
 
-  RequestAudit(AuditWriter writer, ClientPermissions permissions, Broker broker, Clock clock) {
-    this.writer = writer;
+  RequestAudit(HistoryApi history, ClientPermissions permissions, Broker broker) {
+    this.history = history;
     this.permissions = permissions;
     this.isOneProcess = broker.inProcess() != null;
-    this.clock = clock;
   }
 
-  /** The name of a client in the audit. A Celery client is null. */
-  String caller(@Nullable Recipient client) {
-    return isOnBroker(client) ? ON_BROKER : WITHIN;
+  /** Returns a client as the engine's API sees it. A Celery client is null. */
+  ApiCaller caller(@Nullable Recipient client) {
+    return new ApiCaller() {
+      @Override
+      public String name() {
+        return isOnBroker(client) ? ON_BROKER : WITHIN;
+      }
+
+      @Override
+      public void requireArguments() {
+        // The permission to search covers them.
+      }
+
+      @Override
+      public void changed(String action, Object subject, String parameters, long count) {
+        record(name(), action, subject.toString(), parameters, count, ACCEPTED);
+      }
+    };
   }
 
   private boolean isOnBroker(@Nullable Recipient client) {
@@ -78,23 +89,9 @@ final class RequestAudit {
     }
   }
 
-  void changed(@Nullable Recipient client, String action, Object subject, String parameters) {
-    record(caller(client), action, subject.toString(), parameters, 1, ACCEPTED);
-  }
-
   private void record(
       String caller, String action, String subject, String parameters, long count, int status) {
-    Instant now = clock.instant();
-    writer.record(
-        new AuditEntry(
-            StoreIds.next(now.toEpochMilli()),
-            now,
-            caller,
-            action,
-            brief(subject),
-            brief(parameters),
-            count,
-            status));
+    history.record(caller, action, brief(subject), brief(parameters), count, status);
   }
 
   private static String brief(String text) {

@@ -1,12 +1,12 @@
 package dev.warren.engine.intake;
 
+import dev.warren.Schedules;
+import dev.warren.engine.api.ApiCaller;
+import dev.warren.engine.api.SchedulesApi;
 import dev.warren.engine.schedule.Placeholders;
-import dev.warren.engine.schedule.ScheduleRuns;
-import dev.warren.engine.schedule.ScheduleStore;
-import dev.warren.engine.schedule.Schedules;
 import dev.warren.engine.schedule.StoredSchedule;
 import dev.warren.engine.schedule.TicksInWords;
-import dev.warren.engine.schedule.WorkerDeclarations;
+import dev.warren.engine.task.ExactJson;
 import dev.warren.engine.task.Idempotency;
 import dev.warren.schedule.ScheduleId;
 import dev.warren.wire.ClientAction;
@@ -15,7 +15,6 @@ import dev.warren.wire.codec.OneLine;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -23,12 +22,7 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /** What clients do with schedules. Thread-safe; blocks for the database. */
-record ScheduleActions(
-    Schedules schedules,
-    ScheduleStore store,
-    ScheduleRuns runs,
-    WorkerDeclarations declarations,
-    RequestAudit audit) {
+record ScheduleActions(SchedulesApi schedules, RequestAudit audit) {
 
   private static final int PAGE = 100;
 
@@ -41,24 +35,18 @@ record ScheduleActions(
     JsonNode members = entry.path("kwargs");
     String id = ScheduleId.require(members.path("schedule").asString(""));
     String change = members.path("change").asString("");
+    ApiCaller by = audit.caller(from);
     switch (change) {
       case "put" ->
-          schedules.put(id, definition(members.path("times"), entry.at("/args/0/call")), null);
-      case "pause" -> schedules.pause(id, null);
-      case "resume" -> schedules.resume(id, false);
-      case "delete" -> {
-        if (store.find(id).isEmpty()) {
-          return;
-        }
-        declarations.requireUndeclared(id);
-        schedules.delete(id);
-      }
+          schedules.put(by, id, definition(members.path("times"), entry.at("/args/0/call")), null);
+      case "pause" -> schedules.pause(by, id, null);
+      case "resume" -> schedules.resume(by, id, false);
+      case "delete" -> schedules.find(id).ifPresent(known -> schedules.delete(by, id));
       default ->
           throw new IllegalArgumentException(
               "this engine does not know the change '%s'; upgrade it"
                   .formatted(OneLine.of(change)));
     }
-    audit.changed(from, "schedule." + change, id, "");
   }
 
   /** A value from Java is data, so it has no placeholders. */
@@ -79,39 +67,36 @@ record ScheduleActions(
     return definition;
   }
 
-  Object run(Recipient from, JsonNode request) {
+  Object run(ApiCaller by, JsonNode request) {
     String id = ClientActions.text(request, "name");
-    if (store.find(id).isEmpty()) {
+    if (schedules.find(id).isEmpty()) {
       throw new IllegalArgumentException(
           "no schedule has the id '%s'; put it first".formatted(OneLine.of(id)));
     }
-    UUID task =
-        runs.runNow(id, new Idempotency("client:" + ClientRequests.id(request.path("id")), "run"))
-            .task()
-            .id();
-    audit.changed(from, "schedule.run", id, "task " + task);
-    return Map.of("id", task);
+    Idempotency key = new Idempotency("client:" + ClientRequests.id(request.path("id")), "run");
+    return Map.of("id", schedules.run(by, id, key).task().id());
   }
 
   Object find(JsonNode request) {
-    String text = ClientActions.text(request, "text");
-    String after = ClientActions.text(request, "after");
     List<StoredSchedule> found =
         request.has("name")
-            ? store.find(ClientActions.text(request, "name")).stream().toList()
-            : store.list(
-                text.isEmpty() ? null : text, null, after.isEmpty() ? null : after, PAGE + 1);
+            ? schedules.find(ClientActions.text(request, "name")).stream().toList()
+            : schedules.list(
+                ClientActions.textOrNull(request, "text"),
+                null,
+                ClientActions.textOrNull(request, "after"),
+                PAGE + 1);
     return ClientActions.page(
         found.stream().limit(PAGE).map(ScheduleActions::report).toList(),
         found.size() > PAGE ? found.get(PAGE - 1).id() : null);
   }
 
   private static JsonNode report(StoredSchedule schedule) {
-    JsonNode fields = Schedules.json(schedule.definition().json());
+    JsonNode fields = ExactJson.read(schedule.definition().json());
     boolean isPaused = schedule.status() == StoredSchedule.Status.PAUSED;
     return JsonMapper.shared()
         .valueToTree(
-            new dev.warren.Schedules.Status(
+            new Schedules.Status(
                 schedule.id(),
                 schedule.definition().task(),
                 Objects.requireNonNullElseGet(

@@ -1,89 +1,100 @@
 package dev.warren.engine.intake;
 
 import dev.warren.TaskId;
+import dev.warren.TaskQuery;
 import dev.warren.TaskStep;
-import dev.warren.engine.bulk.BulkLoop;
+import dev.warren.engine.api.ApiCaller;
+import dev.warren.engine.api.BulkApi;
+import dev.warren.engine.api.QueriesApi;
+import dev.warren.engine.api.StepsView;
+import dev.warren.engine.api.TaskView;
+import dev.warren.engine.api.TasksApi;
 import dev.warren.engine.bulk.BulkOperation;
-import dev.warren.engine.bulk.BulkOperations;
-import dev.warren.engine.bulk.BulkSearch;
-import dev.warren.engine.db.DatabaseTime;
-import dev.warren.engine.durable.StepStore;
-import dev.warren.engine.search.FoundTasks;
-import dev.warren.engine.search.QueryStore;
-import dev.warren.engine.search.TaskFilter;
-import dev.warren.engine.search.TaskFilterReader;
-import dev.warren.engine.search.TaskQuery;
-import dev.warren.engine.search.TaskQuery.Place;
 import dev.warren.engine.task.StoredTask;
-import dev.warren.rabbit.Broker;
-import dev.warren.wire.TaskError;
-import dev.warren.wire.TaskIds;
-import dev.warren.wire.step.StepRecord;
-import java.time.Clock;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
+import dev.warren.wire.IntakeFormat.Operation;
+import dev.warren.wire.RefusalException;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
+import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.NullNode;
 
-/** The {@link dev.warren.wire.ClientAction}s on tasks. Thread-safe; blocks for the database. */
+/**
+ * Translates what clients ask about tasks. Thread-safe; blocks for the database. An empty answer
+ * means that no task has the id.
+ */
 record TaskActions(
-    QueryStore store,
-    StatusReports reports,
-    StepStore stepStore,
-    BulkOperations operations,
-    BulkLoop loop,
-    Broker broker,
-    RequestAudit audit,
-    Clock clock) {
+    TasksApi tasks, QueriesApi queries, BulkApi bulk, StatusReports reports, RequestAudit audit) {
 
   /** A page ends early, so that it fits the messages of any broker. */
   private static final int MOST_BYTES = 256 * 1024;
 
   private static final int STEPS_AT_ONCE = 500;
 
+  Optional<?> answer(Recipient from, Operation operation, JsonNode request) {
+    ApiCaller by = audit.caller(from);
+    UUID id = ClientRequests.id(request.path("id"));
+    if (operation == Operation.CANCEL) {
+      return tasks.cancel(by, id, "").map(done -> Map.of("unfinished", done.wasUnfinished()));
+    }
+    return queries
+        .find(id)
+        .map(
+            task ->
+                switch (operation) {
+                  case FIND -> reports.of(task);
+                  case RESUME -> Map.of("held", tasks.resume(by, task));
+                  case FAIL ->
+                      Map.of("held", tasks.fail(by, task, request.path("undo").asBoolean(false)));
+                  case SIGNAL ->
+                      Map.of(
+                          "new",
+                          tasks.signal(
+                              by,
+                              task.id(),
+                              ClientRequests.id(request.path("key")),
+                              request.path("name").asString(""),
+                              request.path("value").asString("")));
+                  default ->
+                      Map.of(
+                          "retried",
+                          retry(
+                              by,
+                              task,
+                              ClientRequests.id(request.path("as")),
+                              operation != Operation.RETRY));
+                });
+  }
+
+  private boolean retry(ApiCaller by, StoredTask task, UUID as, boolean unlessRetried) {
+    try {
+      tasks.retry(by, task, new TasksApi.Retry(as, NullNode.getInstance(), null, unlessRetried));
+      return true;
+    } catch (RefusalException e) {
+      if (e.refusal() != RefusalException.Refusal.ALREADY_RETRIED) {
+        throw e;
+      }
+      return false;
+    }
+  }
+
   Object search(Recipient from, JsonNode request) {
-    TaskFilter filter = filter(request, clock.instant());
-    int limit =
-        Math.max(1, Math.min(dev.warren.TaskQuery.LARGEST_PAGE, request.path("limit").asInt(1)));
-    Place before = place(request.path("after").asString(""));
-    audit.read(from, "task.search", request.path("filter").asString(""));
-    FoundTasks found = list(filter, before, limit + 1); // a further task shows a next page
-    List<StoredTask> tasks = found.tasks();
-    List<?> items = fitting(reports.of(tasks.subList(0, Math.min(limit, tasks.size()))));
-    Place next = items.size() < tasks.size() ? Place.of(tasks.get(items.size() - 1)) : found.next();
+    String filter = request.path("filter").asString("");
+    int limit = Math.max(1, Math.min(TaskQuery.LARGEST_PAGE, request.path("limit").asInt(1)));
+    QueriesApi.Found found =
+        queries.search(audit.caller(from), filter, request.path("after").asString(""), limit);
+    audit.read(from, "task.search", filter);
+    List<?> items = fitting(reports.of(found.tasks()));
     return ClientActions.page(
         items,
-        next == null
-            ? null
-            : ChronoUnit.MICROS.between(Instant.EPOCH, next.submittedAt()) + "_" + next.id());
-  }
-
-  private FoundTasks list(TaskFilter filter, @Nullable Place before, int limit) {
-    return store.list(new TaskQuery(Set.of(), null, null, null, filter, before, limit));
-  }
-
-  private static TaskFilter filter(JsonNode request, Instant now) {
-    return new TaskFilterReader("filter", now).read(request.path("filter").asString(""));
-  }
-
-  private static @Nullable Place place(String cursor) {
-    if (cursor.isEmpty()) {
-      return null;
-    }
-    String[] parts = cursor.split("_", 2);
-    UUID id = parts.length == 2 && parts[0].matches("[0-9]{1,17}") ? TaskIds.parse(parts[1]) : null;
-    if (id == null) {
-      throw new IllegalArgumentException("a cursor is what an earlier page gave as next()");
-    }
-    return new Place(Instant.EPOCH.plus(Long.parseLong(parts[0]), ChronoUnit.MICROS), id);
+        items.size() < found.tasks().size()
+            ? QueriesApi.cursorAfter(found.tasks().get(items.size() - 1))
+            : found.next());
   }
 
   private static <T> List<T> fitting(List<T> items) {
@@ -95,45 +106,51 @@ record TaskActions(
   }
 
   Object count(Recipient from, JsonNode request) {
-    TaskFilter filter = filter(request, clock.instant());
-    audit.read(from, "task.count", request.path("filter").asString(""));
-    return BulkSearch.count((before, limit) -> list(filter, before, limit), Place.FIRST).matches();
+    String filter = request.path("filter").asString("");
+    Object matches = queries.count(audit.caller(from), filter);
+    audit.read(from, "task.count", filter);
+    return matches;
   }
 
   /** Returns null if no task has the id. */
   @Nullable Object steps(Recipient from, JsonNode request) {
-    StoredTask task = store.find(ClientRequests.id(request.path("id"))).orElse(null);
+    StoredTask task = queries.find(ClientRequests.id(request.path("id"))).orElse(null);
     if (task == null) {
       return null;
     }
     audit.read(from, "task.steps", task.id().toString());
-    StepStore.Timeline timeline =
-        stepStore.timeline(task.id(), request.path("after").asInt(0), STEPS_AT_ONCE, false);
-    List<StepRecord> steps = timeline.steps();
-    List<TaskStep> items = fitting(steps.stream().map(step -> step(task, step, timeline)).toList());
-    boolean hasMore = !items.isEmpty() && (timeline.hasMore() || items.size() < steps.size());
+    int after = request.path("after").asInt(0);
+    StepsView all = queries.steps(task, after, STEPS_AT_ONCE, false);
+    List<JsonNode> items = fitting(all.steps().stream().map(TaskActions::step).toList());
     return ClientActions.page(
-        items.stream().map(JsonMapper.shared()::<JsonNode>valueToTree).toList(),
-        hasMore ? steps.get(items.size() - 1).number() : null);
+        items,
+        items.size() < all.steps().size()
+            ? queries.steps(task, after, items.size(), false).next()
+            : all.next());
   }
 
-  private static TaskStep step(StoredTask task, StepRecord step, StepStore.Timeline timeline) {
-    TaskError error = timeline.error(step);
-    return new TaskStep(
-        step.name(),
-        step.kind() == StepRecord.Kind.ATTEMPT
-            ? "step"
-            : step.kind().name().toLowerCase(Locale.ROOT),
-        error == null ? null : error.type() + ": " + error.message(),
-        step.child() == null ? null : TaskId.of(step.child().toString()),
-        step.startedAt(),
-        step.endedAt(),
-        timeline.state(task, step));
+  private static JsonNode step(StepsView.StepView step) {
+    TaskView.ErrorView error = step.error();
+    StepsView.ChildView child = step.child();
+    return JsonMapper.shared()
+        .valueToTree(
+            new TaskStep(
+                step.name(),
+                step.kind(),
+                error == null ? null : error.type() + ": " + error.message(),
+                child == null ? null : TaskId.of(child.id().toString()),
+                step.span().startedAt(),
+                step.span().endedAt(),
+                step.state()));
   }
 
   Object bulk(Recipient from, JsonNode request) {
-    UUID id = ClientRequests.id(request.path("id"));
-    BulkOperation operation = operations.find(id).orElseGet(() -> begin(from, id, request));
+    BulkOperation operation =
+        bulk.startAtOnce(
+            audit.caller(from),
+            ClientRequests.id(request.path("id")),
+            BulkOperation.Action.valueOf(request.path("bulk").asString("")),
+            request.path("filter").asString(""));
     Map<String, Object> answer = new HashMap<>();
     answer.put("running", operation.state() == BulkOperation.State.RUNNING);
     answer.put("changed", operation.progress().done());
@@ -145,36 +162,5 @@ record TaskActions(
           "error", Objects.requireNonNullElse(operation.error(), "an operator has stopped it"));
     }
     return answer;
-  }
-
-  private BulkOperation begin(Recipient from, UUID id, JsonNode request) {
-    Instant now = DatabaseTime.micros(clock.instant());
-    BulkOperation.Action action = BulkOperation.Action.valueOf(request.path("bulk").asString(""));
-    TaskFilter filter = filter(request, now);
-    if (action.lacksState(filter)) {
-      throw new IllegalArgumentException(
-          "the query must name a state, such as failed(), or tasks that have succeeded would match");
-    }
-    String text = request.path("filter").asString("");
-    int rate =
-        broker.isStepped()
-            ? Integer.MAX_VALUE
-            : BulkOperation.HIGHEST_RATE; // a test's time stands still
-    BulkOperation operation =
-        BulkOperation.begun(
-            id,
-            new BulkOperation.Order(action, text, now, rate, audit.caller(from)),
-            new BulkSearch(operations).search(action, filter, now).matches(),
-            now);
-    if (!operations.add(operation, BulkOperation.MOST_RUNNING)) {
-      throw new IllegalArgumentException(BulkOperation.TOO_MANY);
-    }
-    audit.changed(
-        from,
-        "bulk.start",
-        id,
-        action.name().toLowerCase(Locale.ROOT) + ", filter: " + action.recorded(text, filter));
-    loop.wake();
-    return operation;
   }
 }

@@ -91,9 +91,7 @@ public final class FieldErrors {
   public void raiseAsParameter() {
     if (!isEmpty()) {
       FieldError first = all().get(0);
-      String name = first.pointer().substring(1);
-      throw new RefusalException(Refusal.INVALID_PARAMETER, name + " " + first.detail())
-          .with("parameter", name);
+      throw RefusalException.invalid(first.pointer().substring(1), first.detail());
     }
   }
 

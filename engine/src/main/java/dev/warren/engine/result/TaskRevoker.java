@@ -1,7 +1,6 @@
 package dev.warren.engine.result;
 
 import dev.warren.control.ControlSender;
-import dev.warren.engine.task.StoreIds;
 import dev.warren.engine.task.StoredTask;
 import java.util.Collection;
 
@@ -24,7 +23,7 @@ public interface TaskRevoker {
   }
 
   private static String messageId(StoredTask task) {
-    String id = StoreIds.inMessage(task.id(), task.generation()).toString();
+    String id = task.idInMessage().toString();
     return task.life() != null && task.mayHaveForerunner()
         ? ControlSender.ofLife(id, task.life())
         : id;

@@ -1,5 +1,6 @@
 package dev.warren.engine.result;
 
+import dev.warren.WarrenException;
 import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.rabbit.connection.Threads;
 import java.time.Duration;
@@ -48,6 +49,34 @@ import org.springframework.context.SmartLifecycle;
  */
 public abstract class Watch<V> implements SmartLifecycle {
 
+  /** The limit of watchers ({@code warren.producer.max-waiters}) is reached. */
+  public static final class TooManyWaitersException extends WarrenException {
+    private static final long serialVersionUID = 1L;
+
+    TooManyWaitersException(int waiting) {
+      super(
+          "%d calls wait for results, which is the limit (warren.producer.max-waiters)"
+              .formatted(waiting));
+    }
+  }
+
+  /**
+   * Receives changes from a {@link Watch}. Its methods must not block.
+   *
+   * @param <T> the watched values
+   */
+  public interface Listener<T> {
+    /**
+     * The value has changed.
+     *
+     * @param isLast whether the value is finished, so that no call follows
+     */
+    void onChange(T value, boolean isLast);
+
+    /** No change follows: the timeout elapsed, the value was deleted, or the producer stops. */
+    void onEnd();
+  }
+
   static final long POLL_MILLIS = 500;
 
   /** The pause after a poll is at least this many times as long as the poll took. */
@@ -94,8 +123,7 @@ public abstract class Watch<V> implements SmartLifecycle {
    * @param timeout ends the registration; null is never
    * @throws TooManyWaitersException if the limit is reached
    */
-  public Registration register(
-      UUID id, @Nullable Duration timeout, WatchListener<? super V> watcher) {
+  public Registration register(UUID id, @Nullable Duration timeout, Listener<? super V> watcher) {
     Registration registration = new Registration(id, watcher, false);
     if (!add(registration, timeout)) {
       registration.end();
@@ -115,7 +143,7 @@ public abstract class Watch<V> implements SmartLifecycle {
    * @return null if no place is free
    */
   public synchronized @Nullable Registration registerIfFree(
-      UUID id, Duration timeout, boolean isFollower, WatchListener<? super V> watcher) {
+      UUID id, Duration timeout, boolean isFollower, Listener<? super V> watcher) {
     Registration registration = new Registration(id, watcher, isFollower);
     return (isFollower ? followers < MOST_FOLLOWERS : count < max / 2) && add(registration, timeout)
         ? registration
@@ -292,14 +320,14 @@ public abstract class Watch<V> implements SmartLifecycle {
   /** One watcher of one value. Thread-safe. */
   public final class Registration {
     private final UUID id;
-    private final WatchListener<? super V> watcher;
+    private final Listener<? super V> watcher;
     private final boolean isFollower;
     private volatile @Nullable Future<?> timeout; // set once, before the registration is published
     private @Nullable Object latest;
     private int changes;
     private boolean over;
 
-    private Registration(UUID id, WatchListener<? super V> watcher, boolean isFollower) {
+    private Registration(UUID id, Listener<? super V> watcher, boolean isFollower) {
       this.isFollower = isFollower;
       this.id = id;
       this.watcher = watcher;

@@ -126,6 +126,11 @@ public record StoredTask(
     return part == null ? 0 : part.generation();
   }
 
+  /** Returns the id under which workers know it. */
+  public UUID idInMessage() {
+    return StoreIds.inMessage(id, generation());
+  }
+
   /** Whether it reaches the outbox only through the admission. */
   public boolean takesTurns() {
     return options.flow().takesTurns();

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.mockito.AdditionalAnswers.delegatesTo;
 import static org.mockito.Mockito.mock;
 
+import dev.warren.WarrenException.OutcomeUnknownException;
 import dev.warren.engine.TaskStore;
-import dev.warren.engine.accept.OutcomeUnknownException;
 import dev.warren.engine.db.StoreUnavailableException;
-import dev.warren.engine.group.Groups.Taken;
+import dev.warren.engine.group.GroupUpload.Taken;
 import dev.warren.engine.schema.StoreFixture;
 import dev.warren.engine.task.Claim;
 import dev.warren.engine.task.Idempotency;

@@ -67,7 +67,7 @@ class GroupWatchTest {
     watch.register(
         group,
         null,
-        new WatchListener<TaskGroup>() {
+        new Watch.Listener<TaskGroup>() {
           @Override
           public void onChange(TaskGroup value, boolean isLast) {
             calls.add(isLast ? "finished" : "running");

@@ -38,7 +38,7 @@ class TaskWatchTest {
     taskWatch.register(
         queued.id(),
         null,
-        new WatchListener<StoredTask>() {
+        new Watch.Listener<StoredTask>() {
           @Override
           public void onChange(StoredTask task, boolean isLast) {
             Progress progress = task.progress();

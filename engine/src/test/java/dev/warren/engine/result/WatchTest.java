@@ -198,7 +198,7 @@ class WatchTest {
     register("a");
     register("b");
 
-    assertThatThrownBy(() -> register("c")).isInstanceOf(TooManyWaitersException.class);
+    assertThatThrownBy(() -> register("c")).isInstanceOf(Watch.TooManyWaitersException.class);
   }
 
   @Test
@@ -273,8 +273,8 @@ class WatchTest {
     return new Value(ID, text);
   }
 
-  private WatchListener<Value> watcher(String name) {
-    return new WatchListener<>() {
+  private Watch.Listener<Value> watcher(String name) {
+    return new Watch.Listener<>() {
       @Override
       public void onChange(Value value, boolean isLast) {
         calls.add(name + " " + (isLast ? "!" : value.text()));
@@ -287,8 +287,8 @@ class WatchTest {
     };
   }
 
-  private static WatchListener<Value> watcher(Consumer<Value> onChange) {
-    return new WatchListener<>() {
+  private static Watch.Listener<Value> watcher(Consumer<Value> onChange) {
+    return new Watch.Listener<>() {
       @Override
       public void onChange(Value value, boolean isLast) {
         onChange.accept(value);

@@ -1,14 +1,8 @@
 package dev.warren.producer.audit;
 
-import dev.warren.engine.history.AuditEntry;
-import dev.warren.engine.history.AuditWriter;
-import dev.warren.engine.task.StoreIds;
-import dev.warren.wire.codec.OneLine;
+import dev.warren.engine.api.HistoryApi;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
-import java.security.Principal;
-import java.time.Clock;
-import java.time.Instant;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -23,15 +17,7 @@ import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
 /** Logs each call of an {@link Audited} operation, and hands it to the audit. */
 @Component
-class AuditRecorder implements WebMvcConfigurer, HandlerInterceptor {
-
-  private final AuditWriter writer;
-  private final Clock clock;
-
-  AuditRecorder(AuditWriter writer, Clock clock) {
-    this.writer = writer;
-    this.clock = clock;
-  }
+record AuditRecorder(HistoryApi history) implements WebMvcConfigurer, HandlerInterceptor {
 
   @Override
   public void addInterceptors(InterceptorRegistry registry) {
@@ -48,26 +34,15 @@ class AuditRecorder implements WebMvcConfigurer, HandlerInterceptor {
       Audited audited = method.getMethodAnnotation(Audited.class);
       AuditNote note = audited == null ? null : AuditNote.of(request, response.getStatus());
       if (audited != null && note != null) {
-        record(audited.value(), subject(method, request), note, request, response.getStatus());
+        history.record(
+            new RestCaller(request).name(),
+            audited.value(),
+            subject(method, request),
+            note.parameters(),
+            note.count(),
+            response.getStatus());
       }
     }
-  }
-
-  private void record(
-      String action, String subject, AuditNote note, HttpServletRequest request, int status) {
-    Principal caller = request.getUserPrincipal();
-    Instant now = clock.instant();
-    AuditEntry entry =
-        new AuditEntry(
-            StoreIds.next(now.toEpochMilli()),
-            now,
-            caller == null ? "" : OneLine.of(caller.getName()),
-            action,
-            OneLine.of(subject),
-            OneLine.of(note.parameters()),
-            note.count(),
-            status);
-    writer.record(entry);
   }
 
   /** The variables in the operation's path, as queue and key of a dead letter. */

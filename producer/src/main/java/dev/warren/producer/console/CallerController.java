@@ -1,6 +1,6 @@
 package dev.warren.producer.console;
 
-import dev.warren.engine.ObserveProperties;
+import dev.warren.engine.api.WorkersApi;
 import dev.warren.producer.security.Scope;
 import dev.warren.producer.security.SecuritySettings;
 import io.swagger.v3.oas.annotations.Operation;
@@ -45,11 +45,9 @@ public final class CallerController {
   private final @Nullable String traceUrl;
 
   CallerController(
-      SecuritySettings settings,
-      ObserveProperties observe,
-      ObjectProvider<ConsoleSettings> console) {
+      SecuritySettings settings, WorkersApi workers, ObjectProvider<ConsoleSettings> console) {
     this.settings = settings;
-    this.observe = observe.observe().toString();
+    this.observe = workers.observes();
     ConsoleSettings available = console.getIfAvailable();
     this.traceUrl = available == null ? null : available.traceUrl();
   }

@@ -4,13 +4,13 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import dev.warren.WarrenException.BrokerUnavailableException;
 import dev.warren.WarrenException.NoSuchQueueException;
-import dev.warren.engine.search.KnownSecrets;
+import dev.warren.engine.api.DeadLettersApi;
+import dev.warren.engine.api.DeadLettersApi.CallBody;
+import dev.warren.engine.api.DeadLettersApi.Fate;
+import dev.warren.engine.api.DeadLettersApi.Verdict;
 import dev.warren.producer.audit.AuditNote;
 import dev.warren.producer.audit.Audited;
-import dev.warren.producer.deadletter.ChangedCall.CallBody;
 import dev.warren.producer.deadletter.FoundLettersView.FoundLetterView;
-import dev.warren.producer.deadletter.StoredLetters.Fate;
-import dev.warren.producer.deadletter.StoredLetters.Verdict;
 import dev.warren.producer.queue.QueueController;
 import dev.warren.producer.security.Scope;
 import dev.warren.producer.web.ObjectBody;
@@ -69,21 +69,12 @@ public final class DeadLetterController {
   private final Broker broker;
   private final DeadLetters deadLetters;
   private final ObjectBody body;
-  private final ChangedCall changedCall;
-  private final KnownSecrets secrets;
-  private final StoredLetters stored;
+  private final DeadLettersApi stored;
 
-  DeadLetterController(
-      Broker broker,
-      ObjectBody body,
-      ChangedCall changedCall,
-      KnownSecrets secrets,
-      StoredLetters stored) {
+  DeadLetterController(Broker broker, ObjectBody body, DeadLettersApi stored) {
     this.stored = stored;
     this.broker = broker;
     this.body = body;
-    this.changedCall = changedCall;
-    this.secrets = secrets;
     this.deadLetters = new DeadLetters(broker);
   }
 
@@ -143,7 +134,7 @@ public final class DeadLetterController {
                   one ->
                       found.add(
                           new FoundLetterView(
-                              name, DeadLetterView.brief(one, secrets.calls()).shownTo(caller))));
+                              name, DeadLetterView.brief(one, stored.secrets()).shownTo(caller))));
         } catch (DeadLetters.BusyException e) {
           busy.add(name);
         } catch (NoSuchQueueException e) {
@@ -172,7 +163,7 @@ public final class DeadLetterController {
         new DeadLetterListView(
             queue,
             letters.stream()
-                .map(one -> DeadLetterView.brief(one, secrets.calls()).shownTo(caller))
+                .map(one -> DeadLetterView.brief(one, stored.secrets()).shownTo(caller))
                 .toList()));
   }
 
@@ -182,7 +173,7 @@ public final class DeadLetterController {
   ResponseEntity<DeadLetterView> one(
       @PathVariable String queue, @PathVariable String key, Principal caller) {
     return ResponseEntity.ok(
-        DeadLetterView.whole(find(queue, key, WHOLE), secrets.calls()).shownTo(caller));
+        DeadLetterView.whole(find(queue, key, WHOLE), stored.secrets()).shownTo(caller));
   }
 
   private DeadLetter find(String queue, String key, int bodyBytes) {
@@ -219,7 +210,7 @@ public final class DeadLetterController {
       RequiredScope.require(Scope.SUBMIT); // another call is another task
     }
     WireMessage letter = find(queue, key, change.isEmpty() ? 0 : Integer.MAX_VALUE).message();
-    WireMessage changed = change.isEmpty() ? null : changedCall.of(letter, change, secrets.calls());
+    WireMessage changed = change.isEmpty() ? null : stored.change(letter, change);
     Verdict verdict = AuditNote.during(request, () -> stored.retry(letter, changed));
     if (verdict.fate() == Fate.SKIPPED || (verdict.fate() == Fate.OUTDATED && changed != null)) {
       throw new ProblemException(
@@ -268,13 +259,13 @@ public final class DeadLetterController {
       HttpServletRequest request) {
     int most = limit == null ? MANY : limit;
     LetterFilter filter = new LetterFilter(reason, task);
-    StoredLetters.Many many = new StoredLetters.Many(stored);
+    DeadLettersApi.Many many = new DeadLettersApi.Many(stored);
     DeadLetters.Moved moved =
         change(
             request,
             queue,
             () -> deadLetters.requeueAll(queue, most, filter.and(many::take), many::needsCopy));
-    int requeued = Math.max(0, moved.messages() - many.outdated);
+    int requeued = Math.max(0, moved.messages() - many.outdated());
     AuditNote.add(request, filter.toString(), moved.messages());
     if (moved.failure() != null) {
       throw ProblemAdvice.problem(moved.failure())
@@ -284,9 +275,9 @@ public final class DeadLetterController {
     return ResponseEntity.ok(
         new DoneView(
             requeued,
-            many.outdated == 0 ? null : many.outdated,
+            many.outdated() == 0 ? null : many.outdated(),
             moved.left(),
-            many.skipped.isEmpty() ? null : many.skipped));
+            many.skipped().isEmpty() ? null : many.skipped()));
   }
 
   /** Removes the oldest messages that match for good. */

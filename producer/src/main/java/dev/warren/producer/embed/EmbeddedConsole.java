@@ -1,7 +1,6 @@
 package dev.warren.producer.embed;
 
 import dev.warren.engine.embed.EmbeddedEngine;
-import dev.warren.engine.embed.PrivateContext;
 import dev.warren.engine.result.Watch;
 import dev.warren.producer.console.SessionController;
 import dev.warren.producer.security.ApplicationAccess;
@@ -30,8 +29,8 @@ import org.springframework.web.context.support.GenericWebApplicationContext;
 import org.springframework.web.servlet.DispatcherServlet;
 
 /**
- * The REST API and the console inside an application. They have a {@link PrivateContext} and a
- * servlet of their own, and so their own controllers, JSON settings and error answers.
+ * The REST API and the console inside an application. They have a private context and a servlet of
+ * their own, and so their own controllers, JSON settings and error answers.
  */
 final class EmbeddedConsole implements SmartLifecycle {
   private static final String SECURITY = "springSecurityFilterChain";
@@ -57,9 +56,9 @@ final class EmbeddedConsole implements SmartLifecycle {
       return; // it stays off in an application without tasks and database
     }
     GenericWebApplicationContext context = new GenericWebApplicationContext();
-    context.setParent(engine());
+
     context.setServletContext(application.getServletContext());
-    PrivateContext.scan(context, application, "dev.warren.producer");
+    application.getBean(EmbeddedEngine.class).extend(context, "dev.warren.producer");
     context.registerBean(ConsoleMvc.class);
     if (!application.containsBean(SECURITY)) {
       context.registerBean(KeyAccess.class);

@@ -3,7 +3,6 @@ package dev.warren.producer.embed;
 import dev.warren.WarrenException.ConfigurationException;
 import dev.warren.autoconfigure.IdleWorker;
 import dev.warren.engine.embed.EmbeddedEngine;
-import dev.warren.engine.embed.WarrenEngineAutoConfiguration;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -11,7 +10,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProp
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingClass;
 
 /** Stops an application that has the console's starter, but could never serve the console. */
-@AutoConfiguration(after = WarrenEngineAutoConfiguration.class)
+@AutoConfiguration(afterName = EmbeddedEngine.CONFIGURATION)
 @ConditionalOnMissingClass("org.springframework.web.servlet.DispatcherServlet")
 @ConditionalOnBean(EmbeddedEngine.class)
 @ConditionalOnBooleanProperty(name = "warren.console.enabled", matchIfMissing = true)

@@ -1,7 +1,6 @@
 package dev.warren.producer.embed;
 
 import dev.warren.engine.embed.EmbeddedEngine;
-import dev.warren.engine.embed.WarrenEngineAutoConfiguration;
 import jakarta.servlet.Servlet;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -20,7 +19,7 @@ import org.springframework.web.context.WebApplicationContext;
  * Serves the REST API and the console below a path of an application that runs the engine. The
  * console's starter names this class; the producer does not use it.
  */
-@AutoConfiguration(after = WarrenEngineAutoConfiguration.class)
+@AutoConfiguration(afterName = EmbeddedEngine.CONFIGURATION)
 @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
 @ConditionalOnClass(name = "org.springframework.web.servlet.DispatcherServlet")
 @ConditionalOnBean(EmbeddedEngine.class)

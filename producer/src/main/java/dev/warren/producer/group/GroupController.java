@@ -1,15 +1,12 @@
 package dev.warren.producer.group;
 
 import dev.warren.engine.ProducerProperties;
-import dev.warren.engine.result.Cancellations;
-import dev.warren.engine.result.Cancellations.Cancelled;
-import dev.warren.engine.result.GroupWatch;
-import dev.warren.engine.search.QueryStore;
+import dev.warren.engine.api.GroupsApi;
+import dev.warren.engine.result.Watch;
 import dev.warren.engine.task.TaskGroup;
-import dev.warren.producer.audit.AuditNote;
 import dev.warren.producer.audit.Audited;
+import dev.warren.producer.audit.RestCaller;
 import dev.warren.producer.web.CancelsWork;
-import dev.warren.producer.web.Cursor;
 import dev.warren.producer.web.LongPolls;
 import dev.warren.producer.web.Parameters;
 import dev.warren.producer.web.Problem;
@@ -42,25 +39,24 @@ public final class GroupController {
 
   static final String PATH = "/api/v1/groups";
 
-  private final QueryStore store;
+  private final GroupsApi api;
   private final ReadLimiter readLimiter;
   private final GroupLookup groups;
   private final LongPolls<TaskGroup, GroupView> polls;
-  private final Cancellations cancellations;
+
   private final Duration maxWait;
 
   GroupController(
-      QueryStore store,
+      GroupsApi api,
       ReadLimiter readLimiter,
       GroupLookup groups,
-      GroupWatch watch,
-      Cancellations cancellations,
+      Watch<TaskGroup> watch,
       ProducerProperties properties) {
-    this.store = store;
+    this.api = api;
     this.readLimiter = readLimiter;
     this.groups = groups;
     this.polls = new LongPolls<>(watch, groups::find, GroupView::of);
-    this.cancellations = cancellations;
+
     this.maxWait = properties.maxWait();
   }
 
@@ -82,12 +78,9 @@ public final class GroupController {
           @Nullable Integer limit,
       @Parameter(description = "'next' of the page before") @RequestParam(required = false)
           @Nullable String cursor) {
-    int size = limit == null ? Parameters.PAGE : limit;
-    UUID before = Cursor.read(cursor);
-    List<TaskGroup> found = readLimiter.call(() -> store.listGroups(before, size + 1));
-    Cursor.Page<TaskGroup> page = Cursor.page(found, size, TaskGroup::id);
+    GroupsApi.Page page = readLimiter.call(() -> api.list(cursor, Parameters.pageSize(limit)));
     return ResponseEntity.ok(
-        new GroupListView(page.entries().stream().map(GroupView::of).toList(), page.next()));
+        new GroupListView(page.groups().stream().map(GroupView::of).toList(), page.next()));
   }
 
   /** The group as it is; with {@code wait}, as soon as it has finished or the time is over. */
@@ -121,17 +114,8 @@ public final class GroupController {
   @CancelsWork
   ResponseEntity<GroupView> cancel(@PathVariable String id, HttpServletRequest request) {
     UUID group = Parameters.id(id);
-    AuditNote.unchanged(request); // until a part is cancelled
     TaskGroup before = groups.find(group);
-    if (before.isFinished()) {
-      return cancelledBefore(before);
-    }
-    List<Cancelled> parts =
-        readLimiter.call(() -> AuditNote.during(request, () -> cancellations.cancelGroup(group)));
-    long changed = parts.stream().filter(part -> part.ended() || part.requested()).count();
-    if (changed > 0) {
-      AuditNote.add(request, "", changed);
-    }
+    long changed = readLimiter.call(() -> RestCaller.change(request, by -> api.cancel(by, before)));
     TaskGroup after = groups.find(group);
     return changed > 0 || !after.isFinished()
         ? answer(HttpStatus.ACCEPTED, after)

@@ -1,25 +1,18 @@
 package dev.warren.producer.group;
 
-import dev.warren.engine.search.QueryStore;
+import dev.warren.engine.api.GroupsApi;
 import dev.warren.engine.task.TaskGroup;
 import dev.warren.producer.web.Problem;
 import dev.warren.producer.web.ProblemException;
 import dev.warren.producer.web.ReadLimiter;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.springframework.stereotype.Component;
 
 /** Finds the group that a path names. Blocks for the database. */
 @Component
-final class GroupLookup {
-
-  private final QueryStore store;
-  private final ReadLimiter readLimiter;
-
-  GroupLookup(QueryStore store, ReadLimiter readLimiter) {
-    this.store = store;
-    this.readLimiter = readLimiter;
-  }
+record GroupLookup(GroupsApi api, ReadLimiter readLimiter) {
 
   /**
    * The group as it is now.
@@ -27,8 +20,13 @@ final class GroupLookup {
    * @throws ProblemException {@code group-not-found}, or {@code overloaded}
    */
   TaskGroup find(UUID id) {
-    Optional<TaskGroup> found = readLimiter.call(() -> store.findGroup(id));
+    Optional<TaskGroup> found = readLimiter.call(() -> api.find(id));
     return found.orElseThrow(() -> unknown(id));
+  }
+
+  /** As {@link GroupsApi#items}. */
+  List<GroupsApi.Item> items(TaskGroup group, int from) {
+    return readLimiter.call(() -> api.items(group, from));
   }
 
   static ProblemException unknown(UUID id) {

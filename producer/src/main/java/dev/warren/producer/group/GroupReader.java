@@ -2,13 +2,11 @@ package dev.warren.producer.group;
 
 import dev.warren.WarrenException.EncodingException;
 import dev.warren.WarrenSettings;
-import dev.warren.engine.accept.TaskReader;
-import dev.warren.engine.durable.GroupEnd;
+import dev.warren.engine.api.GroupsApi;
+import dev.warren.engine.api.GroupsApi.GroupHeadBody;
 import dev.warren.engine.group.GroupUpload;
-import dev.warren.engine.group.NewGroup;
 import dev.warren.engine.request.FieldErrors;
 import dev.warren.engine.request.RequestBinder;
-import dev.warren.engine.task.TaskOptions;
 import dev.warren.producer.web.BodyText;
 import dev.warren.producer.web.Problem;
 import dev.warren.producer.web.ProblemException;
@@ -17,7 +15,6 @@ import dev.warren.wire.StrictJson;
 import java.io.Reader;
 import java.nio.charset.CharacterCodingException;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -48,8 +45,6 @@ import tools.jackson.databind.node.ObjectNode;
 @Component
 public final class GroupReader {
 
-  public static final int MAX_ITEMS = 100_000;
-
   private static final String ITEMS = "items";
   private static final Set<String> FIELDS =
       Stream.concat(RequestBinder.names(GroupHeadBody.class).stream(), Stream.of(ITEMS))
@@ -58,14 +53,12 @@ public final class GroupReader {
   /** The depth of an item in the body: an array in an object. */
   private static final int DEPTH_ABOVE = 2;
 
-  private final TaskReader tasks;
-  private final RequestBinder binder;
+  private final GroupsApi groups;
   private final int maxMessageBytes;
   private final JsonFactory factory;
 
-  GroupReader(TaskReader tasks, RequestBinder binder, WarrenSettings settings) {
-    this.tasks = tasks;
-    this.binder = binder;
+  GroupReader(GroupsApi groups, WarrenSettings settings) {
+    this.groups = groups;
     this.maxMessageBytes = settings.maxMessageBytes();
     this.factory =
         JsonFactory.builder()
@@ -82,57 +75,14 @@ public final class GroupReader {
    * Reads a whole group. Blocks while it arrives.
    *
    * @param lines whether the body has a line for each item
-   * @param open opens the group once its fields are known
    * @return the group with all its items, to be sealed or closed; it is closed already if this
    *     throws
    * @throws ProblemException that names the error, and how many items were read before
    */
-  GroupUpload read(Reader body, boolean lines, Function<NewGroup, GroupUpload> open) {
-    try (Reading reading = new Reading(body, open)) {
+  GroupUpload read(Reader body, boolean lines) {
+    try (Reading reading = new Reading(body)) {
       return reading.guarded(lines ? reading::lines : reading::object);
     }
-  }
-
-  private NewGroup group(ObjectNode fields, FieldErrors errors) {
-    GroupHeadBody head = binder.bind(fields, GroupHeadBody.class, errors);
-    String task = TaskReader.itemsTask(head.task(), errors);
-    String queue = tasks.queue(head.queue(), errors);
-    TaskOptions options = tasks.options(task, head.options(), errors);
-    int chunkSize = NewGroup.chunkSize(head.chunkSize(), options, errors);
-    return new NewGroup(task, queue, options, head.star(), chunkSize, end(head, errors));
-  }
-
-  private @Nullable GroupEnd end(GroupHeadBody head, FieldErrors errors) {
-    if (head.then() != null && head.thenOnly() != null) {
-      errors.add("/thenOnly", "must not stand beside then");
-    }
-    JsonNode then =
-        head.then() != null
-            ? call("/then", head.then(), head, errors)
-            : call("/thenOnly", head.thenOnly(), head, errors);
-    JsonNode onFailure = call("/onFailure", head.onFailure(), head, errors);
-    return then == null && onFailure == null
-        ? null
-        : new GroupEnd(then, head.then() != null, onFailure);
-  }
-
-  /** Checks a call that follows the group. Its queue is the group's, unless it names one. */
-  private @Nullable JsonNode call(
-      String pointer, @Nullable JsonNode call, GroupHeadBody head, FieldErrors errors) {
-    if (call == null) {
-      return null;
-    }
-    if (!(call instanceof ObjectNode body) || call.toString().length() > maxMessageBytes / 4) {
-      errors.add(pointer, "must be a task of at most %d characters".formatted(maxMessageBytes / 4));
-      return null;
-    }
-    if (head.queue() != null) {
-      body.putIfAbsent("queue", head.queue());
-    }
-    FieldErrors its = new FieldErrors();
-    tasks.read(body, its);
-    errors.addAll(pointer, its);
-    return body;
   }
 
   /** Reads one group. */
@@ -140,14 +90,13 @@ public final class GroupReader {
 
     private final JsonParser parser;
     private final StrictJson json;
-    private final Function<NewGroup, GroupUpload> open;
+
     private boolean star;
     private @Nullable GroupUpload upload; // null before it is opened, and after it was returned
 
-    Reading(Reader body, Function<NewGroup, GroupUpload> open) {
+    Reading(Reader body) {
       this.parser = factory.createParser(ObjectReadContext.empty(), body);
       this.json = StrictJson.over(parser, maxMessageBytes);
-      this.open = open;
     }
 
     // --- {"task": …, "items": […]} ---------------------------------------------------------------
@@ -167,7 +116,7 @@ public final class GroupReader {
         fields.set(name, json.next());
       }
       FieldErrors errors = new FieldErrors();
-      group(fields, errors);
+      groups.check(fields, errors);
       throw raised(errors, "/items", "is required");
     }
 
@@ -239,20 +188,18 @@ public final class GroupReader {
     }
 
     private GroupUpload begin(ObjectNode fields) {
-      FieldErrors errors = new FieldErrors();
-      NewGroup group = group(fields, errors);
-      errors.raise();
-      star = group.star();
-      GroupUpload begun = open.apply(group);
+      GroupUpload begun = groups.open(fields);
+      star = fields.path("star").asBoolean(false);
       upload = begun;
       return begun;
     }
 
     private void add(GroupUpload begun, JsonNode item) {
-      if (begun.items() >= MAX_ITEMS) {
+      if (begun.items() >= GroupsApi.MAX_ITEMS) {
         throw new ProblemException(
-                Problem.PAYLOAD_TOO_LARGE, "a group has at most %d items".formatted(MAX_ITEMS))
-            .with("maxItems", MAX_ITEMS);
+                Problem.PAYLOAD_TOO_LARGE,
+                "a group has at most %d items".formatted(GroupsApi.MAX_ITEMS))
+            .with("maxItems", GroupsApi.MAX_ITEMS);
       }
       if (star && !item.isArray()) {
         throw raised(

@@ -1,12 +1,10 @@
 package dev.warren.producer.group;
 
 import dev.warren.engine.ProducerProperties;
-import dev.warren.engine.search.QueryStore;
-import dev.warren.engine.task.StoredTask;
+import dev.warren.engine.api.GroupsApi;
 import dev.warren.engine.task.TaskGroup;
 import dev.warren.producer.web.EventStreams;
 import dev.warren.producer.web.Parameters;
-import dev.warren.producer.web.ReadLimiter;
 import dev.warren.producer.web.SchemaNames;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
@@ -21,7 +19,6 @@ import jakarta.validation.constraints.Min;
 import java.io.IOException;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -39,29 +36,11 @@ import org.springframework.web.servlet.mvc.method.annotation.SseEmitter;
 
 /** Answers with the results of a group: a page of them, or a stream. */
 @RestController
-final class GroupResultsController {
+record GroupResultsController(
+    GroupLookup groups, GroupStreams streams, ProducerProperties properties) {
 
   /** The size at which a page ends, even if it has fewer items than the caller asked for. */
   private static final int PAGE_CHARS = 8 * 1024 * 1024;
-
-  private final QueryStore store;
-  private final ReadLimiter readLimiter;
-  private final GroupLookup groups;
-  private final GroupStreams streams;
-  private final Duration maxWait;
-
-  GroupResultsController(
-      QueryStore store,
-      ReadLimiter readLimiter,
-      GroupLookup groups,
-      GroupStreams streams,
-      ProducerProperties properties) {
-    this.store = store;
-    this.readLimiter = readLimiter;
-    this.groups = groups;
-    this.streams = streams;
-    this.maxWait = properties.maxWait();
-  }
 
   /** Documents an operation that answers with items, as an array or as lines. */
   @Retention(RetentionPolicy.RUNTIME)
@@ -113,7 +92,8 @@ final class GroupResultsController {
     }
     Parameters.requireGet(request);
     requireAbsent("limit", limit, MediaType.APPLICATION_JSON);
-    streams.results(group, first, wait == null ? null : Parameters.wait(wait, maxWait), response);
+    streams.results(
+        group, first, wait == null ? null : Parameters.wait(wait, properties.maxWait()), response);
     return null;
   }
 
@@ -149,7 +129,7 @@ final class GroupResultsController {
     int next = from;
     while (next < end && page.length() < PAGE_CHARS) {
       int begin = next;
-      for (GroupItem item : items(group, begin)) {
+      for (GroupsApi.Item item : groups.items(group, begin)) {
         if (item.index() == next && next < end && page.length() < PAGE_CHARS) {
           page.append(next == from ? "" : ",").append(item.json());
           next++;
@@ -162,14 +142,6 @@ final class GroupResultsController {
     return ResponseEntity.ok()
         .contentType(MediaType.APPLICATION_JSON)
         .body(page.append(']').toString());
-  }
-
-  private List<GroupItem> items(TaskGroup group, int from) {
-    List<StoredTask> parts =
-        readLimiter.call(() -> store.parts(group.id(), from, GroupStreams.partsAtOnce(group)));
-    List<GroupItem> items = new ArrayList<>();
-    parts.forEach(part -> items.addAll(GroupItem.of(part)));
-    return items;
   }
 
   /** Whether the caller prefers lines to a JSON array. */

@@ -2,16 +2,14 @@ package dev.warren.producer.group;
 
 import dev.warren.engine.GroupProperties;
 import dev.warren.engine.ProducerProperties;
+import dev.warren.engine.api.GroupsApi;
 import dev.warren.engine.db.StoreUnavailableException;
-import dev.warren.engine.result.GroupWatch;
-import dev.warren.engine.search.QueryStore;
-import dev.warren.engine.task.StoredTask;
+import dev.warren.engine.result.Watch;
 import dev.warren.engine.task.TaskGroup;
 import dev.warren.producer.web.EventStreams;
 import dev.warren.producer.web.Problem;
 import dev.warren.producer.web.ProblemAdvice;
 import dev.warren.producer.web.ProblemException;
-import dev.warren.producer.web.ReadLimiter;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -43,41 +41,29 @@ import org.springframework.web.servlet.mvc.method.annotation.SseEmitter;
 @Component
 final class GroupStreams {
 
-  private static final int ITEMS_AT_ONCE = 100;
-  private static final int MOST_PARTS_AT_ONCE = 32;
   private static final byte[] BLANK_LINE = {'\n'};
   private static final Logger log = LoggerFactory.getLogger(GroupStreams.class);
 
-  private final QueryStore store;
-  private final ReadLimiter readLimiter;
   private final GroupLookup groups;
-  private final GroupWatch watch;
+  private final Watch<TaskGroup> watch;
   private final EventStreams events;
   private final Duration heartbeat;
   private final int max;
   private final Semaphore free;
 
   GroupStreams(
-      QueryStore store,
-      ReadLimiter readLimiter,
       GroupLookup groups,
-      GroupWatch watch,
+      Watch<TaskGroup> watch,
       EventStreams events,
       ProducerProperties properties,
       GroupProperties groupProperties) {
-    this.store = store;
-    this.readLimiter = readLimiter;
+
     this.groups = groups;
     this.watch = watch;
     this.events = events;
     this.heartbeat = properties.heartbeat();
     this.max = groupProperties.maxGroupStreams();
     this.free = new Semaphore(max);
-  }
-
-  /** How many parts to read in one query: about 100 items, however few a part has. */
-  static int partsAtOnce(TaskGroup group) {
-    return Math.max(1, Math.min(MOST_PARTS_AT_ONCE, ITEMS_AT_ONCE / group.chunkSize()));
   }
 
   /** How many more streams may open. */
@@ -109,7 +95,7 @@ final class GroupStreams {
     acquire();
     try {
       LatestGroup latest = new LatestGroup();
-      GroupWatch.Registration registration = watch.register(id, null, latest);
+      Watch<TaskGroup>.Registration registration = watch.register(id, null, latest);
       try {
         TaskGroup group = groups.find(id);
         response.setContentType(MediaType.APPLICATION_NDJSON_VALUE);
@@ -181,9 +167,7 @@ final class GroupStreams {
         boolean more = true;
         while (more && next < group.items()) {
           int begin = next;
-          List<StoredTask> parts =
-              readLimiter.call(() -> store.parts(group.id(), begin, partsAtOnce(group)));
-          more = writeDone(parts) && next > begin;
+          more = writeDone(groups.items(group, begin)) && next > begin;
         }
         return true;
       } catch (StoreUnavailableException | ProblemException e) {
@@ -192,16 +176,14 @@ final class GroupStreams {
       }
     }
 
-    private boolean writeDone(List<StoredTask> parts) throws IOException {
+    private boolean writeDone(List<GroupsApi.Item> items) throws IOException {
       StringBuilder lines = new StringBuilder();
       boolean allDone = true;
-      for (StoredTask part : parts) {
-        for (GroupItem item : GroupItem.of(part)) {
-          allDone &= item.isDone();
-          if (allDone && item.index() == next) {
-            lines.append(item.json()).append('\n');
-            next++;
-          }
+      for (GroupsApi.Item item : items) {
+        allDone &= item.isDone();
+        if (allDone && item.index() == next) {
+          lines.append(item.json()).append('\n');
+          next++;
         }
       }
       if (!lines.isEmpty()) {

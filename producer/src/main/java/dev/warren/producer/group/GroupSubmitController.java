@@ -1,9 +1,8 @@
 package dev.warren.producer.group;
 
 import dev.warren.engine.GroupProperties;
-import dev.warren.engine.durable.GroupEnd;
+import dev.warren.engine.api.GroupsApi.GroupHeadBody;
 import dev.warren.engine.group.GroupUpload;
-import dev.warren.engine.group.Groups;
 import dev.warren.engine.task.Idempotency;
 import dev.warren.producer.web.BasePath;
 import dev.warren.producer.web.BodyText;
@@ -38,13 +37,13 @@ final class GroupSubmitController {
   private static final byte[] NOTHING = {};
 
   private final GroupReader reader;
-  private final Groups groups;
+
   private final GroupProperties properties;
   private final Semaphore uploads;
 
-  GroupSubmitController(GroupReader reader, Groups groups, GroupProperties properties) {
+  GroupSubmitController(GroupReader reader, GroupProperties properties) {
     this.reader = reader;
-    this.groups = groups;
+
     this.properties = properties;
     this.uploads = new Semaphore(properties.maxGroupUploads());
   }
@@ -93,13 +92,12 @@ final class GroupSubmitController {
     }
   }
 
-  private Groups.Taken take(
+  private GroupUpload.Taken take(
       HttpServletRequest request, Charset declared, @Nullable IdempotencyKey key, long maxBytes)
       throws IOException {
     MessageDigest digest = IdempotencyKey.digest(request);
     GroupBody body = new GroupBody(request.getInputStream(), maxBytes, digest, System::nanoTime);
-    try (GroupUpload upload =
-        reader.read(BodyText.reader(body, declared), isLines(request), groups::open)) {
+    try (GroupUpload upload = reader.read(BodyText.reader(body, declared), isLines(request))) {
       Idempotency idempotency = key == null ? null : key.of(digest, NOTHING);
       return upload.seal(idempotency);
     }
@@ -110,15 +108,13 @@ final class GroupSubmitController {
         MediaType.parseMediaType(request.getContentType()));
   }
 
-  private static ResponseEntity<GroupView> accepted(String context, Groups.Taken taken) {
+  private static ResponseEntity<GroupView> accepted(String context, GroupUpload.Taken taken) {
     ResponseEntity.BodyBuilder answer =
         ResponseEntity.accepted()
             .location(URI.create(context + GroupController.PATH + "/" + taken.group().id()));
-    if (taken.isFollowed()) {
+    if (taken.follower() != null) {
       answer.header(
-          "Link",
-          "<%s/api/v1/tasks/%s>; rel=\"related\""
-              .formatted(context, GroupEnd.idFor(taken.group().id())));
+          "Link", "<%s/api/v1/tasks/%s>; rel=\"related\"".formatted(context, taken.follower()));
     }
     if (taken.repeated()) {
       answer.header(IdempotencyKey.REPLAYED, "true");

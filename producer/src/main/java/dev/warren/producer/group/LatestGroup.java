@@ -1,6 +1,6 @@
 package dev.warren.producer.group;
 
-import dev.warren.engine.result.WatchListener;
+import dev.warren.engine.result.Watch;
 import dev.warren.engine.task.TaskGroup;
 import java.time.Duration;
 import java.util.concurrent.locks.Condition;
@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * Passes the changes of a group to the one thread that waits for them. A slow thread misses
  * intermediate changes, but never the last one. Thread-safe.
  */
-final class LatestGroup implements WatchListener<TaskGroup> {
+final class LatestGroup implements Watch.Listener<TaskGroup> {
 
   private final Lock lock = new ReentrantLock(); // a monitor would pin the carrier thread
   private final Condition changed = lock.newCondition();

@@ -1,18 +1,16 @@
 package dev.warren.producer.limit;
 
-import dev.warren.engine.flow.FlowReads;
-import dev.warren.engine.flow.Limit;
+import dev.warren.engine.api.LimitsApi;
+import dev.warren.engine.api.LimitsApi.KeysView;
+import dev.warren.engine.api.LimitsApi.LimitView;
 import dev.warren.engine.flow.LimitBody;
-import dev.warren.engine.flow.Limits;
-import dev.warren.engine.request.RequestBinder;
-import dev.warren.producer.audit.AuditNote;
 import dev.warren.producer.audit.Audited;
+import dev.warren.producer.audit.RestCaller;
 import dev.warren.producer.web.ObjectBody;
 import dev.warren.producer.web.Parameters;
 import dev.warren.producer.web.Problem;
 import dev.warren.producer.web.ProblemException;
 import dev.warren.producer.web.ReadLimiter;
-import dev.warren.wire.Turn;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.media.Content;
@@ -20,9 +18,7 @@ import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.parameters.RequestBody;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import jakarta.servlet.http.HttpServletRequest;
-import java.time.Clock;
 import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
@@ -40,45 +36,15 @@ import tools.jackson.databind.JsonNode;
 /** Shows and changes limits, and the keys whose tasks wait. */
 @RestController
 @RequestMapping(path = "/api/v1", produces = MediaType.APPLICATION_JSON_VALUE)
-final class LimitController {
-
-  private static final int MOST_KEYS = 50;
-
-  private final Limits limits;
-  private final FlowReads reads;
-  private final ObjectBody body;
-  private final RequestBinder binder;
-  private final ReadLimiter readLimiter;
-  private final Clock clock;
+record LimitController(LimitsApi limits, ObjectBody body, ReadLimiter readLimiter) {
 
   /** All limits, by name. */
   record LimitsView(List<LimitView> limits) {}
 
-  /** Up to 50 keys, those with the most waiting tasks first. */
-  record KeysView(List<FlowReads.KeyBacklog> keys) {}
-
-  LimitController(
-      Limits limits,
-      FlowReads reads,
-      ObjectBody body,
-      RequestBinder binder,
-      ReadLimiter readLimiter,
-      Clock clock) {
-    this.limits = limits;
-    this.reads = reads;
-    this.body = body;
-    this.binder = binder;
-    this.readLimiter = readLimiter;
-    this.clock = clock;
-  }
-
   @GetMapping("/limits")
   @Operation(summary = "List the limits, with their use")
   LimitsView listLimits() {
-    return new LimitsView(
-        readLimiter.call(() -> reads.uses(clock.instant())).entrySet().stream()
-            .map(one -> LimitView.of(one.getKey(), one.getValue()))
-            .toList());
+    return new LimitsView(readLimiter.call(limits::list));
   }
 
   @GetMapping("/limits/{name}")
@@ -87,7 +53,7 @@ final class LimitController {
     return listLimits().limits.stream()
         .filter(limit -> limit.name().equals(name))
         .findAny()
-        .orElseThrow(LimitController::unknown);
+        .orElseThrow(() -> LimitsApi.unknown(name));
   }
 
   @PutMapping(path = "/limits/{name}", consumes = MediaType.APPLICATION_JSON_VALUE)
@@ -108,9 +74,7 @@ final class LimitController {
           "the body is empty; send the limit, or {} for one without values");
     }
     JsonNode given = body.read(request, LimitBody.class);
-    Limit limit = LimitBody.read(name, given, binder);
-    AuditNote.add(request, given.toString());
-    boolean isNew = limits.put(name, limit);
+    boolean isNew = RestCaller.change(request, by -> limits.put(by, name, given));
     return ResponseEntity.status(isNew ? HttpStatus.CREATED : HttpStatus.OK).body(getLimit(name));
   }
 
@@ -118,9 +82,9 @@ final class LimitController {
   @Audited("limit.delete")
   @Operation(summary = "Delete a limit, which frees its tasks")
   @ResponseStatus(HttpStatus.NO_CONTENT)
-  void deleteLimit(@PathVariable String name) {
-    if (!Turn.NAME.matcher(name).matches() || !limits.delete(name)) {
-      throw unknown();
+  void deleteLimit(@PathVariable String name, HttpServletRequest request) {
+    if (!RestCaller.change(request, by -> limits.delete(by, name))) {
+      throw LimitsApi.unknown(name);
     }
   }
 
@@ -135,19 +99,11 @@ final class LimitController {
               schema = @Schema(type = "boolean"))
           @RequestParam(required = false)
           @Nullable String stopped) {
-    if (stopped != null && !Set.of("true", "false").contains(stopped)) {
-      throw Parameters.invalid("stopped", "must be true or false");
-    }
-    if (under != null && !(Turn.NAME.matcher(under).matches() && limits.hasLimit(under))) {
+    boolean onlyStopped = Parameters.flag("stopped", stopped, false);
+    if (under != null && !limits.exists(under)) {
       throw Parameters.invalid(
           "under", "must be the name of a limit; GET /api/v1/limits lists them");
     }
-    return new KeysView(
-        readLimiter.call(() -> reads.longest(under, "true".equals(stopped), MOST_KEYS)));
-  }
-
-  static ProblemException unknown() {
-    return new ProblemException(
-        Problem.LIMIT_NOT_FOUND, "no limit has this name; GET /api/v1/limits lists them");
+    return readLimiter.call(() -> limits.backlogs(under, onlyStopped));
   }
 }

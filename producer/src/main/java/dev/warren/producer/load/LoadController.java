@@ -1,7 +1,7 @@
 package dev.warren.producer.load;
 
+import dev.warren.engine.api.QueuesApi;
 import dev.warren.engine.load.QueueLoad;
-import dev.warren.engine.load.QueueLoads;
 import dev.warren.producer.queue.QueueController;
 import dev.warren.producer.web.Parameters;
 import dev.warren.rabbit.Broker;
@@ -21,20 +21,12 @@ import org.springframework.web.bind.annotation.RestController;
 /** Answers how many slots a queue needs, for autoscalers. */
 @RestController
 @RequestMapping(path = "/api/v1/queues/{name}/load", produces = MediaType.APPLICATION_JSON_VALUE)
-final class LoadController {
+record LoadController(Broker broker, QueuesApi queues) {
 
   private static final Duration TARGET = Duration.ofMinutes(1);
   private static final Duration LONGEST_TARGET = Duration.ofHours(1);
   private static final int MOST_SLOTS = 1_000;
   private static final int HIGHEST_MAX = 100_000;
-
-  private final Broker broker;
-  private final QueueLoads loads;
-
-  LoadController(Broker broker, QueueLoads loads) {
-    this.broker = broker;
-    this.loads = loads;
-  }
 
   @GetMapping
   @Operation(summary = "Ask for the load of a queue, and the slots that it needs")
@@ -49,7 +41,7 @@ final class LoadController {
           @Max(HIGHEST_MAX)
           @Nullable Integer max) {
     QueueController.requireKnown(broker, name);
-    return loads.of(
+    return queues.load(
         name,
         target == null
             ? TARGET

@@ -1,5 +1,6 @@
 package dev.warren.producer.overview;
 
+import dev.warren.engine.api.OverviewApi;
 import io.swagger.v3.oas.annotations.Operation;
 import org.springframework.http.MediaType;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -8,18 +9,18 @@ import org.springframework.web.bind.annotation.RestController;
 
 /** Answers what runs, what waits, and what needs an operator. */
 @RestController
-@RequestMapping(path = "/api/v1/overview", produces = MediaType.APPLICATION_JSON_VALUE)
-final class OverviewController {
+@RequestMapping(path = "/api/v1", produces = MediaType.APPLICATION_JSON_VALUE)
+record OverviewController(OverviewApi api) {
 
-  private final Overview overview;
-
-  OverviewController(Overview overview) {
-    this.overview = overview;
+  @GetMapping("/overview")
+  @Operation(summary = "Ask what runs, what waits, and what needs an operator")
+  OverviewApi.OverviewView overview() {
+    return api.get();
   }
 
-  @GetMapping
-  @Operation(summary = "Ask what runs, what waits, and what needs an operator")
-  OverviewView overview() {
-    return overview.get();
+  @GetMapping("/task-names/versions")
+  @Operation(summary = "Count the unfinished tasks by name and version")
+  OverviewApi.TaskVersionsView taskVersions() {
+    return api.taskVersions();
   }
 }

@@ -3,7 +3,7 @@ package dev.warren.producer.queue;
 import dev.warren.WarrenException.BrokerUnavailableException;
 import dev.warren.WarrenException.ConfigurationException;
 import dev.warren.WarrenException.NoSuchQueueException;
-import dev.warren.engine.queue.PausedQueues;
+import dev.warren.engine.api.QueuesApi;
 import dev.warren.producer.web.Problem;
 import dev.warren.producer.web.ProblemAdvice;
 import dev.warren.producer.web.ProblemException;
@@ -37,15 +37,15 @@ public final class QueueController {
   private static final int MAX_QUESTIONS = 16;
 
   private final Broker broker;
-  private final PausedQueues paused;
+  private final QueuesApi queues;
   private final Semaphore questions = new Semaphore(MAX_QUESTIONS);
 
   /**
    * @throws ConfigurationException if the name of a queue cannot occur in a path
    */
-  QueueController(Broker broker, PausedQueues paused) {
+  QueueController(Broker broker, QueuesApi queues) {
     this.broker = broker;
-    this.paused = paused;
+    this.queues = queues;
     broker.settings().queues().keySet().forEach(QueueController::requireAddressable);
   }
 
@@ -93,8 +93,7 @@ public final class QueueController {
   }
 
   private QueueView status(String name) {
-    return QueueView.of(
-        broker.queueStatus(name), paused.find(name).map(PauseView::of).orElse(null));
+    return QueueView.of(broker.queueStatus(name), queues.findPause(name).orElse(null));
   }
 
   private <T> T ask(Supplier<T> question) {

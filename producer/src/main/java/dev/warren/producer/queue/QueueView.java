@@ -2,6 +2,7 @@ package dev.warren.producer.queue;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.warren.QueueStatus;
+import dev.warren.engine.api.QueuesApi.PauseView;
 import org.jspecify.annotations.Nullable;
 
 /**

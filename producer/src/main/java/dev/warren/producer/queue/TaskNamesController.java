@@ -2,7 +2,7 @@ package dev.warren.producer.queue;
 
 import dev.warren.WarrenException.BrokerUnavailableException;
 import dev.warren.control.RemoteControl;
-import dev.warren.engine.worker.WorkerRegistry;
+import dev.warren.engine.api.WorkersApi;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.connection.Deadline;
 import io.swagger.v3.oas.annotations.Operation;
@@ -28,11 +28,11 @@ final class TaskNamesController {
 
   private final Broker broker;
   private final RemoteControl commands;
-  private final WorkerRegistry workers;
+  private final WorkersApi workers;
   private @Nullable TaskNamesView latest; // guarded by this
   private Deadline stale = Deadline.in(Duration.ZERO); // guarded by this
 
-  TaskNamesController(Broker broker, RemoteControl commands, WorkerRegistry workers) {
+  TaskNamesController(Broker broker, RemoteControl commands, WorkersApi workers) {
     this.broker = broker;
     this.commands = commands;
     this.workers = workers;

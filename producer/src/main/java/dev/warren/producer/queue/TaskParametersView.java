@@ -1,6 +1,6 @@
 package dev.warren.producer.queue;
 
-import dev.warren.engine.worker.KnownWorker;
+import dev.warren.engine.api.WorkersApi;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -27,11 +27,11 @@ public record TaskParametersView(
    */
   public record ParameterView(String name, String kind, Object schema) {}
 
-  static TaskParametersView of(String task, KnownWorker worker, JsonNode answer) {
+  static TaskParametersView of(String task, WorkersApi.Worker worker, JsonNode answer) {
     return new TaskParametersView(
         task,
         worker.name(),
-        List.copyOf(worker.event().queues().keySet()),
+        worker.queues().stream().map(WorkersApi.QueueShareView::name).toList(),
         answer
             .valueStream()
             .map(

@@ -2,18 +2,14 @@ package dev.warren.producer.schedule;
 
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
+import dev.warren.engine.api.ApiCaller;
+import dev.warren.engine.api.SchedulesApi;
+import dev.warren.engine.api.SchedulesApi.ScheduleBody;
 import dev.warren.engine.request.ErrorDetail;
-import dev.warren.engine.schedule.EntityTag;
-import dev.warren.engine.schedule.ScheduleStore;
-import dev.warren.engine.schedule.Schedules;
-import dev.warren.engine.schedule.Schedules.Put;
-import dev.warren.engine.schedule.StoredSchedule;
-import dev.warren.engine.schedule.StoredSchedule.Status;
-import dev.warren.engine.schedule.WorkerDeclarations;
-import dev.warren.producer.audit.AuditNote;
 import dev.warren.producer.audit.Audited;
+import dev.warren.producer.audit.RestCaller;
+import dev.warren.producer.security.Scope;
 import dev.warren.producer.web.BasePath;
-import dev.warren.producer.web.Cursor;
 import dev.warren.producer.web.InflightBytes;
 import dev.warren.producer.web.ObjectBody;
 import dev.warren.producer.web.Parameters;
@@ -33,7 +29,7 @@ import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.Size;
 import java.net.URI;
 import java.util.List;
-import java.util.Objects;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
@@ -53,39 +49,16 @@ import tools.jackson.databind.JsonNode;
 /** Lists, creates, changes and deletes schedules. Blocks for the database. */
 @RestController
 @RequestMapping(path = ScheduleController.PATH, produces = MediaType.APPLICATION_JSON_VALUE)
-public final class ScheduleController {
+public record ScheduleController(
+    SchedulesApi schedules,
+    ReadLimiter readLimiter,
+    RequestBody body,
+    ObjectBody objectBody,
+    InflightBytes inflight) {
 
   static final String PATH = "/api/v1/schedules";
 
   private static final int LONGEST_NOTE = 1000;
-
-  private final Schedules schedules;
-  private final ScheduleStore store;
-  private final WorkerDeclarations declarations;
-  private final ReadLimiter readLimiter;
-  private final RequestBody body;
-  private final ObjectBody objectBody;
-  private final InflightBytes inflight;
-  private final ScheduleViews views;
-
-  ScheduleController(
-      Schedules schedules,
-      ScheduleStore store,
-      WorkerDeclarations declarations,
-      ReadLimiter readLimiter,
-      RequestBody body,
-      ObjectBody objectBody,
-      InflightBytes inflight,
-      ScheduleViews views) {
-    this.schedules = schedules;
-    this.store = store;
-    this.declarations = declarations;
-    this.readLimiter = readLimiter;
-    this.body = body;
-    this.objectBody = objectBody;
-    this.inflight = inflight;
-    this.views = views;
-  }
 
   /**
    * A page.
@@ -126,23 +99,21 @@ public final class ScheduleController {
           @Max(Parameters.LARGEST_PAGE)
           @Nullable Integer limit,
       @Parameter(description = "'next' of the page before") @RequestParam(required = false)
-          @Nullable String cursor,
-      HttpServletRequest request) {
-    int size = limit == null ? Parameters.PAGE : limit;
+          @Nullable String cursor) {
     String text = Parameters.name("q", q);
-    Status chosen = BodyFields.status(status);
-    String after = Cursor.read(cursor, values -> values[0]);
-    List<StoredSchedule> found = readLimiter.call(() -> store.list(text, chosen, after, size + 1));
-    Cursor.Page<StoredSchedule> page = Cursor.pageByText(found, size, last -> Cursor.of(last.id()));
-    return new ScheduleListView(
-        readLimiter.call(() -> views.of(page.entries(), request.getUserPrincipal())), page.next());
+    SchedulesApi.Page page =
+        readLimiter.call(
+            () ->
+                schedules.page(
+                    text, status, cursor, Parameters.pageSize(limit), Scope.READ_ARGS.isGranted()));
+    return new ScheduleListView(page.views(), page.next());
   }
 
   @GetMapping("/{id}")
   @Operation(summary = "Ask for a schedule")
   @DescribesSchedule
   ResponseEntity<JsonNode> get(@PathVariable String id, HttpServletRequest request) {
-    return answer(HttpStatus.OK, readLimiter.call(() -> schedules.find(id)), request);
+    return answer(request, by -> schedules.show(schedules.get(id), Scope.READ_ARGS.isGranted()));
   }
 
   /** Creates a schedule (201), or replaces it (200). */
@@ -166,9 +137,13 @@ public final class ScheduleController {
       definition = StrictJson.read(body.read(request, memory));
     }
     String match = request.getHeader(HttpHeaders.IF_MATCH);
-    Put put = readLimiter.call(() -> schedules.put(id, views.definitionIn(id, definition), match));
-    AuditNote.add(request, put.isNew() ? "new" : "");
-    return answer(put.isNew() ? HttpStatus.CREATED : HttpStatus.OK, put.schedule(), request);
+    SchedulesApi.Put put = change(request, by -> schedules.put(by, id, definition, match));
+    SchedulesApi.Shown shown = schedules.show(put.schedule(), Scope.READ_ARGS.isGranted());
+    ResponseEntity.BodyBuilder answer =
+        put.isNew()
+            ? ResponseEntity.created(URI.create(BasePath.of(request) + PATH + "/" + shown.id()))
+            : ResponseEntity.ok();
+    return answer.header(HttpHeaders.ETAG, shown.tag()).body(shown.view());
   }
 
   /** Tasks that it has submitted stay. A schedule that a running worker declares is refused. */
@@ -177,13 +152,7 @@ public final class ScheduleController {
   @Operation(summary = "Delete a schedule")
   @ResponseStatus(HttpStatus.NO_CONTENT)
   void delete(@PathVariable String id, HttpServletRequest request) {
-    readLimiter.call(
-        () -> {
-          schedules.find(id);
-          declarations.requireUndeclared(id);
-          schedules.delete(id);
-          return id;
-        });
+    change(request, by -> schedules.delete(by, id));
   }
 
   @PostMapping("/{id}/pause")
@@ -197,9 +166,8 @@ public final class ScheduleController {
   @DescribesSchedule
   ResponseEntity<JsonNode> pause(@PathVariable String id, HttpServletRequest request) {
     String note = objectBody.bind(request, NoteBody.class).note();
-    StoredSchedule paused = readLimiter.call(() -> schedules.pause(id, note));
-    AuditNote.add(request, Objects.requireNonNullElse(note, ""));
-    return answer(HttpStatus.OK, paused, request);
+    return answer(
+        request, by -> schedules.show(schedules.pause(by, id, note), Scope.READ_ARGS.isGranted()));
   }
 
   @PostMapping("/{id}/resume")
@@ -213,9 +181,9 @@ public final class ScheduleController {
   @DescribesSchedule
   ResponseEntity<JsonNode> resume(@PathVariable String id, HttpServletRequest request) {
     boolean catchUp = objectBody.bind(request, ResumeBody.class).catchUp();
-    StoredSchedule resumed = readLimiter.call(() -> schedules.resume(id, catchUp));
-    AuditNote.add(request, catchUp ? "with catch-up" : "");
-    return answer(HttpStatus.OK, resumed, request);
+    return answer(
+        request,
+        by -> schedules.show(schedules.resume(by, id, catchUp), Scope.READ_ARGS.isGranted()));
   }
 
   /** Undoes the changes to a schedule that the code of workers declares. */
@@ -224,18 +192,17 @@ public final class ScheduleController {
   @Operation(summary = "Return to the definition in the code")
   @DescribesSchedule
   ResponseEntity<JsonNode> reset(@PathVariable String id, HttpServletRequest request) {
-    StoredSchedule reset = readLimiter.call(() -> schedules.reset(id));
-    return answer(HttpStatus.OK, reset, request);
+    return answer(
+        request, by -> schedules.show(schedules.reset(by, id), Scope.READ_ARGS.isGranted()));
   }
 
   private ResponseEntity<JsonNode> answer(
-      HttpStatus status, StoredSchedule schedule, HttpServletRequest request) {
+      HttpServletRequest request, Function<ApiCaller, SchedulesApi.Shown> operation) {
+    SchedulesApi.Shown shown = change(request, operation);
+    return ResponseEntity.ok().header(HttpHeaders.ETAG, shown.tag()).body(shown.view());
+  }
 
-    ResponseEntity.BodyBuilder answer =
-        ResponseEntity.status(status).header(HttpHeaders.ETAG, EntityTag.of(schedule));
-    if (status == HttpStatus.CREATED) {
-      answer.location(URI.create(BasePath.of(request) + PATH + "/" + schedule.id()));
-    }
-    return answer.body(views.of(List.of(schedule), request.getUserPrincipal()).get(0));
+  private <T> T change(HttpServletRequest request, Function<ApiCaller, T> operation) {
+    return readLimiter.call(() -> RestCaller.change(request, operation));
   }
 }

@@ -1,6 +1,7 @@
 package dev.warren.producer.schedule;
 
-import dev.warren.engine.schedule.ScheduleForecast;
+import dev.warren.engine.api.SchedulesApi;
+import dev.warren.engine.api.SchedulesApi.ScheduleBody;
 import dev.warren.engine.schedule.ScheduleForecast.CalendarView;
 import dev.warren.engine.schedule.ScheduleForecast.PreviewView;
 import dev.warren.producer.web.InflightBytes;
@@ -29,31 +30,16 @@ import tools.jackson.databind.node.ObjectNode;
 /** Answers with future ticks. Stores nothing. */
 @RestController
 @RequestMapping(path = ScheduleController.PATH, produces = MediaType.APPLICATION_JSON_VALUE)
-final class ScheduleForecastController {
+record ScheduleForecastController(
+    SchedulesApi schedules,
+    ReadLimiter readLimiter,
+    RequestBody body,
+    InflightBytes inflight,
+    Clock clock) {
 
   private static final Duration WEEK = Duration.ofDays(7);
   private static final Duration LONGEST = Duration.ofDays(31);
-  static final int MOST = 100;
   private static final int TICKS = 10;
-
-  private final ScheduleForecast forecast;
-  private final ReadLimiter readLimiter;
-  private final RequestBody body;
-  private final InflightBytes inflight;
-  private final Clock clock;
-
-  ScheduleForecastController(
-      ScheduleForecast forecast,
-      ReadLimiter readLimiter,
-      RequestBody body,
-      InflightBytes inflight,
-      Clock clock) {
-    this.forecast = forecast;
-    this.readLimiter = readLimiter;
-    this.body = body;
-    this.inflight = inflight;
-    this.clock = clock;
-  }
 
   /**
    * The next ticks of a definition. The body may have two more members: {@code n}, how many ticks,
@@ -75,14 +61,15 @@ final class ScheduleForecastController {
     JsonNode n = definition.path("n");
     int ticks =
         n.isMissingNode() ? TICKS : n.isIntegralNumber() && n.canConvertToInt() ? n.asInt() : 0;
-    if (ticks < 1 || ticks > MOST) {
-      throw Parameters.invalid("n must be a number from 1 to " + MOST).with("parameter", "n");
+    if (ticks < 1 || ticks > SchedulesApi.MAX_PREVIEW) {
+      throw Parameters.invalid("n must be a number from 1 to " + SchedulesApi.MAX_PREVIEW)
+          .with("parameter", "n");
     }
     String id = definition.path("id").asString("unnamed");
     if (definition instanceof ObjectNode object) {
       object.remove("n");
     }
-    return forecast.preview(id, ScheduleView.definitionIn(definition), ticks, clock.instant());
+    return schedules.preview(id, definition, ticks);
   }
 
   /** The ticks of all active schedules. Frequent ones are only named. */
@@ -100,6 +87,6 @@ final class ScheduleForecastController {
     if (last.isBefore(first) || last.isAfter(first.plus(LONGEST))) {
       throw Parameters.invalid("to must be at most 31 days after from").with("parameter", "to");
     }
-    return readLimiter.call(() -> forecast.calendar(first, last));
+    return readLimiter.call(() -> schedules.calendar(first, last));
   }
 }

@@ -1,6 +1,6 @@
 package dev.warren.producer.security;
 
-import dev.warren.engine.observe.TokenBucket;
+import dev.warren.rabbit.connection.TokenBucket;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;

@@ -1,6 +1,5 @@
 package dev.warren.producer.security;
 
-import dev.warren.engine.console.ConsoleSession;
 import dev.warren.engine.console.SessionStore;
 import dev.warren.engine.db.StoreUnavailableException;
 import java.security.SecureRandom;
@@ -74,7 +73,7 @@ public final class Sessions {
         new ConcurrentLruCache<>(MOST_REMEMBERED, id -> new Found(find(id), nanoTime.getAsLong()));
   }
 
-  private Optional<ConsoleSession> find(String id) {
+  private Optional<SessionStore.Entry> find(String id) {
     boolean mayQuery = false;
     try {
       mayQuery = lookups.tryAcquire(LOOKUP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
@@ -103,7 +102,7 @@ public final class Sessions {
   /** The owner of a valid token, and the token's end. */
   record Owner(Authentication caller, @Nullable Instant until) {}
 
-  private record Found(Optional<ConsoleSession> session, long at) {}
+  private record Found(Optional<SessionStore.Entry> session, long at) {}
 
   /**
    * Opens a session for the owner of an API key.
@@ -145,7 +144,8 @@ public final class Sessions {
       String caller, @Nullable String keyHash, List<String> scopes, Duration lifetime) {
     String value = ApiKey.secret(random);
     store.add(
-        new ConsoleSession(hash(value), caller, keyHash, scopes, clock.instant().plus(lifetime)));
+        new SessionStore.Entry(
+            hash(value), caller, keyHash, scopes, clock.instant().plus(lifetime)));
     return new Opened(value, lifetime);
   }
 
@@ -172,7 +172,7 @@ public final class Sessions {
         .flatMap(this::caller);
   }
 
-  private Optional<Caller> caller(ConsoleSession session) {
+  private Optional<Caller> caller(SessionStore.Entry session) {
     String keyHash = session.keyHash();
     if (keyHash != null) {
       return keys.callerWithHash(HexFormat.of().parseHex(keyHash));

@@ -1,10 +1,7 @@
 package dev.warren.producer.series;
 
-import dev.warren.engine.history.SeriesQuery;
-import dev.warren.engine.history.SeriesQuery.Dimension;
-import dev.warren.engine.history.SeriesQuery.Metric;
-import dev.warren.engine.history.TaskSeries;
-import dev.warren.engine.search.TaskFilterReader;
+import dev.warren.engine.api.HistoryApi;
+import dev.warren.engine.api.SeriesView;
 import dev.warren.producer.web.Parameters;
 import dev.warren.producer.web.ReadLimiter;
 import io.swagger.v3.oas.annotations.Operation;
@@ -14,8 +11,6 @@ import jakarta.validation.constraints.Min;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Arrays;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.MediaType;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -26,17 +21,7 @@ import org.springframework.web.bind.annotation.RestController;
 /** Answers how many tasks there were over time, and how long they ran and waited. */
 @RestController
 @RequestMapping(path = "/api/v1/series", produces = MediaType.APPLICATION_JSON_VALUE)
-public final class SeriesController {
-
-  private final TaskSeries series;
-  private final ReadLimiter readLimiter;
-  private final Clock clock;
-
-  SeriesController(TaskSeries series, ReadLimiter readLimiter, Clock clock) {
-    this.series = series;
-    this.readLimiter = readLimiter;
-    this.clock = clock;
-  }
+public record SeriesController(HistoryApi history, ReadLimiter readLimiter, Clock clock) {
 
   @GetMapping
   @Operation(summary = "Ask how many tasks there were over time, or how long they ran or waited")
@@ -66,54 +51,21 @@ public final class SeriesController {
           @Min(1)
           @Max(Parameters.LARGEST_PAGE)
           @Nullable Integer limit) {
-    Instant now = clock.instant();
-    return series(
-        one("metric", Metric.values(), metric, Metric.THROUGHPUT),
-        one("by", Dimension.values(), by, Dimension.OUTCOME),
-        SeriesSearch.of(new TaskFilterReader("q", now).read(q)),
-        SeriesRange.of(
+    HistoryApi.Chart wanted =
+        new HistoryApi.Chart(
+            metric,
+            by,
+            q,
             step,
-            from == null ? null : begin(from, now),
+            from == null ? null : begin(from, clock.instant()),
             to == null ? null : Parameters.timestamp("to", to),
-            now),
-        limit == null ? SeriesView.USUAL : limit);
+            limit);
+    return readLimiter.call(() -> history.series(wanted));
   }
 
   /** An age does not depend on the caller's clock. */
   private static Instant begin(String from, Instant now) {
-    Duration age = TaskFilterReader.duration(from);
+    Duration age = HistoryApi.age(from);
     return age == null ? Parameters.timestamp("from", from) : now.minus(age);
-  }
-
-  private SeriesView series(
-      Metric metric, Dimension by, SeriesSearch search, SeriesRange range, int limit) {
-    SeriesQuery query =
-        new SeriesQuery(
-            metric,
-            by,
-            search.filter(),
-            search.outcomes(metric, by),
-            range.from(),
-            range.to(),
-            range.step());
-    return SeriesView.of(
-        query, readLimiter.call(() -> series.read(query)), search.ignored(), limit);
-  }
-
-  private static <E extends Enum<E>> E one(
-      String parameter, E[] values, @Nullable String text, E usual) {
-    return text == null
-        ? usual
-        : Arrays.stream(values)
-            .filter(value -> value.toString().equals(text))
-            .findFirst()
-            .orElseThrow(
-                () ->
-                    Parameters.invalid(
-                        parameter,
-                        "must be one of "
-                            + Arrays.stream(values)
-                                .map(Object::toString)
-                                .collect(Collectors.joining(", "))));
   }
 }

@@ -1,19 +1,18 @@
 package dev.warren.producer.task;
 
-import dev.warren.engine.result.Cancellations;
-import dev.warren.engine.result.Cancellations.Cancelled;
-import dev.warren.engine.result.TaskRevoker;
+import dev.warren.engine.api.TaskView;
+import dev.warren.engine.api.TasksApi;
+import dev.warren.engine.api.TasksApi.Cancellation;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskState;
-import dev.warren.producer.audit.AuditNote;
 import dev.warren.producer.audit.Audited;
+import dev.warren.producer.audit.RestCaller;
 import dev.warren.producer.web.CancelsWork;
 import dev.warren.producer.web.Problem;
 import dev.warren.producer.web.ProblemException;
 import dev.warren.producer.web.ReadLimiter;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.servlet.http.HttpServletRequest;
-import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.springframework.http.HttpStatus;
@@ -28,26 +27,7 @@ import org.springframework.web.bind.annotation.RestController;
 /** Cancels tasks. A repeated cancellation has no effect. Blocks for the database. */
 @RestController
 @RequestMapping(path = TaskController.PATH + "/{id}", produces = MediaType.APPLICATION_JSON_VALUE)
-final class CancelController {
-
-  private final Cancellations cancellations;
-  private final TaskLookup tasks;
-  private final ObservedLookup observed;
-  private final TaskRevoker revoker;
-  private final ReadLimiter readLimiter;
-
-  CancelController(
-      Cancellations cancellations,
-      TaskLookup tasks,
-      ObservedLookup observed,
-      TaskRevoker revoker,
-      ReadLimiter readLimiter) {
-    this.cancellations = cancellations;
-    this.tasks = tasks;
-    this.observed = observed;
-    this.revoker = revoker;
-    this.readLimiter = readLimiter;
-  }
+record CancelController(TasksApi api, TaskLookup tasks, ReadLimiter readLimiter) {
 
   /** As {@link #cancel}. */
   @DeleteMapping
@@ -67,42 +47,27 @@ final class CancelController {
   @Operation(summary = "Cancel a task")
   @CancelsWork
   ResponseEntity<TaskView> cancel(@PathVariable String id, HttpServletRequest request) {
-    UUID task = tasks.own(observed.id(id));
-    Optional<Cancelled> cancelled = readLimiter.call(() -> cancellations.cancel(task));
-    return cancelled.isPresent() ? answer(cancelled.get(), request) : cancelObserved(task, request);
-  }
-
-  /** Only its worker can cancel the task of another program. */
-  private ResponseEntity<TaskView> cancelObserved(UUID id, HttpServletRequest request) {
-    StoredTask task = observed.find(id);
-    boolean isFinished = task.state().isFinished();
-    String messageId = observed.messageId(id);
-    if (!isFinished) {
-      revoker.revoke(List.of(messageId == null ? id.toString() : messageId));
+    UUID task = tasks.own(tasks.anyId(id));
+    Optional<Cancellation> stored =
+        readLimiter.call(() -> RestCaller.change(request, by -> api.cancel(by, task, "")));
+    if (stored.isPresent()) {
+      return answer(stored.get(), TaskView.of(stored.get().task()));
     }
-    return answer(task, isFinished, TaskView.observed(task, null, messageId), request);
-  }
-
-  private static ResponseEntity<TaskView> answer(Cancelled cancelled, HttpServletRequest request) {
-    StoredTask task = cancelled.task();
+    StoredTask observed = tasks.observed(task);
+    String messageId = tasks.messageId(task);
     return answer(
-        task, !cancelled.ended() && task.state().isFinished(), TaskView.of(task), request);
+        RestCaller.change(request, by -> api.cancelObserved(by, observed, messageId)),
+        TaskView.observed(observed, null, messageId));
   }
 
-  /**
-   * @param before whether the task had finished before
-   */
-  private static ResponseEntity<TaskView> answer(
-      StoredTask task, boolean before, TaskView view, HttpServletRequest request) {
-    if (before && task.state() != TaskState.REVOKED) {
+  private static ResponseEntity<TaskView> answer(Cancellation done, TaskView view) {
+    if (!done.wasUnfinished() && view.state() != TaskState.REVOKED) {
       throw new ProblemException(
               Problem.ALREADY_TERMINAL, "the task has finished; nothing was changed")
-          .with("id", task.id())
-          .with("state", task.state());
+          .with("id", view.id())
+          .with("state", view.state());
     }
-    if (before) {
-      AuditNote.unchanged(request);
-    }
-    return ResponseEntity.status(before ? HttpStatus.OK : HttpStatus.ACCEPTED).body(view);
+    return ResponseEntity.status(done.wasUnfinished() ? HttpStatus.ACCEPTED : HttpStatus.OK)
+        .body(view);
   }
 }

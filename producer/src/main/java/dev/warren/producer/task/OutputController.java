@@ -5,7 +5,7 @@ import com.fasterxml.jackson.annotation.JsonRawValue;
 import dev.warren.TaskStream;
 import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.engine.output.Outputs;
-import dev.warren.engine.result.OutputWatch;
+import dev.warren.engine.result.Watch;
 import dev.warren.producer.web.EventStreams;
 import dev.warren.producer.web.Parameters;
 import dev.warren.producer.web.Problem;
@@ -44,30 +44,16 @@ import org.springframework.web.servlet.mvc.method.annotation.SseEmitter;
 /** Shows the values and streams of tasks. Blocks for the database. */
 @RestController
 @RequestMapping(TaskController.PATH + "/{id}")
-public final class OutputController {
+public record OutputController(
+    TaskLookup tasks,
+    Outputs outputs,
+    Watch<Outputs.State> watch,
+    EventStreams streams,
+    ReadLimiter readLimiter) {
   private static final String AFTER = "only what has a higher offset. Default: 0";
 
   /** A client that does not read keeps one page of events in memory, at several times this size. */
   private static final int EVENT_BYTES = 8 * 1024;
-
-  private final TaskLookup tasks;
-  private final Outputs outputs;
-  private final OutputWatch watch;
-  private final EventStreams streams;
-  private final ReadLimiter readLimiter;
-
-  OutputController(
-      TaskLookup tasks,
-      Outputs outputs,
-      OutputWatch watch,
-      EventStreams streams,
-      ReadLimiter readLimiter) {
-    this.tasks = tasks;
-    this.outputs = outputs;
-    this.watch = watch;
-    this.streams = streams;
-    this.readLimiter = readLimiter;
-  }
 
   /** What a task has published, and what it appends to; each by name. */
   public record OutputView(List<PublishedView> values, List<StreamView> streams) {}

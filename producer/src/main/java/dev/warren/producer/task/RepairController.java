@@ -1,9 +1,11 @@
 package dev.warren.producer.task;
 
-import dev.warren.engine.durable.Repairs;
+import dev.warren.engine.api.ApiCaller;
+import dev.warren.engine.api.TaskView;
+import dev.warren.engine.api.TasksApi;
 import dev.warren.engine.task.StoredTask;
-import dev.warren.producer.audit.AuditNote;
 import dev.warren.producer.audit.Audited;
+import dev.warren.producer.audit.RestCaller;
 import dev.warren.producer.web.Parameters;
 import dev.warren.producer.web.Problem;
 import dev.warren.producer.web.ProblemException;
@@ -11,10 +13,7 @@ import dev.warren.producer.web.ReadLimiter;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
 import jakarta.servlet.http.HttpServletRequest;
-import java.time.Clock;
-import java.util.List;
-import java.util.UUID;
-import java.util.function.ToIntFunction;
+import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.MediaType;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -23,27 +22,16 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Resumes and fails held tasks. Blocks for the database. */
+/** Resumes and fails held tasks, and skips those that stop a key. Blocks for the database. */
 @RestController
 @RequestMapping(path = TaskController.PATH + "/{id}", produces = MediaType.APPLICATION_JSON_VALUE)
-final class RepairController {
-  private final TaskLookup tasks;
-  private final Repairs repairs;
-  private final ReadLimiter readLimiter;
-  private final Clock clock;
-
-  RepairController(TaskLookup tasks, Repairs repairs, ReadLimiter readLimiter, Clock clock) {
-    this.tasks = tasks;
-    this.repairs = repairs;
-    this.readLimiter = readLimiter;
-    this.clock = clock;
-  }
+record RepairController(TasksApi api, TaskLookup tasks, ReadLimiter readLimiter) {
 
   @PostMapping("/resume")
   @Audited("task.resume")
   @Operation(summary = "Let a held task go on behind its last recorded step")
-  TaskView resumeTask(@PathVariable String id) {
-    return change(id, task -> repairs.resume(task, clock.instant()));
+  TaskView resumeTask(@PathVariable String id, HttpServletRequest request) {
+    return change(id, request, api::resume);
   }
 
   @PostMapping("/fail")
@@ -55,18 +43,14 @@ final class RepairController {
           @RequestParam(required = false)
           @Nullable String undo,
       HttpServletRequest request) {
-    if (undo != null && !undo.matches("true|false")) {
-      throw Parameters.invalid("undo", "must be true or false");
-    }
-    boolean undoes = !"false".equals(undo);
-    TaskView failed = change(id, task -> repairs.fail(task, undoes, clock.instant()));
-    AuditNote.add(request, undoes ? "with its undo" : "without its undo");
-    return failed;
+    boolean undoes = Parameters.flag("undo", undo, true);
+    return change(id, request, (by, task) -> api.fail(by, task, undoes));
   }
 
-  private TaskView change(String id, ToIntFunction<List<UUID>> repair) {
+  private TaskView change(
+      String id, HttpServletRequest request, BiPredicate<ApiCaller, StoredTask> repair) {
     StoredTask task = tasks.find(Parameters.id(id));
-    if (readLimiter.call(() -> repair.applyAsInt(List.of(task.id()))) == 0) {
+    if (!readLimiter.call(() -> RestCaller.change(request, by -> repair.test(by, task)))) {
       throw new ProblemException(
               Problem.NOT_HELD,
               "the task waits for no repair; GET /api/v1/tasks?q=held:true lists those that do")
@@ -74,5 +58,19 @@ final class RepairController {
           .with("state", task.state());
     }
     return TaskView.of(tasks.find(task.id()));
+  }
+
+  @PostMapping("/skip")
+  @Audited("task.skip")
+  @Operation(summary = "Let the key that a failed task has stopped go on")
+  TaskView skip(@PathVariable String id, HttpServletRequest request) {
+    StoredTask task = tasks.find(Parameters.id(id));
+    if (!RestCaller.change(request, by -> api.skip(by, task))) {
+      throw new ProblemException(
+              Problem.NOT_STOPPED,
+              "only the failure of a strictly ordered task stops its key; GET /api/v1/keys?stopped=true lists those")
+          .with("state", task.state());
+    }
+    return TaskView.of(task);
   }
 }

@@ -1,29 +1,25 @@
 package dev.warren.producer.task;
 
-import dev.warren.engine.durable.DurableTasks;
-import dev.warren.engine.durable.StepMachine;
+import dev.warren.engine.api.TasksApi;
 import dev.warren.producer.audit.AuditNote;
 import dev.warren.producer.audit.Audited;
+import dev.warren.producer.audit.RestCaller;
 import dev.warren.producer.web.BasePath;
 import dev.warren.producer.web.IdempotencyKey;
 import dev.warren.producer.web.InflightBytes;
 import dev.warren.producer.web.Parameters;
-import dev.warren.producer.web.Problem;
-import dev.warren.producer.web.ProblemException;
 import dev.warren.producer.web.ReadLimiter;
 import dev.warren.producer.web.RequestBody;
 import dev.warren.producer.web.SubmitsWork;
 import dev.warren.schedule.Hash;
-import dev.warren.wire.Payloads;
 import dev.warren.wire.StrictJson;
-import dev.warren.wire.WireFormat;
+import dev.warren.wire.codec.Json;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
 import jakarta.servlet.http.HttpServletRequest;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
@@ -34,36 +30,16 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Gives signals to durable tasks. Blocks for the database. */
 @RestController
 @RequestMapping(produces = MediaType.APPLICATION_JSON_VALUE)
-final class SignalController {
-  private final TaskLookup tasks;
-  private final DurableTasks durable;
-  private final ReadLimiter readLimiter;
-  private final InflightBytes inflight;
-  private final RequestBody body;
-  private final JsonMapper json;
-  private final Payloads payloads;
-
-  SignalController(
-      TaskLookup tasks,
-      DurableTasks durable,
-      ReadLimiter readLimiter,
-      InflightBytes inflight,
-      RequestBody body,
-      WireFormat wire) {
-    this.tasks = tasks;
-    this.durable = durable;
-    this.readLimiter = readLimiter;
-    this.inflight = inflight;
-    this.body = body;
-    this.json = wire.mapper();
-    this.payloads = wire.payloads();
-  }
+record SignalController(
+    TasksApi api,
+    TaskLookup tasks,
+    ReadLimiter readLimiter,
+    InflightBytes inflight,
+    RequestBody body) {
 
   /** A signal that is stored. */
   public record SignalView(UUID id, String signal) {}
@@ -84,7 +60,7 @@ final class SignalController {
   @Audited("task.signal")
   ResponseEntity<SignalView> signal(
       @PathVariable String id, @PathVariable String name, HttpServletRequest request) {
-    return give(tasks.own(Parameters.id(id)), name, request);
+    return give(tasks.own(Parameters.id(id)), name, "", request);
   }
 
   /** As above, with any name, and also to the task that holds a unique key. */
@@ -118,53 +94,33 @@ final class SignalController {
     if (to != null && task == null && unique == null) {
       receiver = tasks.own(Parameters.id("to", to));
     } else if (to == null && task != null && unique != null) {
-      receiver =
-          readLimiter
-              .call(() -> durable.holder(task, unique))
-              .orElseThrow(
-                  () ->
-                      new ProblemException(
-                          Problem.TASK_NOT_FOUND, "no task of this name holds this unique key"));
+      receiver = readLimiter.call(() -> api.holder(task, unique));
     } else {
       throw Parameters.invalid("to", "must be given, or else both task and unique");
     }
-    AuditNote.add(request, "to " + receiver);
-    return give(receiver, name, request);
+    return give(receiver, name, "to " + receiver, request);
   }
 
-  private ResponseEntity<SignalView> give(UUID task, String name, HttpServletRequest request) {
+  private ResponseEntity<SignalView> give(
+      UUID task, String name, String note, HttpServletRequest request) {
     IdempotencyKey given = IdempotencyKey.of(request);
     UUID key = given == null ? UUID.randomUUID() : Hash.uuid(task, name + "\n" + given.key());
-    StepMachine.Signalled outcome;
+    boolean isNew;
     try (InflightBytes.Share memory = inflight.open()) {
-      JsonNode sent = StrictJson.read(body.read(request, memory));
-      tasks.find(task); // it may still be in the intake
-      JsonNode value = payloads.cipher(key.toString()).value(sent);
-      String text = new String(json.writeValueAsBytes(value), StandardCharsets.UTF_8);
-      outcome = readLimiter.call(() -> durable.signal(task, key, name, text, sent));
-    } catch (IllegalArgumentException e) {
-      throw Parameters.invalid(String.valueOf(e.getMessage()));
-    }
-    String refusal = StepMachine.refusal(outcome);
-    if (refusal != null) {
-      throw new ProblemException(problem(outcome), refusal).with("id", task);
+      String value =
+          Json.forTrees().writeValueAsString(StrictJson.read(body.read(request, memory)));
+      isNew =
+          readLimiter.call(
+              () -> RestCaller.change(request, by -> api.signal(by, task, key, name, value)));
     }
     ResponseEntity.BodyBuilder answer =
         ResponseEntity.status(HttpStatus.ACCEPTED)
             .location(URI.create(BasePath.of(request) + TaskController.PATH + "/" + task));
-    if (outcome == StepMachine.Signalled.REPEATED) {
+    if (isNew) {
+      AuditNote.add(request, note);
+    } else {
       answer.header(IdempotencyKey.REPLAYED, "true");
-      AuditNote.unchanged(request);
     }
     return answer.body(new SignalView(task, name));
-  }
-
-  private static Problem problem(StepMachine.Signalled outcome) {
-    return switch (outcome) {
-      case NO_SUCH_TASK -> Problem.TASK_NOT_FOUND;
-      case PART_OF_GROUP -> Problem.PART_OF_GROUP;
-      case TOO_MANY -> Problem.TOO_MANY_SIGNALS;
-      default -> Problem.ALREADY_TERMINAL;
-    };
   }
 }

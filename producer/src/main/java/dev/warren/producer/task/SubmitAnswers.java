@@ -1,8 +1,8 @@
 package dev.warren.producer.task;
 
-import dev.warren.engine.accept.Submissions;
 import dev.warren.engine.accept.Submitted;
-import dev.warren.engine.db.Failures;
+import dev.warren.engine.api.TaskView;
+import dev.warren.engine.api.TasksApi;
 import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.engine.task.NotAcceptedException;
 import dev.warren.engine.task.StoredTask;
@@ -17,6 +17,7 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.net.URI;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -38,7 +39,7 @@ import org.springframework.web.context.request.async.DeferredResult;
 @Component
 final class SubmitAnswers {
 
-  /** {@link Submissions} answers in time; this limit only applies if it fails to. */
+  /** The engine answers in time; this limit only applies if it fails to. */
   private static final Duration LIMIT = Duration.ofSeconds(30);
 
   private static final Duration HOLD = Duration.ofMillis(250);
@@ -54,16 +55,15 @@ final class SubmitAnswers {
   /**
    * Answers when the outcome is known.
    *
-   * @param whenOver runs at the end of a request that continues without its thread
    * @return null if the request continues without its thread
    */
   @Nullable TaskView to(
       HttpServletRequest request,
       HttpServletResponse response,
-      String queue,
-      CompletableFuture<Submitted> submitted,
-      Duration wait,
-      Runnable whenOver) {
+      TasksApi.Submission submission,
+      Duration wait) {
+    String queue = submission.queue();
+    CompletableFuture<Submitted> submitted = submission.outcome();
     String tasks = BasePath.of(request) + TaskController.PATH;
     Submitted prompt = awaitBriefly(queue, submitted);
     if (prompt != null) {
@@ -72,7 +72,7 @@ final class SubmitAnswers {
     DeferredResult<ResponseEntity<TaskView>> answer =
         new DeferredResult<>(LIMIT.plus(wait).toMillis());
     answer.onTimeout(() -> answer.setErrorResult(ProblemAdvice.outcomeUnknown()));
-    answer.onCompletion(whenOver);
+    answer.onCompletion(submission.giveUp());
     submitted.whenComplete(
         (done, failure) -> {
           if (done == null) {
@@ -127,7 +127,7 @@ final class SubmitAnswers {
   }
 
   private ProblemException problem(String queue, @Nullable Throwable failure) {
-    Throwable cause = Failures.cause(failure);
+    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
     if (cause instanceof StoreUnavailableException unavailable && !unavailable.isCertain()) {
       return ProblemAdvice.outcomeUnknown();
     }

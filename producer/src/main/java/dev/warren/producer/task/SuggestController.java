@@ -1,6 +1,6 @@
 package dev.warren.producer.task;
 
-import dev.warren.engine.search.KnownValues;
+import dev.warren.engine.api.QueriesApi;
 import dev.warren.producer.web.Parameters;
 import dev.warren.producer.web.ReadLimiter;
 import dev.warren.producer.web.SharedRead;
@@ -29,8 +29,8 @@ public final class SuggestController {
 
   private final SharedRead<Map<String, SortedSet<String>>> latest;
 
-  SuggestController(KnownValues values, ReadLimiter readLimiter) {
-    this.latest = new SharedRead<>(() -> readLimiter.call(values::read), FRESH);
+  SuggestController(QueriesApi queries, ReadLimiter readLimiter) {
+    this.latest = new SharedRead<>(() -> readLimiter.call(queries::knownValues), FRESH);
   }
 
   /** Values, sorted. */

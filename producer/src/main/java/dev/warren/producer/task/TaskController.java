@@ -1,10 +1,12 @@
 package dev.warren.producer.task;
 
 import dev.warren.engine.ProducerProperties;
-import dev.warren.engine.accept.Resubmission;
-import dev.warren.engine.result.TaskWatch;
-import dev.warren.engine.search.KnownSecrets;
-import dev.warren.engine.search.QueryStore;
+import dev.warren.engine.api.QueriesApi;
+import dev.warren.engine.api.QueriesApi.ArgumentsView;
+import dev.warren.engine.api.QueriesApi.AttemptsView;
+import dev.warren.engine.api.StepsView;
+import dev.warren.engine.api.TaskView;
+import dev.warren.engine.result.Watch;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.producer.web.LongPolls;
 import dev.warren.producer.web.Parameters;
@@ -31,30 +33,22 @@ final class TaskController {
 
   static final String PATH = "/api/v1/tasks";
 
-  private final QueryStore store;
-
+  private final QueriesApi queries;
   private final ReadLimiter readLimiter;
   private final TaskLookup tasks;
-  private final ObservedLookup observed;
-  private final KnownSecrets secrets;
   private final LongPolls<StoredTask, TaskView> polls;
   private final Duration maxWait;
 
   TaskController(
-      QueryStore store,
+      QueriesApi queries,
       ReadLimiter readLimiter,
       TaskLookup tasks,
-      ObservedLookup observed,
-      KnownSecrets secrets,
-      TaskWatch taskWatch,
+      Watch<StoredTask> watch,
       ProducerProperties properties) {
-    this.store = store;
-
+    this.queries = queries;
     this.readLimiter = readLimiter;
     this.tasks = tasks;
-    this.observed = observed;
-    this.secrets = secrets;
-    this.polls = new LongPolls<>(taskWatch, tasks::find, TaskView::of);
+    this.polls = new LongPolls<>(watch, tasks::find, TaskView::of);
     this.maxWait = properties.maxWait();
   }
 
@@ -70,7 +64,7 @@ final class TaskController {
       @Parameter(description = "how long to wait for its end: as 10, 10s or 500ms")
           @RequestParam(required = false)
           @Nullable String wait) {
-    UUID task = observed.id(id);
+    UUID task = tasks.anyId(id);
     Duration limit = Parameters.wait(wait, maxWait);
     try {
       return polls.get(request, limit.isZero() ? task : tasks.own(task), limit);
@@ -78,7 +72,7 @@ final class TaskController {
       if (!TaskLookup.isUnknown(e)) {
         throw e;
       }
-      return observed.view(task);
+      return TaskView.observed(tasks.observed(task), null, tasks.messageId(task));
     }
   }
 
@@ -89,16 +83,13 @@ final class TaskController {
   @GetMapping("/{id}/arguments")
   @Operation(summary = "Ask for a task's arguments")
   ArgumentsView arguments(@PathVariable String id) {
-    UUID task = observed.id(id);
+    UUID task = tasks.anyId(id);
     StoredTask known = tasks.known(task).orElse(null);
-    if (known == null) {
-      return observed.arguments(task);
+    if (known != null) {
+      return readLimiter.call(() -> queries.arguments(known));
     }
-    return readLimiter
-        .call(() -> store.content(known.id()))
-        .map(content -> secrets.hide(known, content))
-        .map(content -> new ArgumentsView(content.args(), content.kwargs()))
-        .orElseThrow(() -> Resubmission.argumentsRemoved(task));
+    StoredTask observed = tasks.observed(task);
+    return readLimiter.call(() -> queries.observedArguments(observed));
   }
 
   /** The executions of a task, oldest first. */
@@ -106,6 +97,33 @@ final class TaskController {
   @Operation(summary = "List a task's executions")
   ResponseEntity<AttemptsView> attempts(@PathVariable String id) {
     StoredTask task = tasks.find(Parameters.id(id));
-    return ResponseEntity.ok(AttemptsView.of(readLimiter.call(() -> store.attempts(task))));
+    return ResponseEntity.ok(AttemptsView.of(readLimiter.call(() -> queries.attempts(task))));
+  }
+
+  /** A task that is not durable has none. A page ends early if its values are large. */
+  @GetMapping("/{id}/steps")
+  @Operation(summary = "List the steps of a durable task")
+  StepsView steps(
+      @PathVariable String id,
+      @Parameter(description = "the member next of the page before") @RequestParam(required = false)
+          @Nullable String cursor,
+      @Parameter(description = "false: leave the values out") @RequestParam(required = false)
+          @Nullable String values) {
+    UUID known = Parameters.id(id);
+    if (cursor != null && !cursor.matches("[0-9]{1,9}")) {
+      throw Parameters.invalid("cursor", "must be the member next of the page before");
+    }
+    boolean withValues = Parameters.flag("values", values, true);
+    StoredTask task = tasks.find(known);
+    int after = cursor == null ? 0 : Integer.parseInt(cursor);
+    return readLimiter.call(() -> queries.steps(task, after, Parameters.LARGEST_PAGE, withValues));
+  }
+
+  /** At most 100 tasks, without results. */
+  @GetMapping("/{id}/related")
+  @Operation(summary = "List retries of a task, and tasks of its group, schedule, trace and chain")
+  QueriesApi.RelatedView related(@PathVariable String id) {
+    UUID task = tasks.anyId(id);
+    return readLimiter.call(() -> queries.related(task));
   }
 }

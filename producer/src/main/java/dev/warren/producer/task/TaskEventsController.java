@@ -1,6 +1,8 @@
 package dev.warren.producer.task;
 
-import dev.warren.engine.result.TaskWatch;
+import dev.warren.engine.api.TaskView;
+import dev.warren.engine.result.Watch;
+import dev.warren.engine.task.StoredTask;
 import dev.warren.producer.web.EventStreams;
 import dev.warren.producer.web.Parameters;
 import io.swagger.v3.oas.annotations.Operation;
@@ -18,17 +20,7 @@ import org.springframework.web.servlet.mvc.method.annotation.SseEmitter;
 
 /** Streams the changes of a task. */
 @RestController
-final class TaskEventsController {
-
-  private final TaskLookup tasks;
-  private final TaskWatch taskWatch;
-  private final EventStreams streams;
-
-  TaskEventsController(TaskLookup tasks, TaskWatch taskWatch, EventStreams streams) {
-    this.tasks = tasks;
-    this.taskWatch = taskWatch;
-    this.streams = streams;
-  }
+record TaskEventsController(TaskLookup tasks, Watch<StoredTask> taskWatch, EventStreams streams) {
 
   /** An event for the present state, and one for each change. */
   @GetMapping(

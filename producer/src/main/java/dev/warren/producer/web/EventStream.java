@@ -1,6 +1,6 @@
 package dev.warren.producer.web;
 
-import dev.warren.engine.result.WatchListener;
+import dev.warren.engine.result.Watch;
 import java.io.IOException;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +21,7 @@ import org.springframework.web.servlet.mvc.method.annotation.SseEmitter;
  *
  * Thread-safe; the fields are guarded by {@code this}.
  */
-final class EventStream<V> implements WatchListener<V> {
+final class EventStream<V> implements Watch.Listener<V> {
 
   private static final Logger log = LoggerFactory.getLogger(EventStream.class);
 

@@ -1,9 +1,7 @@
 package dev.warren.producer.web;
 
 import dev.warren.engine.FailPoint;
-import dev.warren.engine.result.TooManyWaitersException;
 import dev.warren.engine.result.Watch;
-import dev.warren.engine.result.WatchListener;
 import jakarta.servlet.http.HttpServletRequest;
 import java.time.Duration;
 import java.util.UUID;
@@ -42,7 +40,7 @@ public final class LongPolls<V, A> {
    *
    * @param wait how long the value may take to finish; zero answers at once
    * @return null if the request continues without its thread
-   * @throws TooManyWaitersException if the value is not finished and no more callers may wait
+   * @throws Watch.TooManyWaitersException if the value is not finished and no more callers may wait
    */
   public @Nullable A get(HttpServletRequest request, UUID id, Duration wait) {
     V prompt = wait.isZero() ? find.apply(id) : await(request, id, wait);
@@ -60,7 +58,7 @@ public final class LongPolls<V, A> {
     Watch<V>.Registration registration;
     try {
       registration = watch.register(id, wait, poll);
-    } catch (TooManyWaitersException e) {
+    } catch (Watch.TooManyWaitersException e) {
       V found = find.apply(id);
       if (!watch.isFinished(found)) {
         throw e;
@@ -90,7 +88,7 @@ public final class LongPolls<V, A> {
   }
 
   /** One waiting call. When its time is over it answers with the latest known value. */
-  private final class Poll implements WatchListener<V> {
+  private final class Poll implements Watch.Listener<V> {
 
     private final DeferredResult<ResponseEntity<A>> answer;
     private @Nullable V latest; // guarded by this, as over

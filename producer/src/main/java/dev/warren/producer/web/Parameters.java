@@ -3,6 +3,7 @@ package dev.warren.producer.web;
 import dev.warren.engine.request.RequestBinder;
 import dev.warren.engine.task.TaskState;
 import dev.warren.schedule.DurationText;
+import dev.warren.wire.RefusalException;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
@@ -77,6 +78,18 @@ public final class Parameters {
       // refused below, as any other text
     }
     throw invalid("an id is a UUID").with("parameter", parameter);
+  }
+
+  /** Reads {@code true} or {@code false}, and refuses any other text. */
+  public static boolean flag(String parameter, @Nullable String text, boolean byDefault) {
+    if (text != null && !text.matches("true|false")) {
+      throw invalid(parameter, "must be true or false");
+    }
+    return text == null ? byDefault : text.equals("true");
+  }
+
+  public static int pageSize(@Nullable Integer limit) {
+    return limit == null ? PAGE : limit;
   }
 
   /** The problem of a number beyond the {@link Min} and {@link Max} of its parameter. */
@@ -194,7 +207,7 @@ public final class Parameters {
 
   /** The problem of a parameter, or a member of a body, that breaks a rule. */
   public static ProblemException invalid(String parameter, String rule) {
-    return invalid(parameter + " " + rule).with("parameter", parameter);
+    return ProblemException.of(RefusalException.invalid(parameter, rule));
   }
 
   public static ProblemException invalid(String detail) {

@@ -3,9 +3,9 @@ package dev.warren.producer.web;
 import dev.warren.WarrenException.BrokerUnavailableException;
 import dev.warren.WarrenException.EncodingException;
 import dev.warren.WarrenException.NoSuchQueueException;
-import dev.warren.engine.accept.OutcomeUnknownException;
+import dev.warren.WarrenException.OutcomeUnknownException;
 import dev.warren.engine.db.StoreUnavailableException;
-import dev.warren.engine.result.TooManyWaitersException;
+import dev.warren.engine.result.Watch;
 import dev.warren.engine.task.NotAcceptedException;
 import dev.warren.wire.RefusalException;
 import java.time.Duration;
@@ -77,7 +77,7 @@ public final class ProblemAdvice {
     }
     if (failure instanceof OutcomeUnknownException unknown) {
       log.debug("The outcome of a submission is unknown", unknown);
-      return outcomeUnknown().with("id", unknown.id());
+      return outcomeUnknown().with("id", String.valueOf(unknown.taskId()));
     }
     if (failure instanceof StoreUnavailableException unavailable) {
       log.debug("Database unavailable", unavailable);
@@ -85,7 +85,7 @@ public final class ProblemAdvice {
               Problem.DB_UNAVAILABLE, "the database does not answer, or refuses; try again later")
           .retryAfter(LATER);
     }
-    if (failure instanceof TooManyWaitersException tooMany) {
+    if (failure instanceof Watch.TooManyWaitersException tooMany) {
       return new ProblemException(Problem.TOO_MANY_WAITERS, String.valueOf(tooMany.getMessage()))
           .retryAfter(SOON);
     }

@@ -32,7 +32,9 @@ public final class ProblemException extends WarrenException {
         new ProblemException(
             Problem.valueOf(refused.refusal().name()), String.valueOf(refused.getMessage()));
     problem.members.putAll(refused.members());
-    return problem;
+    return problem.problem == Problem.TOO_MANY_OPERATIONS
+        ? problem.retryAfter(Duration.ofSeconds(10))
+        : problem;
   }
 
   /** Adds a member to the document. */

@@ -1,6 +1,5 @@
 package dev.warren.producer.web;
 
-import dev.warren.engine.search.TaskFilter;
 import dev.warren.producer.security.Scope;
 
 /** Checks scopes that depend on what a request contains, not only on its path. */
@@ -17,18 +16,6 @@ public final class RequiredScope {
     if (!scope.isGranted()) {
       throw missing(scope);
     }
-  }
-
-  /**
-   * Returns a search that the caller of this thread's request may make.
-   *
-   * @throws ProblemException {@code forbidden} if the search reads arguments and the caller may not
-   */
-  public static TaskFilter allowed(TaskFilter filter) {
-    if (!filter.ofArguments().isEmpty()) {
-      require(Scope.READ_ARGS);
-    }
-    return filter;
   }
 
   static ProblemException missing(Scope scope) {

@@ -2,7 +2,7 @@ package dev.warren.producer.why;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
-import dev.warren.engine.search.QueryStore;
+import dev.warren.engine.api.QueriesApi;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.producer.task.TaskLookup;
 import dev.warren.producer.web.Parameters;
@@ -24,31 +24,12 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Shows what a task logs: from its worker while it runs, and from the store afterwards. */
 @RestController
 @RequestMapping(path = "/api/v1/tasks/{id}/log", produces = MediaType.APPLICATION_JSON_VALUE)
-public final class LogController {
-
-  private final TaskLookup tasks;
-  private final QueryStore store;
-  private final ReadLimiter readLimiter;
-  private final TaskWorker worker;
-  private final JsonMapper json;
-
-  LogController(
-      TaskLookup tasks,
-      QueryStore store,
-      ReadLimiter readLimiter,
-      TaskWorker worker,
-      JsonMapper json) {
-    this.tasks = tasks;
-    this.store = store;
-    this.readLimiter = readLimiter;
-    this.worker = worker;
-    this.json = json;
-  }
+public record LogController(
+    TaskLookup tasks, QueriesApi queries, ReadLimiter readLimiter, TaskWorker worker) {
 
   /**
    * What an attempt has logged.
@@ -111,14 +92,7 @@ public final class LogController {
     int from = after == null ? 0 : after;
     return number == task.attempts() && TaskWorker.has(task)
         ? ofRunning(task, from)
-        : LogView.of(number, false, from, stored(task, number));
-  }
-
-  private List<LogLine> stored(StoredTask task, int attempt) {
-    return readLimiter
-        .call(() -> store.log(task, attempt))
-        .map(lines -> LogLine.list(json.readTree(lines)))
-        .orElse(List.of());
+        : LogView.of(number, false, from, readLimiter.call(() -> queries.log(task, number)));
   }
 
   /** A refusal is an answer, because most workers do not allow the command. */

@@ -2,7 +2,6 @@ package dev.warren.producer.why;
 
 import dev.warren.WarrenException.BrokerUnavailableException;
 import dev.warren.control.RemoteControl;
-import dev.warren.engine.task.StoreIds;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskState;
 import dev.warren.producer.web.Problem;
@@ -49,7 +48,7 @@ final class TaskWorker {
     }
     String worker = Objects.requireNonNull(task.worker());
     Map<String, Object> all = new HashMap<>(arguments);
-    all.put("id", StoreIds.inMessage(task.id(), task.generation()).toString());
+    all.put("id", task.idInMessage().toString());
     try {
       return WorkerAnswer.await(commands.ask(worker, command, all, TIMEOUT));
     } catch (TimeoutException e) {

@@ -1,8 +1,7 @@
 package dev.warren.producer.why;
 
-import dev.warren.engine.load.TaskPlace;
-import dev.warren.engine.task.StoredTask;
-import dev.warren.producer.task.ObservedLookup;
+import dev.warren.engine.api.WhyApi;
+import dev.warren.engine.api.WhyApi.WhyView;
 import dev.warren.producer.task.TaskLookup;
 import dev.warren.producer.web.Problem;
 import dev.warren.producer.web.ProblemAdvice;
@@ -10,13 +9,10 @@ import dev.warren.producer.web.ProblemException;
 import dev.warren.rabbit.connection.Deadline;
 import io.swagger.v3.oas.annotations.Operation;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.Semaphore;
-import org.jspecify.annotations.Nullable;
 import org.springframework.http.MediaType;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -33,8 +29,7 @@ public final class WhyController {
   private static final Duration FRESH = Duration.ofSeconds(2);
 
   private final TaskLookup tasks;
-  private final ObservedLookup observed;
-  private final FactFinder facts;
+  private final WhyApi api;
   private final Semaphore calls = new Semaphore(MOST_CALLS);
 
   /** The latest answers, the oldest first. Guarded by itself. */
@@ -50,24 +45,15 @@ public final class WhyController {
 
   private record Answer(WhyView view, Deadline stale) {}
 
-  WhyController(TaskLookup tasks, ObservedLookup observed, FactFinder facts) {
+  WhyController(TaskLookup tasks, WhyApi api) {
     this.tasks = tasks;
-    this.observed = observed;
-    this.facts = facts;
+    this.api = api;
   }
-
-  /**
-   * Why a task waits.
-   *
-   * @param since when it began to wait, to run, or has finished
-   * @param reasons all that hold, the most important one first
-   */
-  public record WhyView(UUID id, String state, Instant since, List<Reason> reasons) {}
 
   @GetMapping
   @Operation(summary = "Ask why a task waits")
   WhyView why(@PathVariable String id) {
-    UUID task = observed.id(id);
+    UUID task = tasks.anyId(id);
     synchronized (answers) {
       Answer last = answers.get(task);
       if (last != null && !last.stale().hasPassed()) {
@@ -81,7 +67,7 @@ public final class WhyController {
           .retryAfter(ProblemAdvice.SOON);
     }
     try {
-      WhyView view = view(tasks.known(task).orElseGet(() -> observed.find(task)));
+      WhyView view = api.why(tasks.known(task).orElseGet(() -> tasks.observed(task)));
       synchronized (answers) {
         answers.remove(task); // to the end of the order
         answers.put(task, new Answer(view, Deadline.in(FRESH)));
@@ -90,21 +76,5 @@ public final class WhyController {
     } finally {
       calls.release();
     }
-  }
-
-  private WhyView view(StoredTask task) {
-    Facts found = facts.find(task, observed.messageId(task.id()));
-    return new WhyView(
-        task.id(), task.state().name(), since(task, found.place()), Reasons.of(found));
-  }
-
-  private static Instant since(StoredTask task, @Nullable TaskPlace place) {
-    if (task.finishedAt() != null) {
-      return task.finishedAt();
-    }
-    if (task.startedAt() != null) {
-      return task.startedAt();
-    }
-    return place != null && place.isPublished() ? place.since() : task.submittedAt();
   }
 }

@@ -1,4 +1,4 @@
-/** Why a task waits ({@link dev.warren.producer.why.Reasons}), and what a running one does. */
+/** Why a task waits ({@link dev.warren.engine.why.Reasons}), and what a running one does. */
 @NullMarked
 package dev.warren.producer.why;
 

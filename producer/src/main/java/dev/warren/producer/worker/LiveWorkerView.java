@@ -53,13 +53,13 @@ public record LiveWorkerView(
       JsonNode registered,
       JsonNode settings,
       boolean isWithArgs) {
-    List<String> allowed = WorkerView.texts(settings.path(ALLOW));
+    List<String> allowed = texts(settings.path(ALLOW));
     boolean isAll = !settings.has(ALLOW) || allowed.contains("*");
     return new LiveWorkerView(
         tasks(active, isWithArgs),
         tasks(reserved, isWithArgs),
         // Celery adds the options of a task: "add [rate_limit=10/m]".
-        WorkerView.texts(registered).stream().map(name -> name.replaceFirst(" \\[.*", "")).toList(),
+        texts(registered).stream().map(name -> name.replaceFirst(" \\[.*", "")).toList(),
         named(settings),
         Stream.of(WorkerCommandBody.COMMANDS.split("\\|"))
             .filter(one -> isAll || allowed.contains(one))
@@ -90,5 +90,11 @@ public record LiveWorkerView(
               started > 0 ? Instant.ofEpochMilli((long) (started * MILLIS)) : null));
     }
     return views;
+  }
+
+  private static List<String> texts(JsonNode list) {
+    List<String> texts = new ArrayList<>();
+    list.forEach(one -> texts.add(one.asString("")));
+    return texts;
   }
 }

@@ -2,8 +2,7 @@ package dev.warren.producer.worker;
 
 import dev.warren.WarrenException.BrokerUnavailableException;
 import dev.warren.control.RemoteControl;
-import dev.warren.engine.worker.KnownWorker;
-import dev.warren.engine.worker.WorkerRegistry;
+import dev.warren.engine.api.WorkersApi;
 import dev.warren.producer.audit.AuditNote;
 import dev.warren.producer.audit.Audited;
 import dev.warren.producer.security.Scope;
@@ -37,7 +36,8 @@ import tools.jackson.databind.JsonNode;
 /** Shows the workers, and sends commands to them. */
 @RestController
 @RequestMapping(path = "/api/v1/workers", produces = MediaType.APPLICATION_JSON_VALUE)
-public final class WorkerController {
+public record WorkerController(
+    Broker broker, WorkersApi workers, RemoteControl commands, ObjectBody body) {
 
   private static final Duration QUESTION = Duration.ofSeconds(1);
 
@@ -45,19 +45,6 @@ public final class WorkerController {
   private static final Duration COMMAND = Duration.ofSeconds(10);
 
   private static final Logger log = LoggerFactory.getLogger(WorkerController.class);
-
-  private final Broker broker;
-  private final WorkerRegistry registry;
-  private final RemoteControl commands;
-  private final ObjectBody body;
-
-  WorkerController(
-      Broker broker, WorkerRegistry registry, RemoteControl commands, ObjectBody body) {
-    this.broker = broker;
-    this.registry = registry;
-    this.commands = commands;
-    this.body = body;
-  }
 
   /**
    * The effect of a command.
@@ -69,15 +56,15 @@ public final class WorkerController {
   @GetMapping
   @Operation(summary = "List the workers")
   List<WorkerView> all() {
-    return registry.all().stream().map(worker -> WorkerView.of(worker, null)).toList();
+    return workers.list().stream().map(worker -> new WorkerView(worker, null)).toList();
   }
 
   @GetMapping("/{name}")
   @Operation(summary = "Ask a worker what it does")
   WorkerView one(@PathVariable String name, HttpServletRequest request) {
-    KnownWorker worker = find(name);
+    WorkersApi.Worker worker = find(name);
     boolean isWithArgs = Scope.READ_ARGS.isGrantedTo(request.getUserPrincipal());
-    return WorkerView.of(worker, worker.isLive() ? live(name, isWithArgs) : null);
+    return new WorkerView(worker, workers.live().contains(name) ? live(name, isWithArgs) : null);
   }
 
   private @Nullable LiveWorkerView live(String name, boolean isWithArgs) {
@@ -110,7 +97,7 @@ public final class WorkerController {
               schema = @Schema(implementation = WorkerCommandBody.class)))
   CommandView command(@PathVariable String name, HttpServletRequest request) {
     WorkerCommandBody order = body.bind(request, WorkerCommandBody.class);
-    KnownWorker worker = find(name);
+    WorkersApi.Worker worker = find(name);
     if (broker.state() == Broker.State.DOWN) {
       throw new BrokerUnavailableException("the broker is not connected", (Throwable) null);
     }
@@ -118,14 +105,14 @@ public final class WorkerController {
     return new CommandView(name, order.command(), execute(worker, order));
   }
 
-  private @Nullable JsonNode execute(KnownWorker worker, WorkerCommandBody order) {
+  private @Nullable JsonNode execute(WorkersApi.Worker worker, WorkerCommandBody order) {
     try {
       JsonNode answer =
           WorkerAnswer.await(
               commands.ask(worker.name(), order.command(), order.arguments(), COMMAND));
       return answer.isNull() ? null : answer;
     } catch (TimeoutException e) {
-      if (order.command().equals("shutdown") && !worker.event().isWarren()) {
+      if (order.command().equals("shutdown") && worker.kind().equals("celery")) {
         return null; // a Celery worker ends without an answer
       }
       throw new ProblemException(
@@ -135,8 +122,8 @@ public final class WorkerController {
     }
   }
 
-  private KnownWorker find(String name) {
-    return registry
+  private WorkersApi.Worker find(String name) {
+    return workers
         .find(name)
         .orElseThrow(
             () ->

@@ -2,118 +2,15 @@ package dev.warren.producer.worker;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
-import dev.warren.engine.worker.KnownWorker;
-import dev.warren.engine.worker.QueueShare;
-import dev.warren.engine.worker.WorkerEvent;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.warren.engine.api.WorkersApi;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
 
 /**
  * A worker as operators see it.
  *
- * @param kind {@code warren} or {@code celery}
- * @param status {@code online}, {@code silent} or {@code offline}
- * @param queues what it does for each queue. All zero for a Celery worker with several queues
  * @param live the worker's own answers. Missing in a list, and if the worker does not answer
  */
 public record WorkerView(
-    String name,
-    String kind,
-    @Nullable String version,
-    String status,
-    SlotsView slots,
-    List<QueueShareView> queues,
-    ProcessView process,
-    @JsonInclude(Include.NON_NULL) @Nullable LiveWorkerView live) {
-
-  /**
-   * The slots of a worker.
-   *
-   * @param all null if a Celery worker has not answered yet
-   * @param draining whether the worker takes no more tasks, because it stops
-   */
-  public record SlotsView(@Nullable Integer all, int busy, boolean draining) {}
-
-  /** What a worker does for a queue; see {@link QueueShare}. */
-  public record QueueShareView(
-      String name, int weight, int running, int held, int renewed, boolean paused) {}
-
-  /**
-   * The process of a worker.
-   *
-   * @param processed tasks that have begun since its start
-   * @param memoryBytes its resident memory; null if unknown
-   * @param load the load of its machine over 1, 5 and 15 minutes
-   * @param clockSkewSeconds by how much its clock is ahead of the producer's
-   * @param application null if the worker reports neither a name nor a version
-   */
-  public record ProcessView(
-      @Nullable String host,
-      @Nullable Long pid,
-      long processed,
-      @Nullable Long uptimeSeconds,
-      @Nullable Long memoryBytes,
-      List<Double> load,
-      double clockSkewSeconds,
-      @Nullable ApplicationView application) {}
-
-  /** The application whose tasks a worker runs. */
-  public record ApplicationView(@Nullable String name, @Nullable String version) {}
-
-  static WorkerView of(KnownWorker worker, @Nullable LiveWorkerView live) {
-    WorkerEvent event = worker.event();
-    List<String> paused = texts(event.warren("paused"));
-    return new WorkerView(
-        worker.name(),
-        event.isWarren() ? "warren" : "celery",
-        event.fields().path("sw_ver").asString(null),
-        worker.status().toString(),
-        new SlotsView(event.slots(), event.active(), event.warren("draining").asBoolean(false)),
-        event.queues().entrySet().stream()
-            .map(queue -> share(queue, paused.contains(queue.getKey())))
-            .toList(),
-        process(event),
-        live);
-  }
-
-  private static QueueShareView share(Map.Entry<String, QueueShare> queue, boolean isPaused) {
-    QueueShare share = queue.getValue();
-    return new QueueShareView(
-        queue.getKey(), share.weight(), share.running(), share.held(), share.renewed(), isPaused);
-  }
-
-  private static ProcessView process(WorkerEvent event) {
-    List<Double> load = new ArrayList<>();
-    event.fields().path("loadavg").forEach(one -> load.add(one.asDouble(0)));
-    int at = event.worker().lastIndexOf('@');
-    return new ProcessView(
-        at < 0 ? null : event.worker().substring(at + 1),
-        number(event.fields().path("pid")),
-        event.processed(),
-        number(event.warren("uptime")),
-        number(event.warren("rss")),
-        load,
-        Math.round(event.clockSkew() * 10) / 10.0,
-        application(event.warren("application")));
-  }
-
-  private static @Nullable ApplicationView application(JsonNode node) {
-    return node.isEmpty()
-        ? null
-        : new ApplicationView(
-            node.path("name").asString(null), node.path("version").asString(null));
-  }
-
-  private static @Nullable Long number(JsonNode node) {
-    return node.isIntegralNumber() ? node.asLong() : null;
-  }
-
-  static List<String> texts(JsonNode list) {
-    List<String> texts = new ArrayList<>();
-    list.forEach(one -> texts.add(one.asString("")));
-    return texts;
-  }
-}
+    @JsonUnwrapped WorkersApi.Worker worker,
+    @JsonInclude(Include.NON_NULL) @Nullable LiveWorkerView live) {}

@@ -3,11 +3,16 @@ package dev.warren.producer.group;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.when;
 
 import dev.warren.QueueSettings;
 import dev.warren.WarrenSettings;
 import dev.warren.engine.TaskStore;
 import dev.warren.engine.accept.RequestFixture;
+import dev.warren.engine.api.GroupHeads;
+import dev.warren.engine.api.GroupsApi;
 import dev.warren.engine.group.GroupUpload;
 import dev.warren.engine.group.Groups;
 import dev.warren.engine.group.GroupsFixture;
@@ -43,7 +48,7 @@ class GroupReaderTest {
   private final TaskStore store = StoreFixture.memory();
   private final Groups groups = GroupsFixture.on(store, MAX_BYTES, 1_000_000);
   private final List<NewGroup> begun = new ArrayList<>();
-  private final GroupReader reader = reader();
+  private final GroupReader reader = reader(groups);
 
   @Test
   void aGroupIsReadInOneObject() {
@@ -98,7 +103,7 @@ class GroupReaderTest {
 
   @Test
   void asManyItemsAsAGroupMayHaveAreTakenAndOneMoreIsNot() {
-    String most = "1,".repeat(GroupReader.MAX_ITEMS - 1) + "1";
+    String most = "1,".repeat(GroupsApi.MAX_ITEMS - 1) + "1";
     assertThat(taken("{\"task\":\"a\",\"chunkSize\":1000,\"items\":[" + most + "]}", false).items())
         .isEqualTo(100_000);
 
@@ -203,10 +208,11 @@ class GroupReaderTest {
 
     assertThatThrownBy(
             () ->
-                reader.read(
-                    new StringReader("{\"task\":\"a\",\"chunkSize\":1,\"items\":[" + items + "]}"),
-                    false,
-                    small::open))
+                reader(small)
+                    .read(
+                        new StringReader(
+                            "{\"task\":\"a\",\"chunkSize\":1,\"items\":[" + items + "]}"),
+                        false))
         .isInstanceOf(NotAcceptedException.class);
     assertThat(store.countUnfinished()).isZero();
   }
@@ -224,14 +230,9 @@ class GroupReaderTest {
   }
 
   private TaskGroup taken(String body, boolean lines) {
-    try (GroupUpload upload = reader.read(new StringReader(body), lines, this::open)) {
+    try (GroupUpload upload = reader.read(new StringReader(body), lines)) {
       return upload.seal(null).group();
     }
-  }
-
-  private GroupUpload open(NewGroup group) {
-    begun.add(group);
-    return groups.open(group);
   }
 
   private Map<String, Object> problem(String body, boolean lines) {
@@ -242,7 +243,7 @@ class GroupReaderTest {
     ProblemException problem =
         catchThrowableOfType(
             ProblemException.class,
-            () -> reader.read(BodyText.reader(body, StandardCharsets.UTF_8), lines, groups::open));
+            () -> reader.read(BodyText.reader(body, StandardCharsets.UTF_8), lines));
     return problem.response().getBody();
   }
 
@@ -257,12 +258,27 @@ class GroupReaderTest {
     return new ByteArrayInputStream(body.getBytes(StandardCharsets.UTF_8));
   }
 
-  private static GroupReader reader() {
+  private GroupReader reader(Groups real) {
+    Groups watched = mock();
+    when(watched.open(any()))
+        .then(
+            call -> {
+              begun.add(call.getArgument(0));
+              return real.open(call.getArgument(0));
+            });
     WarrenSettings settings =
         WarrenSettings.defaults()
             .withQueue("fast", QueueSettings.AS_IT_IS)
             .withMaxMessageBytes(MAX_BYTES);
     return new GroupReader(
-        RequestFixture.tasks(settings, Clock.systemUTC()), RequestFixture.BINDER, settings);
+        new GroupsApi(
+            new GroupHeads(
+                RequestFixture.tasks(settings, Clock.systemUTC()), RequestFixture.BINDER, settings),
+            watched,
+            null,
+            null,
+            null,
+            null),
+        settings);
   }
 }

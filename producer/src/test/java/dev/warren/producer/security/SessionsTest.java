@@ -3,7 +3,6 @@ package dev.warren.producer.security;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.warren.engine.console.ConsoleSession;
 import dev.warren.engine.console.SessionStore;
 import dev.warren.producer.security.SecuritySettings.Key;
 import java.time.Clock;
@@ -25,7 +24,7 @@ class SessionsTest {
   private static final String WRONG = "wrn_" + "w".repeat(43);
   private static final String ADDRESS = "192.0.2.1";
 
-  private final Map<String, ConsoleSession> stored = new HashMap<>();
+  private final Map<String, SessionStore.Entry> stored = new HashMap<>();
   private long nanos;
 
   /** A producer with a key of these scopes. */
@@ -43,12 +42,12 @@ class SessionsTest {
   private final class StoreOfAll implements SessionStore {
 
     @Override
-    public void add(ConsoleSession session) {
+    public void add(SessionStore.Entry session) {
       stored.put(session.id(), session);
     }
 
     @Override
-    public Optional<ConsoleSession> find(String id) {
+    public Optional<SessionStore.Entry> find(String id) {
       return Optional.ofNullable(stored.get(id));
     }
 

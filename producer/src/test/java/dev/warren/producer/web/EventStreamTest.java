@@ -3,8 +3,8 @@ package dev.warren.producer.web;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.engine.Tasks;
+import dev.warren.engine.api.TaskView;
 import dev.warren.engine.task.StoredTask;
-import dev.warren.producer.task.TaskView;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

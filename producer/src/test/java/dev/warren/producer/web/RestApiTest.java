@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.warren.WarrenException.BrokerUnavailableException;
 import dev.warren.WarrenException.ConfigurationException;
 import dev.warren.WarrenException.EncodingException;
+import dev.warren.WarrenException.OutcomeUnknownException;
 import dev.warren.engine.Await;
 import dev.warren.engine.Tasks;
-import dev.warren.engine.accept.OutcomeUnknownException;
 import dev.warren.engine.accept.Submitted;
 import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.engine.task.NotAcceptedException.Reason;
@@ -131,7 +131,8 @@ class RestApiTest {
   @Test
   void anUnknownOutcomeIs504WithTheIdAndWhatToDo() throws Exception {
     UUID id = UUID.randomUUID();
-    dispatch.failsWith(new OutcomeUnknownException(id, new IllegalStateException("planned")));
+    dispatch.failsWith(
+        new OutcomeUnknownException(id.toString(), new IllegalStateException("planned")));
     Answer answer = http.post(TASK).isProblem(504, "outcome-unknown");
 
     assertThat(answer.json().path("id").asString()).isEqualTo(id.toString());

@@ -5,10 +5,10 @@ import static org.mockito.Mockito.when;
 
 import dev.warren.engine.MapTaskStore;
 import dev.warren.engine.Tasks;
+import dev.warren.engine.accept.IntakeBarrier;
 import dev.warren.engine.accept.NewTask;
 import dev.warren.engine.accept.Submissions;
 import dev.warren.engine.accept.Submitted;
-import dev.warren.engine.intake.IntakeBarrier;
 import dev.warren.engine.result.Cancellations;
 import dev.warren.engine.result.Cancellations.Cancelled;
 import dev.warren.engine.task.Idempotency;

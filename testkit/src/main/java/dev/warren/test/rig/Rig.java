@@ -6,10 +6,8 @@ import dev.warren.TaskCall;
 import dev.warren.Warren;
 import dev.warren.WarrenSettings;
 import dev.warren.client.RabbitWarren;
-import dev.warren.engine.flow.Limit;
-import dev.warren.engine.flow.LimitSettings;
-import dev.warren.engine.flow.Limits;
-import dev.warren.engine.request.RequestBinder;
+import dev.warren.engine.api.ApiCaller;
+import dev.warren.engine.api.LimitsApi;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.connection.Threads;
 import dev.warren.rabbit.inprocess.InProcessBroker.QueueView;
@@ -39,6 +37,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.ConfigurableEnvironment;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * An application's client and worker at a {@link Site}, with what a test does to them. Thread-safe.
@@ -251,8 +250,12 @@ public final class Rig implements AutoCloseable {
   /** Creates or replaces a limit. */
   public void limit(String name, Map<String, ?> definition) {
     try {
-      Limit limit = LimitSettings.read(name, definition, site.engine.bean(RequestBinder.class));
-      var unused = apart(() -> site.engine.bean(Limits.class).put(name, limit));
+      var unused =
+          apart(
+              () ->
+                  site.engine
+                      .bean(LimitsApi.class)
+                      .put(ApiCaller.TEST, name, JsonMapper.shared().valueToTree(definition)));
     } catch (RefusalException e) {
       throw new IllegalArgumentException("limit " + name + ": " + e.getMessage(), e);
     }

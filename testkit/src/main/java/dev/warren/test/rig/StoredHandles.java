@@ -1,7 +1,7 @@
 package dev.warren.test.rig;
 
 import dev.warren.AsyncResult;
-import dev.warren.engine.search.QueryStore;
+import dev.warren.engine.api.QueriesApi;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
@@ -33,7 +33,7 @@ final class StoredHandles {
     return !rig.site.broker.isStopped()
         && rig.site
             .engine
-            .bean(QueryStore.class)
+            .bean(QueriesApi.class)
             .find(UUID.fromString(handle.id()))
             .map(task -> task.state().isFinished())
             .orElse(ifUnknown);

@@ -3,7 +3,7 @@ package dev.warren.test.rig;
 import dev.warren.AsyncResult;
 import dev.warren.client.RabbitWarren;
 import dev.warren.client.submit.RabbitResultStream;
-import dev.warren.engine.search.QueryStore;
+import dev.warren.engine.api.QueriesApi;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.wire.IntakeFormat;
 import dev.warren.wire.TaskError;
@@ -76,7 +76,7 @@ final class UnderWay {
    */
   void requireNoRefusal() {
     for (UUID id = unanswered.poll(); id != null; id = unanswered.poll()) {
-      StoredTask task = site.engine.bean(QueryStore.class).find(id).orElse(null);
+      StoredTask task = site.engine.bean(QueriesApi.class).find(id).orElse(null);
       TaskError error = task == null ? null : task.error();
       if (task != null
           && error != null

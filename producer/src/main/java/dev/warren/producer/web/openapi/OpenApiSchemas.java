@@ -1,12 +1,11 @@
 package dev.warren.producer.web.openapi;
 
 import dev.warren.WarrenSettings;
-import dev.warren.producer.group.GroupReader;
-import dev.warren.producer.task.ArgumentsView;
-import dev.warren.producer.task.TaskView;
+import dev.warren.engine.api.GroupsApi;
+import dev.warren.engine.api.QueriesApi.ArgumentsView;
+import dev.warren.engine.api.TaskView;
 import dev.warren.producer.web.Problem;
 import dev.warren.producer.web.SchemaNames;
-import dev.warren.producer.why.Reason;
 import io.swagger.v3.oas.models.Components;
 import io.swagger.v3.oas.models.media.ArraySchema;
 import io.swagger.v3.oas.models.media.IntegerSchema;
@@ -34,7 +33,7 @@ final class OpenApiSchemas {
     property(named(components, "NewTaskOptions"), "labels")
         .additionalProperties(new StringSchema().minLength(1).maxLength(200));
     OpenApiSchedules.addTo(components);
-    addFields(named(components, Reason.class.getSimpleName()));
+    addFields(named(components, "Reason"));
     components.getSchemas().remove("SseEmitter"); // from a signature; no answer has one
     named(components, ArgumentsView.class.getSimpleName()) // raw JSON in a String
         .addProperty("args", orText(new ArraySchema().items(any())))
@@ -83,7 +82,7 @@ final class OpenApiSchemas {
 
   private static Schema<?> item() {
     return new ObjectSchema()
-        .addProperty("index", integer(0, GroupReader.MAX_ITEMS - 1))
+        .addProperty("index", integer(0, GroupsApi.MAX_ITEMS - 1))
         .addProperty(
             "state", words("PENDING", "SUCCEEDED", "FAILED", "REVOKED", "EXPIRED", "REMOVED"))
         .addProperty("result", any().description("there only if it has succeeded"))

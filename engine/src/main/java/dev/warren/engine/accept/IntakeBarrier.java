@@ -1,0 +1,106 @@
+package dev.warren.engine.accept;
+
+import dev.warren.engine.db.Database;
+import dev.warren.engine.db.GroupCommit;
+import dev.warren.engine.db.SqlValues;
+import dev.warren.rabbit.Broker;
+import dev.warren.rabbit.TaskSender;
+import dev.warren.rabbit.connection.Deadline;
+import dev.warren.rabbit.publish.PublishOutcome;
+import dev.warren.wire.IntakeFormat;
+import dev.warren.wire.WireFormat;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * Tells when all calls that the intake has now are stored, by whichever engine. Only then is an
+ * unknown id known to be no task's. A mark goes through the intake, and its active consumer writes
+ * it to the store. Questions that come together share a mark. Thread-safe; never blocks.
+ */
+public final class IntakeBarrier implements AutoCloseable {
+  /** Why it is not known whether a task exists. */
+  public static final String UNSURE =
+      "the store has no such task yet, but the intake is behind or unavailable, and it may be there; try again later";
+
+  private static final Duration PATIENCE = Duration.ofSeconds(2);
+  private static final Duration POLL = Duration.ofMillis(5);
+  private static final Duration KEPT = Duration.ofMinutes(1);
+
+  private final Database database;
+  private final Broker broker;
+  private final TaskSender sender;
+  private final Clock clock;
+  private final GroupCommit<Boolean, Boolean> questions =
+      new GroupCommit<>(
+          "warren-intake-marks", 20_000, all -> Collections.nCopies(all.size(), pass()));
+  private volatile boolean hasIntake = true; // written by the thread that starts the consumers
+
+  public IntakeBarrier(Database database, Broker broker, WireFormat wire, Clock clock) {
+    this.database = database;
+    this.broker = broker;
+    this.sender = new TaskSender(broker, wire);
+    this.clock = clock;
+  }
+
+  /** Completes within a few seconds: with false if the mark has not passed. Never fails. */
+  public CompletableFuture<Boolean> passed() {
+    return hasIntake
+        ? questions.add(true).exceptionally(failure -> false)
+        : CompletableFuture.completedFuture(true);
+  }
+
+  /** Sets whether the intake is this store's. */
+  public void hasIntake(boolean isOurs) {
+    hasIntake = isOurs;
+  }
+
+  private boolean pass() {
+    UUID mark = UUID.randomUUID();
+    Deadline end = Deadline.in(PATIENCE);
+    CompletableFuture<PublishOutcome> sent =
+        sender.sendTransient(broker.settings().intake(), IntakeFormat.mark(mark));
+    while (!end.hasPassed() && !sent.isCompletedExceptionally()) {
+      LockSupport.parkNanos(POLL.toNanos());
+      if (sent.getNow(null) == PublishOutcome.UNROUTABLE
+          || database
+              .read(
+                  () ->
+                      database
+                          .sql("select id from intake_mark where id = ?")
+                          .param(mark)
+                          .query(UUID.class)
+                          .optional())
+              .isPresent()) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Records marks that have arrived behind calls which are all stored now. Blocks. */
+  public void arrived(List<UUID> marks) {
+    Instant now = clock.instant();
+    database.write(
+        () -> {
+          database
+              .sql("delete from intake_mark where passed_at < ?")
+              .param(SqlValues.time(now.minus(KEPT)))
+              .update();
+          database.batch(
+              "insert into intake_mark (id, passed_at) values (?, ?) on conflict do nothing",
+              marks,
+              (to, id) -> to.id(id).timestamp(now));
+        });
+  }
+
+  @Override
+  public void close() {
+    questions.close();
+  }
+}

@@ -1,0 +1,234 @@
+package dev.warren.engine.api;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.warren.WarrenException.EncodingException;
+import dev.warren.engine.accept.OptionsBody;
+import dev.warren.engine.accept.Resubmission;
+import dev.warren.engine.db.DatabaseTime;
+import dev.warren.engine.group.GroupItems;
+import dev.warren.engine.group.GroupLifecycle;
+import dev.warren.engine.group.GroupUpload;
+import dev.warren.engine.group.Groups;
+import dev.warren.engine.group.NewGroup;
+import dev.warren.engine.request.ErrorDetail;
+import dev.warren.engine.request.FieldErrors;
+import dev.warren.engine.result.Cancellations;
+import dev.warren.engine.search.QueryStore;
+import dev.warren.engine.task.Idempotency;
+import dev.warren.engine.task.NotAcceptedException;
+import dev.warren.engine.task.StoredTask;
+import dev.warren.engine.task.TaskGroup;
+import dev.warren.engine.task.TaskOptions;
+import dev.warren.engine.task.TaskOrigin;
+import dev.warren.wire.OptionRules;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.media.Schema.AdditionalPropertiesValue;
+import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.Min;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Pattern;
+import jakarta.validation.constraints.Size;
+import java.time.Clock;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Accepts, reads and cancels groups. A stored map is a group that a client uploads page by page.
+ */
+public record GroupsApi(
+    GroupHeads heads,
+    Groups groups,
+    GroupLifecycle lifecycle,
+    QueryStore store,
+    Cancellations cancellations,
+    Clock clock) {
+
+  /** The most items of a group that comes in one piece. */
+  public static final int MAX_ITEMS = 100_000;
+
+  private static final int ITEMS_AT_ONCE = 100;
+  private static final int MAX_PARTS_AT_ONCE = 32;
+
+  /** The members of a posted group that precede its items. */
+  @Schema(
+      name = "NewGroupHead",
+      description = "the first line; each further line is an item",
+      additionalProperties = AdditionalPropertiesValue.FALSE)
+  public record GroupHeadBody(
+      @NotNull(message = "is required, before the items")
+          @Pattern(regexp = OptionRules.NAME)
+          @ErrorDetail(OptionRules.NAME_RULE)
+          @Schema(example = "text.word_count")
+          @Nullable String task,
+      @Nullable JsonNode queue,
+      @Nullable OptionsBody options,
+      @Schema(description = "true: each item is a list of arguments. Default: false") boolean star,
+      @Min(1)
+          @Max(NewGroup.MAX_CHUNK)
+          @ErrorDetail("must be an integer from 1 to " + NewGroup.MAX_CHUNK)
+          @Schema(description = "items in one message. Default: " + NewGroup.DEFAULT_CHUNK)
+          @Nullable Integer chunkSize,
+      @Schema(
+              description =
+                  "a task that runs if all items succeed; the list of their results is its first argument")
+          @Nullable JsonNode then,
+      @Schema(description = "as then, without the results") @Nullable JsonNode thenOnly,
+      @Schema(description = "a task that runs when all items have ended, if one has failed")
+          @Nullable JsonNode onFailure) {
+
+    /** A whole group, for the API's document. */
+    @Schema(
+        name = "NewGroup",
+        description = "items must be the last field",
+        additionalProperties = AdditionalPropertiesValue.FALSE)
+    public record WithItems(
+        @JsonUnwrapped GroupHeadBody head, @NotNull @Size(max = MAX_ITEMS) List<Object> items) {}
+  }
+
+  /** Adds what is wrong with a {@link GroupHeadBody} to the errors. Never blocks. */
+  public void check(JsonNode head, FieldErrors errors) {
+    heads.read(head, errors);
+  }
+
+  /**
+   * Opens a group with a {@link GroupHeadBody}. The caller adds the items, and seals or closes it.
+   */
+  public GroupUpload open(JsonNode head) {
+    return groups.open(read(head));
+  }
+
+  private NewGroup read(JsonNode head) {
+    FieldErrors errors = new FieldErrors();
+    NewGroup group = heads.read(head, errors);
+    errors.raise();
+    return group;
+  }
+
+  /**
+   * Adds a page of items to a map, and opens it with the first. Returns its chunk size.
+   *
+   * @param trace the caller's, or null
+   * @param first the index of the page's first item
+   */
+  public int addPage(
+      UUID id, JsonNode head, @Nullable String trace, int first, List<JsonNode> items) {
+    NewGroup group = read(head).tracedBy(trace);
+    add(id, group, first, items);
+    return group.chunkSize();
+  }
+
+  private void add(UUID id, NewGroup group, int first, List<JsonNode> items) {
+    if (group.star() && !items.stream().allMatch(JsonNode::isArray)) {
+      throw new IllegalArgumentException("each item must be a list of arguments");
+    }
+    try {
+      groups.add(id, group, first, items);
+    } catch (NotAcceptedException e) {
+      throw new IllegalArgumentException(
+          e.getMessage() + "; each chunk of a map counts, so give a larger chunk size", e);
+    } catch (EncodingException e) {
+      throw new IllegalArgumentException(e.getMessage(), e);
+    }
+  }
+
+  /**
+   * How far a copy is.
+   *
+   * @param items how many the new map has now
+   * @param next the index in the source at which to go on; -1 at its end
+   */
+  public record Copied(int items, int next) {}
+
+  /**
+   * Adds the next failed items of a finished group to a map, as a page whose first item has an
+   * index.
+   */
+  public Copied copyFailed(TaskGroup source, int from, UUID id, int first) {
+    if (!source.isFinished()) {
+      throw new IllegalArgumentException(
+          "map %s has not finished; await or cancel it first".formatted(source.id()));
+    }
+    StoredTask part = store.parts(source.id(), 0, 1).stream().findFirst().orElse(null);
+    NewGroup group =
+        new NewGroup(
+            source.task(),
+            source.queue(),
+            part == null ? TaskOptions.NONE : Resubmission.untimed(part.options(), TaskOrigin.CALL),
+            part != null && Objects.requireNonNull(part.part()).star(),
+            source.chunkSize());
+    GroupItems.Page<JsonNode> failed = new GroupItems(store).failed(source.id(), from);
+    add(id, group, first, failed.items());
+    return new Copied(first + failed.items().size(), failed.isLast() ? -1 : failed.next());
+  }
+
+  /** Lets a map run. Returns its id, or that of an earlier map with the key. */
+  public UUID seal(UUID id, int items, @Nullable Idempotency key) {
+    return lifecycle.sealPages(id, items, key, DatabaseTime.micros(clock.instant()));
+  }
+
+  /** Returns the map that has a key. */
+  public Optional<UUID> holder(Idempotency key) {
+    return lifecycle.holder(key);
+  }
+
+  public Optional<TaskGroup> find(UUID id) {
+    return store.findGroup(id);
+  }
+
+  /**
+   * Groups, the newest first.
+   *
+   * @param next the cursor of the next page; null if this is the last one
+   */
+  public record Page(List<TaskGroup> groups, @Nullable String next) {}
+
+  public Page list(@Nullable String cursor, int size) {
+    Cursor.Page<TaskGroup> page =
+        Cursor.page(store.listGroups(Cursor.read(cursor), size + 1), size, TaskGroup::id);
+    return new Page(page.entries(), page.next());
+  }
+
+  /**
+   * The outcome of one item of a group.
+   *
+   * @param index the index of the item in the group
+   * @param isDone whether the outcome is final
+   * @param json the item as callers see it: {@code {"index": 0, "state": "SUCCEEDED", "result":
+   *     …}}, or with {@code error} instead of a result; values are as the worker sent them
+   */
+  public record Item(int index, boolean isDone, String json) {}
+
+  /** Returns about 100 items in their order, beginning with the part that has an index. */
+  public List<Item> items(TaskGroup group, int from) {
+    int parts = Math.max(1, Math.min(MAX_PARTS_AT_ONCE, ITEMS_AT_ONCE / group.chunkSize()));
+    return store.parts(group.id(), from, parts).stream()
+        .flatMap(part -> PartItems.of(part).stream())
+        .toList();
+  }
+
+  /** Returns outcomes as workers have sent them, for a client that decodes them. */
+  public GroupItems.Page<String> outcomes(UUID id, int from) {
+    return new GroupItems(store).outcomes(id, from);
+  }
+
+  /**
+   * Revokes the parts that have not started, and asks workers to stop the others. Returns how many
+   * they are.
+   */
+  public long cancel(ApiCaller by, TaskGroup group) {
+    long changed =
+        group.isFinished()
+            ? 0
+            : cancellations.cancelGroup(group.id()).stream()
+                .filter(part -> part.ended() || part.requested())
+                .count();
+    if (changed > 0) {
+      by.changed("group.cancel", group.id(), "", changed);
+    }
+    return changed;
+  }
+}

@@ -1,0 +1,301 @@
+package dev.warren.engine.api;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.warren.engine.history.AuditEntry;
+import dev.warren.engine.history.AuditTrail;
+import dev.warren.engine.history.AuditWriter;
+import dev.warren.engine.history.ErrorGroup;
+import dev.warren.engine.history.ErrorGroup.Failures;
+import dev.warren.engine.history.ErrorGroup.Status;
+import dev.warren.engine.history.ErrorGroups;
+import dev.warren.engine.history.SeriesQuery;
+import dev.warren.engine.history.SeriesQuery.Dimension;
+import dev.warren.engine.history.SeriesQuery.Metric;
+import dev.warren.engine.history.TaskSeries;
+import dev.warren.engine.search.TaskFilterReader;
+import dev.warren.engine.task.StoreIds;
+import dev.warren.wire.RefusalException;
+import dev.warren.wire.RefusalException.Refusal;
+import dev.warren.wire.codec.OneLine;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Answers what has happened: counts over time, groups of equal failures, and the audit trail. */
+public record HistoryApi(
+    TaskSeries series, ErrorGroups errors, AuditTrail trail, AuditWriter audit, Clock clock) {
+
+  /** A chart, in the words of {@code GET /api/v1/series}; null stands for the default. */
+  public record Chart(
+      @Nullable String metric,
+      @Nullable String by,
+      @Nullable String search,
+      @Nullable String step,
+      @Nullable Instant from,
+      @Nullable Instant to,
+      @Nullable Integer limit) {}
+
+  /**
+   * Returns the duration that a search reads in a text such as {@code 15m}, or null. Never blocks.
+   */
+  public static @Nullable Duration age(String text) {
+    return TaskFilterReader.duration(text);
+  }
+
+  public SeriesView series(Chart wanted) {
+    Instant now = clock.instant();
+    Metric metric = one("metric", Metric.values(), wanted.metric, Metric.THROUGHPUT);
+    Dimension by = one("by", Dimension.values(), wanted.by, Dimension.OUTCOME);
+    SeriesSearch search = SeriesSearch.of(new TaskFilterReader("q", now).read(wanted.search));
+    SeriesRange range = SeriesRange.of(wanted.step, wanted.from, wanted.to, now);
+    SeriesQuery query =
+        new SeriesQuery(
+            metric,
+            by,
+            search.filter(),
+            search.outcomes(metric, by),
+            range.from(),
+            range.to(),
+            range.step());
+    return SeriesView.of(
+        query,
+        series.read(query),
+        search.ignored(),
+        Objects.requireNonNullElse(wanted.limit, SeriesView.USUAL));
+  }
+
+  private static <E extends Enum<E>> E one(
+      String parameter, E[] values, @Nullable String text, E usual) {
+    return text == null
+        ? usual
+        : Arrays.stream(values)
+            .filter(value -> value.toString().equals(text))
+            .findFirst()
+            .orElseThrow(
+                () ->
+                    RefusalException.invalid(
+                        parameter,
+                        "must be one of "
+                            + Arrays.stream(values)
+                                .map(Object::toString)
+                                .collect(Collectors.joining(", "))));
+  }
+
+  /**
+   * A group of equal failures as callers see it.
+   *
+   * @param message with {@code ?} for ids, numbers, paths and quoted texts
+   * @param frames methods on the stack, the first ones of the trace
+   * @param ignoredUntil when an ignored group is open again; null if it is not ignored, or for good
+   */
+  public record ErrorGroupView(
+      String fingerprint,
+      String type,
+      String message,
+      List<String> frames,
+      ErrorGroup.Status status,
+      @Nullable Instant ignoredUntil,
+      @JsonUnwrapped SeenView seen,
+      @JsonUnwrapped FailuresView failures) {
+
+    /** When the failure was recorded; these are members of the group. */
+    public record SeenView(Instant firstSeen, Instant lastSeen) {}
+
+    /**
+     * The failed tasks that the producer still has; these are members of the group.
+     *
+     * @param count exact below 10,000
+     * @param hours failures in each of the last 24 hours, the oldest hour first
+     * @param tasks names of the tasks that failed last
+     * @param example the newest failure; null if there is none
+     */
+    public record FailuresView(
+        int count,
+        List<Integer> hours,
+        List<String> tasks,
+        List<String> queues,
+        List<String> workers,
+        @Nullable ExampleView example) {}
+
+    /**
+     * One failure.
+     *
+     * @param id of the failed task
+     * @param message the first 300 characters of its error's message
+     */
+    public record ExampleView(UUID id, String task, String message) {}
+
+    static ErrorGroupView of(ErrorGroup group, Failures failures) {
+      ErrorGroup.Example example = failures.example();
+      return new ErrorGroupView(
+          group.fingerprint().id(),
+          group.fingerprint().type(),
+          group.fingerprint().message(),
+          group.fingerprint().frames(),
+          group.status(),
+          group.ignoredUntil(),
+          new SeenView(group.firstSeen(), group.lastSeen()),
+          new FailuresView(
+              failures.count(),
+              failures.hours(),
+              failures.tasks(),
+              failures.queues(),
+              failures.workers(),
+              example == null
+                  ? null
+                  : new ExampleView(example.id(), example.task(), example.message())));
+    }
+  }
+
+  /**
+   * Returns groups of failures, those that were seen last first.
+   *
+   * @param statuses names with commas between them; null for all
+   * @param failed a task whose group alone is wanted, or null
+   */
+  public List<ErrorGroupView> errors(
+      @Nullable String statuses,
+      @Nullable String task,
+      @Nullable String queue,
+      @Nullable UUID failed,
+      int limit) {
+    Instant now = clock.instant();
+    Set<Status> chosen = statuses(statuses);
+    return views(
+        failed == null
+            ? errors.list(chosen, task, queue, limit, now)
+            : errors.ofTask(failed, now).stream().toList(),
+        now);
+  }
+
+  /** Marks the cause of an error as repaired. If the failure comes back, the group is REGRESSED. */
+  public ErrorGroupView resolve(ApiCaller by, String fingerprint) {
+    return decide(by, "error.resolve", fingerprint, Status.RESOLVED, null);
+  }
+
+  /** Ignores an error until a time, or for good. */
+  public ErrorGroupView ignore(ApiCaller by, String fingerprint, @Nullable Instant until) {
+    return decide(by, "error.ignore", fingerprint, Status.IGNORED, until);
+  }
+
+  public ErrorGroupView reopen(ApiCaller by, String fingerprint) {
+    return decide(by, "error.reopen", fingerprint, Status.OPEN, null);
+  }
+
+  private ErrorGroupView decide(
+      ApiCaller by, String action, String fingerprint, Status status, @Nullable Instant until) {
+    Instant now = clock.instant();
+    if (!errors.decide(fingerprint, status, until)) {
+      throw unknown();
+    }
+    by.changed(action, fingerprint, until == null ? "" : "until " + until);
+    return views(List.of(errors.find(fingerprint, now).orElseThrow(HistoryApi::unknown)), now)
+        .get(0);
+  }
+
+  private List<ErrorGroupView> views(List<ErrorGroup> found, Instant now) {
+    Map<String, Failures> failures =
+        errors.failures(found.stream().map(group -> group.fingerprint().id()).toList(), now);
+    return found.stream()
+        .map(
+            group ->
+                ErrorGroupView.of(
+                    group, Objects.requireNonNull(failures.get(group.fingerprint().id()))))
+        .toList();
+  }
+
+  private static Set<Status> statuses(@Nullable String text) {
+    Set<Status> statuses = EnumSet.noneOf(Status.class);
+    for (String name : text == null ? new String[0] : text.split(",", -1)) {
+      statuses.add(
+          Arrays.stream(Status.values())
+              .filter(status -> status.name().equals(name))
+              .findFirst()
+              .orElseThrow(
+                  () ->
+                      new RefusalException(
+                              Refusal.INVALID_PARAMETER,
+                              "a status is one of " + Arrays.toString(Status.values()))
+                          .with("parameter", "status")));
+    }
+    return statuses;
+  }
+
+  private static RefusalException unknown() {
+    return new RefusalException(
+        Refusal.ERROR_NOT_FOUND, "no error has this fingerprint, or it was seen too long ago");
+  }
+
+  /**
+   * A change. {@link AuditEntry} describes its members.
+   *
+   * @param caller null if the caller has no name
+   */
+  public record ChangeView(
+      Instant at,
+      @Nullable String caller,
+      String action,
+      String subject,
+      String parameters,
+      long count,
+      int status) {
+
+    static ChangeView of(AuditEntry entry) {
+      return new ChangeView(
+          entry.at(),
+          entry.caller().isEmpty() ? null : entry.caller(),
+          entry.action(),
+          entry.subject(),
+          entry.parameters(),
+          entry.count(),
+          entry.status());
+    }
+  }
+
+  /**
+   * A page.
+   *
+   * @param next the cursor of the next page; null if this is the last one
+   */
+  public record ChangeListView(List<ChangeView> changes, @Nullable String next) {}
+
+  /** Returns the changes of the last 90 days, the newest first. A null filter matches all. */
+  public ChangeListView changes(
+      @Nullable String caller,
+      @Nullable String action,
+      @Nullable Instant since,
+      @Nullable String cursor,
+      int size) {
+    Cursor.Page<AuditEntry> page =
+        Cursor.page(
+            trail.list(caller, action, since, Cursor.read(cursor), size + 1), size, AuditEntry::id);
+    return new ChangeListView(page.entries().stream().map(ChangeView::of).toList(), page.next());
+  }
+
+  /**
+   * Adds an entry to the audit trail; {@link AuditEntry} describes the parameters. Never blocks.
+   */
+  public void record(
+      String caller, String action, String subject, String parameters, long count, int status) {
+    Instant now = clock.instant();
+    audit.record(
+        new AuditEntry(
+            StoreIds.next(now.toEpochMilli()),
+            now,
+            OneLine.of(caller),
+            action,
+            OneLine.of(subject),
+            OneLine.of(parameters),
+            count,
+            status));
+  }
+}

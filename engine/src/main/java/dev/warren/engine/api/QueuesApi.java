@@ -1,0 +1,132 @@
+package dev.warren.engine.api;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonInclude.Include;
+import dev.warren.engine.load.QueueLoad;
+import dev.warren.engine.load.QueueLoads;
+import dev.warren.engine.queue.PausedQueues;
+import dev.warren.engine.queue.QueuePause;
+import dev.warren.engine.queue.QueuePauses;
+import dev.warren.rabbit.Broker;
+import dev.warren.wire.RefusalException;
+import dev.warren.wire.RefusalException.Refusal;
+import dev.warren.wire.codec.OneLine;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Pauses and resumes queues, and says what they need. A repeated change is no error. */
+public record QueuesApi(Broker broker, QueuePauses pauses, PausedQueues paused, QueueLoads loads) {
+
+  /** The most characters in the reason for a pause. */
+  public static final int MAX_REASON = 200;
+
+  /**
+   * A pause of a queue as callers see it.
+   *
+   * @param by the caller who paused or resumed the queue
+   * @param until when the pause ends by itself; null if it does not
+   * @param workers the answers of the workers; missing in a list, and while the broker is
+   *     unavailable
+   * @param pending true while the broker is unavailable, so that workers do not know the change yet
+   */
+  public record PauseView(
+      String queue,
+      boolean paused,
+      @Nullable String reason,
+      @Nullable String by,
+      Instant since,
+      @Nullable Instant until,
+      @JsonInclude(Include.NON_NULL) @Nullable WorkersView workers,
+      @JsonInclude(Include.NON_NULL) @Nullable Boolean pending) {
+
+    /**
+     * The answers of the workers.
+     *
+     * @param asked connected Warren workers
+     * @param confirmed those that obey
+     * @param refused those that do not allow the command
+     * @param celery Celery workers that have answered
+     */
+    public record WorkersView(int asked, int confirmed, int refused, int celery) {}
+
+    static PauseView of(QueuePause pause) {
+      return of(pause, null, null);
+    }
+
+    static PauseView of(QueuePauses.Done done) {
+      QueuePauses.Answers of = done.workers();
+      return of == null
+          ? of(done.pause(), null, true)
+          : of(
+              done.pause(),
+              new WorkersView(of.asked(), of.confirmed(), of.refused(), of.celery()),
+              null);
+    }
+
+    private static PauseView of(
+        QueuePause pause, @Nullable WorkersView workers, @Nullable Boolean pending) {
+      return new PauseView(
+          pause.queue(),
+          pause.paused(),
+          pause.reason(),
+          pause.by(),
+          pause.since(),
+          pause.until(),
+          workers,
+          pending);
+    }
+  }
+
+  /**
+   * Lets no more tasks of a queue begin. Also blocks for the answers of the workers.
+   *
+   * @param until when the pause ends by itself; null for never
+   */
+  public PauseView pause(
+      ApiCaller by, String queue, @Nullable String reason, @Nullable Instant until) {
+    requireKnown(queue);
+    if (reason != null && reason.length() > MAX_REASON) {
+      throw RefusalException.invalid("reason", "must have at most " + MAX_REASON + " characters");
+    }
+    PauseView done = PauseView.of(pauses.pause(queue, reason, name(by), until));
+    by.changed(
+        "queue.pause",
+        queue,
+        (until == null ? "" : "until " + until + " ") + Objects.requireNonNullElse(reason, ""));
+    return done;
+  }
+
+  /** Ends the pause of a queue. Blocks as {@link #pause} does. */
+  public PauseView resume(ApiCaller by, String queue) {
+    requireKnown(queue);
+    PauseView done = PauseView.of(pauses.resume(queue, name(by)));
+    by.changed("queue.resume", queue, "");
+    return done;
+  }
+
+  /** Returns the pause of a queue. Never blocks. */
+  public Optional<PauseView> findPause(String queue) {
+    return paused.find(queue).map(PauseView::of);
+  }
+
+  /** As {@link QueueLoads#of}. */
+  public QueueLoad load(String queue, Duration target, int max) {
+    return loads.of(queue, target, max);
+  }
+
+  private void requireKnown(String queue) {
+    if (!broker.knownQueues().accepts(queue)) {
+      throw new RefusalException(
+          Refusal.QUEUE_NOT_FOUND,
+          "the engine knows no queue '%s'; it knows %s"
+              .formatted(OneLine.of(queue), String.join(", ", broker.knownQueues().names())));
+    }
+  }
+
+  private static String name(ApiCaller caller) {
+    return caller.name().isEmpty() ? "a caller without a name" : caller.name();
+  }
+}

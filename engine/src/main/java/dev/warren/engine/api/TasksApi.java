@@ -1,0 +1,280 @@
+package dev.warren.engine.api;
+
+import dev.warren.engine.accept.NewTask;
+import dev.warren.engine.accept.OptionsBody;
+import dev.warren.engine.accept.Submissions;
+import dev.warren.engine.accept.Submitted;
+import dev.warren.engine.accept.TaskReader;
+import dev.warren.engine.durable.DurableTasks;
+import dev.warren.engine.durable.Repairs;
+import dev.warren.engine.durable.Retries;
+import dev.warren.engine.durable.StepMachine;
+import dev.warren.engine.durable.StepMachine.Signalled;
+import dev.warren.engine.flow.AdmissionRound;
+import dev.warren.engine.request.FieldErrors;
+import dev.warren.engine.request.RequestBinder;
+import dev.warren.engine.result.Cancellations;
+import dev.warren.engine.result.TaskRevoker;
+import dev.warren.engine.result.TaskWatch;
+import dev.warren.engine.task.ExactJson;
+import dev.warren.engine.task.Idempotency;
+import dev.warren.engine.task.StoredTask;
+import dev.warren.engine.task.TaskState;
+import dev.warren.wire.RefusalException;
+import dev.warren.wire.RefusalException.Refusal;
+import dev.warren.wire.WireFormat;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.media.Schema.AdditionalPropertiesValue;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.MissingNode;
+
+/** Accepts, cancels, retries, signals and repairs stored tasks. {@link QueriesApi} finds them. */
+public record TasksApi(
+    Accepting accepting,
+    Cancellations cancellations,
+    TaskRevoker revoker,
+    DurableTasks durable,
+    Repairs repairs,
+    AdmissionRound admission,
+    WireFormat wire,
+    Clock clock) {
+
+  /** What makes new tasks. */
+  record Accepting(
+      TaskReader reader,
+      Submissions submissions,
+      Retries retries,
+      StepMachine.CallRules queues,
+      TaskWatch watch) {}
+
+  /**
+   * A call on its way into the store.
+   *
+   * @param outcome completes and fails as {@link Submissions#submit}, once the wait is over
+   * @param giveUp ends the wait early
+   */
+  public record Submission(
+      String queue,
+      CompletableFuture<Submitted> stored,
+      CompletableFuture<Submitted> outcome,
+      Runnable giveUp) {
+    private Submission(String queue, CompletableFuture<Submitted> stored) {
+      this(queue, stored, stored, () -> {});
+    }
+  }
+
+  /**
+   * Submits a {@link NewTaskBody}, and waits up to a time for its end. Blocks only before it
+   * refuses a call that has a key.
+   */
+  public Submission submit(JsonNode call, @Nullable Idempotency key, Duration wait) {
+    NewTask task = read(call, key);
+    AwaitedTask awaited = new AwaitedTask(accepting.watch, wait);
+    CompletableFuture<Submitted> stored = accepting.submissions.submit(task, key, awaited::watch);
+    return new Submission(task.queue(), stored, awaited.finished(stored), awaited::cancel);
+  }
+
+  /** A repeated request gets its first answer, also if its expiry has passed since. */
+  private NewTask read(JsonNode call, @Nullable Idempotency idempotency) {
+    try {
+      return accepting.reader.read(call);
+    } catch (RefusalException refusal) {
+      if (idempotency == null
+          || !accepting.submissions.knows(idempotency).exceptionally(down -> false).join()) {
+        throw refusal;
+      }
+      return accepting.reader.readRepeated(call);
+    }
+  }
+
+  /** The members that replace those of the earlier call. The result is bound as a task. */
+  @Schema(name = "ChangedTask", additionalProperties = AdditionalPropertiesValue.FALSE)
+  public record ChangedTaskBody(
+      @Schema(description = "positional arguments") @Nullable List<JsonNode> args,
+      @Schema(description = "keyword arguments") @Nullable Map<String, JsonNode> kwargs,
+      @Nullable JsonNode queue,
+      @Nullable OptionsBody options,
+      @Schema(description = "the step of a durable task that runs again first; stands alone")
+          @Nullable String from) {}
+
+  /**
+   * How a task is to run again.
+   *
+   * @param id of the new task, so that a request that arrives twice adds one; null for any
+   * @param change a {@link ChangedTaskBody}; JSON's null for the same call
+   * @param unlessRetried whether to refuse a task that has run again, alone or with its parent
+   */
+  public record Retry(
+      @Nullable UUID id, JsonNode change, @Nullable Idempotency key, boolean unlessRetried) {}
+
+  /**
+   * Runs a finished task again, as a new task. A retry without an id, a step or a condition is an
+   * ordinary submission, which a full queue refuses. Any other is stored when this returns.
+   */
+  public Submission retry(ApiCaller by, StoredTask earlier, Retry wanted) {
+    Retries.Request retry = read(wanted);
+    String queue = wanted.change.path("queue").asString(earlier.queue());
+    if (earlier.wasRefused()
+        && !wanted.change.has("queue")) { // its queue may have got a worker a moment ago
+      accepting.queues.prepare(JsonNodeFactory.instance.objectNode().put("queue", queue));
+    }
+    Retries retries = accepting.retries;
+    if (retry.id() != null || retry.from() != null || retry.unlessRetried()) {
+      Submitted stored = retries.store(earlier, retry);
+      if (!stored.repeated()) {
+        by.changed("task.retry", earlier.id(), "task " + stored.task().id());
+      }
+      return new Submission(queue, CompletableFuture.completedFuture(stored));
+    }
+    retries.requireRetryable(earlier, retry);
+    JsonNode change = retry.change();
+    return new Submission(
+        queue,
+        change == null
+            ? accepting.submissions.again(earlier, retry.key())
+            : accepting.submissions.submit(retries.changes().read(earlier, change), retry.key()));
+  }
+
+  private static Retries.Request read(Retry retry) {
+    JsonNode change = retry.change;
+    FieldErrors errors = new FieldErrors();
+    if (change.has("from") && (change.size() > 1 || !change.path("from").isString())) {
+      errors.add("/from", "must be the name of a step, without other members");
+    } else if (change.isObject() || change.isNull()) {
+      errors.requireKnown(change, "", RequestBinder.names(ChangedTaskBody.class));
+    } else {
+      errors.add("", "must be an object");
+    }
+    errors.raise();
+    String from = change.path("from").stringValue(null);
+    return new Retries.Request(
+        retry.id,
+        change.isNull() || from != null ? null : change,
+        from,
+        retry.key,
+        retry.unlessRetried);
+  }
+
+  /**
+   * The effect of a cancellation.
+   *
+   * @param task in its new state
+   * @param wasUnfinished false if nothing has changed
+   */
+  public record Cancellation(StoredTask task, boolean wasUnfinished) {}
+
+  /**
+   * Revokes a task, or asks its worker to stop it. Returns empty if no stored task has the id.
+   *
+   * @param note for the audit; may be empty
+   */
+  public Optional<Cancellation> cancel(ApiCaller by, UUID id, String note) {
+    return cancellations
+        .cancel(id)
+        .map(
+            done ->
+                audited(by, done.task(), done.ended() || !done.task().state().isFinished(), note));
+  }
+
+  /**
+   * Asks the workers to skip or stop a direct task, which the store cannot cancel. Never blocks.
+   */
+  public Cancellation cancelObserved(ApiCaller by, StoredTask task, @Nullable String messageId) {
+    if (!task.state().isFinished()) {
+      revoker.revoke(List.of(messageId == null ? task.id().toString() : messageId));
+    }
+    return audited(by, task, !task.state().isFinished(), "");
+  }
+
+  private static Cancellation audited(
+      ApiCaller by, StoredTask task, boolean wasUnfinished, String note) {
+    if (wasUnfinished) {
+      by.changed("task.cancel", task.id(), note);
+    }
+    return new Cancellation(task, wasUnfinished);
+  }
+
+  /**
+   * Gives a signal to a task, once for each key. Returns false if the task has had this key.
+   *
+   * @param json the value, which the engine encrypts if it has a cipher and the sender has not
+   */
+  public boolean signal(ApiCaller by, UUID task, UUID key, String name, String json) {
+    JsonNode sent = json.isEmpty() ? MissingNode.getInstance() : ExactJson.read(json);
+    JsonNode sealed = json.isEmpty() ? sent : wire.payloads().cipher(key.toString()).value(sent);
+    Signalled outcome;
+    try {
+      outcome =
+          durable.signal(
+              task, key, name, sealed.equals(sent) ? json : ExactJson.write(sealed), sent);
+    } catch (IllegalArgumentException e) {
+      throw new RefusalException(Refusal.INVALID_PARAMETER, String.valueOf(e.getMessage()));
+    }
+    String refusal = StepMachine.refusal(outcome);
+    if (refusal != null) {
+      throw new RefusalException(
+              switch (outcome) {
+                case NO_SUCH_TASK -> Refusal.TASK_NOT_FOUND;
+                case PART_OF_GROUP -> Refusal.PART_OF_GROUP;
+                case TOO_MANY -> Refusal.TOO_MANY_SIGNALS;
+                default -> Refusal.ALREADY_TERMINAL;
+              },
+              refusal)
+          .with("id", task);
+    }
+    if (outcome == Signalled.ACCEPTED) {
+      by.changed("task.signal", task, name);
+    }
+    return outcome == Signalled.ACCEPTED;
+  }
+
+  /** Returns the task of a name that has taken a unique key last. */
+  public UUID holder(String task, String uniqueKey) {
+    return durable
+        .holder(task, uniqueKey)
+        .orElseThrow(
+            () ->
+                new RefusalException(
+                    Refusal.TASK_NOT_FOUND, "no task of this name holds this unique key"));
+  }
+
+  /** Lets a held task go on behind its last recorded step. Returns false if it is not held. */
+  public boolean resume(ApiCaller by, StoredTask task) {
+    boolean wasHeld = repairs.resume(List.of(task.id()), clock.instant()) > 0;
+    if (wasHeld) {
+      by.changed("task.resume", task.id(), "");
+    }
+    return wasHeld;
+  }
+
+  /** Ends a held task as failed. Returns false if it is not held. */
+  public boolean fail(ApiCaller by, StoredTask task, boolean undo) {
+    boolean wasHeld = repairs.fail(List.of(task.id()), undo, clock.instant()) > 0;
+    if (wasHeld) {
+      by.changed("task.fail", task.id(), undo ? "with its undo" : "without its undo");
+    }
+    return wasHeld;
+  }
+
+  /**
+   * Lets the strictly ordered key go on that a failed task has stopped. Returns false if it has
+   * stopped none.
+   */
+  public boolean skip(ApiCaller by, StoredTask task) {
+    boolean hadStopped =
+        task.state() == TaskState.FAILED && admission.skip(task.id(), clock.instant());
+    if (hadStopped) {
+      by.changed("task.skip", task.id(), "");
+    }
+    return hadStopped;
+  }
+}

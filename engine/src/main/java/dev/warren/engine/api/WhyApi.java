@@ -1,0 +1,29 @@
+package dev.warren.engine.api;
+
+import dev.warren.engine.task.StoredTask;
+import dev.warren.engine.why.BrokerWatch;
+import dev.warren.engine.why.FactFinder;
+import dev.warren.engine.why.Reason;
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+import org.springframework.context.annotation.Import;
+
+/** Says why a task waits. Blocks for about a second if a worker does not answer. */
+@Import({FactFinder.class, BrokerWatch.class})
+public record WhyApi(FactFinder facts, QueriesApi queries) {
+
+  /**
+   * Why a task waits.
+   *
+   * @param since when it began to wait, to run, or has finished
+   * @param reasons all that hold, the most important one first
+   */
+  public record WhyView(UUID id, String state, Instant since, List<Reason> reasons) {}
+
+  /** Explains a stored or a direct task. */
+  public WhyView why(StoredTask task) {
+    FactFinder.Explanation found = facts.explain(task, queries.messageId(task.id()).orElse(null));
+    return new WhyView(task.id(), task.state().name(), found.since(), found.reasons());
+  }
+}

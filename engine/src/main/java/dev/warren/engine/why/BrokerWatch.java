@@ -1,0 +1,47 @@
+package dev.warren.engine.why;
+
+import dev.warren.rabbit.Broker;
+import dev.warren.rabbit.connection.Threads;
+import jakarta.annotation.PostConstruct;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/** Remembers since when the broker is in its state, to the second. Thread-safe. */
+public final class BrokerWatch implements AutoCloseable {
+
+  private final Supplier<Broker.State> broker;
+  private final Clock clock;
+  private final ScheduledExecutorService thread = Threads.scheduler("warren-broker-watch");
+  private Broker.State state; // guarded by this
+  private Instant since; // guarded by this
+
+  BrokerWatch(Broker broker, Clock clock) {
+    this.broker = broker::state;
+    this.clock = clock;
+    this.state = broker.state();
+    this.since = clock.instant();
+  }
+
+  @PostConstruct
+  void start() {
+    thread.scheduleWithFixedDelay(this::since, 1, 1, TimeUnit.SECONDS);
+  }
+
+  /** When the broker's current state began, as far as this producer knows. */
+  synchronized Instant since() {
+    Broker.State now = broker.get();
+    if (now != state) {
+      state = now;
+      since = clock.instant();
+    }
+    return since;
+  }
+
+  @Override
+  public void close() {
+    thread.shutdownNow();
+  }
+}

@@ -1,0 +1,74 @@
+package dev.warren.engine.why;
+
+import dev.warren.QueueStatus;
+import dev.warren.engine.flow.FlowReads;
+import dev.warren.engine.load.TaskPlace;
+import dev.warren.engine.queue.QueuePause;
+import dev.warren.engine.task.StoredTask;
+import dev.warren.rabbit.Broker;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * All that decides why a task waits.
+ *
+ * @param place where it waits; null if it has finished meanwhile, or if another program has
+ *     submitted it
+ * @param pause null if its queue is not paused
+ * @param workers what the workers of its queue say
+ */
+record Facts(
+    StoredTask task,
+    @Nullable TaskPlace place,
+    @Nullable QueuePause pause,
+    BrokerFacts broker,
+    WorkerFacts workers,
+    Instant now,
+    FlowReads.@Nullable Held held) {
+
+  /** The facts of a task that does not wait for its turn. */
+  Facts(
+      StoredTask task,
+      @Nullable TaskPlace place,
+      @Nullable QueuePause pause,
+      BrokerFacts broker,
+      WorkerFacts workers,
+      Instant now) {
+    this(task, place, pause, broker, workers, now, null);
+  }
+
+  /**
+   * What the broker says.
+   *
+   * @param since when its state began, as far as this producer knows
+   * @param queue the task's queue; null if it is missing, or if the broker is unavailable
+   */
+  record BrokerFacts(Broker.State state, Instant since, @Nullable QueueStatus queue) {}
+
+  /**
+   * What the workers say.
+   *
+   * @param asked how many workers of the queue were asked for the tasks that they know
+   * @param isKnown whether one of them knows the task's name, or none has answered
+   * @param holder the worker that holds the task; null if none does
+   * @param holderSilence the time since the task's worker reported last; null if it is not known
+   * @param busy slots that run tasks
+   * @param slots all slots
+   * @param longest the longest-running tasks, if all slots are busy
+   * @param perSecond tasks that end per second
+   */
+  record WorkerFacts(
+      int asked,
+      boolean isKnown,
+      @Nullable String holder,
+      @Nullable Duration holderSilence,
+      int busy,
+      int slots,
+      List<LongTask> longest,
+      double perSecond) {}
+
+  /** A running task. */
+  record LongTask(String id, String task, String worker, double seconds) {}
+}
