@@ -338,6 +338,6 @@ tests:
           - exp_labels: { severity: critical }
             exp_annotations:
               summary: "Undos that have failed, or wait for too long: 1"
-              action: ./warren task list --task warren.undo --state failed,scheduled --search=-is:retried, and retry each failed one
+              action: ./warren task list --task warren.undo --state failed,scheduled --search=-is:retried, and resume each held one or retry each failed one
       - { eval_time: 16m, alertname: WarrenTasksHeld, exp_alerts: [] }
       - { eval_time: 16m, alertname: WarrenUndoStuck, exp_alerts: [] }

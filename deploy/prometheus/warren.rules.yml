@@ -143,7 +143,7 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: "Undos that have failed, or wait for too long: {{ $value }}"
-          action: ./warren task list --task warren.undo --state failed,scheduled --search=-is:retried, and retry each failed one
+          action: ./warren task list --task warren.undo --state failed,scheduled --search=-is:retried, and resume each held one or retry each failed one
 
       - alert: WarrenScheduleMissed
         # A restarted producer begins its counter with the ticks that were missed before.

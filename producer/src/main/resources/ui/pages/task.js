@@ -265,7 +265,7 @@ export function view(page, { task, attempts, why, same, related, stops, steps, o
         ["Ran for", startOf(task) ? `${ranFor(task)}${hasSteps ? ", with its waits" : ""}` : null],
         ["Worker", isOfCelery ? html`<span class="muted">Not reported. A worker of Celery needs <code>task_track_started</code>, or a producer that observes tasks.</span>` : named("workers", task.worker)],
         ["Application", [steps?.application, steps?.version].filter(Boolean).join(" ") || null],
-        ["Continued", steps?.round ? count(steps.round, "time") : null],
+        [task.task === "warren.undo" ? "Held" : "Continued", steps?.round ? count(steps.round, "time") : null],
         ["Trace", task.traceId ? trace(page, task.traceId) : null],
         ["Labels", task.options?.labels ? labels(task.options.labels) : null],
         ...turnFacts(task.options ?? {}),

@@ -1,6 +1,7 @@
 package dev.warren.test;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.warren.Chain;
 import dev.warren.StoredTasks;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** An operator retries a failed child, and then what it belongs to. */
 class ChildRetriesTest {
@@ -69,6 +71,12 @@ class ChildRetriesTest {
           Workflows.call(Chain.of(TaskRef.of("reserve", String.class).with("a")).then(PAY.with())));
     }
 
+    @Durable("outer")
+    public void outer(TaskContext context) {
+      context.undoWith("release", TaskRef.of("reserve", String.class).with("a"));
+      context.apply("inner", DECLINED.with());
+    }
+
     @Durable("declined")
     public void declined(TaskContext context) {
       context.undoWith("a", PAY.with("a"));
@@ -89,23 +97,68 @@ class ChildRetriesTest {
     probe.drain();
   }
 
+  private TaskId<?> undo() {
+    return probe.tasks("task:warren.undo").get(0).id();
+  }
+
   @Test
-  void anUndoWhoseCallsWereRetriedIsDoneAndItsRetryRepeatsNothing() {
+  void aFailedUndoIsHeldAndEachResumeRunsOnlyTheCallsThatAreLeft() {
+    TaskId<?> order = runBroken(DECLINED.with());
+    assertThat(probe.tasks("held:true"))
+        .singleElement()
+        .satisfies(undo -> assertThat(undo.failure()).hasMessageContaining("the bank is closed"));
+    assertThatThrownBy(() -> tasks.retry(undo())).hasMessageContaining("resume it");
+
+    isBroken = true;
+    probe.resumeHeld();
+    assertThat(probe.tasks("task:pay state:failed")).hasSize(4);
+    isBroken = false;
+    retryOne("pay");
+    probe.resumeHeld();
+
+    assertThat(ledger).containsExactlyInAnyOrder("a", "b");
+    assertThat(tasks.steps(order)).extracting(TaskStep::state).containsOnly("SUCCEEDED");
+    assertThat(probe.tasks("task:pay state:failed -is:retried")).isEmpty();
+  }
+
+  @Test
+  void aResumedUndoRunsTheNewestCallFirst() {
     runBroken(DECLINED.with());
-    TaskId<?> undo = probe.tasks("task:warren.undo").get(0).id();
+    probe.resumeHeld();
+    assertThat(ledger).containsExactly("b", "a");
+  }
+
+  @Test
+  void aHeldUndoOfAChildDoesNotStopThatOfItsParent() {
+    runBroken(TaskRef.of("outer", Object.class).with());
+    assertThat(ledger).containsExactly("reserved");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void anUndoWhoseCallsWereRetriedIsDoneAndItsRetryRepeatsNothing(boolean isFailed) {
+    runBroken(DECLINED.with());
+    TaskId<?> undo = undo();
+    if (isFailed) {
+      tasks.fail(undo, true);
+    }
     retryOne("pay");
     assertThat(probe.tasks("task:warren.undo state:succeeded")).isEmpty();
-    retryOne("pay");
+    assertThat(tasks.retryAll(TaskQuery.all().task(PAY).failed()).changed()).isEqualTo(1);
+    probe.drain();
     assertThat(probe.tasks("task:warren.undo state:succeeded")).hasSize(1);
 
-    tasks.retry(undo);
-    probe.drain();
+    if (isFailed) {
+      tasks.retry(undo);
+    }
+    probe.resumeHeld();
     assertThat(ledger).containsExactlyInAnyOrder("a", "b");
   }
 
   @Test
   void theRetryOfAnUndoRunsOnlyTheCallsThatAreLeft() {
     runBroken(DECLINED.with());
+    tasks.fail(undo(), true);
     retryOne("pay");
     retryOne("warren.undo");
     assertThat(ledger).containsExactlyInAnyOrder("a", "b");
@@ -154,10 +207,10 @@ class ChildRetriesTest {
   @CsvSource({"undo,0", "undo,1", "hold,0", "hold,1", "workflow,0", "workflow,1"})
   void afterTwoFailuresTheRetryOfEitherChildCounts(String parent, int round) {
     Runnable repair =
-        parent.equals("hold")
+        !parent.equals("workflow")
             ? probe::resumeHeld
             : () -> {
-              tasks.retryAll(TaskQuery.all().task("warren." + parent).failed());
+              tasks.retryAll(TaskQuery.all().task("warren.workflow").failed());
               probe.drain();
             };
     TaskCall<?> call =

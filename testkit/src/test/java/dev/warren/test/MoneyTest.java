@@ -128,12 +128,12 @@ class MoneyTest {
           });
     }
     assertThat(gauge("warren.tasks.held", "task", "run")).isEqualTo(2);
-    assertThat(gauge("warren.tasks.held")).isEqualTo(2);
+    assertThat(gauge("warren.tasks.held", "task", "warren.undo")).isEqualTo(1);
+    assertThat(gauge("warren.tasks.held")).isEqualTo(3);
     assertThat(gauge("warren.undo.stuck")).isEqualTo(1);
 
     refundsFail = false;
     code = c -> {};
-    tasks.retry(probe.tasks("task:warren.undo").get(0).id());
     probe.resumeHeld();
 
     assertThat(gauge("warren.tasks.held")).isZero();
@@ -152,12 +152,24 @@ class MoneyTest {
     probe.advance(Duration.ofMinutes(9));
     assertThat(gauge("warren.undo.stuck")).isZero();
     probe.advance(Duration.ofMinutes(2));
+    assertThat(probe.tasks("held:true")).isEmpty();
     assertThat(gauge("warren.undo.stuck")).isEqualTo(1);
     assertThat(ledger).isEmpty();
 
     probe.advance(Duration.ofHours(1));
     assertThat(gauge("warren.undo.stuck")).isZero();
     assertThat(ledger).containsExactly("recall", "refund");
+  }
+
+  @Test
+  void anUndoWhoseCallWasCancelledFailsSoThatNoBuildResumesIt() {
+    tasks.cancel(start(c -> c.apply("part", PART.with())));
+    probe.drain();
+    tasks.cancel(probe.tasks("task:recall").get(0).id());
+    probe.drain();
+
+    assertThat(probe.tasks("held:true")).isEmpty();
+    assertThat(probe.tasks("task:warren.undo state:failed")).hasSize(1);
   }
 
   @Test
@@ -188,10 +200,9 @@ class MoneyTest {
               throw new DoNotRetry("no");
             });
 
-    assertThatThrownBy(() -> tasks.retry(id)).hasMessageContaining("is FAILED");
+    assertThatThrownBy(() -> tasks.retry(id)).hasMessageContaining("is HELD");
     refundsFail = false;
-    tasks.retry(probe.tasks("task:warren.undo").get(0).id());
-    probe.drain();
+    probe.resumeHeld();
     tasks.retry(id);
     probe.drain();
 

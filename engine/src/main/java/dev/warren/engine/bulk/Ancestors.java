@@ -72,7 +72,8 @@ final class Ancestors {
    */
   boolean repeat(StoredTask task, Predicate<StoredTask> isRetriedNow) {
     for (StoredTask one = above(task); one != null; one = above(one)) {
-      if (one.isHeld()
+      // The retry of an undo's own call counts for it, and may be all that it lacks.
+      if ((one.isHeld() && !(isUndo(one) && one.equals(parentOf(task))))
           || !new Identity(database).retries(List.of(one.id())).isEmpty()
           || isRetriedNow.test(one)) {
         return true;

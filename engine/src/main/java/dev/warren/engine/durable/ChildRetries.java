@@ -52,11 +52,12 @@ record ChildRetries(StepTables tables, Instant now) {
 
   /**
    * Follows the retries of a task to one that has succeeded, or else to the last. Null if the store
-   * has none.
+   * has none. Locks them, so that no other retry is added meanwhile.
    */
   @Nullable StoredTask latest(@Nullable UUID task) {
     StoredTask latest = null;
     for (UUID next = task; next != null; ) {
+      tables.lock(List.of(next));
       StoredTask retry = find(tables.retriedAs(next));
       if (retry == null) {
         break;
@@ -79,7 +80,8 @@ record ChildRetries(StepTables tables, Instant now) {
       StepRecord open =
           new StepRecord(
               step.name(), step.number(), StepRecord.Kind.CHILD, null, null, retry.id(), now, null);
-      if (retry.state() == TaskState.SUCCEEDED && retry.result() != null) {
+      if (retry.state() == TaskState.SUCCEEDED
+          && (retry.result() != null || isUndo(find(parent)))) {
         return open.ended(retry.result(), null, now);
       }
       ParentStep place = new ParentStep(parent, step.name());
@@ -123,28 +125,38 @@ record ChildRetries(StepTables tables, Instant now) {
       child = find(child.options().origin().retryOf());
     }
     StoredTask parent = child == null ? null : StepEnds.parentOf(child, tables);
-    if (parent != null && parent.task().equals(PlanFormat.UNDO)) {
+    if (parent != null && isUndo(parent)) {
       UUID newest = Objects.requireNonNullElse(latest(parent.id()), parent).id();
       tables.lock(List.of(newest)).forEach(undo -> completeUndo(undo.task()));
     }
   }
 
   /**
-   * Retries a failed undo whose failed calls have all succeeded since. That retry runs nothing, and
-   * succeeds.
+   * Resumes or retries an undo whose failed calls have all succeeded since. It then runs nothing,
+   * and succeeds.
    */
   void completeUndo(StoredTask undo) {
-    if (undo.state() != TaskState.FAILED || tables.retriedAs(undo.id()) != null) {
+    if (!(undo.isHeld() || undo.state() == TaskState.FAILED)
+        || tables.retriedAs(undo.id()) != null) {
       return;
     }
     List<StepRecord> failed =
         tables.outline(undo.id()).stream().filter(step -> step.error() != null).toList();
-    if (!failed.isEmpty() && failed.stream().allMatch(this::isRepaired)) {
+    if (failed.isEmpty() || !failed.stream().allMatch(this::isRepaired)) {
+      return;
+    }
+    if (undo.isHeld()) {
+      tables.released(Repairs.resumed(undo, now));
+    } else {
       UUID id = StepRecord.childId(undo.scope(), PlanFormat.UNDO + "\nrepaired");
       tables
           .content(undo.id())
           .ifPresent(plan -> tables.add(Resubmission.row(id, undo, plan, now)));
     }
+  }
+
+  private static boolean isUndo(@Nullable StoredTask task) {
+    return task != null && task.task().equals(PlanFormat.UNDO);
   }
 
   private boolean isRepaired(StepRecord failed) {

@@ -151,12 +151,18 @@ public final class DurableTasks {
     committed(
             store.write(
                 now,
-                tables -> Optional.ofNullable(new PlanMachine(tables, calls, now).advance(plan))))
+                tables ->
+                    Optional.ofNullable(
+                        new PlanMachine(tables, calls, now).advance(plan, this::builds))))
         .ifPresent(
             end -> {
               if (!results.apply(List.of(end), now).locked().isEmpty()) {
                 throw new IllegalStateException("another transaction has locked task " + plan);
               }
             });
+  }
+
+  private List<String> builds(String queue) {
+    return WorkerBuild.consuming(WorkerBuild.online(workers), queue);
   }
 }

@@ -14,6 +14,7 @@ import dev.warren.engine.task.TaskUpdate;
 import dev.warren.wire.OptionRules;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.TaskStatus;
+import dev.warren.wire.step.EndNote;
 import dev.warren.wire.step.PlanFormat;
 import dev.warren.wire.step.StepRecord;
 import dev.warren.wire.step.StepRecord.Kind;
@@ -31,6 +32,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -101,8 +103,13 @@ public final class PlanMachine {
     this.now = now;
   }
 
-  /** Returns the reply that ends the task, which the caller applies; null if there is none yet. */
-  public @Nullable TaskUpdate advance(UUID id) {
+  /**
+   * Returns the reply that ends or holds the task, which the caller applies; null if there is none
+   * yet.
+   *
+   * @param builds the builds that consume a queue now
+   */
+  public @Nullable TaskUpdate advance(UUID id, Function<String, List<String>> builds) {
     StoredTask task =
         tables.lock(List.of(id)).stream().map(StepTables.Held::task).findFirst().orElse(null);
     if (task == null
@@ -121,9 +128,13 @@ public final class PlanMachine {
       }
       List<Stage> stages = stages(ExactJson.read(plan.args()));
       JsonNode group = ExactJson.read(plan.kwargs()).path(GroupEnd.GROUP);
-      return group.isMissingNode()
-          ? advance(described(task, stages), stages, () -> "null", null)
-          : afterGroup(task, stages, UUID.fromString(group.asString("")));
+      if (!group.isMissingNode()) {
+        return afterGroup(task, stages, UUID.fromString(group.asString("")));
+      }
+      TaskUpdate end = advance(described(task, stages), stages, () -> "null", null);
+      return end != null && end.error() != null && holdsFailures(task, plan)
+          ? hold(task, end.error(), builds.apply(task.queue()))
+          : end;
     } catch (IllegalArgumentException e) {
       return end(
           task,
@@ -131,6 +142,22 @@ public final class PlanMachine {
           null,
           new TaskError(INVALID, String.valueOf(e.getMessage()), null));
     }
+  }
+
+  /** An undo with a cancelled call fails, because no new build may start that call again. */
+  private boolean holdsFailures(StoredTask task, Content plan) {
+    return ExactJson.read(plan.kwargs()).has(UndoPlan.HOLDS_FAILURES)
+        && tables.outline(task.id()).stream()
+            .map(StepRecord::error)
+            .noneMatch(
+                error -> error != null && error.type().equals(TaskStateMachine.CANCELLED.type()));
+  }
+
+  private TaskUpdate hold(StoredTask undo, TaskError error, List<String> builds) {
+    TaskBuilder draft = new TaskBuilder(undo);
+    draft.steps = undo.steps().with(undo.steps().durable().alsoHeldBy(builds));
+    tables.noted(draft.done());
+    return end(undo, TaskStatus.FAILURE, EndNote.HELD.beside(null).toString(), error);
   }
 
   /** All workflows have one name, so lists show what they call. The next wait stores it. */
@@ -346,7 +373,9 @@ public final class PlanMachine {
 
   private void start(
       StoredTask task, Stage stage, Supplier<String> before, Map<String, StepRecord> known) {
-    if (known.keySet().containsAll(stage.names)) {
+    if (stage.names.stream()
+        .allMatch(
+            name -> known.containsKey(name) && !hasFailedBeforeAHold(task, known.get(name)))) {
       return;
     }
     JsonNode first = stage.takes ? ExactJson.read(before.get()) : null;
@@ -366,11 +395,24 @@ public final class PlanMachine {
               null,
               now,
               null);
-      if (known.putIfAbsent(step.name(), step) == null) {
+      StepRecord earlier = known.putIfAbsent(step.name(), step);
+      if (earlier == null) {
         calls.add(step);
+      } else if (hasFailedBeforeAHold(task, earlier)) {
+        tables.remove(task.id(), step.name());
+        known.put(step.name(), steps.start(task, step, earlier.child()));
       }
     }
     steps.start(task, calls).forEach(refused -> known.put(refused.name(), refused));
+  }
+
+  /**
+   * A resumed undo starts each failed call once more, under its name. Only the child's id is new.
+   */
+  private static boolean hasFailedBeforeAHold(StoredTask task, StepRecord step) {
+    return task.steps().durable().round() > 0
+        && step.error() != null
+        && !StepRecord.childId(task.scope(), step.name()).equals(step.child());
   }
 
   private String result(StoredTask task, Stage stage) {

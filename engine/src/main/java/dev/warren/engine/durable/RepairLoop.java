@@ -2,21 +2,16 @@ package dev.warren.engine.durable;
 
 import dev.warren.engine.db.Periodic;
 import dev.warren.engine.task.StoredTask;
-import dev.warren.engine.worker.KnownWorker;
 import dev.warren.engine.worker.WorkerRegistry;
-import dev.warren.wire.step.CodeVersion;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import tools.jackson.databind.JsonNode;
 
 /**
  * Resumes a held task once a worker could run it whose build has not held it yet. One thread in
@@ -40,18 +35,9 @@ public final class RepairLoop implements AutoCloseable {
   private final Periodic thread = new Periodic("warren-repairs");
 
   // Guarded by this. No task before this place waits for one of these builds.
-  private Set<Able> seen = Set.of();
+  private Set<WorkerBuild> seen = Set.of();
   private Instant since = Instant.EPOCH;
   private UUID after = FIRST;
-
-  /** What a worker can run. */
-  private record Able(String build, Set<String> queues, Set<String> tasks) {
-    boolean mayRepair(StoredTask task) {
-      return queues.contains(task.queue())
-          && tasks.contains(task.task())
-          && !task.steps().durable().heldBy().contains(build);
-    }
-  }
 
   public RepairLoop(Repairs repairs, WorkerRegistry workers, Clock clock) {
     this.repairs = repairs;
@@ -65,8 +51,8 @@ public final class RepairLoop implements AutoCloseable {
 
   /** Resumes the next tasks. Blocks for the database. */
   public synchronized void look() {
-    Set<Able> able = able();
-    if (!seen.containsAll(able)) {
+    Set<WorkerBuild> able = WorkerBuild.online(workers);
+    if (!seen.equals(able)) {
       since = Instant.EPOCH;
       after = FIRST;
     }
@@ -75,7 +61,7 @@ public final class RepairLoop implements AutoCloseable {
       return;
     }
     Instant now = clock.instant();
-    Predicate<StoredTask> mayGoOn = task -> able.stream().anyMatch(one -> one.mayRepair(task));
+    Predicate<StoredTask> mayGoOn = task -> WorkerBuild.mayRepair(able, task);
     List<Repairs.HeldTask> held = repairs.heldAfter(since, after, MOST_READ);
     List<Repairs.HeldTask> chosen =
         held.stream().filter(one -> mayGoOn.test(one.task())).limit(MOST).toList();
@@ -91,27 +77,6 @@ public final class RepairLoop implements AutoCloseable {
     boolean isSettled = last != null && last.since().isBefore(now.minus(COMMITTED));
     since = last != null && isSettled ? last.since() : now.minus(COMMITTED);
     after = last != null && isSettled ? last.task().id() : FIRST;
-  }
-
-  private Set<Able> able() {
-    Set<Able> able = new HashSet<>();
-    for (KnownWorker worker : workers.all()) {
-      JsonNode durable = worker.event().warren(CodeVersion.ANNOUNCED);
-      if (worker.status() == KnownWorker.Status.ONLINE
-          && durable.isObject()
-          && !worker.event().warren("draining").asBoolean(false)) {
-        able.add(
-            new Able(
-                durable.path("build").asString(""),
-                worker.event().queues().keySet(),
-                durable
-                    .path("tasks")
-                    .valueStream()
-                    .map(name -> name.asString(""))
-                    .collect(Collectors.toSet())));
-      }
-    }
-    return able;
   }
 
   @Override

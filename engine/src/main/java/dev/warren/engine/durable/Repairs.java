@@ -36,6 +36,8 @@ public final class Repairs {
           + PlanFormat.UNDO
           + "' and (state = 'SCHEDULED' or (state = 'FAILED' and retried_as is null))";
 
+  private static final String STATE = "case when " + TaskRows.HELD + " then 'HELD' else state end";
+
   private final Database database;
   private final StepStore store;
   private final ResultUpdates results;
@@ -59,13 +61,10 @@ public final class Repairs {
   /**
    * Tasks of one name that need an operator.
    *
-   * @param task {@link PlanFormat#UNDO} for an undo that has failed, or waits for too long
+   * @param state FAILED for an undo that has failed; SCHEDULED for one that waits for too long;
+   *     else HELD
    */
-  public record Needed(String task, boolean hasFailed, long count, Instant since) {
-    public boolean isUndo() {
-      return task.equals(PlanFormat.UNDO);
-    }
-  }
+  public record Needed(String task, String state, long count, Instant since) {}
 
   public Repairs(
       Database database, StepStore store, ResultUpdates results, Destinations destinations) {
@@ -86,19 +85,19 @@ public final class Repairs {
         now,
         tables -> {
           List<StoredTask> held = held(tables, tasks).stream().filter(which).toList();
-          for (StoredTask task : held) {
-            TaskBuilder draft = new TaskBuilder(task);
-            draft.state = TaskState.RETRYING; // its next run is another attempt
-            draft.dueAt = now;
-            draft.error = null;
-            draft.steps =
-                task.steps()
-                    .with(StepState.Run.NONE)
-                    .with(task.steps().durable().resumed(task.retries()));
-            tables.released(draft.done());
-          }
+          held.forEach(task -> tables.released(resumed(task, now)));
           return held.size();
         });
+  }
+
+  static StoredTask resumed(StoredTask task, Instant now) {
+    TaskBuilder draft = new TaskBuilder(task);
+    draft.state = TaskState.RETRYING; // its next run is another attempt
+    draft.dueAt = now;
+    draft.error = null;
+    draft.steps =
+        task.steps().with(StepState.Run.NONE).with(task.steps().durable().resumed(task.retries()));
+    return draft.done();
   }
 
   /** Fails those of the tasks that are held, each with its error, and returns how many that are. */
@@ -158,7 +157,10 @@ public final class Repairs {
     }
     if (!task.state().isFinished()) {
       return new Obstacle(
-          "unfinished", "only a task that has finished can be run again; it is " + task.state());
+          "unfinished",
+          "only a task that has finished can be run again; it is "
+              + task.state()
+              + (task.isHeld() ? " and held, so resume it" : ""));
     }
     if (task.task().equals(Schedules.TASK)) {
       return new Obstacle(
@@ -189,12 +191,12 @@ public final class Repairs {
           for (UUID next = StepRecord.childId(task.scope(), PlanFormat.UNDO); next != null; ) {
             Undo undo =
                 database
-                    .sql("select state, retried_as from task where id = ?")
+                    .sql("select " + STATE + " as shown, retried_as from task where id = ?")
                     .param(next)
                     .query(
                         (row, index) ->
                             new Undo(
-                                TaskRows.text(row, "state"),
+                                TaskRows.text(row, "shown"),
                                 row.getObject("retried_as", UUID.class)))
                     .optional()
                     .orElse(null);
@@ -245,20 +247,22 @@ public final class Repairs {
         () ->
             database
                 .sql(
-                    "select task, state, count(*) as tasks, min(repair_since) as since"
+                    "select task, "
+                        + STATE
+                        + " as shown, count(*) as tasks, min(repair_since) as since"
                         + NEEDS_REPAIR
                         + "("
                         + TaskRows.HELD
                         + " or ("
                         + OF_UNDO
-                        + ")) group by task, state order by since")
+                        + ")) group by task, shown order by since")
                 .param("before", SqlValues.time(Instant.EPOCH))
                 .param("now", SqlValues.time(now))
                 .query(
                     (row, index) ->
                         new Needed(
                             TaskRows.text(row, "task"),
-                            TaskRows.text(row, "state").equals("FAILED"),
+                            TaskRows.text(row, "shown"),
                             row.getLong("tasks"),
                             TaskRows.present(TaskRows.timestamp(row, "since"))))
                 .list());

@@ -72,7 +72,8 @@ public final class StepEnds {
   }
 
   private static boolean hasFailedToUndo(StoredTask task) {
-    return task.state() == TaskState.FAILED && task.task().equals(PlanFormat.UNDO);
+    return task.isHeldUndo()
+        || (task.state() == TaskState.FAILED && task.task().equals(PlanFormat.UNDO));
   }
 
   /** Acts on tasks that this transaction has changed and written, each once. */
@@ -107,6 +108,9 @@ public final class StepEnds {
       if (isSuccessfulRetry(task)) {
         new ChildRetries(tables, now).succeeded(task);
       } else if (hasFailedToUndo(task)) {
+        if (task.isHeld()) {
+          wakeUndos(parentOf(task, tables));
+        }
         new ChildRetries(tables, now).completeUndo(task);
       }
     }
@@ -171,9 +175,10 @@ public final class StepEnds {
         }
       }
     }
-    if (parent.state().isFinished()) {
-      afterItsEnd(parent, byStep.containsKey(PlanFormat.UNDO));
+    if (parent.state().isFinished() && byStep.containsKey(PlanFormat.UNDO)) {
+      tables.review(parent); // frees its key
     }
+    wakeUndos(parent);
     if (wait == null || ended == 0) {
       return;
     }
@@ -228,11 +233,8 @@ public final class StepEnds {
             now);
   }
 
-  /** A child of a finished task has ended. That may free its key, and let undo calls begin (I4). */
-  private void afterItsEnd(StoredTask task, boolean isUndone) {
-    if (isUndone) {
-      tables.review(task);
-    }
+  /** A child of a task no longer runs. That may let undo calls begin (I4). */
+  private void wakeUndos(@Nullable StoredTask task) {
     for (StoredTask above = task;
         above != null && above.state().isFinished();
         above = parentOf(above, tables)) {
@@ -276,8 +278,13 @@ public final class StepEnds {
             task.options().inherited(task.options().headers()),
             now,
             null);
+    String kwargs =
+        task.steps().durable().holdsFailures()
+            ? "{\"" + UndoPlan.HOLDS_FAILURES + "\":true}"
+            : "{}";
     tables.add(
-        childOf(task.id(), PlanFormat.UNDO, NewRow.due(undo, ExactJson.write(plan), "{}"), false));
+        childOf(
+            task.id(), PlanFormat.UNDO, NewRow.due(undo, ExactJson.write(plan), kwargs), false));
     tables.add(
         task.id(),
         new StepRecord(PlanFormat.UNDO, NUMBER_OF_UNDO, Kind.CHILD, null, null, id, now, null));

@@ -474,21 +474,25 @@ public final class StepMachine {
         .forEach(step -> known.put(step.name(), step));
     Set<String> recorded = Set.copyOf(known.keySet());
     List<StepRecord> refused = new ArrayList<>();
+    ChildRetries retries = new ChildRetries(tables, now);
     for (StepRecord call : children) {
-      StepRecord step = known.computeIfAbsent(call.name(), name -> start(parent, call));
+      StepRecord step =
+          known.computeIfAbsent(
+              call.name(), name -> start(parent, call, retries.previousTry(parent.id(), name)));
       if (step.error() != null && step.child() == null) {
         refused.add(step);
       }
     }
     known.keySet().removeIf(name -> recorded.contains(name) || ChildTry.of(name).number() > 1);
-    new ChildRetries(tables, now).linkToEarlier(parent, known);
+    retries.linkToEarlier(parent, known);
     return refused;
   }
 
-  private StepRecord start(StoredTask parent, StepRecord call) {
+  /** Starts a child, unless a retry of the one that has failed in its place can stand for it. */
+  StepRecord start(StoredTask parent, StepRecord call, @Nullable UUID failed) {
     UUID id = StepRecord.childId(parent.scope(), call.name());
     ChildRetries retries = new ChildRetries(tables, now);
-    UUID failed = retries.previousTry(parent.id(), call.name());
+
     StoredTask retry = retries.latest(failed);
     StepRecord step = retries.adopt(parent.id(), call, retry);
     if (step != null) {

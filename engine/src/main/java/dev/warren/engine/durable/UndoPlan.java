@@ -27,6 +27,9 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** What undoes a task, and when that may begin. Within one transaction; not thread-safe. */
 record UndoPlan(StepTables tables) {
+  /** The keyword argument with which an undo is held if a call fails, as its task would be. */
+  static final String HOLDS_FAILURES = "holdsFailures";
+
   /** An undo that has waited so long for what may still commit needs an operator. */
   static final Duration PATIENCE = Duration.ofMinutes(10);
 
@@ -121,8 +124,8 @@ record UndoPlan(StepTables tables) {
   }
 
   /**
-   * Lets an undo wait if descendants of its task still run, or undo themselves. Returns whether it
-   * waits.
+   * Lets an undo wait if descendants of its task still run, or undo themselves and are not held in
+   * that. Returns whether it waits.
    */
   boolean awaitOthers(StoredTask undo, Instant now) {
     StepState.ParentStep parent = undo.steps().parent();
@@ -150,7 +153,7 @@ record UndoPlan(StepTables tables) {
                 .filter(id -> id != null && !id.equals(except))
                 .toList())) {
       if (!child.state().isFinished()) {
-        running++;
+        running += child.isHeldUndo() ? 0 : 1;
       } else if (child.state() != TaskState.SUCCEEDED && child.steps().isDurable()) {
         running += running(child.id(), except);
       }

@@ -1,5 +1,6 @@
 package dev.warren.engine.problem;
 
+import dev.warren.wire.step.PlanFormat;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
@@ -84,7 +85,9 @@ final class ProblemMeters {
           tags(one.cause(), isNamed ? one.name() : null), (double) one.count(), Double::sum);
       if (one.cause() == Cause.TASKS_HELD) {
         byTask.put(Tags.of("task", String.valueOf(one.name())), (double) one.count());
-      } else if (one.cause().kind().equals("undo")) {
+      }
+      if (one.cause().kind().equals("undo")
+          || (one.cause() == Cause.TASKS_HELD && PlanFormat.UNDO.equals(one.name()))) {
         stuckUndos += one.count();
       }
     }

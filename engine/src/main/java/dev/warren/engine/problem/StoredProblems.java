@@ -121,13 +121,14 @@ record StoredProblems(
 
   private static FoundProblem repair(Repairs.Needed needed) {
     long tasks = needed.count();
-    if (!needed.isUndo()) {
+    if (needed.state().equals("HELD")) {
       String detail = counted(tasks, "of its tasks waits", "of its tasks wait") + " for a repair";
       return new FoundProblem(Cause.TASKS_HELD, needed.task(), tasks, detail, needed.since());
     }
-    Cause cause = needed.hasFailed() ? Cause.UNDO_FAILED : Cause.UNDO_LATE;
+    boolean hasFailed = needed.state().equals("FAILED");
+    Cause cause = hasFailed ? Cause.UNDO_FAILED : Cause.UNDO_LATE;
     String what =
-        needed.hasFailed()
+        hasFailed
             ? counted(tasks, "undo has failed", "undos have failed")
             : counted(tasks, "undo waits", "undos wait")
                 + " for a child or a transaction that does not end";

@@ -12,7 +12,7 @@ import tools.jackson.databind.json.JsonMapper;
  * are only ever added to.
  *
  * @param code of the last run; null if its worker did not say
- * @param round how often the task has continued as another call
+ * @param round how often the task has continued as another call; of an undo, how often it was held
  * @param retriesBefore how many of its retries came before the last new step
  * @param heldBy the builds that have held it since then
  * @param skipsUndo whether an operator has failed it without its undo
@@ -72,16 +72,23 @@ public record DurableState(
 
   /** The build of the last run has held the task. */
   public DurableState held() {
-    return code == null
-        ? this
-        : new DurableState(
-            code,
-            round,
-            retriesBefore,
-            latest(heldBy, List.of(code.build()), MOST_BUILDS),
-            warnings,
-            skipsUndo,
-            story);
+    return code == null ? this : alsoHeldBy(List.of(code.build()));
+  }
+
+  public DurableState alsoHeldBy(List<String> builds) {
+    return new DurableState(
+        code,
+        round,
+        retriesBefore,
+        latest(heldBy, builds, MOST_BUILDS),
+        warnings,
+        skipsUndo,
+        story);
+  }
+
+  /** An undo is held. The calls that its resume starts again get new ids. */
+  DurableState nextRound() {
+    return new DurableState(code, round + 1, retriesBefore, heldBy, warnings, skipsUndo, story);
   }
 
   public DurableState warned(List<String> more) {

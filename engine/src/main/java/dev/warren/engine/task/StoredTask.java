@@ -5,6 +5,7 @@ import dev.warren.schedule.Hash;
 import dev.warren.wire.IntakeFormat;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.step.Life;
+import dev.warren.wire.step.PlanFormat;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.UUID;
@@ -104,6 +105,11 @@ public record StoredTask(
   /** Whether it waits for a repair. */
   public boolean isHeld() {
     return StepState.Wait.REPAIR.equals(waitsFor());
+  }
+
+  /** Whether it is an undo whose failed calls wait for a repair. */
+  public boolean isHeldUndo() {
+    return isHeld() && task.equals(PlanFormat.UNDO);
   }
 
   /** Whether the engine has refused this call. A task that ran may fail with the same type. */

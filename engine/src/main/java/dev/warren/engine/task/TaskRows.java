@@ -46,9 +46,11 @@ public final class TaskRows {
 
   public static final String UNFINISHED = "('SCHEDULED', 'QUEUED', 'STARTED', 'RETRYING')";
 
-  /** See {@link StoredTask#isHeld}. */
+  /** See {@link StoredTask#isHeld}. An undo without an error only waits for too long. */
   public static final String HELD =
-      "(repair_since is not null and state = 'SCHEDULED' and task <> '" + PlanFormat.UNDO + "')";
+      "(repair_since is not null and state = 'SCHEDULED' and (task <> '"
+          + PlanFormat.UNDO
+          + "' or error_type is not null))";
 
   /** See {@link TurnRequests}. */
   public static final String PARKED = "(publish_at is null and heard_at is null)";

@@ -183,7 +183,10 @@ public final class TaskStateMachine {
   }
 
   private static boolean isHeld(StoredTask task, TaskUpdate update) {
-    if (!task.steps().isDurable() || PlanFormat.is(task.task())) {
+    if (PlanFormat.is(task.task())) {
+      return EndNote.read(update.result()) == EndNote.HELD;
+    }
+    if (!task.steps().isDurable()) {
       return false;
     }
     EndNote note = EndNote.read(update.result());
@@ -201,7 +204,8 @@ public final class TaskStateMachine {
 
   /** The last run is not to blame if no worker knows the task's name. */
   private static StoredTask held(StoredTask task, TaskUpdate update) {
-    DurableState durable = task.steps().durable();
+    DurableState before = task.steps().durable();
+    DurableState durable = task.task().equals(PlanFormat.UNDO) ? before.nextRound() : before;
     TaskBuilder draft = heard(task, update, attempt(task, update));
     draft.state = TaskState.SCHEDULED;
     draft.error = whole(update.error());

@@ -156,7 +156,7 @@ class OptionsOnEveryWayTest {
                         tables,
                         (id, entry, now) -> NewRow.due(stored(entry, id), "[]", "{}"),
                         clock.instant())
-                    .advance(parent.id()));
+                    .advance(parent.id(), queue -> List.of()));
     if (end != null) {
       throw new IllegalArgumentException(end.error().message());
     }

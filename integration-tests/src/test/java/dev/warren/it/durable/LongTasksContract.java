@@ -645,7 +645,8 @@ abstract class LongTasksContract extends DurableContract {
   // --- undo --------------------------------------------------------------------------------------
 
   @Test
-  void anUndoRunsInsideItsOrderedKeyAndAFailedOneIsAProblemUntilItRunsAgain() throws Exception {
+  void anUndoRunsInsideItsOrderedKeyAndAFailedOneIsHeldUntilAnotherBuildIsDeployed()
+      throws Exception {
     TaskCall<Object> first =
         plain(c -> journal.contains("mended") ? note("first") : Integer.parseInt("x"));
     TaskCall<Object> second = plain(c -> note("second")).countdown(Duration.ofMillis(300));
@@ -659,18 +660,27 @@ abstract class LongTasksContract extends DurableContract {
                     })
                 .key("undone")
                 .inOrder());
-    result(tasks.enqueue(plain(c -> note("next")).key("undone").inOrder()));
-    assertThat(journal).containsExactly("second", "next");
-    assertThat(steps(id)).containsExactly("first FAILED", "second SUCCEEDED", "warren.undo FAILED");
+    TaskId<Object> next = tasks.enqueue(plain(c -> note("next")).key("undone").inOrder());
+    awaitStep(id, "warren.undo WAITING");
+    assertThat(heldFor(TaskId.of(get(id, "/steps").at("/steps/2/child/id").asString())))
+        .contains("For input string");
+    assertThat(steps(id))
+        .containsExactly("first FAILED", "second SUCCEEDED", "warren.undo WAITING");
     Deadline.await(
         "the problem",
         Deadline.TASK,
-        () -> producer.rest().get("/api/v1/overview").body().contains("undo-failed"));
+        () -> producer.rest().get("/api/v1/overview").body().contains("tasks-held"));
+    assertThat(
+            search(
+                "task:d.plain state:failed parent:"
+                    + get(id, "/steps").at("/steps/2/child/id").asString()))
+        .hasSize(1);
 
     note("mended");
-    result(tasks.retry(TaskId.of(get(id, "/steps").at("/steps/2/child/id").asString())));
+    deploy("with-undo");
 
-    assertThat(journal).containsExactly("second", "next", "mended", "first");
+    result(next);
+    assertThat(journal).containsExactly("second", "mended", "first", "next");
   }
 
   @Test

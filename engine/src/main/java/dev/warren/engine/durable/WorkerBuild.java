@@ -1,0 +1,63 @@
+package dev.warren.engine.durable;
+
+import dev.warren.engine.task.StoredTask;
+import dev.warren.engine.worker.KnownWorker;
+import dev.warren.engine.worker.WorkerRegistry;
+import dev.warren.wire.step.CodeVersion;
+import dev.warren.wire.step.PlanFormat;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
+
+/** The build of a worker, with its queues and its durable tasks. */
+record WorkerBuild(String build, Set<String> queues, Set<String> tasks) {
+  /** Returns the builds of the workers that take tasks now. */
+  static Set<WorkerBuild> online(WorkerRegistry workers) {
+    Set<WorkerBuild> online = new HashSet<>();
+    for (KnownWorker worker : workers.all()) {
+      JsonNode durable = worker.event().warren(CodeVersion.ANNOUNCED);
+      if (worker.status() == KnownWorker.Status.ONLINE
+          && durable.isObject()
+          && !worker.event().warren("draining").asBoolean(false)) {
+        online.add(
+            new WorkerBuild(
+                durable.path("build").asString(""),
+                worker.event().queues().keySet(),
+                durable
+                    .path("tasks")
+                    .valueStream()
+                    .map(name -> name.asString(""))
+                    .collect(Collectors.toSet())));
+      }
+    }
+    return online;
+  }
+
+  /** Returns the names of the builds that consume a queue. */
+  static List<String> consuming(Set<WorkerBuild> builds, String queue) {
+    return builds.stream()
+        .filter(one -> one.queues.contains(queue))
+        .map(WorkerBuild::build)
+        .toList();
+  }
+
+  /**
+   * Whether a new build could run a held task. The calls of an undo do not say which build has
+   * failed them, so an undo waits until all earlier builds have left its queue.
+   */
+  static boolean mayRepair(Set<WorkerBuild> builds, StoredTask task) {
+    List<String> heldBy = task.steps().durable().heldBy();
+    if (task.task().equals(PlanFormat.UNDO)) {
+      List<String> now = consuming(builds, task.queue());
+      return !now.isEmpty() && now.stream().noneMatch(heldBy::contains);
+    }
+    return builds.stream()
+        .anyMatch(
+            one ->
+                one.queues.contains(task.queue())
+                    && one.tasks.contains(task.task())
+                    && !heldBy.contains(one.build));
+  }
+}
