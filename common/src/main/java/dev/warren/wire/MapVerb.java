@@ -33,5 +33,10 @@ public enum MapVerb {
    */
   RESULTS,
   /** Cancels the map: whether it was {@code unfinished}. */
-  CANCEL
+  CANCEL;
+
+  /** Returns the idempotency key of the map that runs the failed items of another again. */
+  public static String keyOfRetry(String map) {
+    return "\n" + map; // no task has an empty name
+  }
 }

@@ -121,7 +121,7 @@ record ClientMaps(ClientContext warren, EngineLine line, EntryWriter entries) {
 
   private String retryFailed(String source) {
     UUID id = TaskIds.at(System.currentTimeMillis(), 7);
-    String key = "\n" + source; // no task has an empty name
+    String key = MapVerb.keyOfRetry(source);
     String earlier = mapOfKey(id, key);
     if (earlier != null) {
       return earlier;

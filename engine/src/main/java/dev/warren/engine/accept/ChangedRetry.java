@@ -39,7 +39,7 @@ public record ChangedRetry(
       Content content =
           store
               .content(earlier.id())
-              .map(stored -> secrets.mark(earlier, stored))
+              .map(stored -> secrets.mark(earlier, stored).ofCall(earlier))
               .orElseThrow(() -> Resubmission.argumentsRemoved(earlier.id()));
       call.set("args", wire.mapper().readTree(content.args()));
       call.set("kwargs", wire.mapper().readTree(content.kwargs()));
@@ -131,7 +131,7 @@ public record ChangedRetry(
     JsonNode before =
         SecretCalls.call(
             earlier.task(),
-            wire.mapper().readTree(content.args()),
+            wire.mapper().readTree(content.ofCall(earlier).args()),
             wire.mapper().readTree(content.kwargs()));
     String now =
         key.equals(declaredKey(before)) ? declaredKey(edited.deepCopy().without("options")) : "";

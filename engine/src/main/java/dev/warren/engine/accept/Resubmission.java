@@ -20,7 +20,7 @@ public final class Resubmission {
     return NewRow.due(
         StoredTask.submitted(
             id, earlier.task(), earlier.queue(), options(earlier), DatabaseTime.micros(now), null),
-        content.args(),
+        content.ofCall(earlier).args(),
         content.kwargs());
   }
 

@@ -118,11 +118,17 @@ record ChildRetries(StepTables tables, Instant now) {
         && tables.content(one).equals(tables.content(other));
   }
 
-  /** Acts on a retry that has succeeded: it may have been the last call that an undo lacked. */
+  /**
+   * Acts on a retry that has succeeded: it gives a map's item its result, or may be the last call
+   * that an undo lacked.
+   */
   void succeeded(StoredTask retry) {
     StoredTask child = retry;
-    while (child != null && child.steps().parent() == null) {
+    while (child != null && child.steps().parent() == null && child.part() == null) {
       child = find(child.options().origin().retryOf());
+    }
+    if (child != null && child.isFailedStrictItem()) {
+      tables.repairItem(child.id(), Objects.requireNonNullElse(retry.result(), "null"));
     }
     StoredTask parent = child == null ? null : StepEnds.parentOf(child, tables);
     if (parent != null && isUndo(parent)) {

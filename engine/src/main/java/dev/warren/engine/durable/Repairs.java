@@ -6,12 +6,15 @@ import dev.warren.engine.db.Database;
 import dev.warren.engine.db.DatabaseTime;
 import dev.warren.engine.db.SqlValues;
 import dev.warren.engine.result.ResultUpdates;
+import dev.warren.engine.task.GroupPart;
+import dev.warren.engine.task.Idempotency;
 import dev.warren.engine.task.StepState;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskBuilder;
 import dev.warren.engine.task.TaskRows;
 import dev.warren.engine.task.TaskState;
 import dev.warren.engine.task.TaskUpdate;
+import dev.warren.wire.MapVerb;
 import dev.warren.wire.TaskStatus;
 import dev.warren.wire.step.EndNote;
 import dev.warren.wire.step.PlanFormat;
@@ -151,9 +154,16 @@ public final class Repairs {
    * @param isFromStep whether an operator has chosen the steps to keep
    */
   public @Nullable Obstacle againstRetry(StoredTask task, boolean isFromStep) {
-    if (task.part() != null) {
+    GroupPart part = task.part();
+    if (part != null && !task.isFailedStrictItem()) {
       return new Obstacle(
           Obstacle.PART, "a part of a group cannot run again by itself; post its items");
+    }
+    if (part != null
+        && store.inserts().knows(Idempotency.ofMap(MapVerb.keyOfRetry(part.group().toString())))) {
+      return new Obstacle(
+          Obstacle.PART,
+          "retryFailed has stored this item again; skip this task to let its key go on");
     }
     if (!task.state().isFinished()) {
       return new Obstacle(

@@ -14,6 +14,7 @@ import dev.warren.engine.task.Content;
 import dev.warren.engine.task.DurableState;
 import dev.warren.engine.task.GroupRows;
 import dev.warren.engine.task.Identity;
+import dev.warren.engine.task.ItemOutcomes;
 import dev.warren.engine.task.NewRow;
 import dev.warren.engine.task.Relatives;
 import dev.warren.engine.task.StepState;
@@ -502,6 +503,19 @@ final class StepRows implements StepTables {
   public @Nullable UUID retriedAs(UUID task) {
     flush();
     return new Identity(database).retries(List.of(task)).get(task);
+  }
+
+  @Override
+  public void repairItem(UUID part, String value) {
+    String outcomes = ItemOutcomes.withValues(null, List.of(value));
+    database
+        .sql(
+            "update task set state = 'SUCCEEDED', done = 1, failed = 0, result = :result, result_bytes = :bytes, error_type = null,"
+                + " error_message = null, error_trace = null, error_fingerprint = null where id = :id and state = 'FAILED'")
+        .param("result", outcomes)
+        .param("bytes", TaskRows.bytes(outcomes))
+        .param("id", part)
+        .update();
   }
 
   @Override

@@ -108,6 +108,9 @@ public interface StepTables {
   /** The task that has run the call of this one again, or null. */
   @Nullable UUID retriedAs(UUID task);
 
+  /** Lets a failed part of one item succeed with a value, which is JSON text. */
+  void repairItem(UUID part, String value);
+
   /** Makes a locked task the child of a step. */
   void setParent(UUID task, StepState.ParentStep parent);
 

@@ -75,7 +75,7 @@ public record GroupItems(QueryStore store) {
   }
 
   /**
-   * The next items of a finished group that have no result.
+   * The next items of a finished group that have no result, and no retry of their own.
    *
    * @param from the first index of a part
    * @throws IllegalArgumentException if the store has removed such an item
@@ -90,7 +90,7 @@ public record GroupItems(QueryStore store) {
         if (size > PAGE) {
           return new Page<>(page, next, false);
         }
-        size += part.state() == TaskState.SUCCEEDED ? 0 : addFailed(part, page);
+        size += part.state() == TaskState.SUCCEEDED || hasRetry(part) ? 0 : addFailed(part, page);
         next += Objects.requireNonNull(part.part()).items();
       }
       if (parts.size() < PARTS_AT_ONCE) {
@@ -98,6 +98,10 @@ public record GroupItems(QueryStore store) {
       }
     }
     return new Page<>(page, next, false);
+  }
+
+  private boolean hasRetry(StoredTask part) {
+    return part.isFailedStrictItem() && store.isRetried(part.id());
   }
 
   /** Returns the characters of the part's arguments. */

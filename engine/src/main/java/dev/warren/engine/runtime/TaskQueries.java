@@ -57,6 +57,11 @@ public final class TaskQueries implements QueryStore {
   }
 
   @Override
+  public boolean isRetried(UUID id) {
+    return database.read(() -> !new Identity(database).retries(List.of(id)).isEmpty());
+  }
+
+  @Override
   public FoundTasks list(TaskQuery query) {
     return database.read(() -> listing.list(query));
   }

@@ -63,4 +63,9 @@ public interface QueryStore {
   default Map<UUID, UUID> aliases(Collection<UUID> ids) {
     return Map.of();
   }
+
+  /** Whether another task has run the call of this one again. */
+  default boolean isRetried(UUID id) {
+    return false;
+  }
 }

@@ -17,6 +17,16 @@ public record Content(String args, String kwargs) {
     return both;
   }
 
+  /**
+   * Returns the arguments of a task's call. A part of one item has stored the list of its items.
+   */
+  public Content ofCall(StoredTask task) {
+    GroupPart part = task.part();
+    return part == null || !part.star()
+        ? this
+        : new Content(ExactJson.write(ExactJson.read(args).path(0)), kwargs);
+  }
+
   private static void dropOptions(String task, JsonNode stages) {
     if (!PlanFormat.is(task)) {
       return;

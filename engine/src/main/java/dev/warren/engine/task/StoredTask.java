@@ -107,6 +107,17 @@ public record StoredTask(
     return StepState.Wait.REPAIR.equals(waitsFor());
   }
 
+  /**
+   * Whether it is a map's item that has failed in a strict order. No other part has a retry of its
+   * own.
+   */
+  public boolean isFailedStrictItem() {
+    return part != null
+        && part.items() == 1
+        && state == TaskState.FAILED
+        && options.flow().order() == Flow.Order.STRICT;
+  }
+
   /** Whether it is an undo whose failed calls wait for a repair. */
   public boolean isHeldUndo() {
     return isHeld() && task.equals(PlanFormat.UNDO);

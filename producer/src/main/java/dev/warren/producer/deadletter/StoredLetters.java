@@ -76,7 +76,7 @@ record StoredLetters(
         skipped);
   }
 
-  /** The messages of direct tasks need no database. A part of a group has no retry. */
+  /** The messages of direct tasks need no database. Most parts of a group have no retry. */
   private @Nullable StoredTask finishedTask(WireMessage letter) {
     UUID id = TaskIds.parse(String.valueOf(WireFormat.taskId(letter)));
     if (id == null || !String.valueOf(letter.replyTo()).startsWith(WireFormat.STORE_REPLIES)) {
@@ -84,7 +84,11 @@ record StoredLetters(
     }
     return store
         .find(id)
-        .filter(task -> task.state().isFinished() && task.part() == null)
+        .filter(
+            task ->
+                task.state() == TaskState.SUCCEEDED
+                    || task.isFailedStrictItem()
+                    || (task.state().isFinished() && task.part() == null))
         .filter(task -> task.hasLife(Life.of(letter.headers())))
         .orElse(null);
   }

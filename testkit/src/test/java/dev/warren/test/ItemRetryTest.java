@@ -1,0 +1,78 @@
+package dev.warren.test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.warren.StoredMap;
+import dev.warren.StoredTasks;
+import dev.warren.TaskId;
+import dev.warren.TaskQuery;
+import dev.warren.TaskRef;
+import dev.warren.worker.Task;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+
+/** An operator retries the item at which a strictly ordered map has stopped. */
+class ItemRetryTest {
+  private static final TaskRef<String> BOOK = TaskRef.of("book", String.class);
+
+  private final List<String> ledger = new CopyOnWriteArrayList<>();
+  private volatile boolean isBroken = true;
+  @AutoClose private final WarrenProbe probe = WarrenProbe.of(new Books());
+  private final StoredTasks tasks = probe.warren().stored();
+
+  final class Books {
+    @Task("book")
+    public String book(String account, int entry) {
+      if (isBroken && entry == 2) {
+        throw new IllegalStateException("the books are closed");
+      }
+      ledger.add(account + entry);
+      return account + entry;
+    }
+  }
+
+  private StoredMap<String> stoppedAtTwo(Integer... entries) {
+    StoredMap<String> map = tasks.map(BOOK.with("a").key("a").strictlyInOrder(), List.of(entries));
+    probe.drain();
+    return map;
+  }
+
+  private TaskId<?> failed() {
+    return probe.tasks("state:failed -is:retried").get(0).id();
+  }
+
+  @Test
+  void theRetryRunsInTheItemsPlaceAndGivesTheMapItsResult() {
+    StoredMap<String> map = stoppedAtTwo(1, 2, 3);
+    tasks.retry(failed());
+    probe.drain();
+    assertThat(ledger).containsExactly("a1");
+
+    isBroken = false;
+    assertThat(tasks.retryAll(TaskQuery.all().failed()).changed()).isEqualTo(1);
+    probe.drain();
+
+    assertThat(ledger).containsExactly("a1", "a2", "a3");
+    assertThat(map.status()).isEqualTo(new StoredMap.Status(3, 3, 0, true));
+    assertThat(map.results().stream()).containsExactly("a1", "a2", "a3");
+  }
+
+  @Test
+  void theRetryOfTheMapLeavesOutAnItemWhoseOwnRetryWaits() {
+    StoredMap<String> map = stoppedAtTwo(1, 2);
+    isBroken = false;
+    tasks.retry(failed());
+    assertThat(map.retryFailed().status().items()).isZero();
+    probe.drain();
+    assertThat(ledger).containsExactly("a1", "a2");
+  }
+
+  @Test
+  void anItemThatTheRetryOfItsMapHasTakenIsNotRetried() {
+    stoppedAtTwo(1, 2).retryFailed();
+    assertThatThrownBy(() -> tasks.retry(failed())).hasMessageContaining("skip this task");
+  }
+}
