@@ -76,10 +76,7 @@ public final class DurableTasks {
       return committed(
           store.write(
               now,
-              tables ->
-                  new StepMachine(tables, calls, now)
-                      .trusting(this::isOlderWorker)
-                      .answer(requests)));
+              tables -> new RunClaims(tables, calls, this::isOlderWorker, now).answer(requests)));
     } catch (StoreUnavailableException | BrokerUnavailableException e) {
       throw e;
     } catch (RuntimeException e) {

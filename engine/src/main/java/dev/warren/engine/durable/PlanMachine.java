@@ -72,6 +72,7 @@ public final class PlanMachine {
 
   private final StepTables tables;
   private final StepMachine steps;
+  private final ChildCalls children;
   private final Instant now;
 
   /** A stage with the names of its steps, the first of which has a number. */
@@ -100,6 +101,7 @@ public final class PlanMachine {
   public PlanMachine(StepTables tables, StepMachine.CallRules calls, Instant now) {
     this.tables = tables;
     this.steps = new StepMachine(tables, calls, now);
+    this.children = new ChildCalls(tables, calls, now);
     this.now = now;
   }
 
@@ -362,7 +364,7 @@ public final class PlanMachine {
   private void check(StoredTask task, Stage stage) {
     for (int i = 0; i < stage.calls.size(); i++) {
       try {
-        steps.read(task, task.id(), ExactJson.write(stage.calls.get(i)));
+        children.read(task, task.id(), ExactJson.write(stage.calls.get(i)));
       } catch (IllegalArgumentException e) {
         throw new IllegalArgumentException(
             "the call of step '%s' is refused: %s".formatted(stage.names.get(i), e.getMessage()),
@@ -400,10 +402,10 @@ public final class PlanMachine {
         calls.add(step);
       } else if (hasFailedBeforeAHold(task, earlier)) {
         tables.remove(task.id(), step.name());
-        known.put(step.name(), steps.start(task, step, earlier.child()));
+        known.put(step.name(), children.start(task, step, earlier.child()));
       }
     }
-    steps.start(task, calls).forEach(refused -> known.put(refused.name(), refused));
+    children.start(task, calls).forEach(refused -> known.put(refused.name(), refused));
   }
 
   /**

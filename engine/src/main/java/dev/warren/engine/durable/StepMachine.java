@@ -10,31 +10,21 @@ import dev.warren.engine.task.NewRow;
 import dev.warren.engine.task.StepState;
 import dev.warren.engine.task.StepState.Run;
 import dev.warren.engine.task.StepState.Wait;
-import dev.warren.engine.task.StoreIds;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskBuilder;
-import dev.warren.engine.task.TaskOptions;
 import dev.warren.engine.task.TaskState;
-import dev.warren.engine.task.TaskStateMachine;
 import dev.warren.schedule.Hash;
 import dev.warren.wire.IntakeFormat;
 import dev.warren.wire.TaskError;
-import dev.warren.wire.TraceHeaders;
-import dev.warren.wire.celery.CustomHeaders;
-import dev.warren.wire.step.ChildTry;
 import dev.warren.wire.step.FailedTries;
-import dev.warren.wire.step.Life;
-import dev.warren.wire.step.PlanFormat;
 import dev.warren.wire.step.StepAnswer;
 import dev.warren.wire.step.StepAnswer.Verdict;
 import dev.warren.wire.step.StepRecord;
 import dev.warren.wire.step.StepRecord.Kind;
 import dev.warren.wire.step.StepRequest;
 import dev.warren.wire.step.StepRequest.Condition;
-import dev.warren.wire.step.StepRequest.RunClaim;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -42,22 +32,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.UUID;
-import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Applies the requests of runs, and signals, within one transaction. Not thread-safe.
+ * Records steps, waits and signals within one transaction. Not thread-safe.
  *
  * <ol>
- *   <li><b>I1</b> A claim is granted if it names the task's life, its dispatch is current and its
- *       turn the highest so far, or if its run is the owner already.
- *   <li><b>I2</b> Only the owner adds steps. The first step of a name stays, unless it has failed.
+ *   <li><b>I1</b> Only the owner adds steps: {@link RunClaims} lets no other run through.
+ *   <li><b>I2</b> The first step of a name stays, unless it has failed.
  *   <li><b>I3</b> A suspension raises the dispatch, so that no earlier message can claim. The same
  *       transaction looks for signals and children that are there already.
  *   <li><b>I4</b> Signal or time-out is decided once, under the task's lock, and stored as a step.
@@ -68,10 +54,6 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class StepMachine {
   private static final long MOST_SIGNAL_BYTES = 16L * 1024 * 1024;
-  private static final int LARGEST_IN_AN_ANSWER = 128 * 1024;
-
-  /** In characters, each of which takes at most three bytes of an answer. */
-  private static final int SLICE = 128 * 1024;
 
   /** Applies the rules of all doors to the call of a child. */
   public interface CallRules {
@@ -103,108 +85,33 @@ public final class StepMachine {
   private final StepTables tables;
   private final CallRules calls;
   private final Instant now;
-  private Predicate<String> isOlderWorker = name -> true;
-  private final Map<UUID, Held> held = new HashMap<>();
+  private final ChildCalls childCalls;
+  private final UnaryOperator<StoredTask> keep;
 
   public StepMachine(StepTables tables, CallRules calls, Instant now) {
+    this(tables, calls, now, task -> task);
+  }
+
+  /** {@code keep} gets each changed task, for the later requests of the transaction. */
+  StepMachine(StepTables tables, CallRules calls, Instant now, UnaryOperator<StoredTask> keep) {
     this.tables = tables;
     this.calls = calls;
     this.now = now;
+    this.childCalls = new ChildCalls(tables, calls, now);
+    this.keep = keep;
   }
 
-  /** Sets which workers may claim without a life, because their release knows none. */
-  public StepMachine trusting(Predicate<String> olderWorkers) {
-    isOlderWorker = olderWorkers;
-    return this;
-  }
-
-  /** Returns the answers in the order of the requests. */
-  public List<StepAnswer> answer(List<StepRequest> requests) {
-    tables
-        .lock(requests.stream().map(request -> StoreIds.inStore(request.task())).toList())
-        .forEach(row -> held.put(row.task().id(), row));
-    return requests.stream().map(this::answer).toList();
-  }
-
-  private StepAnswer answer(StepRequest request) {
-    Held row = held.get(StoreIds.inStore(request.task()));
-    if (row == null) {
-      return request.claim() != null
-              && !Objects.equals(request.claim().life(), Life.NONE)
-              && request.claim().life() != null
-          ? StepAnswer.of(Verdict.RELEASED) // its message names this store, which has deleted it
-          : StepAnswer.of(
-              Verdict.UNFIT,
-              "the store behind this worker's warren.intake does not have the task; set warren.intake as in the task's engine");
+  /** Answers a request to record a step, to wait or to continue. */
+  StepAnswer answer(Held row, StepRequest request) {
+    if (row.isCancelled() && request.verb() != StepRequest.Verb.RECORD) {
+      return StepAnswer.of(Verdict.CANCELLED);
     }
-    StoredTask task = row.task();
-    boolean isOwner = request.run().equals(task.steps().run().owner());
-    if (task.state().isFinished()
-        || !StoreIds.inMessage(task.id(), task.generation()).equals(request.task())
-        || (!isOwner && request.verb() != StepRequest.Verb.CLAIM)) {
-      return StepAnswer.of(Verdict.RELEASED);
-    }
+    StoredTask task = remarked(row.task(), request);
     return switch (request.verb()) {
-      case CLAIM -> claim(row, request.run(), Objects.requireNonNull(request.claim()));
-      case PAGE, COMMIT -> {
-        yield paged(task, verdict(row), null, page(task, request.names().get(0)));
-      }
-      case WRITE ->
-          new StepAnswer(
-              verdict(row),
-              null,
-              List.of(),
-              false,
-              null,
-              null,
-              tables.write(task.id(), request.run(), Objects.requireNonNull(request.writing())));
-      case SLICE -> slice(verdict(row), value(tables, task, request), request);
-      case RECORD -> record(remarked(task, request), row.isCancelled(), request);
-      case SUSPEND, RACE, DECLINE ->
-          row.isCancelled()
-              ? StepAnswer.of(Verdict.CANCELLED)
-              : suspend(remarked(task, request), request);
-      case CONTINUE ->
-          row.isCancelled()
-              ? StepAnswer.of(Verdict.CANCELLED)
-              : continueAs(remarked(task, request), request);
+      case RECORD -> record(task, row.isCancelled(), request);
+      case CONTINUE -> continueAs(task, request);
+      default -> suspend(task, request);
     };
-  }
-
-  static StepAnswer paged(
-      StoredTask task,
-      Verdict verdict,
-      StepAnswer.@Nullable Grant grant,
-      StepTables.StepPage page) {
-    return new StepAnswer(
-        verdict, grant, light(task, page.steps()), page.hasMore(), null, page.loose(), null);
-  }
-
-  /** Leaves large values out, unless the worker is too old to ask for slices. */
-  private static List<StepRecord> light(StoredTask task, List<StepRecord> steps) {
-    return task.steps().durable().code() == null
-        ? steps
-        : steps.stream()
-            .map(
-                step ->
-                    StepRecord.bytes(step.value()) > LARGEST_IN_AN_ANSWER ? step.with("") : step)
-            .toList();
-  }
-
-  static String value(StepTables tables, StoredTask task, StepRequest slice) {
-    return tables.steps(task.id(), slice.names().subList(0, 1)).stream()
-        .map(step -> String.valueOf(step.value()))
-        .findFirst()
-        .orElse("");
-  }
-
-  static StepAnswer slice(Verdict verdict, String value, StepRequest request) {
-    int from = Math.min(value.length(), Integer.parseInt(request.names().get(1)));
-    int to = Math.min(value.length(), from + SLICE);
-    if (to < value.length() && Character.isLowSurrogate(value.charAt(to))) {
-      to--;
-    }
-    return new StepAnswer(verdict, null, List.of(), to < value.length(), value.substring(from, to));
   }
 
   private StoredTask remarked(StoredTask before, StepRequest request) {
@@ -218,7 +125,7 @@ public final class StepMachine {
     }
     TaskBuilder draft = new TaskBuilder(task);
     draft.progress = remarks.progress();
-    tables.noted(keep(draft.done()));
+    tables.noted(keep.apply(draft.done()));
     return warned(draft.done(), remarks.warnings());
   }
 
@@ -249,7 +156,7 @@ public final class StepMachine {
     }
     TaskBuilder draft = new TaskBuilder(task);
     draft.steps = steps;
-    tables.noted(keep(draft.done()));
+    tables.noted(keep.apply(draft.done()));
     return draft.done();
   }
 
@@ -257,133 +164,6 @@ public final class StepMachine {
     if (request.remarks() != null) {
       tables.loosen(task.id(), request.remarks().loose());
     }
-  }
-
-  private static Verdict verdict(Held row) {
-    return row.isCancelled() ? Verdict.CANCELLED : Verdict.GO_ON;
-  }
-
-  private StoredTask keep(StoredTask task) {
-    held.computeIfPresent(task.id(), (id, row) -> new Held(task, row.isCancelled()));
-    return task;
-  }
-
-  // --- claims ------------------------------------------------------------------------------------
-
-  private StepAnswer claim(Held row, UUID run, RunClaim claim) {
-    StoredTask task = row.task();
-    if (claim.attempt() == null && !task.task().equals(claim.name())) {
-      return StepAnswer.of(
-          Verdict.UNFIT,
-          "task %s is durable, and cannot replace another task; enqueue it instead"
-              .formatted(claim.name()));
-    }
-    DurableState durable = task.steps().durable();
-    if (claim.attempt() == null
-        && claim.code() == null
-        && (durable.holdsFailures() || durable.round() > 0)) {
-      return StepAnswer.of(
-          Verdict.SILENT, "only an upgraded worker can run this task"); // it would fail it
-    }
-    StepAnswer refusal = unproven(task, claim);
-    if (refusal != null) {
-      return refusal;
-    }
-    Run before = task.steps().run();
-    Wait wait = before.waits();
-    boolean isAsleep = task.waitsFor() != null && task.dueAt() == null;
-    if (!run.equals(before.owner())) {
-      boolean isOverdue =
-          !task.steps().isClaimed() && claim.attempt() != null && claim.attempt() < task.attempts();
-      if (isAsleep
-          || isOverdue
-          || claim.ticket().dispatch() != task.steps().current()
-          || claim.ticket().turn() <= before.turn()) {
-        return StepAnswer.of(Verdict.RELEASED);
-      }
-      if (wait != null && wait.step() != null) { // only its deadline has published this dispatch
-        endWait(task.id(), wait.step(), null);
-      }
-      tables.claimed(keep(claimed(task, run, claim)));
-    }
-    StoredTask owned = Objects.requireNonNull(held.get(task.id())).task();
-    return paged(owned, verdict(row), grant(owned), page(task, ""));
-  }
-
-  static StepAnswer.Grant grant(StoredTask task) {
-    return new StepAnswer.Grant(
-        task.queue(),
-        task.attempts(),
-        task.retries() - task.steps().durable().retriesBefore(),
-        task.options().maxRetries(),
-        task.steps().run().forgiven(),
-        task.scope().equals(task.id()) ? null : task.scope());
-  }
-
-  private StepTables.StepPage page(StoredTask task, String after) {
-    return task.steps().isDurable()
-        ? tables.page(task.id(), after)
-        : new StepTables.StepPage(List.of(), false);
-  }
-
-  /**
-   * Returns the answer to a claim that does not prove that it has the task's message; else null.
-   */
-  private @Nullable StepAnswer unproven(StoredTask task, RunClaim claim) {
-    if (task.life() != null && claim.life() == null) {
-      // Such a worker derives ids and keys from the task's id, whatever earlier runs have used.
-      boolean fits = !task.mayHaveForerunner() || !task.steps().isClaimed() || task.attempts() == 0;
-      return fits && isOlderWorker.test(claim.worker())
-          ? null
-          : StepAnswer.of(Verdict.SILENT, "only an upgraded worker can run this task");
-    }
-    if (task.hasLife(claim.life())) {
-      return null;
-    }
-    boolean isOfOlderEngine =
-        Objects.equals(claim.life(), Life.NONE)
-            && claim.ticket().dispatch() == task.steps().current()
-            && task.steps().run().owner() == null
-            && task.waitsFor() == null;
-    boolean isDue = task.dueAt() == null || !task.dueAt().isAfter(now);
-    if (isOfOlderEngine && isDue && task.state() != TaskState.STARTED) {
-      tables.released(keep(woken(task, now))); // it is published again, with its life
-    }
-    return StepAnswer.of(Verdict.RELEASED);
-  }
-
-  /** A run after a wait goes on with the same attempt. */
-  private static StoredTask claimed(StoredTask task, UUID run, RunClaim claim) {
-    Run before = task.steps().run();
-    boolean isNew = task.attempts() == 0 || task.state() == TaskState.RETRYING;
-    TaskBuilder draft = new TaskBuilder(task);
-    draft.state = TaskState.STARTED;
-    draft.attempts =
-        claim.attempt() != null
-            ? Math.max(task.attempts(), claim.attempt())
-            : task.attempts() + (isNew ? 1 : 0) + Math.max(0, claim.losses() - before.losses());
-    draft.progress =
-        claim.attempt() == null || draft.attempts == task.attempts() ? task.progress() : null;
-    draft.life = claim.life() == null && task.mayHaveForerunner() ? null : task.life();
-    draft.worker = TaskStateMachine.shortened(claim.worker(), TaskStateMachine.LONGEST_NAME);
-    draft.startedAt = TaskStateMachine.timestamp(claim.at());
-    draft.dueAt = null;
-    draft.error = null;
-    DurableState durable = task.steps().durable().runBy(claim.code());
-    draft.steps =
-        new StepState(
-            task.steps().current(),
-            new Run(claim.ticket().turn(), run, claim.losses(), before.forgiven(), null),
-            task.steps().parent(),
-            claim.attempt() != null,
-            claim.attempt() == null
-                ? durable.with(durable.story().after(task.startedAt()))
-                : durable);
-    return draft.done();
-  }
-
-  private void endWait(UUID task, String name, @Nullable String value) {
-    tables.end(task, new StepRecord(name, 0, Kind.SIGNAL, value, null, null, now, now));
   }
 
   // --- steps -------------------------------------------------------------------------------------
@@ -413,14 +193,14 @@ public final class StepMachine {
     if (request.advances()) {
       advanced(warned);
     }
-    List<StepRecord> refused = children.isEmpty() ? List.of() : start(task, children);
+    List<StepRecord> refused = children.isEmpty() ? List.of() : childCalls.start(task, children);
     loosen(task, request);
     return new StepAnswer(verdict, null, refused, false, wrongUndo);
   }
 
   private @Nullable String undoRefusal(StoredTask task, StepRecord undo) {
     try {
-      read(task, task.id(), String.valueOf(undo.value()));
+      childCalls.read(task, task.id(), String.valueOf(undo.value()));
       return null;
     } catch (IllegalArgumentException e) {
       return "the call of undo '%s' is refused: %s".formatted(undo.name(), e.getMessage());
@@ -431,13 +211,14 @@ public final class StepMachine {
   private StepAnswer continueAs(StoredTask task, StepRequest request) {
     try {
       tables.restart(
-          task.id(), read(task, task.id(), String.valueOf(request.steps().get(0).value())));
+          task.id(),
+          childCalls.read(task, task.id(), String.valueOf(request.steps().get(0).value())));
     } catch (IllegalArgumentException e) {
       return StepAnswer.of(Verdict.GO_ON, "the call of continueAs is refused: " + e.getMessage());
     }
     TaskBuilder draft = new TaskBuilder(task);
     draft.steps = task.steps().next(null).with(task.steps().durable().continued(task.retries()));
-    tables.released(keep(woken(draft.done(), now)));
+    tables.released(keep.apply(woken(draft.done(), now)));
     return StepAnswer.of(Verdict.RELEASED);
   }
 
@@ -464,156 +245,6 @@ public final class StepMachine {
         task.steps()
             .with(new Run(run.turn(), run.owner(), run.losses(), run.losses(), null))
             .with(task.steps().durable().advanced(task.retries())));
-  }
-
-  /** Starts the children that have no step yet, and returns the steps of those that are refused. */
-  List<StepRecord> start(StoredTask parent, List<StepRecord> children) {
-    Map<String, StepRecord> known = new HashMap<>();
-    tables
-        .steps(parent.id(), children.stream().map(StepRecord::name).toList())
-        .forEach(step -> known.put(step.name(), step));
-    Set<String> recorded = Set.copyOf(known.keySet());
-    List<StepRecord> refused = new ArrayList<>();
-    ChildRetries retries = new ChildRetries(tables, now);
-    for (StepRecord call : children) {
-      StepRecord step =
-          known.computeIfAbsent(
-              call.name(), name -> start(parent, call, retries.previousTry(parent.id(), name)));
-      if (step.error() != null && step.child() == null) {
-        refused.add(step);
-      }
-    }
-    known.keySet().removeIf(name -> recorded.contains(name) || ChildTry.of(name).number() > 1);
-    retries.linkToEarlier(parent, known);
-    return refused;
-  }
-
-  /** Starts a child, unless a retry of the one that has failed in its place can stand for it. */
-  StepRecord start(StoredTask parent, StepRecord call, @Nullable UUID failed) {
-    UUID id = StepRecord.childId(parent.scope(), call.name());
-    ChildRetries retries = new ChildRetries(tables, now);
-
-    StoredTask retry = retries.latest(failed);
-    StepRecord step = retries.adopt(parent.id(), call, retry);
-    if (step != null) {
-      tables.add(parent.id(), step);
-      return step;
-    }
-    try {
-      NewRow row = read(parent, id, String.valueOf(call.value()));
-      // An undo must know whether the child runs. A workflow by itself has no undo.
-      boolean claims =
-          !PlanFormat.is(row.task().task())
-              && (!PlanFormat.is(parent.task()) || parent.steps().parent() != null);
-      UUID previous = retry == null ? failed : retry.id();
-      row = ChildRetries.continuing(previous, labelledLike(parent, row));
-      tables.add(StepEnds.childOf(parent.id(), call.name(), row, claims));
-      if (previous != null) { // so that no requeue or retry runs the failed one as well
-        tables.retried(previous, id);
-      }
-      step = new StepRecord(call.name(), call.number(), Kind.CHILD, null, null, id, now, null);
-    } catch (IllegalArgumentException e) {
-      TaskError why = new TaskError(IntakeFormat.REFUSED, String.valueOf(e.getMessage()), null);
-      step = new StepRecord(call.name(), call.number(), Kind.CHILD, null, why, null, now, now);
-    }
-    tables.add(parent.id(), step);
-    return step;
-  }
-
-  /** A task has the labels of the one that starts it, except where it has its own value. */
-  private static NewRow labelledLike(StoredTask parent, NewRow row) {
-    SortedMap<String, String> labels = new TreeMap<>(parent.options().labels());
-    labels.putAll(row.task().options().labels());
-    return row.with(row.task().options().with(draft -> draft.labels = labels));
-  }
-
-  /** Reads a call with what it inherits: the parent's queue, headers and trace. */
-  NewRow read(StoredTask parent, UUID id, String call) {
-    if (!(ExactJson.read(call) instanceof ObjectNode entry)) {
-      throw new IllegalArgumentException("a call must be a JSON object");
-    }
-    entry.putIfAbsent("queue", entry.stringNode(parent.queue()));
-    String trace = parent.options().origin().traceParent();
-    if (trace != null) {
-      entry.putIfAbsent(TraceHeaders.PARENT, entry.stringNode(trace));
-    }
-    String headers = parent.options().headers();
-    if (headers != null
-        && isObjectOrAbsent(entry.path("options"))
-        && isObjectOrAbsent(entry.at("/options/headers"))) {
-      ObjectNode own = entry.withObjectProperty("options").withObjectProperty("headers");
-      ExactJson.read(headers)
-          .forEachEntry(
-              (name, value) -> {
-                if (CustomHeaders.isFree(name)) {
-                  own.putIfAbsent(name, value);
-                }
-              });
-    }
-    if (parent.task().equals(PlanFormat.WORKFLOW) && isObjectOrAbsent(entry.path("options"))) {
-      ofEachAttempt(parent.options())
-          .forEachEntry(entry.withObjectProperty("options")::putIfAbsent);
-    }
-    NewRow row = calls.read(id, entry, now);
-    if (row.task().options().flow().mayBeDuplicate()) {
-      throw new IllegalArgumentException(
-          "the call belongs to one task, so it cannot be unique or debounced");
-    }
-    if (isInsideAnUndoOfItsKey(parent, row.task())) {
-      entry.withObjectProperty("options").remove("inOrder");
-      return calls.read(id, entry, now);
-    }
-    if (PlanFormat.is(parent.task()) && haveOneOrder(parent, row.task())) {
-      throw new IllegalArgumentException(
-          "a member would wait for ever for the ordered key of its workflow; give inOrder to only one of them");
-    }
-    return row;
-  }
-
-  private static boolean haveOneOrder(StoredTask one, StoredTask other) {
-    Flow first = one.options().flow();
-    Flow second = other.options().flow();
-    return first.order() != Flow.Order.NONE
-        && second.order() != Flow.Order.NONE
-        && first.key().equals(second.key())
-        && one.queue().equals(other.queue());
-  }
-
-  /**
-   * An undo runs while its task, or an ancestor, holds the key. So it must not wait for that key.
-   */
-  private boolean isInsideAnUndoOfItsKey(StoredTask parent, StoredTask child) {
-    boolean isUndo = false;
-    for (StoredTask above = child.options().flow().order() == Flow.Order.NONE ? null : parent;
-        above != null;
-        above = StepEnds.parentOf(above, tables)) {
-      if (isUndo && haveOneOrder(above, child)) {
-        return true;
-      }
-      isUndo |= above.task().equals(PlanFormat.UNDO);
-    }
-    return false;
-  }
-
-  /** A workflow has no attempts of its own, so these options are the defaults of its members. */
-  private static ObjectNode ofEachAttempt(TaskOptions workflow) {
-    ObjectNode options = JsonMapper.shared().valueToTree(workflow.more());
-    options.put("priority", workflow.priority()).put("maxRetries", workflow.maxRetries());
-    options
-        .put("softTimeLimit", IntakeFormat.seconds(workflow.softTimeLimit()))
-        .put("timeLimit", IntakeFormat.seconds(workflow.timeLimit()));
-    Flow flow = workflow.flow();
-    if (!flow.limits().isEmpty()) {
-      flow.limits().forEach(options.putArray("limits")::add);
-      if (!flow.key().isEmpty()) { // a limit counts by key
-        options.put("key", flow.key()).put("weight", flow.weight());
-      }
-    }
-    return options.removeNulls();
-  }
-
-  private static boolean isObjectOrAbsent(JsonNode node) {
-    return node.isObject() || node.isMissingNode();
   }
 
   // --- waits -------------------------------------------------------------------------------------
@@ -649,7 +280,7 @@ public final class StepMachine {
       return new StepAnswer(
           Verdict.GO_ON,
           null,
-          light(task, tables.steps(task.id(), List.of(before.name()))),
+          StepPages.light(task, tables.steps(task.id(), List.of(before.name()))),
           false,
           null);
     }
@@ -665,10 +296,10 @@ public final class StepMachine {
     loosen(task, request);
     StoredTask advanced = advanced(task);
     if (isOver) {
-      return new StepAnswer(Verdict.GO_ON, null, light(task, List.of(kept)), false, null);
+      return new StepAnswer(Verdict.GO_ON, null, StepPages.light(task, List.of(kept)), false, null);
     }
     tables.released(
-        keep(
+        keep.apply(
             waiting(
                 advanced,
                 new Wait(
@@ -732,7 +363,7 @@ public final class StepMachine {
             "the child would wait for ever for the ordered key of its parent; give inOrder to only one of them",
             null);
     for (StoredTask child : tables.find(open.keySet())) {
-      if (haveOneOrder(task, child)) {
+      if (ChildCalls.haveOneOrder(task, child)) {
         tables.end(task.id(), Objects.requireNonNull(open.get(child.id())).ended(null, why, now));
         tables.cancel(List.of(child.id()), now);
       }
@@ -748,7 +379,11 @@ public final class StepMachine {
     StoredTask asleep =
         waiting(
             task, new Wait(null, null, Condition.text(numbers), (int) (needed - ended)), deadline);
-    tables.released(keep(ended < needed ? asleep : woken(asleep, now)));
+    tables.released(keep.apply(ended < needed ? asleep : woken(asleep, now)));
+  }
+
+  void endWait(UUID task, String name, @Nullable String value) {
+    tables.end(task, new StepRecord(name, 0, Kind.SIGNAL, value, null, null, now, now));
   }
 
   /** Returns a task that waits. */
@@ -848,7 +483,9 @@ public final class StepMachine {
       throw new IllegalArgumentException(
           "the call that starts the receiver must have its name and its unique key");
     }
-    return tables.find(List.of(id)).isEmpty() ? tables.addUnique(labelledLike(carrier, row)) : id;
+    return tables.find(List.of(id)).isEmpty()
+        ? tables.addUnique(ChildCalls.labelledLike(carrier, row))
+        : id;
   }
 
   /** Says why a signal was not accepted; null if it was. */

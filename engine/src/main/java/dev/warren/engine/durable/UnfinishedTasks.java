@@ -205,17 +205,17 @@ public final class UnfinishedTasks {
               ? StepAnswer.of(Verdict.RELEASED)
               : switch (request.verb()) {
                 case PAGE ->
-                    StepMachine.paged(
+                    StepPages.paged(
                         task,
                         Verdict.GO_ON,
-                        StepMachine.grant(task),
+                        RunClaims.grant(task),
                         tables.page(task.id(), request.names().get(0)));
                 case SLICE ->
-                    StepMachine.slice(
+                    StepPages.slice(
                         Verdict.GO_ON,
                         request.names().get(0).isEmpty()
                             ? tables.content(task.id()).map(UnfinishedTasks::both).orElse("")
-                            : StepMachine.value(tables, task, request),
+                            : StepPages.value(tables, task, request),
                         request);
                 default -> throw new IllegalArgumentException("a rehearsal only reads");
               };

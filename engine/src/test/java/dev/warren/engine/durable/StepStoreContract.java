@@ -99,7 +99,16 @@ public abstract class StepStoreContract {
   }
 
   private StepAnswer ask(StepRequest request) {
-    return at(NOW, machine -> machine.answer(List.of(request)).get(0));
+    return ask(request, true);
+  }
+
+  private StepAnswer ask(StepRequest request, boolean isOlderWorker) {
+    return steps.write(
+        NOW,
+        tables ->
+            new RunClaims(tables, (id, entry, time) -> row(id), worker -> isOlderWorker, NOW)
+                .answer(List.of(request))
+                .get(0));
   }
 
   private static UUID run(int dispatch, int turn) {
@@ -363,7 +372,7 @@ public abstract class StepStoreContract {
     StepRequest.RunClaim claim = new StepRequest.RunClaim(ticket, 0, "t", "w", NOW, life, attempt);
     StepRequest request =
         new StepRequest(Verb.CLAIM, task, UUID.randomUUID(), claim, List.of(), List.of(), null);
-    return at(NOW, machine -> machine.trusting(worker -> false).answer(List.of(request)).get(0));
+    return ask(request, false);
   }
 
   @Test

@@ -1,0 +1,214 @@
+package dev.warren.engine.durable;
+
+import dev.warren.engine.durable.StepMachine.CallRules;
+import dev.warren.engine.durable.StepTables.Held;
+import dev.warren.engine.task.DurableState;
+import dev.warren.engine.task.StepState;
+import dev.warren.engine.task.StepState.Run;
+import dev.warren.engine.task.StepState.Wait;
+import dev.warren.engine.task.StoreIds;
+import dev.warren.engine.task.StoredTask;
+import dev.warren.engine.task.TaskBuilder;
+import dev.warren.engine.task.TaskState;
+import dev.warren.engine.task.TaskStateMachine;
+import dev.warren.wire.step.Life;
+import dev.warren.wire.step.StepAnswer;
+import dev.warren.wire.step.StepAnswer.Verdict;
+import dev.warren.wire.step.StepRequest;
+import dev.warren.wire.step.StepRequest.RunClaim;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides which run owns a task, durable or not, and passes on only the requests of that run.
+ * Within one transaction; not thread-safe.
+ *
+ * <p>A claim is granted if it names the task's life, its dispatch is current and its turn the
+ * highest so far, or if its run is the owner already.
+ */
+final class RunClaims {
+  private final StepTables tables;
+  private final StepMachine steps;
+  private final Predicate<String> isOlderWorker;
+  private final Instant now;
+  private final Map<UUID, Held> held = new HashMap<>();
+
+  /** An older worker may claim without a life, because its release knows none. */
+  RunClaims(StepTables tables, CallRules calls, Predicate<String> isOlderWorker, Instant now) {
+    this.tables = tables;
+    this.steps = new StepMachine(tables, calls, now, this::keep);
+    this.isOlderWorker = isOlderWorker;
+    this.now = now;
+  }
+
+  /** Returns the answers in the order of the requests. */
+  List<StepAnswer> answer(List<StepRequest> requests) {
+    tables
+        .lock(requests.stream().map(request -> StoreIds.inStore(request.task())).toList())
+        .forEach(row -> held.put(row.task().id(), row));
+    return requests.stream().map(this::answer).toList();
+  }
+
+  private StepAnswer answer(StepRequest request) {
+    Held row = held.get(StoreIds.inStore(request.task()));
+    if (row == null) {
+      return request.claim() != null
+              && !Objects.equals(request.claim().life(), Life.NONE)
+              && request.claim().life() != null
+          ? StepAnswer.of(Verdict.RELEASED) // its message names this store, which has deleted it
+          : StepAnswer.of(
+              Verdict.UNFIT,
+              "the store behind this worker's warren.intake does not have the task; set warren.intake as in the task's engine");
+    }
+    StoredTask task = row.task();
+    boolean isOwner = request.run().equals(task.steps().run().owner());
+    if (task.state().isFinished()
+        || !StoreIds.inMessage(task.id(), task.generation()).equals(request.task())
+        || (!isOwner && request.verb() != StepRequest.Verb.CLAIM)) {
+      return StepAnswer.of(Verdict.RELEASED);
+    }
+    return switch (request.verb()) {
+      case CLAIM -> claim(row, request.run(), Objects.requireNonNull(request.claim()));
+      case PAGE, COMMIT ->
+          StepPages.paged(task, verdict(row), null, page(task, request.names().get(0)));
+      case WRITE ->
+          new StepAnswer(
+              verdict(row),
+              null,
+              List.of(),
+              false,
+              null,
+              null,
+              tables.write(task.id(), request.run(), Objects.requireNonNull(request.writing())));
+      case SLICE -> StepPages.slice(verdict(row), StepPages.value(tables, task, request), request);
+      case RECORD, SUSPEND, RACE, DECLINE, CONTINUE -> steps.answer(row, request);
+    };
+  }
+
+  private static Verdict verdict(Held row) {
+    return row.isCancelled() ? Verdict.CANCELLED : Verdict.GO_ON;
+  }
+
+  private StoredTask keep(StoredTask task) {
+    held.computeIfPresent(task.id(), (id, row) -> new Held(task, row.isCancelled()));
+    return task;
+  }
+
+  private StepAnswer claim(Held row, UUID run, RunClaim claim) {
+    StoredTask task = row.task();
+    if (claim.attempt() == null && !task.task().equals(claim.name())) {
+      return StepAnswer.of(
+          Verdict.UNFIT,
+          "task %s is durable, and cannot replace another task; enqueue it instead"
+              .formatted(claim.name()));
+    }
+    DurableState durable = task.steps().durable();
+    if (claim.attempt() == null
+        && claim.code() == null
+        && (durable.holdsFailures() || durable.round() > 0)) {
+      return StepAnswer.of(
+          Verdict.SILENT, "only an upgraded worker can run this task"); // it would fail it
+    }
+    StepAnswer refusal = unproven(task, claim);
+    if (refusal != null) {
+      return refusal;
+    }
+    Run before = task.steps().run();
+    Wait wait = before.waits();
+    boolean isAsleep = task.waitsFor() != null && task.dueAt() == null;
+    if (!run.equals(before.owner())) {
+      boolean isOverdue =
+          !task.steps().isClaimed() && claim.attempt() != null && claim.attempt() < task.attempts();
+      if (isAsleep
+          || isOverdue
+          || claim.ticket().dispatch() != task.steps().current()
+          || claim.ticket().turn() <= before.turn()) {
+        return StepAnswer.of(Verdict.RELEASED);
+      }
+      if (wait != null && wait.step() != null) { // only its deadline has published this dispatch
+        steps.endWait(task.id(), wait.step(), null);
+      }
+      tables.claimed(keep(claimed(task, run, claim)));
+    }
+    StoredTask owned = Objects.requireNonNull(held.get(task.id())).task();
+    return StepPages.paged(owned, verdict(row), grant(owned), page(task, ""));
+  }
+
+  static StepAnswer.Grant grant(StoredTask task) {
+    return new StepAnswer.Grant(
+        task.queue(),
+        task.attempts(),
+        task.retries() - task.steps().durable().retriesBefore(),
+        task.options().maxRetries(),
+        task.steps().run().forgiven(),
+        task.scope().equals(task.id()) ? null : task.scope());
+  }
+
+  private StepTables.StepPage page(StoredTask task, String after) {
+    return task.steps().isDurable()
+        ? tables.page(task.id(), after)
+        : new StepTables.StepPage(List.of(), false);
+  }
+
+  /**
+   * Returns the answer to a claim that does not prove that it has the task's message; else null.
+   */
+  private @Nullable StepAnswer unproven(StoredTask task, RunClaim claim) {
+    if (task.life() != null && claim.life() == null) {
+      // Such a worker derives ids and keys from the task's id, whatever earlier runs have used.
+      boolean fits = !task.mayHaveForerunner() || !task.steps().isClaimed() || task.attempts() == 0;
+      return fits && isOlderWorker.test(claim.worker())
+          ? null
+          : StepAnswer.of(Verdict.SILENT, "only an upgraded worker can run this task");
+    }
+    if (task.hasLife(claim.life())) {
+      return null;
+    }
+    boolean isOfOlderEngine =
+        Objects.equals(claim.life(), Life.NONE)
+            && claim.ticket().dispatch() == task.steps().current()
+            && task.steps().run().owner() == null
+            && task.waitsFor() == null;
+    boolean isDue = task.dueAt() == null || !task.dueAt().isAfter(now);
+    if (isOfOlderEngine && isDue && task.state() != TaskState.STARTED) {
+      tables.released(keep(StepMachine.woken(task, now))); // it is published again, with its life
+    }
+    return StepAnswer.of(Verdict.RELEASED);
+  }
+
+  /** A run after a wait goes on with the same attempt. */
+  private static StoredTask claimed(StoredTask task, UUID run, RunClaim claim) {
+    Run before = task.steps().run();
+    boolean isNew = task.attempts() == 0 || task.state() == TaskState.RETRYING;
+    TaskBuilder draft = new TaskBuilder(task);
+    draft.state = TaskState.STARTED;
+    draft.attempts =
+        claim.attempt() != null
+            ? Math.max(task.attempts(), claim.attempt())
+            : task.attempts() + (isNew ? 1 : 0) + Math.max(0, claim.losses() - before.losses());
+    draft.progress =
+        claim.attempt() == null || draft.attempts == task.attempts() ? task.progress() : null;
+    draft.life = claim.life() == null && task.mayHaveForerunner() ? null : task.life();
+    draft.worker = TaskStateMachine.shortened(claim.worker(), TaskStateMachine.LONGEST_NAME);
+    draft.startedAt = TaskStateMachine.timestamp(claim.at());
+    draft.dueAt = null;
+    draft.error = null;
+    DurableState durable = task.steps().durable().runBy(claim.code());
+    draft.steps =
+        new StepState(
+            task.steps().current(),
+            new Run(claim.ticket().turn(), run, claim.losses(), before.forgiven(), null),
+            task.steps().parent(),
+            claim.attempt() != null,
+            claim.attempt() == null
+                ? durable.with(durable.story().after(task.startedAt()))
+                : durable);
+    return draft.done();
+  }
+}

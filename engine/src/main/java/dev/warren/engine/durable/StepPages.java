@@ -1,0 +1,55 @@
+package dev.warren.engine.durable;
+
+import dev.warren.engine.task.StoredTask;
+import dev.warren.wire.step.StepAnswer;
+import dev.warren.wire.step.StepAnswer.Verdict;
+import dev.warren.wire.step.StepRecord;
+import dev.warren.wire.step.StepRequest;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Cuts recorded steps to the size of an answer. */
+final class StepPages {
+  private static final int LARGEST_IN_AN_ANSWER = 128 * 1024;
+
+  /** In characters, each of which takes at most three bytes of an answer. */
+  private static final int SLICE = 128 * 1024;
+
+  private StepPages() {}
+
+  static StepAnswer paged(
+      StoredTask task,
+      Verdict verdict,
+      StepAnswer.@Nullable Grant grant,
+      StepTables.StepPage page) {
+    return new StepAnswer(
+        verdict, grant, light(task, page.steps()), page.hasMore(), null, page.loose(), null);
+  }
+
+  /** Leaves large values out, unless the worker is too old to ask for slices. */
+  static List<StepRecord> light(StoredTask task, List<StepRecord> steps) {
+    return task.steps().durable().code() == null
+        ? steps
+        : steps.stream()
+            .map(
+                step ->
+                    StepRecord.bytes(step.value()) > LARGEST_IN_AN_ANSWER ? step.with("") : step)
+            .toList();
+  }
+
+  static String value(StepTables tables, StoredTask task, StepRequest slice) {
+    return tables.steps(task.id(), slice.names().subList(0, 1)).stream()
+        .map(step -> String.valueOf(step.value()))
+        .findFirst()
+        .orElse("");
+  }
+
+  static StepAnswer slice(Verdict verdict, String value, StepRequest request) {
+    int from = Math.min(value.length(), Integer.parseInt(request.names().get(1)));
+    int to = Math.min(value.length(), from + SLICE);
+    if (to < value.length() && Character.isLowSurrogate(value.charAt(to))) {
+      to--;
+    }
+    return new StepAnswer(verdict, null, List.of(), to < value.length(), value.substring(from, to));
+  }
+}
