@@ -26,6 +26,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Runs the programs of many seeds side by side. For each rule that they break, it shrinks one
@@ -35,6 +36,8 @@ import org.junit.jupiter.api.io.TempDir;
 class ModelTest {
   private static final long FIRST_SEED = Turn.seed("warren.model.seed");
   private static final int SEEDS = Integer.getInteger("warren.model.seeds", Ci.count(250, 1_000));
+  private static final int OPERATORS =
+      Integer.getInteger("warren.model.operators", Ci.count(8, 30));
   private static final Duration PATIENCE =
       Duration.ofSeconds(Long.getLong("warren.model.patience", Deadline.HEALED.toSeconds()));
 
@@ -83,6 +86,7 @@ class ModelTest {
           (rule, breaking) -> report.append(describe(site, rule, breaking, timeForEach)));
       assertThat(report).as("broken rules").isEmpty();
       assertThat(judged).as("programs whose outcomes are all known").isGreaterThan(SEEDS / 2);
+      repair(site);
       if (judged == SEEDS) { // the others may have left a task whose id nobody knows
         Deadline.awaitAsserted(
             "nothing is left waiting, held or locked",
@@ -90,6 +94,31 @@ class ModelTest {
             () -> assertThat(site.leftovers()).isEmpty());
       }
     }
+  }
+
+  /** Lets operators take turns until their payments are made. */
+  private static void repair(Site site) {
+    List<Operator> all =
+        LongStream.range(FIRST_SEED, FIRST_SEED + OPERATORS)
+            .mapToObj(seed -> new Operator(site, seed))
+            .toList();
+    List<Operator> busy = new ArrayList<>(all);
+    Deadline.awaitAsserted(
+        "all repairs",
+        PATIENCE.multipliedBy(3),
+        () -> {
+          busy.removeIf(Operator::work);
+          assertThat(busy).isEmpty();
+        });
+    JsonNode rest =
+        site.rest.post("/api/v1/dead-letters/tasks/requeue?task=bank.pay", Map.of()).json();
+    assertThat(rest.path("requeued").asInt(-1))
+        .as("outdated dead letters that run; %s", rest)
+        .isZero();
+    all.forEach(Operator::judge);
+    System.out.printf(
+        "[model] %d operators have requeued %d dead letters%n",
+        OPERATORS, all.stream().mapToInt(one -> one.requeues).sum());
   }
 
   private List<Trial> run(Site site, List<Program> programs, Duration patience) {

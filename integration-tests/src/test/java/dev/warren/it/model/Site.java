@@ -38,13 +38,14 @@ final class Site implements AutoCloseable {
   private static final int SLOTS = 30;
 
   @ImportAutoConfiguration(WarrenJdbcAutoConfiguration.class)
-  @Import({PoolWorker.class, ModelTasks.class})
+  @Import({PoolWorker.class, ModelTasks.class, Bank.class})
   static class Application {}
 
   final Rest rest;
   final Warren warren;
   final StoredTasks tasks;
   final ModelTasks worker;
+  final Bank bank;
   final TransactionTemplate transaction;
   private final JdbcTemplate store;
   private final EmbeddedProducer engine;
@@ -63,6 +64,7 @@ final class Site implements AutoCloseable {
         ProducerProcess.on(uri)
             .database(url, TestPostgres.USER, TestPostgres.PASSWORD)
             .set("warren.limits." + ONE_PER_KEY + ".per-key.concurrent", 1)
+            .set("warren.producer.allow-clients", "search,bulk")
             .startEmbedded();
     rest = engine.rest();
     store =
@@ -98,6 +100,7 @@ final class Site implements AutoCloseable {
     warren = beans.getBean(Warren.class);
     tasks = beans.getBean(StoredTasks.class);
     worker = beans.getBean(ModelTasks.class);
+    bank = beans.getBean(Bank.class);
     Deadline.awaitAsserted( // a busy broker declares it later than a call waits
         "the client has its reply queue",
         Deadline.HEALED,
