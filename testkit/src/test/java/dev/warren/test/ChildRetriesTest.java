@@ -236,6 +236,22 @@ class ChildRetriesTest {
   }
 
   @Test
+  void theFailedRetryOfAChildCountsAsRetriedOnceItsParentIs() {
+    TaskId<String> id = runBroken(ORDER.with("pay"));
+    isBroken = true;
+    retryOne("pay");
+    isBroken = false;
+    TaskId<?> failedRetry = probe.tasks("task:pay -is:retried").get(0).id();
+    tasks.fail(id, true);
+    tasks.retry(id);
+
+    assertThat(tasks.retryUnlessRetried(failedRetry)).isEmpty();
+    assertThat(tasks.retryAll(TaskQuery.all().task(PAY).failed()).changed()).isZero();
+    probe.drain();
+    assertThat(ledger).containsExactly("a");
+  }
+
+  @Test
   void aSecondRetryOfATaskAlsoCountsForItsFailedFirstOne() {
     TaskId<String> id = runBroken(PAY.with("a"));
     isBroken = true;

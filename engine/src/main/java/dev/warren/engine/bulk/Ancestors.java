@@ -26,23 +26,36 @@ final class Ancestors {
 
   @Nullable StoredTask parentOf(StoredTask task) {
     StepState.ParentStep parent = task.steps().parent();
-    return parent == null
-        ? null
-        : known
-            .computeIfAbsent(
-                parent.task(),
-                id ->
-                    database
-                        .sql("select " + TaskRows.BRIEF + " from task where id = ?")
-                        .param(id)
-                        .query(TaskRows::task)
-                        .optional())
-            .orElse(null);
+    return parent == null ? null : find(parent.task());
   }
 
-  /** The retry of a task does not repeat its undo. */
+  private @Nullable StoredTask find(UUID task) {
+    return known
+        .computeIfAbsent(
+            task,
+            id ->
+                database
+                    .sql("select " + TaskRows.BRIEF + " from task where id = ?")
+                    .param(id)
+                    .query(TaskRows::task)
+                    .optional())
+        .orElse(null);
+  }
+
+  /**
+   * The retry of a task does not repeat its undo. The retry of a failed child stands for that
+   * child.
+   */
   private @Nullable StoredTask above(StoredTask task) {
-    return isUndo(task) ? null : parentOf(task);
+    StoredTask child = task;
+    while (child != null && child.steps().parent() == null) {
+      UUID earlier = child.options().origin().retryOf();
+      child = earlier == null ? null : find(earlier);
+      if (child != null && child.state() == TaskState.SUCCEEDED) {
+        return null;
+      }
+    }
+    return child == null || isUndo(child) ? null : parentOf(child);
   }
 
   private static boolean isUndo(StoredTask task) {
@@ -73,7 +86,7 @@ final class Ancestors {
   boolean repeat(StoredTask task, Predicate<StoredTask> isRetriedNow) {
     for (StoredTask one = above(task); one != null; one = above(one)) {
       // The retry of an undo's own call counts for it, and may be all that it lacks.
-      if ((one.isHeld() && !(isUndo(one) && one.equals(parentOf(task))))
+      if ((one.isHeld() && !(isUndo(one) && one.equals(above(task))))
           || !new Identity(database).retries(List.of(one.id())).isEmpty()
           || isRetriedNow.test(one)) {
         return true;

@@ -171,13 +171,20 @@ public record Retries(
     }
   }
 
-  /** The retry of a task repeats its children that have not succeeded, but not its undo. */
+  /**
+   * The retry of a task repeats its children that have not succeeded, but not its undo. The retry
+   * of a child stands for that child.
+   */
   private @Nullable StoredTask repeatingParent(StoredTask child) {
+    if (child.state() == TaskState.SUCCEEDED || child.task().equals(PlanFormat.UNDO)) {
+      return null;
+    }
     ParentStep parent = child.steps().parent();
-    return parent == null
-            || child.state() == TaskState.SUCCEEDED
-            || child.task().equals(PlanFormat.UNDO)
-        ? null
-        : store.find(parent.task()).orElse(null);
+    if (parent != null) {
+      return store.find(parent.task()).orElse(null);
+    }
+    UUID retryOf = child.options().origin().retryOf();
+    StoredTask earlier = retryOf == null ? null : store.find(retryOf).orElse(null);
+    return earlier == null ? null : repeatingParent(earlier);
   }
 }
