@@ -76,10 +76,7 @@ public final class DurableTasks {
       return committed(
           store.write(
               now,
-              tables ->
-                  new StepMachine(tables, calls, now)
-                      .trusting(this::isOlderWorker)
-                      .answer(requests)));
+              tables -> new RunClaims(tables, calls, this::isOlderWorker, now).answer(requests)));
     } catch (StoreUnavailableException | BrokerUnavailableException e) {
       throw e;
     } catch (RuntimeException e) {
@@ -151,12 +148,18 @@ public final class DurableTasks {
     committed(
             store.write(
                 now,
-                tables -> Optional.ofNullable(new PlanMachine(tables, calls, now).advance(plan))))
+                tables ->
+                    Optional.ofNullable(
+                        new PlanMachine(tables, calls, now).advance(plan, this::builds))))
         .ifPresent(
             end -> {
               if (!results.apply(List.of(end), now).locked().isEmpty()) {
                 throw new IllegalStateException("another transaction has locked task " + plan);
               }
             });
+  }
+
+  private List<String> builds(String queue) {
+    return WorkerBuild.consuming(WorkerBuild.online(workers), queue);
   }
 }

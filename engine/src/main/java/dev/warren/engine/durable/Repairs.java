@@ -6,12 +6,15 @@ import dev.warren.engine.db.Database;
 import dev.warren.engine.db.DatabaseTime;
 import dev.warren.engine.db.SqlValues;
 import dev.warren.engine.result.ResultUpdates;
+import dev.warren.engine.task.GroupPart;
+import dev.warren.engine.task.Idempotency;
 import dev.warren.engine.task.StepState;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskBuilder;
 import dev.warren.engine.task.TaskRows;
 import dev.warren.engine.task.TaskState;
 import dev.warren.engine.task.TaskUpdate;
+import dev.warren.wire.MapVerb;
 import dev.warren.wire.TaskStatus;
 import dev.warren.wire.step.EndNote;
 import dev.warren.wire.step.PlanFormat;
@@ -36,6 +39,8 @@ public final class Repairs {
           + PlanFormat.UNDO
           + "' and (state = 'SCHEDULED' or (state = 'FAILED' and retried_as is null))";
 
+  private static final String STATE = "case when " + TaskRows.HELD + " then 'HELD' else state end";
+
   private final Database database;
   private final StepStore store;
   private final ResultUpdates results;
@@ -59,13 +64,10 @@ public final class Repairs {
   /**
    * Tasks of one name that need an operator.
    *
-   * @param task {@link PlanFormat#UNDO} for an undo that has failed, or waits for too long
+   * @param state FAILED for an undo that has failed; SCHEDULED for one that waits for too long;
+   *     else HELD
    */
-  public record Needed(String task, boolean hasFailed, long count, Instant since) {
-    public boolean isUndo() {
-      return task.equals(PlanFormat.UNDO);
-    }
-  }
+  public record Needed(String task, String state, long count, Instant since) {}
 
   public Repairs(
       Database database, StepStore store, ResultUpdates results, Destinations destinations) {
@@ -86,19 +88,19 @@ public final class Repairs {
         now,
         tables -> {
           List<StoredTask> held = held(tables, tasks).stream().filter(which).toList();
-          for (StoredTask task : held) {
-            TaskBuilder draft = new TaskBuilder(task);
-            draft.state = TaskState.RETRYING; // its next run is another attempt
-            draft.dueAt = now;
-            draft.error = null;
-            draft.steps =
-                task.steps()
-                    .with(StepState.Run.NONE)
-                    .with(task.steps().durable().resumed(task.retries()));
-            tables.released(draft.done());
-          }
+          held.forEach(task -> tables.released(resumed(task, now)));
           return held.size();
         });
+  }
+
+  static StoredTask resumed(StoredTask task, Instant now) {
+    TaskBuilder draft = new TaskBuilder(task);
+    draft.state = TaskState.RETRYING; // its next run is another attempt
+    draft.dueAt = now;
+    draft.error = null;
+    draft.steps =
+        task.steps().with(StepState.Run.NONE).with(task.steps().durable().resumed(task.retries()));
+    return draft.done();
   }
 
   /** Fails those of the tasks that are held, each with its error, and returns how many that are. */
@@ -152,13 +154,23 @@ public final class Repairs {
    * @param isFromStep whether an operator has chosen the steps to keep
    */
   public @Nullable Obstacle againstRetry(StoredTask task, boolean isFromStep) {
-    if (task.part() != null) {
+    GroupPart part = task.part();
+    if (part != null && !task.isFailedStrictItem()) {
       return new Obstacle(
           Obstacle.PART, "a part of a group cannot run again by itself; post its items");
     }
+    if (part != null
+        && store.inserts().knows(Idempotency.ofMap(MapVerb.keyOfRetry(part.group().toString())))) {
+      return new Obstacle(
+          Obstacle.PART,
+          "retryFailed has stored this item again; skip this task to let its key go on");
+    }
     if (!task.state().isFinished()) {
       return new Obstacle(
-          "unfinished", "only a task that has finished can be run again; it is " + task.state());
+          "unfinished",
+          "only a task that has finished can be run again; it is "
+              + task.state()
+              + (task.isHeld() ? " and held, so resume it" : ""));
     }
     if (task.task().equals(Schedules.TASK)) {
       return new Obstacle(
@@ -189,12 +201,12 @@ public final class Repairs {
           for (UUID next = StepRecord.childId(task.scope(), PlanFormat.UNDO); next != null; ) {
             Undo undo =
                 database
-                    .sql("select state, retried_as from task where id = ?")
+                    .sql("select " + STATE + " as shown, retried_as from task where id = ?")
                     .param(next)
                     .query(
                         (row, index) ->
                             new Undo(
-                                TaskRows.text(row, "state"),
+                                TaskRows.text(row, "shown"),
                                 row.getObject("retried_as", UUID.class)))
                     .optional()
                     .orElse(null);
@@ -245,20 +257,22 @@ public final class Repairs {
         () ->
             database
                 .sql(
-                    "select task, state, count(*) as tasks, min(repair_since) as since"
+                    "select task, "
+                        + STATE
+                        + " as shown, count(*) as tasks, min(repair_since) as since"
                         + NEEDS_REPAIR
                         + "("
                         + TaskRows.HELD
                         + " or ("
                         + OF_UNDO
-                        + ")) group by task, state order by since")
+                        + ")) group by task, shown order by since")
                 .param("before", SqlValues.time(Instant.EPOCH))
                 .param("now", SqlValues.time(now))
                 .query(
                     (row, index) ->
                         new Needed(
                             TaskRows.text(row, "task"),
-                            TaskRows.text(row, "state").equals("FAILED"),
+                            TaskRows.text(row, "shown"),
                             row.getLong("tasks"),
                             TaskRows.present(TaskRows.timestamp(row, "since"))))
                 .list());

@@ -5,6 +5,7 @@ import dev.warren.schedule.Hash;
 import dev.warren.wire.IntakeFormat;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.step.Life;
+import dev.warren.wire.step.PlanFormat;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.UUID;
@@ -104,6 +105,22 @@ public record StoredTask(
   /** Whether it waits for a repair. */
   public boolean isHeld() {
     return StepState.Wait.REPAIR.equals(waitsFor());
+  }
+
+  /**
+   * Whether it is a map's item that has failed in a strict order. No other part has a retry of its
+   * own.
+   */
+  public boolean isFailedStrictItem() {
+    return part != null
+        && part.items() == 1
+        && state == TaskState.FAILED
+        && options.flow().order() == Flow.Order.STRICT;
+  }
+
+  /** Whether it is an undo whose failed calls wait for a repair. */
+  public boolean isHeldUndo() {
+    return isHeld() && task.equals(PlanFormat.UNDO);
   }
 
   /** Whether the engine has refused this call. A task that ran may fail with the same type. */
