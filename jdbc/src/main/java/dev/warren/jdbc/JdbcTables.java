@@ -55,11 +55,14 @@ final class JdbcTables {
   private static void prepare(Connection connection, @Nullable Boolean create) throws SQLException {
     DatabaseMetaData database = connection.getMetaData();
     String vendor = vendor(database);
-    if (isEmbedded(database.getURL()) && !database.getURL().startsWith("jdbc:h2:mem:")) {
+    if (isH2File(database.getURL())) {
       warnOfDelayedWrites(connection);
       if (!database.getURL().matches(".*:(async|retry):.*")) {
         log.warn(
             "The interrupt of a cancelled task can close your H2 for the whole application. Begin its URL with jdbc:h2:async: in place of jdbc:h2:file:, which opens the same file");
+      } else if (!connection.isWrapperFor(H2Shield.Shielded.class)) {
+        log.warn(
+            "The interrupt of a cancelled task can close your H2, or leave a part of a transaction. Let Spring Boot create the pool from spring.datasource.url, with HikariCP, or use PostgreSQL");
       }
     }
     SQLException missing = missing(connection);
@@ -92,6 +95,10 @@ final class JdbcTables {
             "A crash may lose the last commits to your H2, and their tasks. Add ;WRITE_DELAY=0 to its URL");
       }
     }
+  }
+
+  static boolean isH2File(String url) {
+    return isEmbedded(url) && !url.startsWith("jdbc:h2:mem:");
   }
 
   private static boolean isEmbedded(String url) {

@@ -102,6 +102,14 @@ public class WarrenJdbcAutoConfiguration {
     };
   }
 
+  @ConditionalOnClass(name = "com.zaxxer.hikari.HikariDataSource")
+  static class WithHikari {
+    @Bean
+    static H2Shield warrenH2Shield() {
+      return new H2Shield();
+    }
+  }
+
   /** Without an annotation that a scan of packages would find, because it needs the beans above. */
   @ConditionalOnClass(name = "dev.warren.worker.execute.OnceTransactions")
   static class InAWorker {

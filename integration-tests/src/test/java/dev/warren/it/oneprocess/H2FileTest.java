@@ -2,6 +2,7 @@ package dev.warren.it.oneprocess;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.warren.TaskCall;
 import dev.warren.TaskId;
 import dev.warren.TaskRef;
 import dev.warren.it.kit.Ci;
@@ -9,11 +10,18 @@ import dev.warren.it.kit.Deadline;
 import dev.warren.worker.Task;
 import dev.warren.worker.TaskContext;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /** The application has a file of H2, with the URL that the manual advises. */
@@ -50,5 +58,59 @@ class H2FileTest {
       assertThat(one.result(one.tasks().enqueue(Chores.ONCE.with("later")))).isEqualTo("later");
       assertThat(folder.resolve("app-warren.mv.db")).exists();
     }
+  }
+
+  /** H2 calls its function in the task's thread. */
+  public static class Queries {
+    static final BlockingQueue<Boolean> SEEN = new LinkedBlockingQueue<>();
+
+    private final JdbcTemplate jdbc;
+
+    Queries(DataSource source) {
+      jdbc = new JdbcTemplate(source);
+    }
+
+    public static boolean isInterruptedInH2() {
+      SEEN.add(Thread.currentThread().isInterrupted());
+      Deadline.await("the task is asked to end", Deadline.TASK, TaskContext.current()::isCancelled);
+      return Thread.currentThread().isInterrupted();
+    }
+
+    @Task("query")
+    public void run() {
+      jdbc.execute("create alias probe for '" + getClass().getName() + ".isInterruptedInH2'");
+      SEEN.add(Boolean.TRUE.equals(jdbc.queryForObject("call probe()", Boolean.class)));
+      jdbc.execute("call probe()");
+      SEEN.add(Thread.currentThread().isInterrupted());
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"cancel", "time limit", "stop"})
+  void anInterruptReachesTheTaskButNotH2(String cause, @TempDir Path folder) throws Exception {
+    Queries.SEEN.clear();
+    try (Instance one =
+        new Instance("jdbc:h2:async:" + folder + "/app;WRITE_DELAY=0").start(Queries.class)) {
+      TaskCall<Void> call = TaskRef.of("query", Void.class).with();
+      TaskId<Void> id =
+          one.tasks()
+              .enqueue(
+                  cause.equals("time limit") ? call.softTimeLimit(Duration.ofSeconds(2)) : call);
+      assertThat(seen()).as("at first").isFalse();
+
+      if (cause.equals("cancel")) {
+        one.tasks().cancel(id);
+      } else if (cause.equals("stop")) {
+        one.stop();
+      }
+
+      assertThat(seen()).as("in the running statement").isFalse();
+      assertThat(seen()).as("in the next statement").isFalse();
+      assertThat(seen()).as("in the task").isTrue();
+    }
+  }
+
+  private static @Nullable Boolean seen() throws InterruptedException {
+    return Queries.SEEN.poll(Deadline.TASK.toSeconds(), TimeUnit.SECONDS);
   }
 }

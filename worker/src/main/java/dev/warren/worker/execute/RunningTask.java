@@ -8,6 +8,7 @@ import dev.warren.TaskCall;
 import dev.warren.TaskStream;
 import dev.warren.TaskValue;
 import dev.warren.client.submit.Messages;
+import dev.warren.rabbit.connection.DeferredInterrupts;
 import dev.warren.wire.CallClock;
 import dev.warren.wire.ChunkMessage;
 import dev.warren.wire.TaskMessage;
@@ -354,7 +355,7 @@ final class RunningTask implements TaskContext {
   @Override
   public boolean isCancelled() {
     Thread running = thread;
-    return running != null && running.isInterrupted();
+    return running != null && DeferredInterrupts.isPending(running);
   }
 
   // --- the steps of a durable task ---------------------------------------------------------------

@@ -1,5 +1,6 @@
 package dev.warren.worker.execute;
 
+import dev.warren.rabbit.connection.DeferredInterrupts;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -28,7 +29,7 @@ final class StepTimer {
   private synchronized void pass() {
     if (!isOver) {
       hasPassed = true;
-      thread.interrupt();
+      DeferredInterrupts.send(thread);
     }
   }
 

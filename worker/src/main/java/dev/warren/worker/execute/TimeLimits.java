@@ -1,6 +1,7 @@
 package dev.warren.worker.execute;
 
 import dev.warren.rabbit.connection.Deadline;
+import dev.warren.rabbit.connection.DeferredInterrupts;
 import dev.warren.rabbit.connection.Nanos;
 import dev.warren.wire.TaskMessage;
 import dev.warren.worker.Isolation;
@@ -101,7 +102,7 @@ final class TimeLimits {
     if (!ended && !hardPassed) {
       log.info("task {} {} is interrupted at its soft time limit", task.task(), task.id());
       softPassed = true;
-      thread.interrupt();
+      DeferredInterrupts.send(thread);
     }
   }
 
@@ -113,7 +114,7 @@ final class TimeLimits {
     if (committing.hasPassed()) {
       log.warn("task {} {} is interrupted at its time limit", task.task(), task.id());
       hardPassed = true;
-      thread.interrupt();
+      DeferredInterrupts.send(thread);
       schedule(timer, () -> passGrace(limit), GRACE);
     } else {
       schedule(timer, () -> passHard(timer, limit), committing.left());

@@ -1,5 +1,6 @@
 package dev.warren.worker.slot;
 
+import dev.warren.rabbit.connection.DeferredInterrupts;
 import dev.warren.wire.TaskMessage;
 import dev.warren.worker.execute.BatchMessage;
 import dev.warren.worker.execute.Outcome;
@@ -132,7 +133,7 @@ final class BatchRun {
   private synchronized void interruptIfUnwanted() {
     if (!hasEnded && !isUnwanted && calls.stream().allMatch(call -> call.isCancelled)) {
       isUnwanted = true;
-      thread.interrupt();
+      DeferredInterrupts.send(thread);
     }
   }
 

@@ -1,6 +1,7 @@
 package dev.warren.worker.slot;
 
 import dev.warren.Progress;
+import dev.warren.rabbit.connection.DeferredInterrupts;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.step.Life;
 import dev.warren.worker.execute.Outcome;
@@ -169,7 +170,7 @@ public final class Revocations {
       if (!ended && !interrupted) {
         log.debug("task {} is interrupted: it was revoked", id);
         interrupted = true;
-        thread.interrupt();
+        DeferredInterrupts.send(thread);
       }
     }
 

@@ -1,7 +1,10 @@
 package dev.warren.worker.slot;
 
+import dev.warren.rabbit.connection.DeferredInterrupts;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -23,6 +26,8 @@ public final class SlotThreads {
 
   private final ThreadPoolExecutor threads;
   private final SlotNumbers numbers;
+  private final Set<Thread> busy = new HashSet<>(); // guarded by itself, as is the next
+  private boolean isInterrupted;
   private int slots; // guarded by this
   private int stuck; // guarded by this; below 0 if an end is counted before its begin
 
@@ -44,7 +49,24 @@ public final class SlotThreads {
 
   /** Runs an action in the next free slot. */
   void execute(Runnable action) {
-    threads.execute(action);
+    threads.execute(() -> run(action));
+  }
+
+  private void run(Runnable action) {
+    Thread thread = Thread.currentThread();
+    synchronized (busy) {
+      busy.add(thread);
+      if (isInterrupted) {
+        thread.interrupt();
+      }
+    }
+    try {
+      action.run();
+    } finally {
+      synchronized (busy) {
+        busy.remove(thread);
+      }
+    }
   }
 
   /** Changes the number of slots. A slot with a task ends after that task. */
@@ -112,7 +134,12 @@ public final class SlotThreads {
 
   /** Interrupts the running tasks, and waits for their threads. */
   void interrupt(Duration grace) throws InterruptedException {
-    threads.shutdownNow();
+    threads.shutdown(); // shutdownNow would also interrupt calls that defer interrupts
+    threads.getQueue().clear();
+    synchronized (busy) {
+      isInterrupted = true;
+      busy.forEach(DeferredInterrupts::send);
+    }
     threads.awaitTermination(grace.toMillis(), TimeUnit.MILLISECONDS);
   }
 
