@@ -10,6 +10,7 @@ import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import tools.jackson.core.JacksonException;
@@ -62,6 +63,7 @@ public final class Json {
    * @param modules of the application, for its own types
    */
   public Json(int maxBytes, List<? extends JacksonModule> modules) {
+    JacksonVersion.require(Objects.requireNonNull(JsonMapper.class.getClassLoader()));
     this.maxBytes = maxBytes;
     JsonFactory settings =
         JsonFactory.builder()
