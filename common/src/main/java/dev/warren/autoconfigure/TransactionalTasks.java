@@ -90,7 +90,8 @@ public final class TransactionalTasks extends ForwardingTasks {
           "enqueue writes to the outbox, but this transaction is read-only; let it write, "
               + CHOICES);
     }
-    return untilCommit(others().enqueueAll(calls));
+    List<TaskId<R>> ids = others().enqueueAll(calls);
+    return CommitListener.hasCommitted() ? ids : untilCommit(ids);
   }
 
   @Override

@@ -143,6 +143,11 @@ public class WarrenAutoConfiguration {
   }
 
   @Bean
+  static CommitListener warrenCommitListener() {
+    return new CommitListener();
+  }
+
+  @Bean
   FollowersLifecycle warrenFollowers(ConfigurableListableBeanFactory beans) {
     return new FollowersLifecycle(beans);
   }

@@ -1,5 +1,6 @@
 package dev.warren.jdbc;
 
+import dev.warren.autoconfigure.CommitListener;
 import dev.warren.jdbc.OutboxRows.RowKey;
 import dev.warren.rabbit.connection.ErrorText;
 import java.sql.SQLException;
@@ -23,8 +24,12 @@ record ThreadTransaction(SpringTransactions transactions, OutboxSender sender, D
           "this transaction is not one of the data source that has the outbox; choose the data"
               + " source with warren.jdbc.data-source, or use atOnce() or afterCommit()");
     }
-    TransactionSynchronizationManager.registerSynchronization(
-        new Written(transactions.use(inserts.dueIn(lease))));
+    Written written = new Written(transactions.use(inserts.dueIn(lease)));
+    if (CommitListener.hasCommitted()) { // the callback may go on to wait for the task
+      written.afterCompletion(TransactionSynchronization.STATUS_COMMITTED);
+    } else {
+      TransactionSynchronizationManager.registerSynchronization(written);
+    }
   }
 
   @Override

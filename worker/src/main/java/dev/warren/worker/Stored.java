@@ -47,8 +47,8 @@ public @interface Stored {
   String[] aliases() default {};
 
   /**
-   * The task's queue, which the worker consumes unless its settings name queues. Empty: the default
-   * queue.
+   * The task's queue, which the worker consumes unless its settings name queues. It may have
+   * placeholders. Empty: the default queue.
    */
   String queue() default "";
 

@@ -1,5 +1,6 @@
 package dev.warren.test.rig;
 
+import dev.warren.autoconfigure.CommitListener;
 import java.util.function.Consumer;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -12,7 +13,8 @@ public final class Transactions {
   /** Tells whether it has committed, once it is over; at once if there is none. */
   public static void whenOver(Consumer<Boolean> action) {
     if (!TransactionSynchronizationManager.isSynchronizationActive()
-        || !TransactionSynchronizationManager.isActualTransactionActive()) {
+        || !TransactionSynchronizationManager.isActualTransactionActive()
+        || CommitListener.hasCommitted()) {
       action.accept(true);
       return;
     }

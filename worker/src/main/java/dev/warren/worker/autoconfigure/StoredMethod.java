@@ -10,6 +10,7 @@ import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
@@ -24,6 +25,7 @@ import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
 import org.springframework.transaction.event.TransactionPhase;
 import org.springframework.transaction.event.TransactionalEventListener;
 import org.springframework.util.ClassUtils;
+import org.springframework.util.StringValueResolver;
 import tools.jackson.core.type.TypeReference;
 
 /**
@@ -54,7 +56,7 @@ record StoredMethod(Class<?> owner, Method method, Stored annotation) {
    * @param known what the method's other annotations and interfaces declare, or null
    * @throws ConfigurationException if the method cannot be stored
    */
-  DeclaredTask task(@Nullable DeclaredTask known) {
+  DeclaredTask task(@Nullable DeclaredTask known, StringValueResolver placeholders) {
     requireProxyable();
     requireReceivableResult();
     requireCommitPhase();
@@ -63,6 +65,7 @@ record StoredMethod(Class<?> owner, Method method, Stored annotation) {
     }
     List<String> names = names(known == null ? List.of() : known.names());
     String queue = known == null ? null : known.queue();
+    String own = queue(placeholders);
     return new DeclaredTask(
         method,
         names,
@@ -71,8 +74,17 @@ record StoredMethod(Class<?> owner, Method method, Stored annotation) {
             known == null || known.api() == null ? method : known.api().method(),
             TaskRef.of(names.get(0), resultType()),
             names.subList(1, names.size()),
-            annotation.queue().isEmpty() ? queue : annotation.queue()),
+            own.isEmpty() ? queue : own),
         known == null ? null : known.durable());
+  }
+
+  private String queue(StringValueResolver placeholders) {
+    String queue =
+        Objects.requireNonNullElse(placeholders.resolveStringValue(annotation.queue()), "");
+    if (queue.contains("${")) {
+      throw refused("its queue is %s; set that property".formatted(queue));
+    }
+    return queue;
   }
 
   private List<String> names(List<String> known) {

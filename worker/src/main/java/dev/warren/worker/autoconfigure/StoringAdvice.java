@@ -6,6 +6,7 @@ import dev.warren.TaskCall;
 import dev.warren.TaskId;
 import dev.warren.TaskKey;
 import dev.warren.WarrenException.EncodingException;
+import dev.warren.autoconfigure.CommitListener;
 import dev.warren.autoconfigure.TransactionalTasks;
 import dev.warren.worker.TaskContext;
 import dev.warren.worker.execute.DeclaredTask;
@@ -127,7 +128,10 @@ final class StoringAdvice implements MethodInterceptor {
     boolean isReading = TransactionSynchronizationManager.isCurrentTransactionReadOnly();
     TaskId<?> id = (isReading ? tasks.get().atOnce() : tasks.get()).enqueue(call);
     return stored.returnsFuture()
-        ? StoredFuture.of(id, tasks.get(), !isReading && TransactionalTasks.isInTransaction())
+        ? StoredFuture.of(
+            id,
+            tasks.get(),
+            !isReading && TransactionalTasks.isInTransaction() && !CommitListener.hasCommitted())
         : null;
   }
 

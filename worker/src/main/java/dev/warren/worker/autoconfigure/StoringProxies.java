@@ -27,6 +27,8 @@ import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.aop.support.StaticMethodMatcherPointcutAdvisor;
 import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
+import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.config.SmartInstantiationAwareBeanPostProcessor;
 import org.springframework.core.env.Environment;
@@ -39,7 +41,9 @@ import tools.jackson.databind.json.JsonMapper;
  * has no order, so it comes after Spring's own post-processors, and its advice is the outermost.
  */
 final class StoringProxies
-    implements SmartInstantiationAwareBeanPostProcessor, SmartInitializingSingleton {
+    implements SmartInstantiationAwareBeanPostProcessor,
+        BeanFactoryPostProcessor,
+        SmartInitializingSingleton {
 
   private static final Logger log = LoggerFactory.getLogger(StoringProxies.class);
 
@@ -51,6 +55,9 @@ final class StoringProxies
   private final Map<Class<?>, List<StoringAdvice>> byClass = new ConcurrentHashMap<>();
   private final Map<String, List<StoringAdvice>> byBean = new ConcurrentSkipListMap<>();
   private final Set<String> advisedEarly = ConcurrentHashMap.newKeySet();
+
+  /** The classes of beans that Spring has initialized, and not shown to this post-processor. */
+  private final Map<String, Class<?>> missed = new ConcurrentHashMap<>();
 
   StoringProxies(ConfigurableListableBeanFactory beans, Environment environment) {
     this.beans = beans;
@@ -68,7 +75,8 @@ final class StoringProxies
 
   private List<StoringAdvice> create(Class<?> type) {
     List<StoredMethod> methods = StoredMethod.of(type);
-    Map<Method, DeclaredTask> declared = methods.isEmpty() ? Map.of() : TaskBeans.of(type);
+    Map<Method, DeclaredTask> declared =
+        methods.isEmpty() ? Map.of() : TaskBeans.of(type, new BeanClasses(beans).placeholders());
     return methods.stream()
         .map(
             stored ->
@@ -81,6 +89,19 @@ final class StoringProxies
         .toList();
   }
 
+  /** Notes beans from the outset: Spring creates some before it registers this post-processor. */
+  @Override
+  public void postProcessBeanFactory(ConfigurableListableBeanFactory factory) {
+    factory.addBeanPostProcessor(
+        new BeanPostProcessor() {
+          @Override
+          public Object postProcessBeforeInitialization(Object bean, String name) {
+            missed.put(name, ClassUtils.getUserClass(bean));
+            return bean;
+          }
+        });
+  }
+
   /** In a cycle, Spring creates its proxies here, and keeps them only if none is added later. */
   @Override
   public Object getEarlyBeanReference(Object bean, String name) {
@@ -90,6 +111,7 @@ final class StoringProxies
 
   @Override
   public Object postProcessAfterInitialization(Object bean, String name) {
+    missed.remove(name);
     return advisedEarly.remove(name) && byBean.containsKey(name) ? bean : advise(bean, name);
   }
 
@@ -137,6 +159,7 @@ final class StoringProxies
     if (EmbeddedSettings.isChild(environment)) {
       return; // its worker has checked
     }
+    missed.forEach(this::requireNoStoredMethod);
     for (String name : beans.getBeanDefinitionNames()) {
       Class<?> lazy = beans.containsSingleton(name) ? null : beans.getType(name, false);
       if (lazy != null) {
@@ -148,6 +171,17 @@ final class StoringProxies
     byClass
         .values()
         .forEach(all -> SelfCalls.warn(all.stream().map(StoringAdvice::method).toList()));
+  }
+
+  private void requireNoStoredMethod(String bean, Class<?> type) {
+    if (beans.containsSingleton(bean) && !adviceOf(type).isEmpty()) {
+      throw adviceOf(type)
+          .get(0)
+          .method()
+          .refused(
+              "bean '%s' gets no proxy, because a post-processor needs it; inject it there with @Lazy"
+                  .formatted(bean));
+    }
   }
 
   private void check(String bean, StoringAdvice advice, Map<String, String> owners) {

@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.util.StringValueResolver;
 
 /**
  * Finds and registers the {@link Task} methods of Spring beans. Creates only beans that have such a
@@ -68,7 +69,10 @@ final class TaskBeans {
   boolean hasAny() {
     AtomicBoolean isFound = new AtomicBoolean();
     AnnotatedMethods.forEachClass(
-        beans, (name, type) -> isFound.set(isFound.get() || !of(type).isEmpty()));
+        beans,
+        (name, type) ->
+            isFound.set(
+                isFound.get() || !of(type, new BeanClasses(beans).placeholders()).isEmpty()));
     return isFound.get();
   }
 
@@ -91,17 +95,24 @@ final class TaskBeans {
   /** Finds the tasks in the order of the beans. */
   static void forEach(ListableBeanFactory beans, BiConsumer<String, DeclaredTask> found) {
     AnnotatedMethods.forEachClass(
-        beans, (name, type) -> of(type).values().forEach(task -> found.accept(name, task)));
+        beans,
+        (name, type) ->
+            of(type, new BeanClasses(beans).placeholders())
+                .values()
+                .forEach(task -> found.accept(name, task)));
   }
 
   /** The tasks of a bean's class, by their methods. */
-  static Map<Method, DeclaredTask> of(Class<?> type) {
+  static Map<Method, DeclaredTask> of(Class<?> type, StringValueResolver placeholders) {
     Map<Method, DeclaredTask> tasks = new LinkedHashMap<>();
     DeclaredTask.of(
             type, AnnotatedMethods.of(type, Task.class), AnnotatedMethods.of(type, Durable.class))
         .forEach(task -> tasks.put(task.method(), task));
     StoredMethod.of(type)
-        .forEach(stored -> tasks.compute(stored.method(), (method, known) -> stored.task(known)));
+        .forEach(
+            stored ->
+                tasks.compute(
+                    stored.method(), (method, known) -> stored.task(known, placeholders)));
     DeclaredTask.requireTasks(AnnotatedMethods.of(type, Batch.class).keySet(), tasks.values());
     return tasks;
   }

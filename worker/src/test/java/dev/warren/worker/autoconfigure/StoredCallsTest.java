@@ -8,6 +8,7 @@ import dev.warren.StoredTasks;
 import dev.warren.TaskCall;
 import dev.warren.wire.WireFormat;
 import dev.warren.worker.Stored;
+import dev.warren.worker.WorkerProperties;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,6 +27,7 @@ import org.springframework.context.event.EventListener;
 @SuppressWarnings({"UnusedMethod", "UnusedVariable"}) // no worker runs them
 class StoredCallsTest {
   private final List<String> enqueued = new ArrayList<>();
+  private final List<String> queues = new ArrayList<>();
 
   @AutoClose
   private final AnnotationConfigApplicationContext beans = new AnnotationConfigApplicationContext();
@@ -40,6 +42,7 @@ class StoredCallsTest {
                 return method.invoke(this, args);
               }
               enqueued.add(((TaskCall<?>) args[0]).task().name());
+              queues.add(String.valueOf(((TaskCall<?>) args[0]).queue()));
               return null;
             });
     beans.getBeanFactory().registerSingleton("tasks", tasks);
@@ -144,5 +147,22 @@ class StoredCallsTest {
     assertThatThrownBy(() -> beans.getBean(Mails.class).send(List.of(new Admin()), Map.of()))
         .hasMessageContaining("Admin would arrive as a plain");
     assertThat(enqueued).isEmpty();
+  }
+
+  static class Newsletter {
+    @Stored(queue = "${mail.queue}")
+    public void send() {}
+  }
+
+  @Test
+  void callerAndWorkerResolveAPlaceholderInTheQueue() {
+    TestPropertyValues.of("mail.queue=mail").applyTo(beans);
+    start(Newsletter.class);
+
+    beans.getBean(Newsletter.class).send();
+
+    assertThat(queues).containsExactly("mail");
+    assertThat(TaskBeans.withQueues(WorkerProperties.defaults(), beans, "tasks").queues())
+        .containsExactly("mail");
   }
 }

@@ -27,6 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationEvent;
@@ -249,6 +250,21 @@ class StoringProxiesTest {
     void run() {}
   }
 
+  static class UnknownQueue {
+    @Stored(queue = "${missing}")
+    void run() {}
+  }
+
+  static class TooEarly {
+    @Bean
+    static BeanPostProcessor processor(TooEarly needed) {
+      return new BeanPostProcessor() {};
+    }
+
+    @Stored
+    void run() {}
+  }
+
   static Stream<Arguments> faults() {
     return Stream.of(
         arguments(Private.class, "remove private"),
@@ -278,6 +294,8 @@ class StoringProxiesTest {
         arguments(WrongCron.class, "0 0 25"),
         arguments(WrongZone.class, "Mars"),
         arguments(WrongDelay.class, "${missing}"),
+        arguments(UnknownQueue.class, "${missing}"),
+        arguments(TooEarly.class, "gets no proxy"),
         arguments(OwnScheduler.class, "use Warren's @Schedule"));
   }
 

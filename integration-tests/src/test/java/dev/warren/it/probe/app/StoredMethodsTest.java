@@ -26,6 +26,7 @@ import java.lang.annotation.RetentionPolicy;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -55,6 +56,8 @@ import org.springframework.scheduling.config.ScheduledTaskHolder;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.event.TransactionalEventListener;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** Spring's listeners, asynchronous methods and schedules as stored tasks. */
@@ -384,6 +387,22 @@ class StoredMethodsTest {
 
     assertThatThrownBy(dropped::join).hasCauseInstanceOf(TaskRevokedException.class);
     assertThat(kept.join()).isOne();
+  }
+
+  @Test
+  void aCallbackAfterTheCommitMayWaitForAFuture() {
+    List<Placed> found = new ArrayList<>();
+    transaction.executeWithoutResult(
+        open ->
+            TransactionSynchronizationManager.registerSynchronization(
+                new TransactionSynchronization() {
+                  @Override
+                  public void afterCommit() {
+                    found.addAll(reports.find("ann", 7).join());
+                  }
+                }));
+
+    assertThat(found).containsExactly(new Placed("ann", 7));
   }
 
   @Test
