@@ -96,6 +96,11 @@ class LocalWarrenTest {
       Thread.currentThread().join();
     }
 
+    @Task("temporary")
+    public String temporary() throws IOException {
+      return Files.createTempFile("part", ".csv").toString();
+    }
+
     @Task(value = "spin", timeLimit = "200ms")
     public void spin() {
       while (!state.isEmpty()) {
@@ -150,6 +155,17 @@ class LocalWarrenTest {
     assertThat(state.get(Deadline.TASK)).isEqualTo("new, prepared, noted");
     assertThat(pids.get(Deadline.TASK)).doesNotHaveDuplicates().noneMatch(LocalWarrenTest::isAlive);
     assertThatThrownBy(pool::queue).isInstanceOf(NoSuchQueueException.class);
+  }
+
+  @Test
+  void aTemporaryFileOutlivesItsChild() throws Exception {
+    WorkerPool pool = warren.pool(of(1));
+    Path file = Path.of(pool.apply(TaskRef.of("temporary", String.class)));
+    pool.close();
+    pool.join();
+
+    assertThat(Files.deleteIfExists(file)).isTrue();
+    assertThat(file.getParent()).isEqualTo(Path.of(System.getProperty("java.io.tmpdir")));
   }
 
   @Test

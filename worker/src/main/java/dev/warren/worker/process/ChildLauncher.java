@@ -32,11 +32,11 @@ import org.slf4j.LoggerFactory;
  * Starts children. Thread-safe.
  *
  * <p>A child inherits only the variables of {@link ChildSettings#environment} and no open files,
- * and its standard input is empty. Its socket and temporary files are in a folder that only this
- * user can open. The folder is deleted with the child; if a worker was killed, the next worker
- * deletes its folders. If the system has {@code setsid} and {@code setpriv} (util-linux), a child
- * leads its own process group. The whole group is killed with the child, and when this worker dies.
- * On other systems a child ends when its socket closes.
+ * and its standard input is empty. Its socket is in a folder that only this user can open. The
+ * folder is deleted with the child; if a worker was killed, the next worker deletes its folders. If
+ * the system has {@code setsid} and {@code setpriv} (util-linux), a child leads its own process
+ * group. The whole group is killed with the child, and when this worker dies. On other systems a
+ * child ends when its socket closes.
  */
 final class ChildLauncher implements AutoCloseable {
 
@@ -229,7 +229,8 @@ final class ChildLauncher implements AutoCloseable {
     List<String> command = new ArrayList<>(prefix);
     List<String> words = java.words();
     command.add(words.get(0));
-    command.add("-Djava.io.tmpdir=" + own);
+    String temporary = System.getProperty("java.io.tmpdir"); // a task's file outlives its child
+    command.add("-Djava.io.tmpdir=" + temporary);
     command.add("-XX:ErrorFile=" + own.resolve("hs_err.log"));
     command.addAll(sharing);
     command.addAll(words.subList(1, words.size()));
@@ -237,7 +238,7 @@ final class ChildLauncher implements AutoCloseable {
     ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
     Map<String, String> environment = builder.environment();
     environment.keySet().retainAll(settings.environment());
-    environment.put("TMPDIR", own.toString());
+    environment.put("TMPDIR", System.getenv().getOrDefault("TMPDIR", temporary));
     return builder.start();
   }
 

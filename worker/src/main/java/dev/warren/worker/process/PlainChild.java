@@ -101,7 +101,7 @@ public record PlainChild(
         given.put(pair[0], pair.length == 2 ? pair[1] : "");
       }
     }
-    given.remove("java.io.tmpdir"); // a child has its own
+    given.remove("java.io.tmpdir"); // the launcher sets it
     return given;
   }
 
