@@ -71,10 +71,12 @@ final class JdbcTables {
     }
     if (!(create == null ? isEmbedded(database.getURL()) : create)) {
       throw new ConfigurationException(
-          ("the tables warren_outbox and warren_once cannot be read (%s); add"
-                  + " classpath:db/warren/%s to spring.flyway.locations, or include %s in your"
-                  + " Liquibase changelog, or set warren.jdbc.create-tables=true")
-              .formatted(ErrorText.of(missing), vendor, file(vendor)),
+          ("the tables warren_outbox and warren_once cannot be read (%s); set"
+                  + " warren.jdbc.create-tables=true, or let Flyway or Liquibase run %s of"
+                  + " warren-jdbc. Flyway finds it with classpath:db/warren/%s in"
+                  + " spring.flyway.locations, but not under Spring Modulith's migrations: there, copy"
+                  + " it to db/migration/__root")
+              .formatted(ErrorText.of(missing), file(vendor), vendor),
           missing);
     }
     try {

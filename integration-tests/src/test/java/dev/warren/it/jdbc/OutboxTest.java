@@ -640,7 +640,7 @@ class OutboxTest {
         HikariDataSource second = database.newPool()) {
       assertThatThrownBy(() -> Outbox.start(tasks, first, settings))
           .isInstanceOf(ConfigurationException.class)
-          .hasMessageContainingAll(folder, "warren.jdbc.create-tables");
+          .hasMessageContainingAll(folder, "warren.jdbc.create-tables", "db/migration/__root");
 
       Flyway.configure().dataSource(first).locations(folder).load().migrate();
       SpringLiquibase liquibase = new SpringLiquibase();

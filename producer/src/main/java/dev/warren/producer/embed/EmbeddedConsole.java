@@ -18,13 +18,18 @@ import jakarta.servlet.ServletResponse;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
+import java.util.Collection;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.http.HttpHeaders;
+import org.springframework.security.web.SecurityFilterChain;
 import org.springframework.security.web.access.AccessDeniedHandler;
+import org.springframework.security.web.authentication.AbstractAuthenticationProcessingFilter;
+import org.springframework.security.web.authentication.preauth.AbstractPreAuthenticatedProcessingFilter;
+import org.springframework.security.web.authentication.www.BasicAuthenticationFilter;
 import org.springframework.web.context.WebApplicationContext;
 import org.springframework.web.context.support.GenericWebApplicationContext;
 import org.springframework.web.servlet.DispatcherServlet;
@@ -93,12 +98,29 @@ final class EmbeddedConsole implements SmartLifecycle {
         "The console is at {}/{}",
         settings.path(),
         keys == null ? ", for users with a role of warren.console.roles" : "");
+    if (keys == null && !hasLogin(application.getBeansOfType(SecurityFilterChain.class).values())) {
+      log.warn(
+          "No SecurityFilterChain has a login, and a browser sends no bearer token, so the console's page may answer 401."
+              + " Add a chain with securityMatcher(\"{}/**\") and httpBasic, formLogin or oauth2Login",
+          settings.path());
+    }
     return new ApplicationAccess(
         settings.roles(),
         keys,
         application.getEnvironment(),
         security,
         context.getBean(AccessDeniedHandler.class));
+  }
+
+  /** Returns whether a chain identifies the user of a browser in one of Spring Security's ways. */
+  static boolean hasLogin(Collection<SecurityFilterChain> chains) {
+    return chains.stream()
+        .flatMap(chain -> chain.getFilters().stream())
+        .anyMatch(
+            filter ->
+                filter instanceof AbstractAuthenticationProcessingFilter
+                    || filter instanceof BasicAuthenticationFilter
+                    || filter instanceof AbstractPreAuthenticatedProcessingFilter);
   }
 
   /** Logs how to get in. The link needs the port, so the web server must have started. */

@@ -27,6 +27,9 @@ public final class JsonFaults {
   static final String TYPE_INFO =
       "annotate it with @JsonTypeInfo, and seal it or name its @JsonSubTypes";
 
+  static final String KOTLIN_MODULE =
+      "add the dependency tools.jackson.module:jackson-module-kotlin";
+
   private final JsonMapper mapper;
   private final DeserializationContext context;
   private final Set<JavaType> seen = new HashSet<>();
@@ -99,8 +102,12 @@ public final class JsonFaults {
       }
     }
     if (!reader.getValueInstantiator().canInstantiate()) {
-      return "%s has no constructor that Jackson can use; make it a record, or annotate one with @JsonCreator"
-          .formatted(name);
+      boolean needsModule =
+          KotlinFunction.isKotlin(type.getRawClass()) && !KotlinFunction.isKnownTo(mapper);
+      return "%s has no constructor that Jackson can use; %s"
+          .formatted(
+              name,
+              needsModule ? KOTLIN_MODULE : "make it a record, or annotate one with @JsonCreator");
     }
     if (type.getBindings().getTypeParameters().stream().anyMatch(JavaType::isJavaLangObject)) {
       return "the content of a %s would arrive as a map; declare its type arguments"

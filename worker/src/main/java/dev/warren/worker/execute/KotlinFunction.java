@@ -72,9 +72,7 @@ final class KotlinFunction {
               .formatted(method.getDeclaringClass().getName(), method.getName()),
           null);
     }
-    boolean isKotlin =
-        Arrays.stream(method.getDeclaringClass().getAnnotations())
-            .anyMatch(annotation -> annotation.annotationType().getName().equals(METADATA));
+    boolean isKotlin = isKotlin(method.getDeclaringClass());
     KFunction<?> function =
         isKotlin && HAS_REFLECTION ? ReflectJvmMapping.getKotlinFunction(method) : null;
     if (function == null || Modifier.isStatic(method.getModifiers())) {
@@ -82,6 +80,11 @@ final class KotlinFunction {
     }
     Access.open(function);
     return new KotlinFunction(function);
+  }
+
+  static boolean isKotlin(Class<?> type) {
+    return Arrays.stream(type.getAnnotations())
+        .anyMatch(annotation -> annotation.annotationType().getName().equals(METADATA));
   }
 
   /** Returns whether a mapper reads and writes value classes as their values. */

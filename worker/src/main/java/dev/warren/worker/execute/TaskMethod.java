@@ -35,6 +35,7 @@ import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.JsonNode;
@@ -123,6 +124,20 @@ final class TaskMethod implements TaskHandler {
     this.slots = Arrays.stream(places).mapToObj(i -> slot(parameters[i], i, variables)).toList();
     this.secrets = findSecrets(of.beanClass());
     requireShapeOfBatch();
+    if (kotlin != null && !KotlinFunction.isKnownTo(mapper)) {
+      warnOfMissingKotlinModule();
+    }
+  }
+
+  /** Only warns, because the worker's other tasks may work without the module. */
+  private void warnOfMissingKotlinModule() {
+    for (Slot slot : slots) {
+      String fault = JsonFaults.of(slot.type(), mapper);
+      if (fault != null && fault.endsWith(JsonFaults.KOTLIN_MODULE)) {
+        LoggerFactory.getLogger(TaskMethod.class)
+            .warn("{} cannot read its arguments: {}", this, fault);
+      }
+    }
   }
 
   private void requireShapeOfBatch() {

@@ -24,7 +24,10 @@ import org.jetbrains.kotlin.cli.jvm.K2JVMCompiler;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -38,6 +41,8 @@ class KotlinTasksTest {
 
       data class Order(val item: String, val count: Int = 1)
 
+      data class Parcel(val to: String, val grams: Int) { constructor(to: String, kilos: Double) : this(to, 1) }
+
       @JvmInline value class Cents(val amount: Long) {
         init { require(amount >= 0) { "negative" } }
       }
@@ -50,6 +55,8 @@ class KotlinTasksTest {
         fun total(order: Order): Int = order.count * 10
 
         fun nothing() {}
+
+        fun post(parcel: Parcel) {}
 
         suspend fun waits(): Int = 1
       }
@@ -138,6 +145,21 @@ class KotlinTasksTest {
   void dataClassesBindWithTheirDefaultValues() throws Throwable {
     assertThat(call("total", "{\"item\": \"cup\"}")).isEqualTo(10);
     assertThat(call("total", "{\"item\": \"cup\", \"count\": 3}")).isEqualTo(30);
+  }
+
+  @Test
+  @ExtendWith(OutputCaptureExtension.class)
+  void theStartNamesJacksonsModuleIfAnArgumentNeedsIt(CapturedOutput output) throws Exception {
+    Class<?> parcel = tasks.getClass().getClassLoader().loadClass("Parcel");
+    JsonMapper bare = JsonMapper.builder().build();
+
+    var unused =
+        new TaskMethod(
+            BeanMethod.of(tasks, tasks.getClass().getMethod("post", parcel)),
+            bare,
+            new SharedValues(Payloads.none(), bare, secrets -> {}));
+
+    assertThat(output).contains("Parcel has no constructor", "jackson-module-kotlin");
   }
 
   @Test
