@@ -67,6 +67,7 @@ public enum Cause {
       "Read the log of that engine or worker, and check its broker, database and blob store"),
   SCHEDULE_MISSED(Level.WARN, "schedule", "Backfill what is still needed", "schedule runs %s"),
   SCHEDULE_PAUSED(Level.WARN, "schedule", "Resume it", "schedule resume %s"),
+  SCHEDULE_ORPHANED(Level.WARN, "schedule", "Delete it, or start a worker that has its annotation"),
   DEAD_LETTERS(Level.WARN, "queue", "Requeue or drop them", "dead-letter list %s"),
   WORKER_SILENT(Level.WARN, "worker", "Look at its log, and at its connection to the broker"),
   WORKER_CLOCK(Level.WARN, "worker", "Synchronize its machine's time"),

@@ -172,9 +172,15 @@ record StoredProblems(
       Instant due = Objects.requireNonNull(late.progress().nextAt());
       found.add(new FoundProblem(Cause.SCHEDULE_LATE, late.id(), 1, "Its tick has not fired", due));
     }
-    for (StoredSchedule paused : schedules.list(null, StoredSchedule.Status.PAUSED, null, most)) {
-      String detail = "It is paused" + (paused.note() == null ? "" : ": " + paused.note());
-      found.add(new FoundProblem(Cause.SCHEDULE_PAUSED, paused.id(), 1, detail, now));
+    for (StoredSchedule one : schedules.pausedOrOrphaned(now, 2 * most)) {
+      if (one.status() == StoredSchedule.Status.PAUSED) {
+        String detail = "It is paused" + (one.note() == null ? "" : ": " + one.note());
+        found.add(new FoundProblem(Cause.SCHEDULE_PAUSED, one.id(), 1, detail, now));
+      } else {
+        String detail = "It still fires, but no worker declares it any more";
+        Instant since = Objects.requireNonNull(one.declaration()).seenAt();
+        found.add(new FoundProblem(Cause.SCHEDULE_ORPHANED, one.id(), 1, detail, since));
+      }
     }
   }
 }

@@ -105,6 +105,20 @@ public final class ScheduleStore {
                 .list());
   }
 
+  /** Paused schedules, and then the active ones that are orphaned at a timestamp. */
+  public List<StoredSchedule> pausedOrOrphaned(Instant now, int limit) {
+    return database.read(
+        () ->
+            database
+                .sql(
+                    "select * from schedule where status = 'PAUSED' or (status = 'ACTIVE' and declared_at < :before) order by status desc, id limit :limit")
+                .param(
+                    "before", SqlValues.time(now.minus(StoredSchedule.Declaration.ORPHANED_AFTER)))
+                .param("limit", limit)
+                .query(ScheduleRows::schedule)
+                .list());
+  }
+
   /** How many schedules there are. */
   public int count() {
     return database.read(

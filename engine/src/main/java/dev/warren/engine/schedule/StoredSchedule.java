@@ -1,5 +1,6 @@
 package dev.warren.engine.schedule;
 
+import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -65,7 +66,10 @@ public record StoredSchedule(
    * @param seenAt when a live worker last declared it
    * @param isBinding whether callers must not replace it
    */
-  public record Declaration(String json, Instant build, Instant seenAt, boolean isBinding) {}
+  public record Declaration(String json, Instant build, Instant seenAt, boolean isBinding) {
+    /** A schedule that no worker has declared for this long is orphaned. */
+    public static final Duration ORPHANED_AFTER = Duration.ofDays(7);
+  }
 
   /** The number of a change, and when the schedule was created and changed. */
   public record Revision(long number, Instant createdAt, Instant updatedAt) {}

@@ -621,6 +621,20 @@ public abstract class SchedulesContract {
     assertThat(one.schedules.find("rate").progress().nextTick()).isEqualTo(first.plus(HOUR));
   }
 
+  @Test
+  void aScheduleIsOrphanedAWeekAfterItsLastDeclaration() {
+    String hourly = "{" + HOURLY + ",'task':'t'}";
+    declare(hourly, clock.instant(), false);
+    one.put("by-hand", hourly);
+
+    clock.tick(Duration.ofDays(6));
+    assertThat(one.store.pausedOrOrphaned(clock.instant(), 9)).isEmpty();
+    clock.tick(Duration.ofDays(2));
+    assertThat(one.store.pausedOrOrphaned(clock.instant(), 9))
+        .extracting(StoredSchedule::id)
+        .containsExactly("nightly");
+  }
+
   private void declare(String definition, Instant build, boolean isBinding) {
     one.declarations.declare("nightly", ScheduleFixture.json(definition), build, isBinding);
   }

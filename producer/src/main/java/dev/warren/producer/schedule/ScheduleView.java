@@ -8,7 +8,6 @@ import dev.warren.engine.schedule.StoredSchedule;
 import dev.warren.engine.schedule.StoredSchedule.Declaration;
 import dev.warren.engine.schedule.StoredSchedule.Progress;
 import dev.warren.engine.schedule.TicksInWords;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -19,8 +18,6 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** A schedule as callers see it: the fields of its definition, and its state. */
 final class ScheduleView {
-
-  private static final Duration ORPHANED = Duration.ofDays(7);
 
   /** The members of a view that are no part of the definition. */
   private static final Set<String> STATE =
@@ -81,7 +78,10 @@ final class ScheduleView {
     Declaration declaration = schedule.declaration();
     view.put("origin", declaration == null ? "rest" : "code");
     view.set("differs", declaration == null ? view.arrayNode() : differs(fields, declaration));
-    view.put("orphaned", declaration != null && declaration.seenAt().plus(ORPHANED).isBefore(now));
+    view.put(
+        "orphaned",
+        declaration != null
+            && declaration.seenAt().plus(StoredSchedule.Declaration.ORPHANED_AFTER).isBefore(now));
     view.put("words", TicksInWords.of(schedule.id(), fields));
     view.put("createdAt", schedule.revision().createdAt().toString());
     view.put("updatedAt", schedule.revision().updatedAt().toString());
