@@ -19,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.Future;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +27,8 @@ import tools.jackson.databind.JavaType;
 import tools.jackson.databind.type.TypeFactory;
 
 /**
- * Makes calls that the compiler checks, from an interface with {@link TaskApi}. Immutable.
+ * Makes calls that the compiler checks, from an interface with {@link TaskApi}, or from the class
+ * of a Spring bean with tasks. Immutable.
  *
  * <pre>{@code
  * static final Calls<Mails> MAILS = Calls.of(Mails.class);
@@ -36,7 +38,7 @@ import tools.jackson.databind.type.TypeFactory;
  *
  * A lambda runs once, in its caller, on a proxy that only records the call.
  *
- * @param <T> the interface
+ * @param <T> the interface or the class
  */
 public final class Calls<T> {
 
@@ -71,26 +73,43 @@ public final class Calls<T> {
   public record Declared(
       Method method, TaskRef<?> task, List<String> aliases, @Nullable String queue) {}
 
+  /** The tasks of a bean's class. Only Warren's worker implements this. */
+  public interface BeanClass {
+    /** Returns its tasks. */
+    List<Declared> declared();
+
+    /**
+     * Returns an instance that passes each call of a task to a handler, as that of its declared
+     * method.
+     */
+    Object proxy(InvocationHandler handler);
+
+    /** Adds the options that the annotations of a task derive from its arguments. */
+    <R> TaskCall<R> withOptions(Declared task, TaskCall<R> call, @Nullable Object[] arguments);
+  }
+
   private static final ClassValue<Calls<?>> KNOWN =
       new ClassValue<>() {
         @Override
         protected Calls<?> computeValue(Class<?> type) {
-          return new Calls<>(type);
+          return type.isInterface() ? new Calls<>(type) : new Calls<>(type, beanClass(type));
         }
       };
 
   private final Class<T> api;
+  private final @Nullable BeanClass bean; // null for an interface
   private final Map<Method, Declared> methods = new LinkedHashMap<>();
   private final Map<Method, List<Parameter>> parameters = new HashMap<>(); // that take arguments
   private final Map<Method, BitSet> secrets = new HashMap<>(); // of the methods that have any
   private final Map<Method, Integer> keys = new HashMap<>(); // of the methods that have one
 
   private Calls(Class<T> api) {
-    if (!api.isInterface() || !api.isAnnotationPresent(TaskApi.class)) {
+    if (!api.isAnnotationPresent(TaskApi.class)) {
       throw new ConfigurationException(
           api.getName() + " must be an interface with the annotation @TaskApi", null);
     }
     this.api = api;
+    this.bean = null;
     Map<String, Method> names = new HashMap<>();
     Method[] all = api.getMethods();
     Arrays.sort(all, Comparator.comparing(Method::toString));
@@ -107,7 +126,33 @@ public final class Calls<T> {
 
   private Calls(Class<T> owner, Declared only) {
     this.api = owner;
+    this.bean = null;
     addParameters(only.method);
+  }
+
+  private Calls(Class<T> type, BeanClass bean) {
+    this.api = type;
+    this.bean = bean;
+    for (Declared its : bean.declared()) {
+      methods.put(its.method, new Declared(its.method, its.task.typed(), its.aliases, its.queue));
+      addParameters(its.method);
+    }
+  }
+
+  private static BeanClass beanClass(Class<?> type) {
+    try {
+      return Class.forName("dev.warren.worker.autoconfigure.BeanCalls")
+          .asSubclass(BeanClass.class)
+          .getConstructor(Class.class)
+          .newInstance(type);
+    } catch (ReflectiveOperationException | NoClassDefFoundError e) {
+      throw e.getCause() instanceof RuntimeException refusal
+          ? refusal
+          : new ConfigurationException(
+              "calls of the class %s need dev.warren:warren-worker-spring-boot-starter; add it, or use an interface with @TaskApi"
+                  .formatted(type.getName()),
+              e);
+    }
   }
 
   /**
@@ -119,7 +164,7 @@ public final class Calls<T> {
   public static Function<@Nullable Object[], TaskCall<?>> ofMethod(Declared declared) {
     Calls<?> calls = new Calls<>(declared.method.getDeclaringClass(), declared);
     TaskRef<?> task = declared.task.typed();
-    return given -> calls.call(task, declared, arguments(declared.method, given), 0);
+    return given -> calls.call(task, declared, given, 0);
   }
 
   private void addParameters(Method method) {
@@ -151,9 +196,12 @@ public final class Calls<T> {
   }
 
   /**
-   * Returns the calls of an interface.
+   * Returns the calls of an interface, or of a bean's class. If a method of the class returns a
+   * future, its lambda ends with {@code join()}, which does not wait: {@code prices ->
+   * prices.quote(7).join()}.
    *
-   * @throws ConfigurationException if it has no {@link TaskApi}, or two methods have one name
+   * @throws ConfigurationException if an interface has no {@link TaskApi}, or two methods with one
+   *     name; or if a class has no task, or is abstract or final
    */
   @SuppressWarnings("unchecked") // made for this class
   public static <T> Calls<T> of(Class<T> api) {
@@ -274,14 +322,15 @@ public final class Calls<T> {
     Object result =
         invoke(
             lambda,
-            (declared, args) -> {
+            (declared, given) -> {
+              List<@Nullable Object> args = arguments(declared.method, given);
               if (leftOut > 0 && (args.isEmpty() || !isSame(args.get(0), previous))) {
                 throw new IllegalArgumentException(
                     "the previous result must be the first argument of "
                         + declared.task
                         + ", unchanged");
               }
-              recorded.add(call((TaskRef<R>) declared.task, declared, args, leftOut));
+              recorded.add(call((TaskRef<R>) declared.task, declared, given, leftOut));
               return standIn(declared.task.resultType());
             });
     TaskCall<R> call = only(recorded);
@@ -290,7 +339,8 @@ public final class Calls<T> {
       throw new IllegalArgumentException(
           "the lambda must return the result of "
               + call.task()
-              + " unchanged, because the task has not run yet");
+              + " unchanged, because the task has not run yet"
+              + (result instanceof Future ? "; end it with join(), which does not wait here" : ""));
     }
     return call;
   }
@@ -331,7 +381,8 @@ public final class Calls<T> {
   }
 
   private <R> TaskCall<R> call(
-      TaskRef<R> task, Declared declared, List<@Nullable Object> args, int leftOut) {
+      TaskRef<R> task, Declared declared, @Nullable Object[] given, int leftOut) {
+    List<@Nullable Object> args = arguments(declared.method, given);
     @Nullable Object[] values = args.subList(leftOut, args.size()).toArray();
     BitSet secret = secrets.get(declared.method);
     for (int i = 0; secret != null && i < values.length; i++) {
@@ -343,6 +394,9 @@ public final class Calls<T> {
     int key = keys.getOrDefault(declared.method, -1);
     if (key >= leftOut) {
       call = call.keyedBy(args.get(key));
+    }
+    if (bean != null && leftOut == 0) {
+      call = bean.withOptions(declared, call, given);
     }
     return declared.queue == null ? call : call.onQueue(declared.queue);
   }
@@ -376,7 +430,7 @@ public final class Calls<T> {
   }
 
   private interface Receiver {
-    @Nullable Object receive(Declared declared, List<@Nullable Object> args)
+    @Nullable Object receive(Declared declared, @Nullable Object[] args)
         throws InterruptedException;
   }
 
@@ -385,7 +439,7 @@ public final class Calls<T> {
         (proxy, method, given) -> {
           Declared declared = methods.get(method);
           if (declared != null) {
-            return receiver.receive(declared, arguments(method, given));
+            return receiver.receive(declared, given == null ? new Object[0] : given);
           }
           if (method.isDefault()) { // the interface need not be public
             return MethodHandles.privateLookupIn(method.getDeclaringClass(), MethodHandles.lookup())
@@ -400,7 +454,10 @@ public final class Calls<T> {
             default -> "calls of " + api.getName();
           };
         };
-    return api.cast(Proxy.newProxyInstance(api.getClassLoader(), new Class<?>[] {api}, handler));
+    return api.cast(
+        bean != null
+            ? bean.proxy(handler)
+            : Proxy.newProxyInstance(api.getClassLoader(), new Class<?>[] {api}, handler));
   }
 
   /** Each of the variable arguments is a positional one. */

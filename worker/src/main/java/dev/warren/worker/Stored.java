@@ -29,7 +29,8 @@ import java.lang.annotation.Target;
  * <p>Add {@link Task} for rules such as retries. The arguments travel as JSON. The method returns
  * nothing, or a {@code Future}, {@code CompletionStage} or {@code CompletableFuture}, which
  * completes with the task. It must not be private, static or final. A call through {@code this}
- * passes no proxy, and runs the method at once.
+ * passes no proxy, and runs the method at once. For a task's id or options, use {@link
+ * dev.warren.Calls} on the bean's class.
  */
 @Documented
 @Target({ElementType.METHOD, ElementType.ANNOTATION_TYPE})

@@ -128,10 +128,13 @@ record StoredMethod(Class<?> owner, Method method, Stored annotation) {
   }
 
   private TypeReference<Object> resultType() {
-    Type result =
+    return reference(
         returnsFuture()
             ? ResolvableType.forType(resolved(method.getGenericReturnType())).getGeneric().getType()
-            : Void.class;
+            : Void.class);
+  }
+
+  static TypeReference<Object> reference(Type result) {
     return new TypeReference<>() {
       @Override
       public Type getType() {

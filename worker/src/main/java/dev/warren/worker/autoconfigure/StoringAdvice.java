@@ -32,7 +32,7 @@ final class StoringAdvice implements MethodInterceptor {
   private final StoredMethod stored;
   private final DeclaredTask task;
   private final Function<@Nullable Object[], TaskCall<?>> calls;
-  private final @Nullable KeyExpression key;
+  private final StoredOptions options;
   private final Supplier<StoredTasks> tasks;
   private final Supplier<JsonMapper> json;
   private final Supplier<RoundTrip> roundTrip;
@@ -47,7 +47,7 @@ final class StoringAdvice implements MethodInterceptor {
     this.stored = stored;
     this.task = task;
     this.calls = Calls.ofMethod(Objects.requireNonNull(task.api()));
-    this.key = stored.annotation().key().isEmpty() ? null : new KeyExpression(stored);
+    this.options = StoredOptions.of(stored);
     this.tasks = tasks;
     this.json = json;
     this.roundTrip = roundTrip;
@@ -57,7 +57,7 @@ final class StoringAdvice implements MethodInterceptor {
   }
 
   private boolean hasKey() {
-    return key != null
+    return options.key() != null
         || (task.annotation() != null && !task.annotation().key().isEmpty())
         || Stream.of(Objects.requireNonNull(task.api()).method().getParameters())
             .anyMatch(parameter -> parameter.isAnnotationPresent(TaskKey.class));
@@ -119,10 +119,7 @@ final class StoringAdvice implements MethodInterceptor {
   public @Nullable Object invoke(MethodInvocation invocation) {
     @Nullable Object[] arguments = invocation.getArguments();
     requireSameOnArrival(arguments);
-    TaskCall<?> call = calls.apply(arguments);
-    String named = key == null ? null : key.of(arguments);
-    call = named == null ? call : call.key(named);
-    call = stored.annotation().inOrder() ? call.inOrder() : call;
+    TaskCall<?> call = options.applyTo(calls.apply(arguments), arguments);
 
     // A read-only transaction cannot write to the outbox, and has nothing that the task waits for.
     boolean isReading = TransactionSynchronizationManager.isCurrentTransactionReadOnly();

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import dev.warren.Calls;
 import dev.warren.Secret;
 import dev.warren.StoredTasks;
 import dev.warren.TaskCall;
+import dev.warren.TaskId;
 import dev.warren.TaskKey;
 import dev.warren.TaskRef;
 import dev.warren.TaskStatus;
@@ -387,6 +389,22 @@ class StoredMethodsTest {
 
     assertThatThrownBy(dropped::join).hasCauseInstanceOf(TaskRevokedException.class);
     assertThat(kept.join()).isOne();
+  }
+
+  @Test
+  void aTypedCallOfTheClassHasAnIdADelayAndALabel(@Autowired StoredTasks tasks) throws Exception {
+    TaskId<List<Placed>> id =
+        tasks.enqueue(
+            Calls.of(Reports.class)
+                .call(its -> its.find("ann", 7).join())
+                .countdown(Duration.ofMinutes(1))
+                .label("shop", "north"));
+
+    warren.drain();
+    assertThat(notes.all()).isEmpty();
+    warren.advance(Duration.ofMinutes(1));
+    assertThat(tasks.result(id).get(Duration.ofSeconds(30))).containsExactly(new Placed("ann", 7));
+    assertThat(tasks.find(id).orElseThrow().labels()).containsEntry("shop", "north");
   }
 
   @Test
