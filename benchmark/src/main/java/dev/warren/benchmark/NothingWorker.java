@@ -15,6 +15,7 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 
 /** A worker whose tasks do nothing, one of them for a while. */
 @EnableAutoConfiguration
+@SuppressWarnings("deprecation") // @Task(durable = true) keeps working
 public class NothingWorker {
 
   /** The argument with which this program is this worker. */

@@ -30,6 +30,7 @@ import org.springframework.context.annotation.Import;
     webEnvironment = SpringBootTest.WebEnvironment.NONE,
     properties = {"spring.config.name=none", "logging.level.root=warn"})
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@SuppressWarnings("deprecation") // @Task(durable = true) keeps working
 class KitBenchmark {
   private static final int ROUNDS = 31;
   private static final int MONTHS = 120;

@@ -23,6 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** An operator retries a failed child, and then what it belongs to. */
+@SuppressWarnings("deprecation") // @Task(durable = true) keeps working
 class ChildRetriesTest {
   private static final TaskRef<String> PAY = TaskRef.of("pay", String.class);
   private static final TaskRef<String> SLOW = TaskRef.of("slow", String.class);

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** Durable tasks in memory. */
+@SuppressWarnings("deprecation") // @Task(durable = true) keeps working
 class DurableProbeTest {
   private static final Signal<String> PAID = Signal.of("paid", String.class);
   private static final TaskRef<String> FULFIL = TaskRef.of("fulfil", String.class);

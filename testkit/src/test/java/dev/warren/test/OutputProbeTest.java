@@ -39,6 +39,7 @@ import org.junit.jupiter.api.Test;
 
 /** Progress, values, streams and labels of a running task, with encryption. */
 @Tag("slow")
+@SuppressWarnings("deprecation") // @Task(durable = true) keeps working
 class OutputProbeTest {
   private static final TaskStream<String> LOG = TaskStream.of("log", String.class);
   private static final TaskValue<String> STAGE = TaskValue.of("stage", String.class);

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.Test;
 
 /** The kit gives the results of a real engine and worker, by the test's time. */
 @Tag("slow")
+@SuppressWarnings("deprecation") // @Task(durable = true) keeps working
 class RealPartsTest {
   private static final TaskRef<String> NOTE = TaskRef.of("note", String.class);
   private static final Signal<String> PAID = Signal.of("paid", String.class);

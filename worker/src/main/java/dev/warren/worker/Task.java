@@ -132,8 +132,9 @@ public @interface Task {
    * signals and for other tasks. A durable task must be a stored one, and its method must not be
    * {@code @Transactional}. Time limits apply to each run, and not to the waits between runs.
    *
-   * <p>Prefer {@link Durable}: with this form alone, any exception fails the task for good and
-   * undoes it, once its retries are used.
+   * @deprecated Use {@link Durable}, which holds a task after a bug. With this form alone, any
+   *     exception fails the task for good and undoes it, once its retries are used.
    */
+  @Deprecated
   boolean durable() default false;
 }

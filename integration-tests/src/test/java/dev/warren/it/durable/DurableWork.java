@@ -14,6 +14,7 @@ import org.springframework.stereotype.Component;
 
 /** Tasks whose code a test supplies, for a worker in the tests' own JVM. */
 @Component
+@SuppressWarnings("deprecation") // @Task(durable = true) keeps working
 class DurableWork {
   static final TaskRef<Object> RUN = TaskRef.of("d.run", Object.class);
   static final TaskRef<Object> STRICT = TaskRef.of("d.strict", Object.class);

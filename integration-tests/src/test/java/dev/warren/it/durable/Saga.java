@@ -24,6 +24,7 @@ import org.springframework.stereotype.Component;
  * own journal. A line has a word, the task's number, and more.
  */
 @Component
+@SuppressWarnings("deprecation") // @Task(durable = true) keeps working
 class Saga {
   static final TaskRef<String> RUN = TaskRef.of("saga.run", String.class);
   static final Signal<Integer> GO = Signal.of("go", Integer.class);

@@ -15,6 +15,7 @@ import javax.sql.DataSource;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /** The tasks of all programs. Each returns the tick at which its run began. */
+@SuppressWarnings("deprecation") // @Task(durable = true) keeps working
 public class ModelTasks {
   static final TaskRef<Long> ECHO = TaskRef.of("m.echo", Long.class);
   static final Signal<Integer> GO = Signal.of("go", Integer.class);

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.core.env.Environment;
 
 /** Tasks with once whose transaction cannot begin. */
+@SuppressWarnings("deprecation") // @Task(durable = true) keeps working
 class BlockedOnceTest {
   private final String database = TestPostgres.shared().newDatabase();
 

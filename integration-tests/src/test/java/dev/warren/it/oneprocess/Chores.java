@@ -16,6 +16,7 @@ import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** Tasks that note what they do in the application's table {@code effect}. Each returns its tag. */
+@SuppressWarnings("deprecation") // @Task(durable = true) keeps working
 public class Chores {
   static final String TABLE =
       "create table if not exists effect (tag varchar(99), what varchar(99))";

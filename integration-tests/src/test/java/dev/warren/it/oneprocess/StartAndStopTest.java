@@ -29,6 +29,7 @@ import org.springframework.core.env.Environment;
 
 /** What an application declares at its start, and what its stop interrupts. */
 @Tag(Ci.IN_PROCESS)
+@SuppressWarnings("deprecation") // @Task(durable = true) keeps working
 class StartAndStopTest {
   private final String database = Instance.newH2();
 

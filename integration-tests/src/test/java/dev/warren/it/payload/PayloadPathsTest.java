@@ -61,7 +61,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each value here is encrypted, and each long one is a blob. The engine has neither codec. */
-@SuppressWarnings("try") // a worker only has to run
+@SuppressWarnings({"try", "deprecation"}) // a worker only has to run
 @Tag(Ci.IN_PROCESS)
 class PayloadPathsTest {
 

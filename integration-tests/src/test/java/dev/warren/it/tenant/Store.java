@@ -26,6 +26,7 @@ import org.springframework.stereotype.Component;
 
 /** The tasks of a small store, for a worker in the tests' own JVM. */
 @Component
+@SuppressWarnings("deprecation") // @Task(durable = true) keeps working
 class Store {
   static final TaskRef<String> MAIL = TaskRef.of("store.mail", String.class);
   static final TaskRef<String> WAIT = TaskRef.of("store.wait", String.class);

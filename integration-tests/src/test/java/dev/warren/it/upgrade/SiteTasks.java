@@ -15,6 +15,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
  * A user's stored tasks, which link against every release that has them. Each returns its tag, and
  * notes what it does in the {@link SiteJournal}.
  */
+@SuppressWarnings("deprecation") // @Task(durable = true) keeps working
 public class SiteTasks implements TaskInterceptor {
 
   static final TaskRef<String> JOURNEY = TaskRef.of("site.journey", String.class);

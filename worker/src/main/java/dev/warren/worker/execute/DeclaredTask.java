@@ -225,6 +225,7 @@ public record DeclaredTask(
     }
   }
 
+  @SuppressWarnings("deprecation") // released programs use it
   public boolean isDurable() {
     return durable != null || (annotation != null && annotation.durable());
   }

@@ -56,6 +56,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** However a bean is declared, its tasks run correctly, or the start refuses them by name. */
+@SuppressWarnings("deprecation") // @Task(durable = true) keeps working
 class TaskBeansTest {
   private static final JsonMapper JSON = new WireFormat(10_000).mapper();
   private static final ScheduledExecutorService TIMER = Executors.newScheduledThreadPool(1);

@@ -15,6 +15,7 @@ import org.springframework.stereotype.Component;
 
 /** Tasks that quote each secret that they get, in an error or in their log. */
 @Component
+@SuppressWarnings("deprecation") // @Task(durable = true) keeps working
 public class CarelessTasks {
   /** The beginning of each secret. */
   public static final String SECRET = "xyzzy-";

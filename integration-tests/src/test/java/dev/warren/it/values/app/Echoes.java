@@ -26,6 +26,7 @@ import org.springframework.stereotype.Component;
 import tools.jackson.core.type.TypeReference;
 
 /** Tasks that return what they get, for each of many types. */
+@SuppressWarnings("deprecation") // @Task(durable = true) keeps working
 public final class Echoes {
 
   private Echoes() {}
