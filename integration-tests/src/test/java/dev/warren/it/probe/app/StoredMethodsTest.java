@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import dev.warren.Calls;
 import dev.warren.Secret;
 import dev.warren.StoredTasks;
 import dev.warren.TaskCall;
+import dev.warren.TaskId;
 import dev.warren.TaskKey;
 import dev.warren.TaskRef;
 import dev.warren.TaskStatus;
@@ -26,6 +28,7 @@ import java.lang.annotation.RetentionPolicy;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -55,6 +58,8 @@ import org.springframework.scheduling.config.ScheduledTaskHolder;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.event.TransactionalEventListener;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** Spring's listeners, asynchronous methods and schedules as stored tasks. */
@@ -384,6 +389,38 @@ class StoredMethodsTest {
 
     assertThatThrownBy(dropped::join).hasCauseInstanceOf(TaskRevokedException.class);
     assertThat(kept.join()).isOne();
+  }
+
+  @Test
+  void aTypedCallOfTheClassHasAnIdADelayAndALabel(@Autowired StoredTasks tasks) throws Exception {
+    TaskId<List<Placed>> id =
+        tasks.enqueue(
+            Calls.of(Reports.class)
+                .call(its -> its.find("ann", 7).join())
+                .countdown(Duration.ofMinutes(1))
+                .label("shop", "north"));
+
+    warren.drain();
+    assertThat(notes.all()).isEmpty();
+    warren.advance(Duration.ofMinutes(1));
+    assertThat(tasks.result(id).get(Duration.ofSeconds(30))).containsExactly(new Placed("ann", 7));
+    assertThat(tasks.find(id).orElseThrow().labels()).containsEntry("shop", "north");
+  }
+
+  @Test
+  void aCallbackAfterTheCommitMayWaitForAFuture() {
+    List<Placed> found = new ArrayList<>();
+    transaction.executeWithoutResult(
+        open ->
+            TransactionSynchronizationManager.registerSynchronization(
+                new TransactionSynchronization() {
+                  @Override
+                  public void afterCommit() {
+                    found.addAll(reports.find("ann", 7).join());
+                  }
+                }));
+
+    assertThat(found).containsExactly(new Placed("ann", 7));
   }
 
   @Test
