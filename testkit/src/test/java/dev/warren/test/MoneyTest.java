@@ -11,6 +11,7 @@ import dev.warren.TaskId;
 import dev.warren.TaskRef;
 import dev.warren.TaskStatus;
 import dev.warren.engine.problem.ProblemList;
+import dev.warren.engine.retention.Retention;
 import dev.warren.test.rig.Rig;
 import dev.warren.worker.DoNotRetry;
 import dev.warren.worker.Durable;
@@ -19,6 +20,7 @@ import dev.warren.worker.TaskContext;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
@@ -225,6 +227,26 @@ class MoneyTest {
     probe.advance(Duration.ofHours(1));
 
     assertThat(ledger).containsExactly("a", "b", "c", "d", "e");
+  }
+
+  @Test
+  void aSignalThatWaitsLongerThanTheRetentionStillStartsTheNextReceiver() {
+    code =
+        c -> {
+          String item = c.awaitSignal("item", ITEM);
+          c.sleep("pack", Duration.ofHours(3));
+          c.step("add", () -> ledger.add(item));
+        };
+    List.of("a", "b")
+        .forEach(item -> tasks.enqueue(ITEM.toOrStart(RUN.with().unique("cart"), item)));
+    for (int hour = 0; hour < 9; hour++) {
+      probe.advance(Duration.ofHours(1));
+      Instant before = probe.clock().instant().minusSeconds(60);
+      probe.lookUps().rig().ask(Retention.class, store -> store.prune(before, before, 100));
+    }
+
+    assertThat(ledger).containsExactly("a", "b");
+    assertThat(probe.tasks("task:warren.signal")).isEmpty();
   }
 
   @Test

@@ -65,6 +65,9 @@ public final class PlanMachine {
 
   static final String DELIVERED = "delivered";
 
+  /** From this name follows the id of the task that sends a signal again. */
+  static final String AGAIN = "again";
+
   /** The keyword argument with which the wait for a map cancels that map. */
   static final String CANCELS_MAP = "cancel";
 
@@ -122,6 +125,7 @@ public final class PlanMachine {
     try {
       Content plan = tables.content(id).orElseThrow();
       if (task.task().equals(PlanFormat.SIGNAL)) {
+        deliverLeftSignals(ExactJson.read(plan.kwargs()));
         return deliver(task, ExactJson.read(plan.args()), ExactJson.read(plan.kwargs()));
       }
       if (ExactJson.read(plan.kwargs()).path(StoredMap.AWAITED) instanceof StringNode map) {
@@ -173,6 +177,42 @@ public final class PlanMachine {
     TaskBuilder draft = new TaskBuilder(task);
     draft.steps = task.steps().with(durable.with(durable.story().planned(words)));
     return draft.done();
+  }
+
+  /**
+   * Delivers the signals that the last holder of a key has left, because their new carriers may
+   * wait behind newer ones. The lock keeps a holder from ending before the caller's own delivery.
+   */
+  private void deliverLeftSignals(JsonNode address) {
+    List<UUID> holder =
+        address.has("to")
+            ? List.of()
+            : tables
+                .holder(address.path("task").asString(""), address.path("unique").asString(""))
+                .stream()
+                .toList();
+    if (holder.isEmpty()
+        || tables.lock(holder).stream()
+            .noneMatch(row -> row.task().state() == TaskState.SUCCEEDED)) {
+      return;
+    }
+    for (UUID key : tables.untakenKeys(holder.get(0))) {
+      List<UUID> again =
+          tables.find(List.of(key)).stream()
+              .map(first -> StepRecord.childId(first.scope(), AGAIN))
+              .toList();
+      for (StepTables.Held carrier : tables.lock(again)) {
+        tables
+            .content(carrier.task().id())
+            .filter(call -> !carrier.task().state().isFinished())
+            .ifPresent(
+                call ->
+                    deliver(
+                        carrier.task(),
+                        ExactJson.read(call.args()),
+                        ExactJson.read(call.kwargs())));
+      }
+    }
   }
 
   /** The step keeps a second call from delivering the signal to another holder of the key. */

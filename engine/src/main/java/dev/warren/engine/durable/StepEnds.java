@@ -131,7 +131,7 @@ public final class StepEnds {
             && !receiver.id().equals(StepRecord.childId(carrier.scope(), PlanMachine.RECEIVER))) {
           StoredTask again =
               StoredTask.submitted(
-                  StepRecord.childId(carrier.scope(), "again"),
+                  StepRecord.childId(carrier.scope(), PlanMachine.AGAIN),
                   PlanFormat.SIGNAL,
                   carrier.queue(),
                   Resubmission.untimed(carrier.options(), carrier.options().origin()),

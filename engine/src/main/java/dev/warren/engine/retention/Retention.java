@@ -1,5 +1,6 @@
 package dev.warren.engine.retention;
 
+import dev.warren.Signal;
 import dev.warren.engine.db.Database;
 import dev.warren.engine.db.SqlValues;
 import dev.warren.engine.flow.TurnRequests;
@@ -38,9 +39,20 @@ public final class Retention {
   private static final OffsetDateTime BEFORE_ALL = OffsetDateTime.parse("1969-01-01T00:00Z");
   private static final OffsetDateTime AFTER_ALL = OffsetDateTime.parse("9999-12-31T12:00Z");
 
-  /** Of a finished task: later tasks of its key wait until somebody retries or skips it. */
-  static final String STOPS_OTHERS =
-      " (task.flow is not null and task.state <> 'SUCCEEDED' and exists (select 1 from turn u join lane l on l.id = u.lane_id where u.task_id = task.id and l.waiting > 0))";
+  /**
+   * Of a finished task: later tasks of its key wait until somebody retries or skips it. Or it has
+   * carried a signal that its receiver may still leave to the next.
+   */
+  static final String IS_STILL_NEEDED =
+      " (task.flow is not null and case when task.state <> 'SUCCEEDED'"
+          + " then exists (select 1 from turn u join lane l on l.id = u.lane_id where u.task_id = task.id and l.waiting > 0)"
+          + " when task.task = '"
+          + Signal.TASK
+          + "' and task.group_id is null then exists (select 1 from task_signal s join task r on r.id = s.task_id"
+          + " where s.task_id = cast(case when length(task.result) = 38 and task.task = '"
+          + Signal.TASK
+          + "' then substring(task.result from 2 for 36) end as uuid)"
+          + " and s.signal_key = task.id and s.signal_value is not null and r.finished_at is null) else false end)";
 
   private final Database database;
   private final AfterCommit afterCommit;
@@ -150,7 +162,7 @@ public final class Retention {
         .sql(
             "select id, finished_at, content_bytes + result_bytes as bytes from task"
                 + " where finished_at >= :from and content_bytes + result_bytes > 0 and not"
-                + STOPS_OTHERS
+                + IS_STILL_NEEDED
                 + " order by finished_at limit :limit for update skip locked")
         .param("from", emptyBefore)
         .param("limit", limit)
@@ -287,7 +299,7 @@ public final class Retention {
                   select 1 from task where group_id = g.id
                     and (finished_at is null or finished_at >= :before or %s))
                 """
-                    .formatted(STOPS_OTHERS))
+                    .formatted(IS_STILL_NEEDED))
             .param("before", SqlValues.time(finishedBefore))
             .param("ids", SqlValues.ids(ids))
             .query(UUID.class)
@@ -301,7 +313,7 @@ public final class Retention {
         database
             .sql(
                 "select id from task where finished_at < :before and group_id is null and not"
-                    + STOPS_OTHERS
+                    + IS_STILL_NEEDED
                     + " order by finished_at limit :limit for update skip locked")
             .param("before", SqlValues.time(finishedBefore))
             .param("limit", limit)

@@ -133,7 +133,7 @@ public final class TaskRetention {
     return database
         .sql(
             "select id from task where finished_at > ? and finished_at <= ? and group_id is null and case%s end and not%s order by finished_at limit %d for update skip locked"
-                .formatted(cases, Retention.STOPS_OTHERS, limit))
+                .formatted(cases, Retention.IS_STILL_NEEDED, limit))
         .params(values)
         .query(UUID.class)
         .list();
