@@ -92,15 +92,17 @@ public interface StoredTasks {
    * Stores a call for each of any number of items, which are read as they are sent. Blocks until
    * all are stored; none runs before. This is no part of the caller's transaction.
    *
-   * <p>If a map has the call's {@link TaskCall#idempotencyKey} already, returns that map and reads
-   * no item. So a program that is started again finds its map.
+   * <p>If a map has the call's {@link TaskCall#idempotencyKey} already, returns that map. So a
+   * program that is started again finds its map. A {@code Collection} must then have the same
+   * items, in any order; any other {@code Iterable} is not read.
    *
    * @param call each item follows its arguments. Its retries count for each item, and its time
    *     limits for each chunk
    * @param chunkSize items in a message: 1 to 1,000. They share one stored task, which suits very
    *     many small items. A crash, a time limit or too large a result fails all that are left in it
    * @throws IllegalArgumentException if the call has keyword arguments or an id
-   * @throws WarrenException.TaskRefusedException if an option is wrong, or the store is full
+   * @throws WarrenException.TaskRefusedException if an option is wrong, the store is full, or the
+   *     key is that of a map with other items
    * @throws WarrenException.EngineUnavailableException if no engine answers for the publish timeout
    * @throws WarrenException.OutcomeUnknownException if the last answer was lost, so that the map
    *     may run

@@ -13,13 +13,17 @@ import dev.warren.client.submit.ClientContext;
 import dev.warren.client.submit.SendGuard;
 import dev.warren.rabbit.connection.Backoff;
 import dev.warren.rabbit.connection.Deadline;
+import dev.warren.schedule.Hash;
 import dev.warren.wire.IntakeFormat.Operation;
 import dev.warren.wire.MapVerb;
 import dev.warren.wire.Payloads;
 import dev.warren.wire.TaskIds;
+import dev.warren.wire.codec.StyledValue;
+import dev.warren.wire.codec.StyledValue.Style;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
@@ -53,19 +57,40 @@ record ClientMaps(ClientContext warren, EngineLine line, EntryWriter entries) {
     String key =
         call.idempotencyKey() == null ? "" : call.task().name() + "\n" + call.idempotencyKey();
     UUID id = TaskIds.at(System.currentTimeMillis(), 7);
-    String earlier = mapOfKey(id, key);
+    String fingerprint = key.isEmpty() ? "" : fingerprint(items);
+    String earlier = mapOfKey(id, key, fingerprint);
     return new Handle<>(
         this,
-        earlier != null ? earlier : seal(id, key, upload(id, call, items.iterator(), chunkSize)),
+        earlier != null
+            ? earlier
+            : seal(id, key, fingerprint, upload(id, call, items.iterator(), chunkSize)),
         call.task().resultType());
   }
 
-  private @Nullable String mapOfKey(UUID id, String key) {
+  /**
+   * Ignores the order of the items. Returns an empty text for those that may be costly to read, or
+   * can be read only once.
+   */
+  private String fingerprint(Iterable<? extends @Nullable Object> items) {
+    if (!(items instanceof Collection<?> all)) {
+      return "";
+    }
+    long sum = all.size();
+    for (Object item : all) {
+      Object sorted = StyledValue.of(StyledValue.of(item, Style.SORTED_SETS), Style.SORTED_MAPS);
+      sum += Hash.of(warren.wire().mapper().writeValueAsString(sorted)).number();
+    }
+    return Long.toHexString(sum);
+  }
+
+  private @Nullable String mapOfKey(UUID id, String key, String fingerprint) {
     if (key.isEmpty()) {
       SendGuard.announce("stores a map without an idempotency key");
       return null;
     }
-    return ask(MapVerb.FIND, id, Map.of("key", key)).path("id").stringValue(null);
+    return ask(MapVerb.FIND, id, Map.of("key", key, "fingerprint", fingerprint))
+        .path("id")
+        .stringValue(null);
   }
 
   /** Returns the number of items. The first request has none, so a wrong call reads none. */
@@ -108,9 +133,11 @@ record ClientMaps(ClientContext warren, EngineLine line, EntryWriter entries) {
     return ask(MapVerb.ADD, id, members).path("chunkSize").asInt(1);
   }
 
-  private String seal(UUID id, String key, int items) {
+  private String seal(UUID id, String key, String fingerprint, int items) {
     try {
-      return ask(MapVerb.SEAL, id, Map.of("key", key, "items", items)).path("id").asString("");
+      return ask(MapVerb.SEAL, id, Map.of("key", key, "fingerprint", fingerprint, "items", items))
+          .path("id")
+          .asString("");
     } catch (EngineUnavailableException e) {
       throw new OutcomeUnknownException(
           "map %s may be stored or not; look for it with findMap. %s".formatted(id, e.getMessage()),
@@ -122,7 +149,7 @@ record ClientMaps(ClientContext warren, EngineLine line, EntryWriter entries) {
   private String retryFailed(String source) {
     UUID id = TaskIds.at(System.currentTimeMillis(), 7);
     String key = MapVerb.keyOfRetry(source);
-    String earlier = mapOfKey(id, key);
+    String earlier = mapOfKey(id, key, "");
     if (earlier != null) {
       return earlier;
     }
@@ -133,7 +160,7 @@ record ClientMaps(ClientContext warren, EngineLine line, EntryWriter entries) {
       items = copied.path("items").asInt();
       from = copied.path("next").asInt(-1);
     }
-    return seal(id, key, items);
+    return seal(id, key, "", items);
   }
 
   <R> Optional<StoredMap<R>> find(String id, TaskRef<R> task) {

@@ -15,13 +15,16 @@ import dev.warren.engine.task.AfterCommit;
 import dev.warren.engine.task.GroupRows;
 import dev.warren.engine.task.Idempotency;
 import dev.warren.engine.task.NewRow;
+import dev.warren.engine.task.NotAcceptedException;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskGroup;
 import dev.warren.engine.task.TaskOutcome;
 import dev.warren.engine.task.TaskReads;
+import dev.warren.engine.task.TaskRows;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
@@ -184,7 +187,7 @@ public final class GroupLifecycle {
     Integer stored = database.<@Nullable Integer>write(() -> openItems(id));
     if (stored != null && stored == items) {
       EarlierGroup earlier = seal(id, items, key, null, now);
-      return earlier == null ? id : earlier.id();
+      return earlier == null ? id : holder(Objects.requireNonNull(key)).orElse(earlier.id());
     }
     return Optional.ofNullable(key)
         .flatMap(this::holder)
@@ -192,15 +195,26 @@ public final class GroupLifecycle {
         .orElseThrow(() -> new IllegalArgumentException(NOT_OPEN));
   }
 
-  /** The group that has a key. */
+  /** The group that has a key. Throws {@link NotAcceptedException} if that has other items. */
   public Optional<UUID> holder(Idempotency key) {
-    return database.read(
-        () ->
-            database
-                .sql("select task_id from idempotency where request_key = ?")
-                .param(key.key())
-                .query(UUID.class)
-                .optional());
+    Optional<Map.Entry<UUID, String>> found =
+        database.read(
+            () ->
+                database
+                    .sql("select task_id, fingerprint from idempotency where request_key = ?")
+                    .param(key.key())
+                    .query(
+                        (row, index) ->
+                            Map.entry(
+                                TaskRows.uuid(row, "task_id"), TaskRows.text(row, "fingerprint")))
+                    .optional());
+    if (found.isPresent() && key.hasOtherItems(found.get().getValue())) {
+      throw new NotAcceptedException(
+          NotAcceptedException.Reason.IDEMPOTENCY_MISMATCH,
+          "its idempotency key is that of map %s, which has other items; give these a key of their own, or get that map with findMap"
+              .formatted(found.get().getKey()));
+    }
+    return found.map(Map.Entry::getKey);
   }
 
   /** Adds parts to an open group. */

@@ -12,8 +12,19 @@ import dev.warren.schedule.Hash;
  */
 public record Idempotency(String key, String fingerprint) {
 
-  /** Returns the key of a stored map. The items of a map are not compared. */
+  /** Returns the key of a stored map. */
   public static Idempotency ofMap(String key) {
-    return new Idempotency("map " + Hash.of(key).hex(), Hash.of("").hex());
+    return ofMap(key, "");
+  }
+
+  /** As above, with a client's fingerprint of the items; an empty one matches any items. */
+  public static Idempotency ofMap(String key, String items) {
+    return new Idempotency("map " + Hash.of(key).hex(), Hash.of(items).hex());
+  }
+
+  /** Whether this key of a map was sent with other items than those of a stored fingerprint. */
+  public boolean hasOtherItems(String stored) {
+    String unknown = Hash.of("").hex();
+    return !fingerprint.equals(stored) && !fingerprint.equals(unknown) && !stored.equals(unknown);
   }
 }

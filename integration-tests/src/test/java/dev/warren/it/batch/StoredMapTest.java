@@ -135,6 +135,18 @@ class StoredMapTest {
   }
 
   @Test
+  void aKeyWithOtherItemsIsRefusedAndNamesItsMap() throws Exception {
+    TaskCall<String> call = SMALL.with().idempotencyKey("other");
+    StoredMap<String> map = tasks.map(call, List.of("a", "b"));
+
+    assertThatThrownBy(() -> tasks.map(call, List.of("a", "c")))
+        .isInstanceOf(TaskRefusedException.class)
+        .hasMessageContaining(map.id());
+    assertThat(tasks.map(call, List.of("b", "a")).id()).isEqualTo(map.id());
+    assertThat(ends(map)).containsExactly("A", "B");
+  }
+
+  @Test
   void onlyTheFailedItemsRunAgainAndOnlyOnce() throws Exception {
     BROKEN.addAll(List.of("b", "e"));
     StoredMap<String> map = tasks.map(SMALL.with(), List.of("a", "b", "c", "d", "e"), 2);
