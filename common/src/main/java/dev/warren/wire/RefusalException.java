@@ -3,11 +3,13 @@ package dev.warren.wire;
 import dev.warren.WarrenException;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /** Refuses what a caller has asked for, at whichever door. Nothing has changed. */
 public final class RefusalException extends WarrenException {
 
   private static final long serialVersionUID = 1L;
+  private static final Pattern POINTER = Pattern.compile("(?<!\\S)/(?:options/)?([a-z][\\w/]*)");
 
   /** What is wrong. The REST API has a problem of the same name for each. */
   public enum Refusal {
@@ -65,6 +67,16 @@ public final class RefusalException extends WarrenException {
   public RefusalException with(String member, Object value) {
     members.put(member, value);
     return this;
+  }
+
+  /**
+   * Returns the message for a caller who has written no JSON: "its priority" for {@code
+   * /options/priority}.
+   */
+  public String inWords() {
+    return POINTER
+        .matcher(String.valueOf(getMessage()))
+        .replaceAll(found -> "its " + found.group(1).replace('/', '.'));
   }
 
   public Refusal refusal() {

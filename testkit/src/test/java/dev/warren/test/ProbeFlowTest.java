@@ -159,6 +159,6 @@ class ProbeFlowTest {
   void aWrongLimitIsRefusedWithTheCause() {
     assertThatThrownBy(() -> probe.limit("crm", Map.of("rate", "fast")))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageContaining("limit crm: /rate must be");
+        .hasMessageContaining("limit crm: its rate must be");
   }
 }

@@ -139,7 +139,9 @@ record ClientRequests(
           "the engine's database does not answer, or refuses; try again later");
     } catch (BrokerUnavailableException e) {
       answers.fail(request.from, UNAVAILABLE, "the engine has lost the broker; try again later");
-    } catch (IllegalArgumentException | NotAcceptedException | RefusalException e) {
+    } catch (RefusalException e) {
+      answers.fail(request.from, IntakeFormat.REFUSED, e.inWords());
+    } catch (IllegalArgumentException | NotAcceptedException e) {
       answers.fail(request.from, IntakeFormat.REFUSED, String.valueOf(e.getMessage()));
     } catch (RuntimeException e) {
       log.error("Failed to answer a client's request", e);

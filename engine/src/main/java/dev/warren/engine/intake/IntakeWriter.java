@@ -116,8 +116,10 @@ final class IntakeWriter {
       return Optional.empty();
     } catch (StoreUnavailableException | BrokerUnavailableException e) {
       throw e;
-    } catch (IllegalArgumentException | RefusalException | NotAcceptedException e) {
-      why = String.valueOf(e.getMessage()).replaceFirst("^/(options/)?", "its ");
+    } catch (RefusalException e) {
+      why = e.inWords();
+    } catch (IllegalArgumentException | NotAcceptedException e) {
+      why = String.valueOf(e.getMessage());
     } catch (RuntimeException e) {
       log.error("Failed to change a schedule by entry {}; it is refused", offer.id(), e);
       why = "the engine has failed; see its log";

@@ -127,11 +127,7 @@ final class OfferRules implements StepMachine.CallRules {
       return new Arrival(
           NewRow.due(stored, content.args(), content.kwargs()), offer.recipient(), null);
     } catch (RefusalException e) {
-      return refused(
-          offer,
-          body,
-          Objects.requireNonNullElse(offer.fault(), String.valueOf(e.getMessage())),
-          now);
+      return refused(offer, body, Objects.requireNonNullElse(offer.fault(), e.inWords()), now);
     }
   }
 

@@ -688,7 +688,7 @@ abstract class DurableContract {
             Chain.of(plain(c -> note("ran"))).thenOnly(ADD.with(1, 1).onQueue("nowhere")));
 
     assertThatThrownBy(() -> result(id))
-        .hasMessageContaining("step '2' is refused: /queue must be");
+        .hasMessageContaining("step '2' is refused: its queue must be");
     assertThat(journal).isEmpty();
   }
 

@@ -257,7 +257,7 @@ public final class Rig implements AutoCloseable {
                       .bean(LimitsApi.class)
                       .put(ApiCaller.TEST, name, JsonMapper.shared().valueToTree(definition)));
     } catch (RefusalException e) {
-      throw new IllegalArgumentException("limit " + name + ": " + e.getMessage(), e);
+      throw new IllegalArgumentException("limit " + name + ": " + e.inWords(), e);
     }
     submitted();
   }
