@@ -1,5 +1,8 @@
 package dev.warren.engine.api;
 
+import dev.warren.Signal;
+import dev.warren.TaskCall;
+import dev.warren.TaskRef;
 import dev.warren.engine.accept.NewTask;
 import dev.warren.engine.accept.OptionsBody;
 import dev.warren.engine.accept.Submissions;
@@ -23,8 +26,10 @@ import dev.warren.engine.task.TaskState;
 import dev.warren.wire.RefusalException;
 import dev.warren.wire.RefusalException.Refusal;
 import dev.warren.wire.WireFormat;
+import dev.warren.wire.codec.Json;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.media.Schema.AdditionalPropertiesValue;
+import jakarta.validation.constraints.NotNull;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -51,6 +56,7 @@ public record TasksApi(
   /** What makes new tasks. */
   record Accepting(
       TaskReader reader,
+      RequestBinder binder,
       Submissions submissions,
       Retries retries,
       StepMachine.CallRules queues,
@@ -235,6 +241,54 @@ public record TasksApi(
       by.changed("task.signal", task, name);
     }
     return outcome == Signalled.ACCEPTED;
+  }
+
+  /**
+   * A signal for the task that holds a unique key, and the call that starts that task if none does.
+   */
+  @Schema(name = "SignalOrStart", additionalProperties = AdditionalPropertiesValue.FALSE)
+  public record SignalOrStartBody(
+      @NotNull @Schema(description = "the signal's name") String name,
+      @NotNull @Schema(description = "the signal's value: any JSON but null") JsonNode value,
+      @NotNull @Schema(description = "a task whose options have a unique key") JsonNode receiver) {}
+
+  /**
+   * Submits the task that {@link Signal#toOrStart} describes. Its result is the id of the receiver.
+   * Blocks as {@link #submit}.
+   */
+  public Submission signalOrStart(JsonNode body, @Nullable Idempotency key) {
+    FieldErrors errors = new FieldErrors();
+    SignalOrStartBody wanted = accepting.binder.bind(body, SignalOrStartBody.class, errors);
+    errors.raise();
+    FieldErrors its = new FieldErrors();
+    NewTask receiver = accepting.reader.read(wanted.receiver, its);
+    String unique = wanted.receiver.at("/options/unique/key").asString("");
+    if (unique.isEmpty()) {
+      its.add("/options/unique/key", "is required, because the signal finds its receiver by it");
+    }
+    errors.addAll("/receiver", its);
+    errors.raise();
+    TaskCall<?> carrier;
+    try {
+      StepMachine.requireSignal(wanted.name, ExactJson.write(wanted.value));
+      carrier =
+          Signal.of(wanted.name, Object.class)
+              .to(TaskRef.of(receiver.task(), Object.class), unique, wanted.value);
+    } catch (IllegalArgumentException e) {
+      throw new RefusalException(Refusal.INVALID_PARAMETER, String.valueOf(e.getMessage()));
+    }
+    Map<String, ?> value =
+        Map.of("task", "value", "queue", Signal.QUEUE, "args", List.of(wanted.value));
+    return submit(
+        Json.forTrees()
+            .valueToTree(
+                Map.of(
+                    "task", Signal.TASK,
+                    "args", List.of(Map.of("call", value), Map.of("call", wanted.receiver)),
+                    "kwargs", carrier.kwargs(),
+                    "options", carrier.storedOptions())),
+        key,
+        Duration.ZERO);
   }
 
   /** Returns the task of a name that has taken a unique key last. */

@@ -445,7 +445,7 @@ public final class StepMachine {
     return Signalled.ACCEPTED;
   }
 
-  static void requireSignal(String name, String value) {
+  public static void requireSignal(String name, String value) {
     StepRecord.requireName("signal", name);
     if (value.equals("null")
         || value.isEmpty()

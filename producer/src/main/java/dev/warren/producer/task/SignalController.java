@@ -1,5 +1,6 @@
 package dev.warren.producer.task;
 
+import dev.warren.engine.api.TaskView;
 import dev.warren.engine.api.TasksApi;
 import dev.warren.producer.audit.AuditNote;
 import dev.warren.producer.audit.Audited;
@@ -19,7 +20,9 @@ import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
 import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
 import java.net.URI;
+import java.time.Duration;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
@@ -39,7 +42,8 @@ record SignalController(
     TaskLookup tasks,
     ReadLimiter readLimiter,
     InflightBytes inflight,
-    RequestBody body) {
+    RequestBody body,
+    SubmitAnswers answers) {
 
   /** A signal that is stored. */
   public record SignalView(UUID id, String signal) {}
@@ -99,6 +103,27 @@ record SignalController(
       throw Parameters.invalid("to", "must be given, or else both task and unique");
     }
     return give(receiver, name, "to " + receiver, request);
+  }
+
+  /** Answers with the task that carries the signal, as the submission of any task does. */
+  @PostMapping(path = "/api/v1/signals/start", consumes = MediaType.APPLICATION_JSON_VALUE)
+  @Operation(summary = "Give a signal to the holder of a unique key, and start it if there is none")
+  @io.swagger.v3.oas.annotations.parameters.RequestBody(
+      required = true,
+      content =
+          @Content(
+              mediaType = MediaType.APPLICATION_JSON_VALUE,
+              schema = @Schema(implementation = TasksApi.SignalOrStartBody.class)))
+  @SubmitsWork
+  @Nullable TaskView signalOrStart(HttpServletRequest request, HttpServletResponse response) {
+    try (InflightBytes.Share memory = inflight.open()) {
+      byte[] bytes = body.read(request, memory);
+      return answers.to(
+          request,
+          response,
+          api.signalOrStart(StrictJson.read(bytes), IdempotencyKey.of(request, bytes)),
+          Duration.ZERO);
+    }
   }
 
   private ResponseEntity<SignalView> give(

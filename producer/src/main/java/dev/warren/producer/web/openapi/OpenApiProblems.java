@@ -49,9 +49,11 @@ final class OpenApiProblems {
               Problem.REQUEST_TIMEOUT,
               Problem.PAYLOAD_TOO_LARGE,
               Problem.UNSUPPORTED_MEDIA_TYPE),
-          new Rule("POST .*/(tasks|groups|retry|\\{queue}/\\{key}/requeue)", Problem.INVALID_TASK),
           new Rule(
-              "POST .*/(tasks|groups|retry)",
+              "POST .*/(tasks|groups|retry|signals/start|\\{queue}/\\{key}/requeue)",
+              Problem.INVALID_TASK),
+          new Rule(
+              "POST .*/(tasks|groups|retry|signals/start)",
               Problem.IN_PROGRESS,
               Problem.IDEMPOTENCY_MISMATCH,
               Problem.STORE_FULL,
