@@ -5,6 +5,7 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyP
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.Dependency;
@@ -30,6 +31,7 @@ import dev.warren.engine.task.AfterCommit;
 import dev.warren.it.kit.Ci;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
 /** The laws of the code that a reader can rely on without looking. */
@@ -251,6 +253,47 @@ class ArchitectureTest {
 
   private static String[] ofEngine(List<String> folders) {
     return folders.stream().map("dev.warren.engine."::concat).toArray(String[]::new);
+  }
+
+  /** Whatever these classes do, they do for all callers only behind {@code engine.api}. */
+  private static final String BEHIND_THE_API =
+      "dev\\.warren\\.engine\\.\\w+\\.(Submissions|StoredSubmissions|Retries|Repairs|Cancellations|CancelStatements|QueryStore|StepStore"
+          + "|AdmissionRound|BulkOperations|BulkLoop|QueuePauses|Limits|KeyLimits|Groups|GroupLifecycle|Schedules|ScheduleStore|ScheduleRuns|AuditWriter)";
+
+  @ArchTest
+  static final ArchRule controllersHandlersAndTheKitReachOperationsOnlyThroughTheApi =
+      noClasses()
+          .that()
+          .resideInAnyPackage(
+              "dev.warren.producer..", "dev.warren.engine.intake", "dev.warren.test..")
+          .should()
+          .dependOnClassesThat()
+          .haveNameMatching(BEHIND_THE_API)
+          .orShould()
+          .callCodeUnitWhere(
+              DescribedPredicate.describe(
+                  "gives a signal",
+                  (JavaCall<?> call) ->
+                      call.getTargetOwner().getSimpleName().equals("DurableTasks")
+                          && call.getName().equals("signal")));
+
+  @ArchTest
+  static void theProducerUsesAtMostFortyTypesOfTheEngine(JavaClasses all) {
+    Set<String> used =
+        all.stream()
+            .filter(type -> type.getPackageName().startsWith("dev.warren.producer"))
+            .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
+            .map(
+                dependency ->
+                    dependency
+                        .getTargetClass()
+                        .getBaseComponentType()
+                        .getName()
+                        .split("\\$", -1)[0])
+            .filter(name -> name.startsWith("dev.warren.engine."))
+            .collect(Collectors.toSet());
+
+    assertThat(used).isNotEmpty().hasSizeLessThanOrEqualTo(40);
   }
 
   @ArchTest

@@ -105,6 +105,16 @@ public final class ScheduleForecast {
   public record CalendarView(
       List<EntryView> ticks, List<FrequentView> frequent, boolean complete) {}
 
+  /**
+   * The effect of a backfill.
+   *
+   * @param ticks how many ticks there are
+   * @param toRun how many of them run, or would without {@code dryRun}; the others have run before,
+   *     or wait already
+   * @param submitted how many of them were accepted; 0 for a dry run
+   */
+  public record BackfillView(int ticks, int toRun, int submitted, boolean dryRun) {}
+
   public CalendarView calendar(Instant from, Instant to) {
     List<EntryView> ticks = new ArrayList<>();
     List<FrequentView> frequent = new ArrayList<>();

@@ -3,6 +3,7 @@ package dev.warren.engine.schedule;
 import dev.warren.engine.accept.Submitted;
 import dev.warren.engine.accept.TaskInserts.Earlier;
 import dev.warren.engine.db.DatabaseTime;
+import dev.warren.engine.schedule.ScheduleForecast.BackfillView;
 import dev.warren.engine.schedule.SchedulePolicy.Overlap;
 import dev.warren.engine.schedule.ScheduleRun.Kind;
 import dev.warren.engine.schedule.ScheduleRun.Outcome;
@@ -98,16 +99,6 @@ public final class ScheduleRuns {
    * @param again also those that have run
    */
   public record Backfill(Instant from, Instant to, boolean isDryRun, boolean again) {}
-
-  /**
-   * The effect of a backfill.
-   *
-   * @param ticks how many ticks there are
-   * @param toRun how many of them run, or would without {@code dryRun}; the others have run before,
-   *     or wait already
-   * @param submitted how many of them were accepted; 0 for a dry run
-   */
-  public record BackfillView(int ticks, int toRun, int submitted, boolean dryRun) {}
 
   /**
    * Runs past ticks, oldest first: each after the end of the one before, unless they may overlap.

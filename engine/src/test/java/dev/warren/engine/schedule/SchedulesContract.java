@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.warren.engine.TaskStore;
 import dev.warren.engine.TickingClock;
+import dev.warren.engine.schedule.ScheduleForecast.BackfillView;
 import dev.warren.engine.schedule.ScheduleHealth.Level;
 import dev.warren.engine.schedule.ScheduleRun.Outcome;
 import dev.warren.engine.schedule.ScheduleRuns.Backfill;
-import dev.warren.engine.schedule.ScheduleRuns.BackfillView;
 import dev.warren.engine.schedule.ScheduleStore.ScheduleChange;
 import dev.warren.engine.schedule.StoredSchedule.Definition;
 import dev.warren.engine.schedule.StoredSchedule.Progress;

@@ -5,7 +5,7 @@ import dev.warren.engine.api.SchedulesApi;
 import dev.warren.engine.api.SchedulesApi.BackfillBody;
 import dev.warren.engine.api.SchedulesApi.RunListView;
 import dev.warren.engine.api.TaskView;
-import dev.warren.engine.schedule.ScheduleRuns.BackfillView;
+import dev.warren.engine.schedule.ScheduleForecast.BackfillView;
 import dev.warren.engine.task.Idempotency;
 import dev.warren.producer.audit.Audited;
 import dev.warren.producer.audit.RestCaller;

@@ -12,4 +12,4 @@ import org.springframework.context.annotation.Import;
  */
 @Configuration(proxyBeanMethods = false)
 @Import({DeadLettersApi.class, OverviewApi.class, WhyApi.class, WorkersApi.class})
-class RestOperations {}
+class ApiConfigurationForRest {}
