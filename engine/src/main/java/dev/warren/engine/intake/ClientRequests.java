@@ -58,6 +58,10 @@ record ClientRequests(
   private static final Set<String> SLOW = Set.of(Operation.MANAGE.name(), Operation.MAP.name());
   private static final Logger log = LoggerFactory.getLogger(ClientRequests.class);
 
+  ClientRequests {
+    wire = wire.ofAnySize();
+  }
+
   /** A request, and who waits for its answer. */
   public record Request(Recipient from, JsonNode body) {}
 
@@ -80,7 +84,7 @@ record ClientRequests(
     List<Request> requests = new ArrayList<>();
     for (WireMessage one : CoalescedReplies.parts(message)) {
       if (replyTo != null && one.correlationId() != null) {
-        JsonNode body = wire.ofAnySize().intake().body(one).value();
+        JsonNode body = wire.intake().body(one).value();
         requests.add(
             new Request(
                 new Recipient(replyTo, one.correlationId()),

@@ -6,7 +6,6 @@ import dev.warren.engine.task.Idempotency;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.producer.audit.RestCaller;
 import dev.warren.producer.web.IdempotencyKey;
-import dev.warren.producer.web.InflightBytes;
 import dev.warren.producer.web.ObjectBody;
 import dev.warren.producer.web.Parameters;
 import dev.warren.producer.web.Problem;
@@ -38,7 +37,6 @@ import tools.jackson.databind.node.NullNode;
 @RequestMapping(path = TaskController.PATH, produces = MediaType.APPLICATION_JSON_VALUE)
 record RetryController(
     TasksApi api,
-    InflightBytes inflight,
     RequestBody body,
     TaskLookup tasks,
     ReadLimiter readLimiter,
@@ -64,21 +62,18 @@ record RetryController(
       HttpServletResponse response) {
     UUID task = Parameters.id(id);
     boolean once = Parameters.flag("unlessRetried", unlessRetried, false);
-    InflightBytes.Share memory = inflight.open();
-    try {
-      byte[] bytes = ObjectBody.isEmpty(request) ? new byte[0] : body.read(request, memory);
-      JsonNode change = bytes.length == 0 ? NullNode.getInstance() : StrictJson.read(bytes);
-      Idempotency key = IdempotencyKey.of(request, change.isNull() ? new byte[0] : bytes);
-      StoredTask earlier = tasks.known(task).orElseThrow(() -> notStored(tasks.observed(task)));
-      TasksApi.Retry retry = new TasksApi.Retry(null, change, key, once);
-      TasksApi.Submission submission =
-          readLimiter.call(() -> api.retry(new RestCaller(request), earlier, retry));
-      submission.stored().whenComplete((done, failure) -> memory.close());
-      return answers.to(request, response, submission, Duration.ZERO);
-    } catch (RuntimeException | Error e) {
-      memory.close();
-      throw e;
-    }
+    return answers.to(
+        request,
+        response,
+        Duration.ZERO,
+        memory -> {
+          byte[] bytes = ObjectBody.isEmpty(request) ? new byte[0] : body.read(request, memory);
+          JsonNode change = bytes.length == 0 ? NullNode.getInstance() : StrictJson.read(bytes);
+          Idempotency key = IdempotencyKey.of(request, change.isNull() ? new byte[0] : bytes);
+          StoredTask earlier = tasks.known(task).orElseThrow(() -> notStored(tasks.observed(task)));
+          TasksApi.Retry retry = new TasksApi.Retry(null, change, key, once);
+          return readLimiter.call(() -> api.retry(new RestCaller(request), earlier, retry));
+        });
   }
 
   private static ProblemException notStored(StoredTask task) {

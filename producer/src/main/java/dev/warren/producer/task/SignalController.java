@@ -116,14 +116,14 @@ record SignalController(
               schema = @Schema(implementation = TasksApi.SignalOrStartBody.class)))
   @SubmitsWork
   @Nullable TaskView signalOrStart(HttpServletRequest request, HttpServletResponse response) {
-    try (InflightBytes.Share memory = inflight.open()) {
-      byte[] bytes = body.read(request, memory);
-      return answers.to(
-          request,
-          response,
-          api.signalOrStart(StrictJson.read(bytes), IdempotencyKey.of(request, bytes)),
-          Duration.ZERO);
-    }
+    return answers.to(
+        request,
+        response,
+        Duration.ZERO,
+        memory -> {
+          byte[] bytes = body.read(request, memory);
+          return api.signalOrStart(StrictJson.read(bytes), IdempotencyKey.of(request, bytes));
+        });
   }
 
   private ResponseEntity<SignalView> give(

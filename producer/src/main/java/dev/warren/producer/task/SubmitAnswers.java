@@ -9,6 +9,7 @@ import dev.warren.engine.task.StoredTask;
 import dev.warren.producer.web.BasePath;
 import dev.warren.producer.web.DeferredAnswers;
 import dev.warren.producer.web.IdempotencyKey;
+import dev.warren.producer.web.InflightBytes;
 import dev.warren.producer.web.ProblemAdvice;
 import dev.warren.producer.web.ProblemException;
 import dev.warren.rabbit.Broker;
@@ -22,6 +23,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
@@ -47,21 +49,33 @@ final class SubmitAnswers {
 
   private final Semaphore held = new Semaphore(MOST_HELD);
   private final Broker broker;
+  private final InflightBytes inflight;
 
-  SubmitAnswers(Broker broker) {
+  SubmitAnswers(Broker broker, InflightBytes inflight) {
+    this.inflight = inflight;
     this.broker = broker;
   }
 
   /**
-   * Answers when the outcome is known.
+   * Submits a request's task, and answers when the outcome is known.
    *
+   * @param submit reads the body into a share of memory, which lasts until the task is stored
    * @return null if the request continues without its thread
    */
   @Nullable TaskView to(
       HttpServletRequest request,
       HttpServletResponse response,
-      TasksApi.Submission submission,
-      Duration wait) {
+      Duration wait,
+      Function<InflightBytes.Share, TasksApi.Submission> submit) {
+    InflightBytes.Share memory = inflight.open();
+    TasksApi.Submission submission;
+    try {
+      submission = submit.apply(memory);
+    } catch (RuntimeException | Error e) {
+      memory.close();
+      throw e;
+    }
+    var unused = submission.stored().whenComplete((done, failure) -> memory.close());
     String queue = submission.queue();
     CompletableFuture<Submitted> submitted = submission.outcome();
     String tasks = BasePath.of(request) + TaskController.PATH;

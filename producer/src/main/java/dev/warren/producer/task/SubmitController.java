@@ -6,7 +6,6 @@ import dev.warren.engine.api.TaskView;
 import dev.warren.engine.api.TasksApi;
 import dev.warren.engine.task.Idempotency;
 import dev.warren.producer.web.IdempotencyKey;
-import dev.warren.producer.web.InflightBytes;
 import dev.warren.producer.web.Parameters;
 import dev.warren.producer.web.RequestBody;
 import dev.warren.producer.web.SubmitsWork;
@@ -31,11 +30,7 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 @RequestMapping(path = TaskController.PATH, produces = MediaType.APPLICATION_JSON_VALUE)
 record SubmitController(
-    InflightBytes inflight,
-    RequestBody body,
-    TasksApi tasks,
-    SubmitAnswers answers,
-    ProducerProperties properties) {
+    RequestBody body, TasksApi tasks, SubmitAnswers answers, ProducerProperties properties) {
 
   /**
    * Accepts a task: 202 once it is stored and the broker has confirmed it, or the relay will
@@ -65,17 +60,15 @@ record SubmitController(
     Duration limit =
         wait == null ? preferredWait(request) : Parameters.wait(wait, properties.maxWait());
 
-    InflightBytes.Share memory = inflight.open();
-    try {
-      byte[] bytes = body.read(request, memory);
-      Idempotency idempotency = IdempotencyKey.of(request, bytes);
-      TasksApi.Submission submission = tasks.submit(StrictJson.read(bytes), idempotency, limit);
-      submission.stored().whenComplete((done, failure) -> memory.close());
-      return answers.to(request, response, submission, limit);
-    } catch (RuntimeException | Error e) {
-      memory.close();
-      throw e;
-    }
+    return answers.to(
+        request,
+        response,
+        limit,
+        memory -> {
+          byte[] bytes = body.read(request, memory);
+          Idempotency idempotency = IdempotencyKey.of(request, bytes);
+          return tasks.submit(StrictJson.read(bytes), idempotency, limit);
+        });
   }
 
   private Duration preferredWait(HttpServletRequest request) {
