@@ -30,5 +30,5 @@ print("error", "ValueError" if isinstance(failure(store("p.odd", [2], "python"))
 print("named", store("s.count", [TAG], "tasks", task_id="order-" + TAG).get(timeout=60))
 OPTIONS = {"warren_options": {"maxRetries": 2, "labels": {"from": TAG}}}
 print("retried", store("s.fail", ["fail" + TAG, 2], "tasks", OPTIONS).get(timeout=60))
-print("unknown", str(failure(store("s.count", [TAG], "nowhere")))[:11])
+print("unknown", str(failure(store("s.count", [TAG], "nowhere")))[:14])
 print("chain", str(failure(store("s.count", [TAG], "tasks", link=app.signature("p.add"))))[:20])

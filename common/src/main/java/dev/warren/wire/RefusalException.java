@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 public final class RefusalException extends WarrenException {
 
   private static final long serialVersionUID = 1L;
-  private static final Pattern POINTER = Pattern.compile("(?<!\\S)/(?:options/)?([a-z][\\w/]*)");
+  private static final Pattern POINTER = Pattern.compile("(?<!\\S)/(options/)?([a-z][\\w/]*)");
 
   /** What is wrong. The REST API has a problem of the same name for each. */
   public enum Refusal {
@@ -70,13 +70,16 @@ public final class RefusalException extends WarrenException {
   }
 
   /**
-   * Returns the message for a caller who has written no JSON: "its priority" for {@code
+   * Returns the message for a caller who has written no JSON: "the option priority" for {@code
    * /options/priority}.
    */
   public String inWords() {
     return POINTER
         .matcher(String.valueOf(getMessage()))
-        .replaceAll(found -> "its " + found.group(1).replace('/', '.'));
+        .replaceAll(
+            found ->
+                (found.group(1) == null ? "its " : "the option ")
+                    + found.group(2).replace('/', '.'));
   }
 
   public Refusal refusal() {

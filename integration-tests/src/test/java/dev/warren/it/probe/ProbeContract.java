@@ -359,7 +359,7 @@ abstract class ProbeContract {
                 tasks.enqueue(
                     SHOP.call(shop -> shop.flaky(0))
                         .onFailure(SHOP.run(shop -> shop.note("x")).onQueue("nowhere"))))
-        .hasMessageContaining("its onFailure.queue must be");
+        .hasMessageContaining("the option onFailure.queue must be");
   }
 
   private List<String> journal(String name) {

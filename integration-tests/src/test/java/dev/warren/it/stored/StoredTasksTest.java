@@ -178,10 +178,10 @@ class StoredTasksTest {
   static Stream<Arguments> wrongCalls() {
     TaskCall<Integer> call = COUNT.with("x");
     return Stream.of(
-        Arguments.of(call.onQueue("nowhere"), "/queue must be one of the queues"),
-        Arguments.of(call.onQueue("warren.intake"), "/queue must be one of the queues"),
-        Arguments.of(call.limits("unknown"), "/options/limits"),
-        Arguments.of(call.inOrder(), "/options/inOrder needs"));
+        Arguments.of(call.onQueue("nowhere"), "its queue must be one of the queues"),
+        Arguments.of(call.onQueue("warren.intake"), "its queue must be one of the queues"),
+        Arguments.of(call.limits("unknown"), "the option limits"),
+        Arguments.of(call.inOrder(), "the option inOrder needs"));
   }
 
   @ParameterizedTest
@@ -468,7 +468,7 @@ class StoredTasksTest {
               "error ValueError",
               "named 2",
               "retried 3",
-              "unknown /queue must",
+              "unknown its queue must",
               "chain a stored task cannot");
       assertThat(producer.rest().get("/api/v1/tasks?q=label.from:" + tag).body())
           .contains("s.fail");

@@ -28,9 +28,13 @@ public final class ProblemException extends WarrenException {
 
   /** Returns the engine's refusal as a problem. */
   public static ProblemException of(RefusalException refused) {
+    String hint =
+        refused.refusal() == RefusalException.Refusal.LIMIT_NOT_FOUND
+            ? "; GET /api/v1/limits lists those that exist"
+            : "";
     ProblemException problem =
         new ProblemException(
-            Problem.valueOf(refused.refusal().name()), String.valueOf(refused.getMessage()));
+            Problem.valueOf(refused.refusal().name()), refused.getMessage() + hint);
     problem.members.putAll(refused.members());
     return problem.problem == Problem.TOO_MANY_OPERATIONS
         ? problem.retryAfter(Duration.ofSeconds(10))

@@ -15,7 +15,7 @@ class ProblemExceptionTest {
         ProblemException.of(new RefusalException(refusal, "why").with("line", 3));
 
     assertThat(problem.response().getBody())
-        .containsEntry("detail", "why")
+        .hasEntrySatisfying("detail", detail -> assertThat(detail).asString().startsWith("why"))
         .containsEntry("line", 3);
   }
 }
