@@ -11,12 +11,14 @@ import dev.warren.TaskQuery;
 import dev.warren.TaskRef;
 import dev.warren.TaskStep;
 import dev.warren.Workflows;
+import dev.warren.engine.durable.Retries;
 import dev.warren.worker.DoNotRetry;
 import dev.warren.worker.Durable;
 import dev.warren.worker.Task;
 import dev.warren.worker.TaskContext;
 import java.time.Duration;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -120,6 +122,27 @@ class ChildRetriesTest {
     assertThat(ledger).containsExactlyInAnyOrder("a", "b");
     assertThat(tasks.steps(order)).extracting(TaskStep::state).containsOnly("SUCCEEDED");
     assertThat(probe.tasks("task:pay state:failed -is:retried")).isEmpty();
+  }
+
+  @Test
+  void theRefusalOfAnOldCallNamesTheTryThatHasSucceeded() {
+    runBroken(DECLINED.with());
+    UUID first = probe.tasks("task:pay").get(0).id().uuid();
+    isBroken = true;
+    probe.resumeHeld();
+    isBroken = false;
+    probe.resumeHeld();
+    Retries.Request once = new Retries.Request(null, null, null, null, true);
+
+    assertThatThrownBy(
+            () ->
+                probe
+                    .lookUps()
+                    .rig()
+                    .ask(
+                        Retries.class,
+                        retries -> retries.store(retries.store().find(first).orElseThrow(), once)))
+        .hasMessageContaining("which is SUCCEEDED");
   }
 
   @Test

@@ -152,11 +152,23 @@ public record Retries(
     return first;
   }
 
+  /** Whoever reads that a retry has failed must not miss a later one that has succeeded. */
+  private UUID latestRetry(UUID retry) {
+    UUID latest = retry;
+    for (UUID next = retry;
+        next != null;
+        next = new Identity(database).retries(List.of(latest)).get(latest)) {
+      latest = next;
+    }
+    return latest;
+  }
+
   private void requireNotRetried(StoredTask earlier) {
     for (StoredTask task = earlier; task != null; task = repeatingParent(task)) {
       UUID retry = new Identity(database).retries(List.of(task.id())).get(task.id());
       if (retry != null) {
-        Optional<StoredTask> next = store.find(retry);
+        UUID latest = latestRetry(retry);
+        Optional<StoredTask> next = store.find(latest);
         boolean isAlone =
             task.id().equals(earlier.id()) && next.map(one -> one.steps().parent()).isEmpty();
         throw new RefusalException(
@@ -164,7 +176,7 @@ public record Retries(
                 "it has run again already, %sas task %s, which is %s"
                     .formatted(
                         isAlone ? "" : "with its parent, ",
-                        retry,
+                        latest,
                         next.map(one -> one.state().name()).orElse("deleted")))
             .with("retriedAs", retry);
       }
