@@ -94,7 +94,7 @@ public interface StoredTasks {
    *
    * <p>If a map has the call's {@link TaskCall#idempotencyKey} already, returns that map. So a
    * program that is started again finds its map. A {@code Collection} must then have the same
-   * items, in any order; any other {@code Iterable} is not read.
+   * items, and a {@code List} the same order; any other {@code Iterable} is not read.
    *
    * @param call each item follows its arguments. Its retries count for each item, and its time
    *     limits for each chunk

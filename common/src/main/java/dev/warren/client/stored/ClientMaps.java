@@ -68,8 +68,8 @@ record ClientMaps(ClientContext warren, EngineLine line, EntryWriter entries) {
   }
 
   /**
-   * Ignores the order of the items. Returns an empty text for those that may be costly to read, or
-   * can be read only once.
+   * Only the items of a list have an order. Returns an empty text for those that may be costly to
+   * read, or can be read only once.
    */
   private String fingerprint(Iterable<? extends @Nullable Object> items) {
     if (!(items instanceof Collection<?> all)) {
@@ -78,7 +78,9 @@ record ClientMaps(ClientContext warren, EngineLine line, EntryWriter entries) {
     long sum = all.size();
     for (Object item : all) {
       Object sorted = StyledValue.of(StyledValue.of(item, Style.SORTED_SETS), Style.SORTED_MAPS);
-      sum += Hash.of(warren.wire().mapper().writeValueAsString(sorted)).number();
+      sum =
+          (all instanceof List ? 31 * sum : sum)
+              + Hash.of(warren.wire().mapper().writeValueAsString(sorted)).number();
     }
     return Long.toHexString(sum);
   }

@@ -142,7 +142,9 @@ class StoredMapTest {
     assertThatThrownBy(() -> tasks.map(call, List.of("a", "c")))
         .isInstanceOf(TaskRefusedException.class)
         .hasMessageContaining(map.id());
-    assertThat(tasks.map(call, List.of("b", "a")).id()).isEqualTo(map.id());
+    assertThatThrownBy(() -> tasks.map(call, List.of("b", "a")))
+        .isInstanceOf(TaskRefusedException.class);
+    assertThat(tasks.map(call, List.of("a", "b")).id()).isEqualTo(map.id());
     assertThat(ends(map)).containsExactly("A", "B");
   }
 
