@@ -45,8 +45,7 @@ final class Problems {
             .path("detail")
             .asString("")
             .replace("GET /api/v1/limits ", "warren limit list ")
-            .replace("GET /api/v1/keys?stopped=true ", "warren limit keys --stopped ")
-            .replace("PUT /api/v1/limits/", "warren limit set ");
+            .replace("GET /api/v1/keys?stopped=true ", "warren limit keys --stopped ");
     String text = detail.isEmpty() ? title : title + ": " + detail;
     return status == 401 ? text + ". Set WARREN_TOKEN to an API key" : text;
   }

@@ -14,12 +14,14 @@ import dev.warren.engine.durable.Retries;
 import dev.warren.engine.durable.StepMachine;
 import dev.warren.engine.durable.StepMachine.Signalled;
 import dev.warren.engine.flow.AdmissionRound;
+import dev.warren.engine.request.ErrorDetail;
 import dev.warren.engine.request.FieldErrors;
 import dev.warren.engine.request.RequestBinder;
 import dev.warren.engine.result.Cancellations;
 import dev.warren.engine.result.TaskRevoker;
 import dev.warren.engine.result.TaskWatch;
 import dev.warren.engine.task.ExactJson;
+import dev.warren.engine.task.Flow;
 import dev.warren.engine.task.Idempotency;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskState;
@@ -34,6 +36,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -249,7 +252,10 @@ public record TasksApi(
   @Schema(name = "SignalOrStart", additionalProperties = AdditionalPropertiesValue.FALSE)
   public record SignalOrStartBody(
       @NotNull @Schema(description = "the signal's name") String name,
-      @NotNull @Schema(description = "the signal's value: any JSON but null") JsonNode value,
+      @NotNull
+          @ErrorDetail("must be any JSON but null")
+          @Schema(description = "the signal's value: any JSON but null")
+          JsonNode value,
       @NotNull @Schema(description = "a task whose options have a unique key") JsonNode receiver) {}
 
   /**
@@ -262,9 +268,10 @@ public record TasksApi(
     errors.raise();
     FieldErrors its = new FieldErrors();
     NewTask receiver = accepting.reader.read(wanted.receiver, its);
-    String unique = wanted.receiver.at("/options/unique/key").asString("");
+    Flow.Uniqueness uniqueness = receiver.options().flow().unique();
+    String unique = uniqueness == null ? "" : Objects.requireNonNullElse(uniqueness.key(), "");
     if (unique.isEmpty()) {
-      its.add("/options/unique/key", "is required, because the signal finds its receiver by it");
+      its.add("/options/unique", "needs a key, because the signal finds its receiver by it");
     }
     errors.addAll("/receiver", its);
     errors.raise();

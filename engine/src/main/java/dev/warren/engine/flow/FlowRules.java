@@ -43,6 +43,7 @@ public interface FlowRules {
 
   /** Why a task cannot have a limit that does not exist. */
   static String unknown(String limit) {
-    return "there is no limit '%1$s'; put it first, or set warren.limits.%1$s".formatted(limit);
+    return "there is no limit '%1$s'; create it with 'warren limit set %1$s', or as warren.limits.%1$s"
+        .formatted(limit);
   }
 }

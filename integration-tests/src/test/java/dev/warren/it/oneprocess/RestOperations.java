@@ -88,7 +88,7 @@ record RestOperations(Rest rest) implements Operations {
 
   @Override
   public String signalOrStart(String task, String tag, String value) {
-    Object receiver = call(task, tag, Map.of("unique", Map.of("key", tag)));
+    Object receiver = call(task, tag, Map.of("unique", tag));
     return post("signals/start", Map.of("name", "go", "value", value, "receiver", receiver))
         .path("id")
         .asString();

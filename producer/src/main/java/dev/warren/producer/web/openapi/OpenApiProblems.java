@@ -42,7 +42,7 @@ final class OpenApiProblems {
               Problem.IDENTITY_UNAVAILABLE,
               Problem.HTTP_VERSION),
           new Rule(
-              "PUT .*/(schedules|limits)/.*|POST .*/(tasks|groups|retry|commands|pause|ignore|bulk|session"
+              "PUT .*/(schedules|limits)/.*|POST .*/(tasks|groups|retry|signals/start|commands|pause|ignore|bulk|session"
                   + "|\\{queue}/\\{key}/requeue|schedules/(preview|.*/(backfill|resume)))",
               Problem.MALFORMED_JSON,
               Problem.JSON_LIMITS,
@@ -54,6 +54,7 @@ final class OpenApiProblems {
               Problem.INVALID_TASK),
           new Rule(
               "POST .*/(tasks|groups|retry|signals/start)",
+              Problem.DB_UNAVAILABLE,
               Problem.IN_PROGRESS,
               Problem.IDEMPOTENCY_MISMATCH,
               Problem.STORE_FULL,
@@ -88,7 +89,7 @@ final class OpenApiProblems {
               Problem.DB_UNAVAILABLE),
           new Rule(".*/errors/.*", Problem.ERROR_NOT_FOUND),
           new Rule(
-              "POST .*/signals(/.*)?",
+              "POST .*/(signals|\\{id}/signals/.*)",
               Problem.TASK_NOT_FOUND,
               Problem.DB_UNAVAILABLE,
               Problem.INVALID_SIGNAL,
