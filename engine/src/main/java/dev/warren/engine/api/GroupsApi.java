@@ -58,6 +58,7 @@ public record GroupsApi(
       name = "NewGroupHead",
       description = "the first line; each further line is an item",
       additionalProperties = AdditionalPropertiesValue.FALSE)
+  @SuppressWarnings("MultipleNullnessAnnotations") // a refused body is bound too, without its task
   public record GroupHeadBody(
       @NotNull(message = "is required, before the items")
           @Pattern(regexp = OptionRules.NAME)
