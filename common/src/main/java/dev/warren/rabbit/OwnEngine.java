@@ -22,6 +22,14 @@ public final class OwnEngine {
      * @return fails if no answer will come; the tasks may be stored or not
      */
     CompletableFuture<?> offer(WireMessage entries, Consumer<WireMessage> answers);
+
+    /**
+     * Records replies of the application's own worker. Never blocks.
+     *
+     * @return null unless this engine consumes the queue. Completes after the commit, and fails if
+     *     the replies have to take the broker
+     */
+    @Nullable CompletableFuture<?> reply(String queue, WireMessage replies);
   }
 
   private static final Duration REST = Duration.ofSeconds(30);

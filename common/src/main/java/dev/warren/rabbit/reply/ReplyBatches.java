@@ -11,6 +11,7 @@ import dev.warren.rabbit.connection.QueueInspection;
 import dev.warren.rabbit.connection.Topology;
 import dev.warren.wire.ReplyMessage;
 import dev.warren.wire.WireFormat;
+import dev.warren.wire.codec.WireMessage;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -158,6 +159,15 @@ public final class ReplyBatches implements AutoCloseable {
       log.warn("reply queue {} is not declared yet", queue);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
+    }
+  }
+
+  /** Hands over messages that have not passed the broker. Blocks and throws as the handler does. */
+  public void handle(List<WireMessage> messages) {
+    List<ReplyMessage> replies =
+        messages.stream().flatMap(message -> reader.replies(message).items().stream()).toList();
+    synchronized (handing) {
+      handler.onReplies(replies);
     }
   }
 

@@ -2,6 +2,7 @@ package dev.warren.engine.intake;
 
 import dev.warren.engine.db.GroupCommit;
 import dev.warren.engine.intake.ClientRequests.Request;
+import dev.warren.engine.result.ResultConsumer;
 import dev.warren.rabbit.OwnEngine;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.codec.WireMessage;
@@ -11,23 +12,33 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Takes the new tasks, steps and requests of the engine's own application, without the broker. They
- * go to the same code as those from the broker. Thread-safe; never blocks.
+ * Takes the new tasks, steps, replies and requests of the engine's own application, without the
+ * broker. They go to the same code as those from the broker. Thread-safe; never blocks.
  */
 @NullMarked
 final class OwnDoor implements OwnEngine.Door, AutoCloseable {
   private static final int MOST_MESSAGES = 2;
   private static final int MOST_STEPS = 200;
+  private static final int MAX_REPLY_MESSAGES = 8;
 
   private final ClientRequests requests;
   private final Answers answers;
   private final WireFormat wire;
   private final GroupCommit<List<Offer>, Boolean> offers;
   private final GroupCommit<Request, Boolean> steps;
+  private final ResultConsumer results;
+  private final GroupCommit<WireMessage, Boolean> replies;
 
-  OwnDoor(IntakeWriter writer, ClientRequests requests, Answers answers, WireFormat wire) {
+  OwnDoor(
+      IntakeWriter writer,
+      ClientRequests requests,
+      ResultConsumer results,
+      Answers answers,
+      WireFormat wire) {
+    this.results = results;
     this.requests = requests;
     this.answers = answers;
     this.wire = wire.ofAnySize();
@@ -37,6 +48,7 @@ final class OwnDoor implements OwnEngine.Door, AutoCloseable {
             MOST_MESSAGES,
             all -> writer.write(all.stream().flatMap(List::stream).toList()));
     this.steps = together("warren-own-steps", MOST_STEPS, requests::answer);
+    this.replies = together("warren-own-replies", MAX_REPLY_MESSAGES, results::record);
   }
 
   private static <T> GroupCommit<T, Boolean> together(
@@ -75,6 +87,11 @@ final class OwnDoor implements OwnEngine.Door, AutoCloseable {
     return offers.add(OfferReader.entries(entries, sender(entries, within)));
   }
 
+  @Override
+  public @Nullable CompletableFuture<?> reply(String queue, WireMessage message) {
+    return results.consumes(queue) ? replies.add(message) : null;
+  }
+
   private static Recipient sender(WireMessage message, Consumer<WireMessage> within) {
     return new Recipient("", String.valueOf(message.correlationId()), within);
   }
@@ -83,5 +100,6 @@ final class OwnDoor implements OwnEngine.Door, AutoCloseable {
   public void close() {
     offers.close();
     steps.close();
+    replies.close();
   }
 }

@@ -6,7 +6,10 @@ import dev.warren.control.LostTaskDetector;
 import dev.warren.rabbit.connection.Deadline;
 import dev.warren.rabbit.connection.Threads;
 import dev.warren.rabbit.reply.ReplyBatches;
+import dev.warren.wire.codec.WireMessage;
 import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -32,7 +35,7 @@ public final class ResultConsumer implements AutoCloseable {
   private final Function<ReplyBatches, LostTaskDetector> search;
   private final ScheduledExecutorService starter = Threads.scheduler("warren-results-start");
   private boolean closed; // guarded by this, as are the next two
-  private @Nullable ReplyBatches results;
+  private volatile @Nullable ReplyBatches results;
   private @Nullable LostTaskDetector lost;
 
   /**
@@ -104,6 +107,17 @@ public final class ResultConsumer implements AutoCloseable {
       known = results;
     }
     return known == null ? 0 : known.consumers();
+  }
+
+  /** Returns whether this is the queue that the engine consumes. Never blocks. */
+  public boolean consumes(String name) {
+    ReplyBatches known = results;
+    return known != null && known.queue().equals(name);
+  }
+
+  /** Records replies to the queue that it {@link #consumes}, as {@link ReplyBatches#handle}. */
+  public void record(List<WireMessage> replies) {
+    Objects.requireNonNull(results).handle(replies);
   }
 
   /** Hands back the replies that are not recorded, and takes no more until {@link #resume}. */

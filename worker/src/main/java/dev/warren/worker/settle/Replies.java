@@ -1,7 +1,9 @@
 package dev.warren.worker.settle;
 
 import dev.warren.rabbit.Broker;
+import dev.warren.rabbit.OwnEngine;
 import dev.warren.rabbit.connection.AmqpMessages;
+import dev.warren.rabbit.connection.Deadline;
 import dev.warren.rabbit.connection.Threads;
 import dev.warren.rabbit.connection.Topology;
 import dev.warren.rabbit.publish.PublishOutcome;
@@ -45,6 +47,11 @@ public final class Replies {
 
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(2);
 
+  /** Leaves the broker time to confirm within {@link UnavailableReplyQueues#GRACE}. */
+  private static final Duration COMMIT_TIMEOUT = Duration.ofSeconds(1);
+
+  private static final Duration FALLBACK_PERIOD = Duration.ofSeconds(10);
+
   private final Broker broker;
   private final ReplySending.Collaborators parts;
   private final WireFormat wire;
@@ -53,6 +60,7 @@ public final class Replies {
   private final Clock clock;
   private final ScheduledExecutorService timer;
   private final StartNotices starts;
+  private volatile Deadline brokerOnly = Deadline.in(Duration.ZERO); // written when a commit fails
 
   public Replies(
       Broker broker,
@@ -69,7 +77,7 @@ public final class Replies {
             new ReplyCoalescer(
                 new ReplyCoalescer.Thrift(
                     queue -> queue.startsWith(WireFormat.STORE_REPLIES), timer),
-                this::publish,
+                this::deliver,
                 new LateQueues(unavailable),
                 System::nanoTime),
             unavailable,
@@ -320,6 +328,27 @@ public final class Replies {
             failure -> {
               log.error("Failed to send the reply of task {}; dropped", taskId, failure);
               return null;
+            });
+  }
+
+  /**
+   * Gives replies to the application's own engine, whose commit stands for the broker's confirm. If
+   * that fails or is slow, they take the broker as well: a second copy changes nothing.
+   */
+  private CompletableFuture<PublishOutcome> deliver(String queue, WireMessage message) {
+    OwnEngine.Door engine =
+        broker.inProcess() == null && brokerOnly.hasPassed() ? broker.ownEngine().shortcut() : null;
+    CompletableFuture<?> recorded = engine == null ? null : engine.reply(queue, message);
+    if (recorded == null) {
+      return publish(queue, message);
+    }
+    return recorded
+        .orTimeout(COMMIT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+        .thenApply(done -> PublishOutcome.ACCEPTED)
+        .exceptionallyCompose(
+            failure -> {
+              brokerOnly = Deadline.in(FALLBACK_PERIOD);
+              return publish(queue, message);
             });
   }
 
