@@ -31,8 +31,12 @@ final class Latecomers implements Predicate<Intake.Entry> {
   public boolean test(Intake.Entry entry) {
     Set<UUID> series = outbox.series().before(entry);
     boolean isChosen = entry.id().version() != 7;
+    if (series.isEmpty() && !isChosen) {
+      outbox.recent().bypass(entry.id());
+      return false;
+    }
     try {
-      if ((series.isEmpty() && !isChosen) || isEmpty()) {
+      if (isEmpty()) {
         return false;
       }
       if (!series.isEmpty() && hasRows(series)) {

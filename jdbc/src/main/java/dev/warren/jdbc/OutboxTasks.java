@@ -146,6 +146,9 @@ final class OutboxTasks extends ForwardingTasks {
 
   @Override
   public <R> AsyncResult<R> result(TaskId<R> id) {
+    if (outbox.recent().hasBypassed(id.uuid())) {
+      return super.result(id);
+    }
     List<RowKey> rows = committedRows(id);
     outbox.sender().announce(rows);
     return rows.isEmpty()

@@ -5,6 +5,7 @@ import dev.warren.rabbit.connection.Deadline;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +23,9 @@ final class RecentRows {
   @SuppressWarnings("ThreadLocalUsage") // each outbox has its own rows
   private final ThreadLocal<@Nullable Written> ofThisThread = new ThreadLocal<>();
 
+  @SuppressWarnings("ThreadLocalUsage") // as above
+  private final ThreadLocal<@Nullable UUID> lastBypass = new ThreadLocal<>();
+
   private final Outbox outbox;
 
   RecentRows(Outbox outbox) {
@@ -30,6 +34,7 @@ final class RecentRows {
 
   /** Notes rows, and returns them. */
   List<RowKey> add(List<RowKey> rows) {
+    lastBypass.remove();
     List<RowKey> all = rows();
     all.addAll(rows);
     if (all.size() > 2 * MOST) {
@@ -37,6 +42,16 @@ final class RecentRows {
     }
     ofThisThread.set(new Written(all, Deadline.in(KEPT)));
     return rows;
+  }
+
+  /** Notes a new task that this thread sends straight to the engine. */
+  void bypass(UUID task) {
+    lastBypass.set(task);
+  }
+
+  /** Returns whether that was the thread's latest task, which therefore has no row. */
+  boolean hasBypassed(UUID task) {
+    return task.equals(lastBypass.get());
   }
 
   private List<RowKey> rows() {
