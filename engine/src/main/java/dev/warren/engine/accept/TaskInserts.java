@@ -16,6 +16,7 @@ import dev.warren.engine.task.Identity;
 import dev.warren.engine.task.NewRow;
 import dev.warren.engine.task.Relatives;
 import dev.warren.engine.task.StoredTask;
+import dev.warren.engine.task.TaskCache;
 import dev.warren.engine.task.TaskOutcome;
 import dev.warren.engine.task.TaskReads;
 import dev.warren.engine.task.TaskRows;
@@ -32,6 +33,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -86,12 +88,14 @@ public final class TaskInserts {
    *     was added
    */
   public List<@Nullable Earlier> add(List<NewRow> rows) {
-    return database.write(
+    Supplier<List<@Nullable Earlier>> work =
         () -> {
           List<@Nullable Earlier> earlier = addNow(rows);
           FailPoint.S1_BEFORE_COMMIT.hit();
           return earlier;
-        });
+        };
+    // A caller whose connection to the database has died must learn that its task is refused.
+    return database.tryOptimistically(work, false).orElseGet(() -> database.write(work));
   }
 
   /** As {@link #add}, within a transaction. */
@@ -159,6 +163,7 @@ public final class TaskInserts {
     database.batchAtOnce(TaskRows.INSERT, added, TaskRows::bindInsert);
     database.batchAtOnce(TaskRows.INSERT_CONTENT, added, TaskRows::bindContent);
     TaskRows.insertLabels(database, added);
+    new TaskCache(database).wrote(added.stream().map(NewRow::task).toList());
     markRetried(added);
     relatives.added(added);
     after.added(added.size());

@@ -27,6 +27,9 @@ final class ArrayStatement {
   private static final Pattern UPDATE =
       Pattern.compile("(?s)(update .*)(where id = u\\.c(\\d+).*)");
 
+  private final String table;
+  private final String head; // ends with a condition
+  private final String tail;
   private final String sql;
   private final List<SqlType> types;
   private final int ids; // the column that an update needs twice; else -1
@@ -52,14 +55,19 @@ final class ArrayStatement {
     Matcher update = UPDATE.matcher(named);
     if (insert.matches()) {
       ids = -1;
-      sql = insert.group(1) + "select " + insert.group(2) + rows + insert.group(3);
+      head = insert.group(1) + "select " + insert.group(2) + rows + "where true";
+      tail = insert.group(3);
     } else if (update.matches()) {
       ids = Integer.parseInt(update.group(3));
       // Without the last condition, a plan that was made for an empty table would read all of it.
-      sql = update.group(1) + rows + update.group(2) + " and id = any(" + array(SqlType.UUID) + ")";
+      head =
+          update.group(1) + rows + update.group(2) + " and id = any(" + array(SqlType.UUID) + ")";
+      tail = "";
     } else {
       throw new IllegalArgumentException("neither an insert nor an update by id: " + ofOneRow);
     }
+    sql = head + tail;
+    table = ofOneRow.replaceFirst("(?s)(?:insert into|update) (\\w+).*", "$1");
   }
 
   /** The planner cannot see into a subquery, so one plan serves arrays of any length. */
@@ -71,7 +79,18 @@ final class ArrayStatement {
     return sql;
   }
 
-  <T> void bind(PreparedStatement statement, List<T> items, Database.ItemBinding<T> binding)
+  String table() {
+    return table;
+  }
+
+  /** Returns the statement with one more condition, which has no parameter. */
+  String onlyIf(String condition) {
+    return head + " and " + condition + tail;
+  }
+
+  /** Sets the parameters that follow {@code offset} others, and returns how many they are. */
+  <T> int bind(
+      PreparedStatement statement, int offset, List<T> items, Database.ItemBinding<T> binding)
       throws SQLException {
     @Nullable String[][] columns = new String[types.size()][items.size()];
     for (int i = 0; i < items.size(); i++) {
@@ -83,11 +102,12 @@ final class ArrayStatement {
     Connection connection = statement.getConnection();
     for (int i = 0; i < columns.length; i++) {
       Array column = connection.createArrayOf("varchar", columns[i]);
-      statement.setArray(i + 1, column);
+      statement.setArray(offset + i + 1, column);
       if (i == ids) {
-        statement.setArray(columns.length + 1, column);
+        statement.setArray(offset + columns.length + 1, column);
       }
     }
+    return columns.length + (ids < 0 ? 0 : 1);
   }
 
   /** PostgreSQL reads years of five digits without their sign. */

@@ -4,6 +4,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.warren.rabbit.connection.FailingJobs;
 import dev.warren.rabbit.connection.Threads;
 import dev.warren.wire.codec.Causes;
+import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -11,11 +12,13 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -52,9 +55,16 @@ public final class Database {
 
   private static final Logger log = LoggerFactory.getLogger(Database.class);
 
-  private static final int STATEMENT_SECONDS = 3;
+  static final int STATEMENT_SECONDS = 3;
   private static final long RETRY_NANOS = 3_000_000_000L;
   private static final String LOCK_TIMEOUT = "55P03";
+  private static final String QUERY_CANCELED = "57014";
+
+  /** SQL states for wrong values, constraints, a read-only server, conflicts, rights and limits. */
+  private static final Pattern REFUSED = Pattern.compile("0A|22|23|25006|40001|40P01|42|53|54");
+
+  private static final String NO_CONNECTION = "there is no connection to the database";
+  private static final String NO_ANSWER = "the database does not answer, or refuses";
   private static final int MOST_RETRIES = 3;
   private static final int LONGEST_PAUSE_MILLIS = 50;
   private static final int FEW_ROWS = 3;
@@ -63,6 +73,10 @@ public final class Database {
   /** What follows the commit of this thread's transaction. */
   private static final ThreadLocal<@Nullable List<Runnable>> AFTER_COMMIT = new ThreadLocal<>();
 
+  /** What collects this thread's writes, in place of a transaction. */
+  private static final ThreadLocal<@Nullable OptimisticWrite> OPTIMISTIC = new ThreadLocal<>();
+
+  private final RowCache rowCache = new RowCache();
   private final @Nullable PostgresConnections postgres;
   private final WriteTurns turns;
   private final FailingJobs jobs = new FailingJobs(System::nanoTime);
@@ -107,6 +121,7 @@ public final class Database {
 
   /** Runs a transaction. */
   public <T extends @Nullable Object> T write(Supplier<T> work) {
+    abortOptimisticWrite();
     long begin = System.nanoTime();
     for (int retries = 0; ; retries++) {
       try {
@@ -131,6 +146,93 @@ public final class Database {
           work.run();
           return null;
         });
+  }
+
+  /**
+   * Tries the work of a transaction as an {@link OptimisticWrite}.
+   *
+   * @return empty if nothing has changed, and the caller has to run a transaction
+   */
+  public <T> Optional<T> tryOptimistically(Supplier<T> work) {
+    return tryOptimistically(work, true);
+  }
+
+  /**
+   * As above. Without {@code autoCommit}, COMMIT takes a second round trip, and in return any
+   * failure before it is certain.
+   */
+  public <T> Optional<T> tryOptimistically(Supplier<T> work, boolean autoCommit) {
+    if (postgres == null || !postgres.areSessionsLimited() || AFTER_COMMIT.get() != null) {
+      return Optional.empty(); // behind a pooler, each such statement would be planned anew
+    }
+    OptimisticWrite write = new OptimisticWrite(rowCache);
+    List<Runnable> actions = new ArrayList<>();
+    AFTER_COMMIT.set(actions);
+    OPTIMISTIC.set(write);
+    T done;
+    try {
+      done = work.get();
+    } catch (RuntimeException e) { // also another failure may come from a stale row
+      return Optional.empty();
+    } finally {
+      OPTIMISTIC.remove();
+      AFTER_COMMIT.remove();
+    }
+    if (!commit(write, autoCommit)) {
+      return Optional.empty();
+    }
+    runAfterCommit(actions);
+    return Optional.of(done);
+  }
+
+  /** Only the server's own error proves that a statement which was sent has not committed. */
+  private boolean commit(OptimisticWrite write, boolean autoCommit) {
+    boolean isConnected = false;
+    boolean mayHaveCommitted = false;
+    try (Connection connection = Objects.requireNonNull(jdbc.getDataSource()).getConnection()) {
+      isConnected = true;
+      connection.setAutoCommit(autoCommit); // the pool rolls back, and restores its own setting
+      mayHaveCommitted = autoCommit;
+      if (!write.execute(connection)) {
+        return false;
+      }
+      if (!autoCommit) {
+        mayHaveCommitted = true;
+        connection.commit();
+      }
+      return true;
+    } catch (SQLException e) {
+      rowCache.clear();
+      String state = String.valueOf(e.getSQLState());
+      if (isConnected && REFUSED.matcher(state).lookingAt()) {
+        log.debug("The database has refused an optimistic write; a transaction follows", e);
+        return false;
+      }
+      throw new StoreUnavailableException(
+          isConnected ? NO_ANSWER : NO_CONNECTION,
+          e,
+          !mayHaveCommitted || state.equals(LOCK_TIMEOUT) || state.equals(QUERY_CANCELED));
+    }
+  }
+
+  /** Returns what collects this thread's writes; null in a transaction, and outside any. */
+  public @Nullable OptimisticWrite optimisticWrite() {
+    return OPTIMISTIC.get();
+  }
+
+  public RowCache rowCache() {
+    return rowCache;
+  }
+
+  private static void abortOptimisticWrite() {
+    OptimisticWrite write = OPTIMISTIC.get();
+    if (write != null) {
+      throw write.abort();
+    }
+  }
+
+  private static void runAfterCommit(List<Runnable> actions) {
+    actions.forEach(action -> Threads.guarded("warren-after-commit", action).run());
   }
 
   /**
@@ -184,7 +286,7 @@ public final class Database {
     } finally {
       AFTER_COMMIT.remove();
     }
-    actions.forEach(action -> Threads.guarded("warren-after-commit", action).run());
+    runAfterCommit(actions);
     return done;
   }
 
@@ -212,11 +314,9 @@ public final class Database {
     }
   }
 
-  private static StoreUnavailableException unavailable(RuntimeException e, boolean certain) {
-    String what =
-        e instanceof CannotCreateTransactionException
-            ? "there is no connection to the database"
-            : "the database does not answer, or refuses";
+  private StoreUnavailableException unavailable(RuntimeException e, boolean certain) {
+    rowCache.clear();
+    String what = e instanceof CannotCreateTransactionException ? NO_CONNECTION : NO_ANSWER;
     return new StoreUnavailableException(what, e, certain);
   }
 
@@ -259,6 +359,7 @@ public final class Database {
    * A statement with named parameters. Statements for many rows are batches with positional ones.
    */
   public JdbcClient.StatementSpec sql(String sql) {
+    abortOptimisticWrite();
     return client.sql(sql);
   }
 
@@ -267,8 +368,7 @@ public final class Database {
    * sees a short array, which takes longer than to run it.
    */
   public JdbcClient.StatementSpec sql(String sql, Collection<UUID> ids) {
-    return client
-        .sql(isPostgres() ? sql.replace("any(:ids)", "any((select :ids)::uuid[])") : sql)
+    return sql(isPostgres() ? sql.replace("any(:ids)", "any((select :ids)::uuid[])") : sql)
         .param("ids", SqlValues.ids(ids));
   }
 
@@ -296,14 +396,19 @@ public final class Database {
    * rows, and the statement is one that {@link ArrayStatement} takes.
    */
   public <T> void batchAtOnce(String sql, List<T> items, ItemBinding<T> binding) {
-    if (!isPostgres() || items.size() < FEW_ROWS) {
+    OptimisticWrite write = OPTIMISTIC.get();
+    if (!isPostgres() || items.size() < (write == null ? FEW_ROWS : 1)) {
       batch(sql, items, binding);
       return;
     }
     ArrayStatement all =
         ARRAY_STATEMENTS.computeIfAbsent(
             sql, first -> new ArrayStatement(sql, binding, items.get(0)));
-    jdbc.update(all.sql(), statement -> all.bind(statement, items, binding));
+    if (write == null) {
+      jdbc.update(all.sql(), statement -> all.bind(statement, 0, items, binding));
+    } else {
+      write.add(all, items, binding);
+    }
   }
 
   /**
@@ -325,6 +430,7 @@ public final class Database {
     if (items.isEmpty()) {
       return new int[0];
     }
+    abortOptimisticWrite();
     return jdbc.batchUpdate(
         sql,
         new BatchPreparedStatementSetter() {

@@ -11,6 +11,7 @@ import dev.warren.engine.task.CountedTask;
 import dev.warren.engine.task.Relatives;
 import dev.warren.engine.task.StoreIds;
 import dev.warren.engine.task.StoredTask;
+import dev.warren.engine.task.TaskCache;
 import dev.warren.engine.task.TaskOutcome;
 import dev.warren.engine.task.TaskReads;
 import dev.warren.engine.task.TaskRows;
@@ -186,14 +187,18 @@ public final class OutboxClaims {
 
   /**
    * The broker has these tasks: SCHEDULED → QUEUED. Leases that are no longer held are skipped. A
-   * short task has replied by now, and so costs no update.
+   * short task has replied by now, and so costs no statement.
    */
   public void sent(Collection<Lease> leases, Instant now) {
+    TaskCache cache = new TaskCache(database);
     Set<Lease> held =
         leases.stream()
+            .filter(lease -> !cache.hasJustStartedOrEnded(lease.id()))
             .map(lease -> new Lease(lease.id(), DatabaseTime.micros(lease.until())))
             .collect(Collectors.toSet());
-    database.writeAroundLocks(skips -> sent(held, now, skips ? " skip locked" : ""));
+    if (!held.isEmpty()) {
+      database.writeAroundLocks(skips -> sent(held, now, skips ? " skip locked" : ""));
+    }
   }
 
   /** The expression keeps the planner from the index of the outbox, which has all leases. */
@@ -215,6 +220,7 @@ public final class OutboxClaims {
             .map(Lease::id)
             .toList();
     if (!held.isEmpty()) {
+      database.rowCache().evict(held);
       database
           .sql(
               """
@@ -307,9 +313,11 @@ public final class OutboxClaims {
             """
             update task set state = 'REVOKED', finished_at = ?, heard_at = null, due_at = null,
               publish_at = null, error_type = ?, error_message = ?, error_trace = null,
-              progress_current = null, progress_total = null
+              progress_current = null, progress_total = null,
+              content_bytes = content_bytes + %s, repair_since = null
             where id = ? and cancel_requested = true
-            """,
+            """
+                .formatted(TaskRows.STEP_BYTES),
             List.copyOf(lost),
             (to, id) ->
                 to.timestamp(now)

@@ -74,7 +74,7 @@ public final class DurableTasks {
               step -> step.kind() == StepRecord.Kind.CHILD || step.kind() == StepRecord.Kind.UNDO)
           .forEach(child -> calls.prepare(ExactJson.read(String.valueOf(child.value()))));
       return committed(
-          store.write(
+          store.writeOptimistically(
               now,
               tables -> new RunClaims(tables, calls, this::isOlderWorker, now).answer(requests)));
     } catch (StoreUnavailableException | BrokerUnavailableException e) {

@@ -20,6 +20,7 @@ import dev.warren.engine.task.Relatives;
 import dev.warren.engine.task.StepState;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskBuilder;
+import dev.warren.engine.task.TaskCache;
 import dev.warren.engine.task.TaskGroup;
 import dev.warren.engine.task.TaskReads;
 import dev.warren.engine.task.TaskRows;
@@ -120,6 +121,7 @@ final class StepRows implements StepTables {
             .toList(),
         (to, task) -> to.id(task.id()).id(task.id()));
     database.batchAtOnce(MOVE, tasks, this::bindMove);
+    new TaskCache(database).wrote(tasks);
     askForTurns(tasks);
     database.batch(
         "update task set dispatch = ?, run_state = ?, durable_state = ?, progress_current = ?, progress_total = ? where id = ?",

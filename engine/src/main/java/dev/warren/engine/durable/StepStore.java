@@ -34,12 +34,6 @@ import org.jspecify.annotations.Nullable;
  * dev.warren.engine.db.StoreUnavailableException} if that fails.
  */
 public final class StepStore implements Relatives {
-  /** Steps count as a finished task's arguments, and are removed with them. */
-  private static final String COUNT_BYTES =
-      "update task set content_bytes = content_bytes + (select coalesce(sum(bytes), 0) from task_step where task_id = task.id),"
-          + " repair_since = case when task = '"
-          + PlanFormat.UNDO
-          + "' and state = 'FAILED' then repair_since end where id = any(:ids)";
 
   private final Database database;
   private final AfterCommit after;
@@ -103,14 +97,6 @@ public final class StepStore implements Relatives {
     StepRows rows = rows(now);
     new StepEnds(rows, now).changed(tasks);
     rows.flush();
-    List<UUID> over =
-        tasks.stream()
-            .filter(task -> task.state().isFinished() && task.steps().isDurable())
-            .map(StoredTask::id)
-            .toList();
-    if (!over.isEmpty()) {
-      database.sql(COUNT_BYTES, over).update();
-    }
   }
 
   /** Links new children to their parents, and gives the retries of durable tasks their steps. */
@@ -161,14 +147,20 @@ public final class StepStore implements Relatives {
 
   /** Runs rules on the tables. They run again after a conflict with another transaction. */
   public <T> T write(Instant now, Function<StepTables, T> rules) {
-    return database.write(
-        () -> {
-          StepRows rows = rows(now);
-          T result = rules.apply(rows);
-          rows.flush();
-          FailPoint.STEP_BEFORE_COMMIT.hit();
-          return result;
-        });
+    return database.write(() -> apply(now, rules));
+  }
+
+  /** As {@link #write}, in one statement if the rules read nothing but cached tasks. */
+  public <T> T writeOptimistically(Instant now, Function<StepTables, T> rules) {
+    return database.tryOptimistically(() -> apply(now, rules)).orElseGet(() -> write(now, rules));
+  }
+
+  private <T> T apply(Instant now, Function<StepTables, T> rules) {
+    StepRows rows = rows(now);
+    T result = rules.apply(rows);
+    rows.flush();
+    FailPoint.STEP_BEFORE_COMMIT.hit();
+    return result;
   }
 
   TaskInserts inserts() {

@@ -4,6 +4,8 @@ import dev.warren.engine.api.QueriesApi;
 import dev.warren.engine.result.TaskWatch;
 import dev.warren.engine.result.Watch;
 import dev.warren.engine.task.StoredTask;
+import dev.warren.engine.task.TaskCache;
+import dev.warren.rabbit.Broker;
 import dev.warren.schedule.Hash;
 import dev.warren.wire.IntakeFormat;
 import java.util.HashMap;
@@ -27,6 +29,8 @@ record ClientWatches(
     QueriesApi store,
     StatusReports reports,
     TaskWatch watch,
+    TaskCache cache,
+    Broker broker,
     Answers answers,
     ExecutorService blockingExecutor) {
 
@@ -74,6 +78,12 @@ record ClientWatches(
           new Reporter(answers, reports, to, asked, seen.path(asked.toString()).stringValue(null));
       Watch<StoredTask>.Registration place =
           watch.registerIfFree(id, IntakeFormat.WATCH_FOR, reporter.revision != null, reporter);
+      if (place != null
+          && reporter.revision == null
+          && broker.inProcess() != null
+          && cache.isJustUnderWay(id)) {
+        continue; // no other engine runs it, so the commit of its end tells the watcher
+      }
       Consumer<StoredTask> offer =
           place == null ? task -> reporter.onChange(task, task.state().isFinished()) : place::offer;
       offers.put(
@@ -85,9 +95,10 @@ record ClientWatches(
             offer.accept(task);
           });
     }
-    for (int from = 0; from < ids.size(); from += RESULTS_AT_ONCE) {
+    List<UUID> unread = ids.stream().filter(offers::containsKey).toList();
+    for (int from = 0; from < unread.size(); from += RESULTS_AT_ONCE) {
       for (StoredTask task :
-          store.findAll(ids.subList(from, Math.min(ids.size(), from + RESULTS_AT_ONCE)))) {
+          store.findAll(unread.subList(from, Math.min(unread.size(), from + RESULTS_AT_ONCE)))) {
         Optional.ofNullable(offers.remove(task.id())).ifPresent(offer -> offer.accept(task));
       }
     }

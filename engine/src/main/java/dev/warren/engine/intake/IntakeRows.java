@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DuplicateKeyException;
@@ -81,32 +82,38 @@ public final class IntakeRows {
    * @return the tasks that were not added, because their id is in use
    */
   public Map<UUID, Known> add(List<Arrival> arrivals, Instant now) {
-    return database.write(
-        () -> {
-          Map<UUID, Known> known = known(arrivals);
-          List<Arrival> added =
-              arrivals.stream().filter(one -> !known.containsKey(one.id())).toList();
-          Map<UUID, UUID> duplicates;
-          try {
-            duplicates = inserts.insert(rows(added, false));
-            inserts.insertUnsifted(rows(added, true));
-            identity.addAliases(duplicates);
-          } catch (DuplicateKeyException e) {
-            throw Database.lostRace("another engine has stored one of the tasks meanwhile");
-          }
-          Recipients.add(database, added, duplicates);
-          noteDuplicates(added, duplicates, known);
-          List<TaskUpdate> refusals =
-              added.stream()
-                  .filter(one -> one.refusal != null)
-                  .map(one -> refusal(one, now))
-                  .toList();
-          if (!refusals.isEmpty()) {
-            results.applyNow(refusals, now, false);
-          }
-          FailPoint.INTAKE_BEFORE_COMMIT.hit();
-          return known;
-        });
+    // New ids need no read: if a call comes again all the same, the primary key refuses it.
+    Optional<Map<UUID, Known>> inserted =
+        arrivals.stream().anyMatch(IntakeRows::mayBeKnown)
+            ? Optional.empty()
+            : database.tryOptimistically(() -> insert(arrivals, new HashMap<>(), now));
+    return inserted.orElseGet(() -> database.write(() -> insert(arrivals, known(arrivals), now)));
+  }
+
+  private static boolean mayBeKnown(Arrival arrival) {
+    return arrival.row.task().options().flow().mayBeDuplicate()
+        || arrival.row.task().mayHaveForerunner();
+  }
+
+  private Map<UUID, Known> insert(List<Arrival> arrivals, Map<UUID, Known> known, Instant now) {
+    List<Arrival> added = arrivals.stream().filter(one -> !known.containsKey(one.id())).toList();
+    Map<UUID, UUID> duplicates;
+    try {
+      duplicates = inserts.insert(rows(added, false));
+      inserts.insertUnsifted(rows(added, true));
+      identity.addAliases(duplicates);
+    } catch (DuplicateKeyException e) {
+      throw Database.lostRace("another engine has stored one of the tasks meanwhile");
+    }
+    Recipients.add(database, added, duplicates);
+    noteDuplicates(added, duplicates, known);
+    List<TaskUpdate> refusals =
+        added.stream().filter(one -> one.refusal != null).map(one -> refusal(one, now)).toList();
+    if (!refusals.isEmpty()) {
+      results.applyNow(refusals, now, false);
+    }
+    FailPoint.INTAKE_BEFORE_COMMIT.hit();
+    return known;
   }
 
   private static List<NewRow> rows(List<Arrival> arrivals, boolean refused) {
@@ -130,13 +137,7 @@ public final class IntakeRows {
     noteDuplicates(
         arrivals,
         identity.aliases(
-            arrivals.stream()
-                .filter(
-                    one ->
-                        one.row.task().options().flow().mayBeDuplicate()
-                            || one.row.task().mayHaveForerunner())
-                .map(Arrival::id)
-                .toList()),
+            arrivals.stream().filter(IntakeRows::mayBeKnown).map(Arrival::id).toList()),
         known);
     List<UUID> refused = new ArrayList<>();
     database

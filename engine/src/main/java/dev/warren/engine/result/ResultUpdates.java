@@ -22,6 +22,7 @@ import dev.warren.engine.task.NewRow;
 import dev.warren.engine.task.Relatives;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskBuilder;
+import dev.warren.engine.task.TaskCache;
 import dev.warren.engine.task.TaskReads;
 import dev.warren.engine.task.TaskRows;
 import dev.warren.engine.task.TaskState;
@@ -98,7 +99,9 @@ public final class ResultUpdates {
     Instant now = DatabaseTime.micros(timestamp);
     Applied applied =
         System.nanoTime() - skipUntil >= 0
-            ? database.writeAroundLocks(skips -> applyNow(updates, now, skips))
+            ? database
+                .tryOptimistically(() -> applyNow(updates, now, false))
+                .orElseGet(() -> database.writeAroundLocks(skips -> applyNow(updates, now, skips)))
             : database.write(() -> applyNow(updates, now, true));
     if (!applied.locked().isEmpty()) {
       skipUntil = System.nanoTime() + SKIP_FOR.toNanos();
@@ -119,6 +122,7 @@ public final class ResultUpdates {
         TaskRows.UPDATE,
         changed,
         (to, task) -> bind(to, task, batch.heardAt(task.id()), failures.get(task.id())));
+    new TaskCache(database).wrote(changed);
     if (!database
         .changed(
             DEFER,

@@ -39,6 +39,7 @@ import dev.warren.engine.search.KnownSecrets;
 import dev.warren.engine.search.KnownValues;
 import dev.warren.engine.search.RelatedTasks;
 import dev.warren.engine.task.AfterCommit;
+import dev.warren.engine.task.TaskCache;
 import dev.warren.engine.task.TaskReads;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -82,6 +83,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
   Retention.class,
   ScheduleStore.class,
   StepStore.class,
+  TaskCache.class,
   TaskInserts.class,
   TaskQueries.class,
   TaskReads.class,

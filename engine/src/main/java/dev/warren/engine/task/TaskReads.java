@@ -1,6 +1,7 @@
 package dev.warren.engine.task;
 
 import dev.warren.engine.db.Database;
+import dev.warren.engine.db.OptimisticWrite;
 import dev.warren.engine.db.SqlValues;
 import dev.warren.wire.TaskError;
 import java.sql.ResultSet;
@@ -12,6 +13,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.UnaryOperator;
 import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
 
 /** Reads tasks. */
@@ -137,24 +139,31 @@ public final class TaskReads {
 
   /** Locks tasks in the order of their ids, which prevents deadlocks. */
   public List<Locked> lock(Collection<UUID> ids) {
-    return locking(ids, "").query(Locked::of).list();
+    return locking(ids, "", UnaryOperator.identity());
   }
 
   /** As {@link #lock}, but fails after a second. */
   public List<Locked> lockSoon(Collection<UUID> ids) {
-    return locking(ids, "").withQueryTimeout(1).query(Locked::of).list();
+    return locking(ids, "", statement -> statement.withQueryTimeout(1));
   }
 
   /** Locks those tasks that no other transaction has locked. */
   public List<Locked> lockFree(Collection<UUID> ids) {
-    return locking(ids, " skip locked").query(Locked::of).list();
+    return locking(ids, " skip locked", UnaryOperator.identity());
   }
 
-  private StatementSpec locking(Collection<UUID> ids, String how) {
-    return database.sql(
+  private List<Locked> locking(
+      Collection<UUID> ids, String how, UnaryOperator<StatementSpec> timeout) {
+    List<UUID> sorted = ids.stream().distinct().sorted().toList();
+    OptimisticWrite write = database.optimisticWrite();
+    if (write != null) {
+      return write.lock(sorted, Locked.class);
+    }
+    database.rowCache().evict(sorted);
+    String sql =
         "select %s from task where id = any(:ids) order by id for update%s"
-            .formatted(TaskRows.COLUMNS, how),
-        ids.stream().distinct().sorted().toList());
+            .formatted(TaskRows.COLUMNS, how);
+    return timeout.apply(database.sql(sql, sorted)).query(Locked::of).list();
   }
 
   /** The ids that belong to a task. */
@@ -188,6 +197,7 @@ public final class TaskReads {
     if (due.isEmpty()) {
       return List.of(); // an idle relay runs only one query
     }
+    database.rowCache().evict(due);
     database.batch(
         "update task set publish_at = ?, accepted = true where id = ?",
         due,

@@ -88,15 +88,22 @@ public final class TaskRows {
   public static final String INSERT_CONTENT =
       "insert into task_content (task_id, args, kwargs) values (?, ?, ?)";
 
+  /** The steps of a finished task count as its arguments, and are removed with them. */
+  public static final String STEP_BYTES =
+      "(select coalesce(sum(bytes), 0) from task_step where task_id = task.id)";
+
   /** Writes the columns that a reply or a cancellation may change. */
   public static final String UPDATE =
       """
       update task set state = ?, attempts = ?, retries = ?, due_at = ?, worker = ?, started_at = ?,
         finished_at = ?, progress_current = ?, progress_total = ?, result = ?, error_type = ?,
         error_message = ?, error_trace = ?, done = ?, failed = ?, generation = ?, publish_at = ?,
-        heard_at = ?, accepted = true, result_bytes = ?, error_fingerprint = ?
+        heard_at = ?, accepted = true, result_bytes = ?, error_fingerprint = ?,
+        content_bytes = content_bytes + case when ? then %s else 0 end,
+        repair_since = case when ? then null else repair_since end
       where id = ?
-      """;
+      """
+          .formatted(STEP_BYTES);
 
   private TaskRows() {}
 
@@ -151,7 +158,7 @@ public final class TaskRows {
                     task.options().labels().entrySet().stream()
                         .map(label -> new Label(task.id(), label.getKey(), label.getValue())))
             .toList();
-    database.batch(
+    database.batchAtOnce(
         INSERT_LABEL,
         labels,
         (to, label) -> to.text(label.name()).text(label.value()).id(label.task()));
@@ -187,7 +194,8 @@ public final class TaskRows {
     to.count(part == null ? null : part.generation());
     to.timestamp(publishAt).timestamp(heardAt);
     to.number(bytes(task.result(), error == null ? null : error.trace()));
-    to.text(failure == null ? null : failure.id()).id(task.id());
+    boolean endsSteps = task.state().isFinished() && task.steps().isDurable();
+    to.text(failure == null ? null : failure.id()).flag(endsSteps).flag(endsSteps).id(task.id());
   }
 
   public static ParameterBinder bindProgress(ParameterBinder to, @Nullable Progress progress)

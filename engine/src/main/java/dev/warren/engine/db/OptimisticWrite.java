@@ -1,0 +1,137 @@
+package dev.warren.engine.db;
+
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Collects the writes of a transaction, and sends them to PostgreSQL as one statement. The
+ * transaction's code is the usual one, but it gets its tasks from the {@link RowCache}. Not
+ * thread-safe.
+ *
+ * <ol>
+ *   <li><b>I1</b> The statement locks each row that was taken from the cache. If one has another
+ *       version, or is locked already, the statement writes nothing.
+ *   <li><b>I2</b> Any other read aborts the attempt. So a transaction that only locks a task and
+ *       writes another table, as for a signal, cannot be missed.
+ *   <li><b>I3</b> Each table is written once, because the parts of a statement do not see each
+ *       other's changes.
+ * </ol>
+ */
+public final class OptimisticWrite {
+
+  private static final String GUARD =
+      """
+      with guard as (select count(*) = ? as ok
+        from unnest((select ?::uuid[])::uuid[], (select ?::text[])::text[]) as known (id, version),
+        lateral (select from task where id = known.id and xmin::text = known.version
+          for update skip locked) as locked)
+      """;
+
+  /** A row's {@code xmin} has the lower 32 bits of its transaction's id. */
+  private static final String VERSION = " select txid_current() & 4294967295 from guard where ok";
+
+  private static final Map<List<ArrayStatement>, String> SQL = new ConcurrentHashMap<>();
+
+  /** The work needs a transaction. Nothing has been sent. */
+  static final class AbortedException extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    private AbortedException() {
+      super(null, null, false, false);
+    }
+  }
+
+  private record Part<T>(ArrayStatement sql, List<T> items, Database.ItemBinding<T> binding) {
+    int bind(PreparedStatement statement, int offset) throws SQLException {
+      return sql.bind(statement, offset, items, binding);
+    }
+  }
+
+  private final RowCache cache;
+  private final Map<UUID, String> versions = new LinkedHashMap<>();
+  private final Map<String, Part<?>> parts = new LinkedHashMap<>(); // by table
+  private final Map<UUID, Object> written = new HashMap<>();
+  private boolean isAborted;
+
+  OptimisticWrite(RowCache cache) {
+    this.cache = cache;
+  }
+
+  /** Returns cached rows in place of a locking read. Aborts unless all are there with this type. */
+  public <R> List<R> lock(Collection<UUID> ids, Class<R> type) {
+    List<R> rows = new ArrayList<>(ids.size());
+    for (UUID id : ids) {
+      RowCache.Entry entry = cache.get(id);
+      if (entry == null
+          || !type.isInstance(entry.row())
+          || versions.put(id, entry.version()) != null) {
+        throw abort();
+      }
+      rows.add(type.cast(entry.row()));
+    }
+    return rows;
+  }
+
+  /** Notes what a row is after this write, for the cache. */
+  public void wrote(UUID id, Object row) {
+    written.put(id, row);
+  }
+
+  <T> void add(ArrayStatement sql, List<T> items, Database.ItemBinding<T> binding) {
+    if (parts.put(sql.table(), new Part<>(sql, List.copyOf(items), binding)) != null) {
+      throw abort();
+    }
+  }
+
+  AbortedException abort() {
+    isAborted = true; // in case the work catches the exception
+    return new AbortedException();
+  }
+
+  /** Sends the statement. Returns false if it has written nothing (I1, I2). */
+  boolean execute(Connection connection) throws SQLException {
+    String version = isAborted ? null : send(connection);
+    if (version != null) {
+      cache.putAll(written, version);
+    }
+    return version != null;
+  }
+
+  private @Nullable String send(Connection connection) throws SQLException {
+    String sql =
+        SQL.computeIfAbsent(parts.values().stream().map(Part::sql).toList(), OptimisticWrite::sql);
+    try (PreparedStatement statement = connection.prepareStatement(sql)) {
+      statement.setQueryTimeout(Database.STATEMENT_SECONDS);
+      statement.setInt(1, versions.size());
+      statement.setObject(2, versions.keySet().stream().map(UUID::toString).toArray(String[]::new));
+      statement.setObject(3, versions.values().toArray(String[]::new));
+      int offset = 3;
+      for (Part<?> part : parts.values()) {
+        offset += part.bind(statement, offset);
+      }
+      try (ResultSet row = statement.executeQuery()) {
+        return row.next() ? row.getString(1) : null;
+      }
+    }
+  }
+
+  private static String sql(List<ArrayStatement> writes) {
+    StringBuilder sql = new StringBuilder(GUARD);
+    for (ArrayStatement write : writes) {
+      sql.append(
+          ", write_%s as (%s)".formatted(write.table(), write.onlyIf("(select ok from guard)")));
+    }
+    return sql + VERSION;
+  }
+}

@@ -1,0 +1,155 @@
+package dev.warren.it.oneprocess;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.warren.TaskCall;
+import dev.warren.TaskRef;
+import dev.warren.it.kit.AmqpProxy;
+import dev.warren.it.kit.Deadline;
+import dev.warren.it.kit.EmbeddedProducer;
+import dev.warren.it.kit.ProducerProcess;
+import dev.warren.it.kit.TestBroker;
+import dev.warren.it.kit.TestPostgres;
+import dev.warren.worker.Durable;
+import dev.warren.worker.Stored;
+import dev.warren.worker.Task;
+import dev.warren.worker.TaskContext;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Counts what one stored task costs on PostgreSQL, from its call to its result. */
+class ShortPathTest {
+
+  private static final Logger DRIVER = Logger.getLogger("org.postgresql.core.v3.QueryExecutorImpl");
+  private static final TaskCall<Integer> PLAIN = TaskRef.of("plain", Integer.class).with();
+  private static final TaskCall<Integer> STEPS = TaskRef.of("steps", Integer.class).with();
+
+  private final AtomicInteger statements = new AtomicInteger();
+  private final String url = TestPostgres.shared().newDatabase();
+
+  public static class Work {
+    @Task("plain")
+    public int plain() {
+      return 3;
+    }
+
+    @Durable("steps")
+    public int steps(TaskContext context) {
+      return context.step("a", Integer.class, () -> 1)
+          + context.step("b", Integer.class, () -> 1)
+          + context.step("c", Integer.class, () -> 1);
+    }
+
+    @Stored
+    public CompletableFuture<Integer> stored() {
+      return CompletableFuture.completedFuture(3);
+    }
+  }
+
+  /** The server completes each statement with a status, also BEGIN and COMMIT. */
+  @BeforeEach
+  void countStatements() {
+    DRIVER.setFilter(
+        line -> {
+          if (line.getMessage().startsWith(" <=BE CommandStatus")) {
+            statements.incrementAndGet();
+          }
+          return false;
+        });
+  }
+
+  @AfterEach
+  void stopCounting() {
+    DRIVER.setLevel(null);
+    DRIVER.setFilter(null);
+  }
+
+  /** Returns the lowest count of many runs, because background jobs add to some. */
+  private static int cost(AtomicInteger counter, Callable<Integer> task) throws Exception {
+    DRIVER.setLevel(Level.FINEST);
+    int lowest = Integer.MAX_VALUE;
+    for (int run = 0; run < 60; run++) {
+      int before = counter.get();
+      assertThat(task.call()).isEqualTo(3);
+      lowest = Math.min(lowest, counter.get() - before);
+    }
+    return lowest;
+  }
+
+  private static Callable<Integer> run(Instance one, TaskCall<Integer> call) {
+    return () -> one.result(one.tasks().enqueue(call));
+  }
+
+  @Test
+  void inOneProcessATaskTakesThreeStatementsAndEachStepOneMore() throws Exception {
+    try (Instance one = new Instance(url).start(Work.class)) {
+      TaskCall<Integer> withOptions =
+          PLAIN.label("shop", "north").maxRetries(3).timeLimit(Duration.ofMinutes(1));
+      Work bean = one.beans.getBean(Work.class);
+
+      assertThat(cost(statements, run(one, PLAIN))).isEqualTo(3);
+      assertThat(cost(statements, run(one, withOptions))).isEqualTo(3);
+      assertThat(
+              cost(
+                  statements, () -> bean.stored().get(Deadline.TASK.toSeconds(), TimeUnit.SECONDS)))
+          .isEqualTo(3);
+      assertThat(cost(statements, run(one, STEPS))).isEqualTo(6);
+    }
+  }
+
+  @Test
+  void inOneApplicationOnRabbitMqATaskTakesThreeStatementsAndOneMessage() throws Exception {
+    AtomicInteger messages = new AtomicInteger();
+    try (AmqpProxy proxy = new AmqpProxy(TestBroker.shared());
+        Instance one = new Instance(url)) {
+      one.onRabbit(proxy.before(TestBroker.shared().newVirtualHost())).start(Work.class);
+      proxy.toBroker(
+          (frame, onward) -> {
+            messages.addAndGet(frame.is(AmqpProxy.Method.BASIC_PUBLISH) ? 1 : 0);
+            onward.send(frame);
+          });
+
+      // The handle's read runs beside the task, and may end after it.
+      assertThat(cost(statements, run(one, PLAIN))).isBetween(2, 3);
+      Deadline.awaitAsserted(
+          "the replies stay off the broker, also after a slow commit",
+          Deadline.TASK,
+          () -> assertThat(cost(messages, run(one, PLAIN))).isEqualTo(1));
+    }
+  }
+
+  @Test
+  void overRestATracedTaskTakesFourStatements() throws Exception {
+    String uri = TestBroker.shared().newVirtualHost();
+    Map<String, String> trace =
+        Map.of("traceparent", "00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01");
+    try (EmbeddedProducer producer =
+            ProducerProcess.on(uri)
+                .set("spring.datasource.url", url)
+                .set("spring.datasource.username", TestPostgres.USER)
+                .set("spring.datasource.password", TestPostgres.PASSWORD)
+                .startEmbedded();
+        Instance worker = new Instance(Instance.newH2())) {
+      worker.onRabbit(uri).startWithoutEngine(Work.class);
+      Callable<Integer> post =
+          () ->
+              producer
+                  .rest()
+                  .post("/api/v1/tasks?wait=30s", trace, Map.of("task", "plain"))
+                  .json()
+                  .path("result")
+                  .asInt();
+
+      assertThat(cost(statements, post)).isEqualTo(4);
+    }
+  }
+}
