@@ -6,6 +6,7 @@ import dev.warren.rabbit.connection.Threads;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -31,7 +32,8 @@ import org.springframework.context.SmartLifecycle;
  * all watchers.
  *
  * <ol>
- *   <li><b>I1</b> At most {@code max} watchers are registered, beside the followers.
+ *   <li><b>I1</b> At most {@code max} watchers are registered, beside the followers and the
+ *       overflow.
  *   <li><b>I2</b> A watcher receives one call at a time. No call follows a finished value, {@link
  *       Watcher#onEnd} or {@link Registration#cancel}.
  *   <li><b>I3</b> A watcher receives each state once. A poll that began before the latest change
@@ -84,13 +86,23 @@ public abstract class Watch<V> implements SmartLifecycle {
 
   private static final int MOST_FOLLOWERS = 5000;
 
+  /** Holds 10,000 handles twice: a client renews its registrations while they still last. */
+  private static final int MAX_OVERFLOW = 25_000;
+
+  /** Which bound a watcher counts towards. */
+  private enum Kind {
+    WAITER,
+    FOLLOWER,
+    /** A client's waiter beyond half of {@code max}. No poll reads it, as its client asks again. */
+    OVERFLOW
+  }
+
   private static final Logger log = LoggerFactory.getLogger(Watch.class);
 
   private final String name;
   private final int max;
   private final Map<UUID, List<Registration>> registrations = new HashMap<>();
-  private int count;
-  private int followers;
+  private final Map<Kind, Integer> counts = new EnumMap<>(Kind.class);
   private final Set<UUID> ended = new HashSet<>(); // elsewhere, and not read yet
   private volatile Runnable awaited = () -> {}; // set once
   private @Nullable ScheduledExecutorService timeouts; // null while stopped; never blocks
@@ -124,7 +136,7 @@ public abstract class Watch<V> implements SmartLifecycle {
    * @throws TooManyWaitersException if the limit is reached
    */
   public Registration register(UUID id, @Nullable Duration timeout, Listener<? super V> watcher) {
-    Registration registration = new Registration(id, watcher, false);
+    Registration registration = new Registration(id, watcher, Kind.WAITER);
     if (!add(registration, timeout)) {
       registration.end();
     }
@@ -144,10 +156,12 @@ public abstract class Watch<V> implements SmartLifecycle {
    */
   public synchronized @Nullable Registration registerIfFree(
       UUID id, Duration timeout, boolean isFollower, Listener<? super V> watcher) {
-    Registration registration = new Registration(id, watcher, isFollower);
-    return (isFollower ? followers < MOST_FOLLOWERS : count < max / 2) && add(registration, timeout)
-        ? registration
-        : null;
+    Kind kind = isFollower ? Kind.FOLLOWER : count() < max / 2 ? Kind.WAITER : Kind.OVERFLOW;
+    Registration registration = new Registration(id, watcher, kind);
+    boolean isFree =
+        kind == Kind.WAITER
+            || counts.getOrDefault(kind, 0) < (isFollower ? MOST_FOLLOWERS : MAX_OVERFLOW);
+    return isFree && add(registration, timeout) ? registration : null;
   }
 
   /** Returns false if this watch has stopped. */
@@ -155,25 +169,17 @@ public abstract class Watch<V> implements SmartLifecycle {
     if (timeouts == null) {
       return false;
     }
-    if (!registration.isFollower && count >= max) {
-      throw new TooManyWaitersException(count);
+    if (registration.kind == Kind.WAITER && count() >= max) {
+      throw new TooManyWaitersException(count());
     }
     if (timeout != null) {
       registration.timeout =
           timeouts.schedule(registration::end, timeout.toMillis(), TimeUnit.MILLISECONDS);
     }
     registrations.computeIfAbsent(registration.id, key -> new ArrayList<>(1)).add(registration);
-    counted(registration, 1);
+    counts.merge(registration.kind, 1, Integer::sum);
     awaited.run();
     return true;
-  }
-
-  private synchronized void counted(Registration registration, int change) {
-    if (registration.isFollower) {
-      followers += change;
-    } else {
-      count += change;
-    }
   }
 
   /** Sets what runs again and again while there are watchers. It must not block. */
@@ -219,13 +225,15 @@ public abstract class Watch<V> implements SmartLifecycle {
 
   /** How many watchers are registered. */
   public synchronized int count() {
-    return count;
+    return counts.getOrDefault(Kind.WAITER, 0);
   }
 
   /** Reads all watched values and delivers what has changed. Blocks for the database. */
   void poll() {
     Map<Registration, Integer> changes =
-        all().stream().collect(Collectors.toMap(Function.identity(), Registration::changes));
+        all().stream()
+            .filter(registration -> registration.kind != Kind.OVERFLOW)
+            .collect(Collectors.toMap(Function.identity(), Registration::changes));
     Map<UUID, List<Registration>> pending =
         changes.keySet().stream().collect(Collectors.groupingBy(registration -> registration.id));
     if (pending.isEmpty()) {
@@ -310,7 +318,7 @@ public abstract class Watch<V> implements SmartLifecycle {
   private synchronized void remove(Registration registration) {
     List<Registration> all = registrations.get(registration.id);
     if (all != null && all.remove(registration)) {
-      counted(registration, -1);
+      counts.merge(registration.kind, -1, Integer::sum);
       if (all.isEmpty()) {
         registrations.remove(registration.id);
       }
@@ -321,14 +329,14 @@ public abstract class Watch<V> implements SmartLifecycle {
   public final class Registration {
     private final UUID id;
     private final Listener<? super V> watcher;
-    private final boolean isFollower;
+    private final Kind kind;
     private volatile @Nullable Future<?> timeout; // set once, before the registration is published
     private @Nullable Object latest;
     private int changes;
     private boolean over;
 
-    private Registration(UUID id, Listener<? super V> watcher, boolean isFollower) {
-      this.isFollower = isFollower;
+    private Registration(UUID id, Listener<? super V> watcher, Kind kind) {
+      this.kind = kind;
       this.id = id;
       this.watcher = watcher;
     }

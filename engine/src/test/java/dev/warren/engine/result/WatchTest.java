@@ -15,6 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -70,6 +71,18 @@ class WatchTest {
   void stop() {
     watch.stop();
     assertThat(watch.count()).isZero();
+  }
+
+  @Test
+  void tenThousandHandlesOfClientsLearnOfTheirEndsAtOnceAndLeaveRestItsPlace() {
+    List<UUID> ids = Stream.generate(UUID::randomUUID).limit(10_000).toList();
+    ids.forEach(
+        id -> watch.registerIfFree(id, LONG, false, watcher(value -> calls.add(value.text()))));
+    assertThat(watch.count()).isEqualTo(1);
+
+    ids.forEach(id -> watch.changed(new Value(id, "end")));
+
+    assertThat(calls.size()).isEqualTo(10_000);
   }
 
   @Test
