@@ -2,7 +2,6 @@ package dev.warren.engine.intake;
 
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.TaskSender;
-import dev.warren.rabbit.connection.Threads;
 import dev.warren.rabbit.publish.PublishOutcome;
 import dev.warren.rabbit.reply.ReplyCoalescer;
 import dev.warren.wire.ReplyMessage;
@@ -11,19 +10,15 @@ import dev.warren.wire.TaskStatus;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.codec.WireMessage;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Sends replies to clients. Thread-safe; never blocks. */
-final class Answers implements AutoCloseable {
+final class Answers {
 
   private final TaskSender sender;
   private final ReplyCoalescer shared;
   private final WireFormat wire;
-
-  /** A client's code follows an answer, and must not run on a thread that records results. */
-  private final ScheduledExecutorService toOwnClient = Threads.scheduler("warren-answers");
 
   Answers(Broker broker, WireFormat wire) {
     this.sender = new TaskSender(broker, wire);
@@ -60,13 +55,8 @@ final class Answers implements AutoCloseable {
     if (within == null) {
       var unused = shared.publish(to.queue(), message, true);
     } else {
-      Threads.later(toOwnClient, 0, () -> within.accept(message));
+      within.accept(message);
     }
-  }
-
-  @Override
-  public void close() {
-    toOwnClient.shutdown();
   }
 
   /** Sends the reply of a task to a Celery client, which does not ask again. */

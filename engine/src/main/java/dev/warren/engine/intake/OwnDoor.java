@@ -4,12 +4,14 @@ import dev.warren.engine.db.GroupCommit;
 import dev.warren.engine.intake.ClientRequests.Request;
 import dev.warren.engine.result.ResultConsumer;
 import dev.warren.rabbit.OwnEngine;
+import dev.warren.rabbit.connection.Threads;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.codec.WireMessage;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +33,9 @@ final class OwnDoor implements OwnEngine.Door, AutoCloseable {
   private final GroupCommit<Request, Boolean> steps;
   private final ResultConsumer results;
   private final GroupCommit<WireMessage, Boolean> replies;
+
+  /** A client's code follows an answer, and must not run on a thread that records results. */
+  private final ScheduledExecutorService toOwnClient = Threads.scheduler("warren-answers");
 
   OwnDoor(
       IntakeWriter writer,
@@ -68,9 +73,10 @@ final class OwnDoor implements OwnEngine.Door, AutoCloseable {
         new Request(
             sender(message, within), Objects.requireNonNull(wire.intake().body(message).value()));
     if (!StepRequests.is(request)) {
-      requests.answerApart(request);
+      requests.answerApart(new Request(sender(message, async(within)), request.body()));
       return;
     }
+    // The answer to a step only wakes its run, so it needs no thread in between.
     var unused =
         steps
             .add(request)
@@ -84,12 +90,16 @@ final class OwnDoor implements OwnEngine.Door, AutoCloseable {
 
   @Override
   public CompletableFuture<?> offer(WireMessage entries, Consumer<WireMessage> within) {
-    return offers.add(OfferReader.entries(entries, sender(entries, within)));
+    return offers.add(OfferReader.entries(entries, sender(entries, async(within))));
   }
 
   @Override
   public @Nullable CompletableFuture<?> reply(String queue, WireMessage message) {
     return results.consumes(queue) ? replies.add(message) : null;
+  }
+
+  private Consumer<WireMessage> async(Consumer<WireMessage> client) {
+    return answer -> Threads.later(toOwnClient, 0, () -> client.accept(answer));
   }
 
   private static Recipient sender(WireMessage message, Consumer<WireMessage> within) {
@@ -101,5 +111,6 @@ final class OwnDoor implements OwnEngine.Door, AutoCloseable {
     offers.close();
     steps.close();
     replies.close();
+    toOwnClient.shutdown();
   }
 }
