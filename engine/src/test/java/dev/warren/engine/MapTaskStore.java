@@ -29,6 +29,7 @@ public final class MapTaskStore implements QueryStore {
   private final Map<UUID, List<Attempt>> attempts = new LinkedHashMap<>();
   private @Nullable String log;
   private volatile boolean down;
+  private volatile @Nullable Content content;
 
   public synchronized void put(StoredTask task) {
     tasks.put(task.id(), task);
@@ -36,6 +37,11 @@ public final class MapTaskStore implements QueryStore {
 
   public synchronized void put(UUID task, List<Attempt> all) {
     attempts.put(task, all);
+  }
+
+  /** The arguments of every task. */
+  public void putContent(Content arguments) {
+    content = arguments;
   }
 
   /** The log of every attempt. */
@@ -52,6 +58,7 @@ public final class MapTaskStore implements QueryStore {
     attempts.clear();
     log = null;
     down = false;
+    content = null;
     searchEnd = null;
   }
 
@@ -145,6 +152,6 @@ public final class MapTaskStore implements QueryStore {
 
   @Override
   public Optional<Content> content(UUID id) {
-    return Optional.empty();
+    return Optional.ofNullable(content);
   }
 }

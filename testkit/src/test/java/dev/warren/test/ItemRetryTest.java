@@ -8,11 +8,17 @@ import dev.warren.StoredTasks;
 import dev.warren.TaskId;
 import dev.warren.TaskQuery;
 import dev.warren.TaskRef;
+import dev.warren.engine.api.ApiCaller;
+import dev.warren.engine.api.QueriesApi;
+import dev.warren.engine.api.TasksApi;
+import dev.warren.engine.task.StoredTask;
 import dev.warren.worker.Task;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.node.NullNode;
 
 /** An operator retries the item at which a strictly ordered map has stopped. */
 class ItemRetryTest {
@@ -58,6 +64,25 @@ class ItemRetryTest {
     assertThat(ledger).containsExactly("a1", "a2", "a3");
     assertThat(map.status()).isEqualTo(new StoredMap.Status(3, 3, 0, true));
     assertThat(map.results().stream()).containsExactly("a1", "a2", "a3");
+  }
+
+  @Test
+  void aRetryThatIsAnOrdinarySubmissionGetsTheItemsArgumentsToo() {
+    stoppedAtTwo(1, 2, 3);
+    isBroken = false;
+    UUID item = failed().uuid();
+    StoredTask task =
+        probe.lookUps().rig().ask(QueriesApi.class, api -> api.find(item)).orElseThrow();
+    TasksApi.Retry plain = new TasksApi.Retry(null, NullNode.getInstance(), null, false);
+
+    var unused =
+        probe
+            .lookUps()
+            .rig()
+            .ask(TasksApi.class, api -> api.retry(ApiCaller.TEST, task, plain).stored().join());
+    probe.drain();
+
+    assertThat(ledger).containsExactly("a1", "a2", "a3");
   }
 
   @Test

@@ -7,7 +7,6 @@ import dev.warren.engine.db.Failures;
 import dev.warren.engine.db.GroupCommit;
 import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.engine.search.QueryStore;
-import dev.warren.engine.task.Content;
 import dev.warren.engine.task.Idempotency;
 import dev.warren.engine.task.NewRow;
 import dev.warren.engine.task.TaskCapacity;
@@ -71,11 +70,6 @@ public final class AsyncSubmissionStore implements AutoCloseable {
 
   CompletableFuture<Boolean> knows(Idempotency request) {
     return CompletableFuture.supplyAsync(() -> store.knows(request), blocking);
-  }
-
-  /** As {@link QueryStore#content}. */
-  CompletableFuture<Optional<Content>> content(UUID task) {
-    return CompletableFuture.supplyAsync(() -> queries.content(task), blocking);
   }
 
   /**

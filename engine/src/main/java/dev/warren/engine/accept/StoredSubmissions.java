@@ -106,22 +106,18 @@ public final class StoredSubmissions implements Submissions, AutoCloseable {
   }
 
   @Override
-  public CompletableFuture<Submitted> again(
-      StoredTask finished, @Nullable Idempotency idempotency) {
-    TaskOptions options = Resubmission.options(finished).tracedBy(trace.get());
-    return store
-        .content(finished.id())
-        .thenCompose(
-            content -> {
-              if (content.isEmpty()) {
-                throw Resubmission.argumentsRemoved(finished.id());
-              }
-              requireOpen();
-              return begin(
-                  new Call(finished.task(), finished.queue(), options, content.get()),
-                  idempotency,
-                  id -> {});
-            });
+  public CompletableFuture<Submitted> again(NewRow retry) {
+    StoredTask task = retry.task();
+    try {
+      requireOpen();
+      TaskOptions options = task.options().tracedBy(trace.get());
+      return begin(
+          new Call(task.task(), task.queue(), options, retry.content()),
+          retry.idempotency(),
+          id -> {});
+    } catch (RuntimeException e) {
+      return CompletableFuture.failedFuture(e);
+    }
   }
 
   /** From now on no task is accepted. */

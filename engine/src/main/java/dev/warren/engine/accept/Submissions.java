@@ -2,8 +2,8 @@ package dev.warren.engine.accept;
 
 import dev.warren.WarrenException.OutcomeUnknownException;
 import dev.warren.engine.task.Idempotency;
+import dev.warren.engine.task.NewRow;
 import dev.warren.engine.task.NotAcceptedException;
-import dev.warren.engine.task.StoredTask;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -34,11 +34,8 @@ public interface Submissions {
   CompletableFuture<Submitted> submit(
       NewTask task, @Nullable Idempotency idempotency, Consumer<UUID> created);
 
-  /**
-   * Submits the call of a finished task again, as a new task. As {@link #submit}; also fails with
-   * {@link Resubmission#argumentsRemoved}.
-   */
-  CompletableFuture<Submitted> again(StoredTask finished, @Nullable Idempotency idempotency);
+  /** Submits the call in the row of a retry, under a new id. Otherwise as {@link #submit}. */
+  CompletableFuture<Submitted> again(NewRow retry);
 
   /** Whether an earlier request had this key. */
   default CompletableFuture<Boolean> knows(Idempotency request) {

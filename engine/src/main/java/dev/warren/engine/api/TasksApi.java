@@ -145,12 +145,7 @@ public record TasksApi(
       return new Submission(queue, CompletableFuture.completedFuture(stored));
     }
     retries.requireRetryable(earlier, retry);
-    JsonNode change = retry.change();
-    return new Submission(
-        queue,
-        change == null
-            ? accepting.submissions.again(earlier, retry.key())
-            : accepting.submissions.submit(retries.changes().read(earlier, change), retry.key()));
+    return new Submission(queue, accepting.submissions.again(retries.row(earlier, retry)));
   }
 
   private static Retries.Request read(Retry retry) {

@@ -10,6 +10,7 @@ import dev.warren.engine.accept.Resubmission;
 import dev.warren.engine.result.TaskWatch;
 import dev.warren.engine.search.TaskQuery.Place;
 import dev.warren.engine.task.Attempt;
+import dev.warren.engine.task.Content;
 import dev.warren.engine.task.GroupPart;
 import dev.warren.engine.task.NotAcceptedException.Reason;
 import dev.warren.engine.task.ScheduledTick;
@@ -495,6 +496,7 @@ class TaskApiTest {
 
   @Test
   void aFinishedTaskRunsAgainAsANewTask() throws Exception {
+    store.putContent(new Content("[]", "{}"));
     StoredTask task = stored(Tasks.failed(Tasks.queued(), "planned"));
     Answer answer = send("POST", path(task) + "/retry");
 
@@ -521,6 +523,7 @@ class TaskApiTest {
 
   @Test
   void aRetryWithTheBodyNullIsARetryWithoutABody() throws Exception {
+    store.putContent(new Content("[]", "{}"));
     StoredTask task = stored(Tasks.failed(Tasks.queued(), "planned"));
 
     assertThat(retry(task, "null").status()).isEqualTo(202);
@@ -572,6 +575,7 @@ class TaskApiTest {
 
   @Test
   void whatCannotRunAgainIsNamed() throws Exception {
+    store.putContent(new Content("[]", "{}"));
     StoredTask task = stored(Tasks.failed(Tasks.queued(), "planned"));
     send("POST", NOWHERE + "/retry").isProblem(404, "task-not-found");
     send("POST", path(task) + "/retry?x=1").isProblem(422, "invalid-parameter");

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.warren.engine.MapTaskStore;
 import dev.warren.engine.Tasks;
 import dev.warren.engine.accept.Submitted;
+import dev.warren.engine.task.Content;
 import dev.warren.engine.task.Idempotency;
 import dev.warren.engine.task.NotAcceptedException.Reason;
 import dev.warren.engine.task.StoredTask;
@@ -181,6 +182,7 @@ class IdempotencyTest {
   }
 
   private void retry(UUID id) throws Exception {
+    store.putContent(new Content("[]", "{}"));
     http.send(
         http.request("/api/v1/tasks/" + id + "/retry")
             .header("Idempotency-Key", "k")

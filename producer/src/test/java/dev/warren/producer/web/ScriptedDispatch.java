@@ -12,12 +12,14 @@ import dev.warren.engine.accept.Submitted;
 import dev.warren.engine.result.Cancellations;
 import dev.warren.engine.result.Cancellations.Cancelled;
 import dev.warren.engine.task.Idempotency;
+import dev.warren.engine.task.NewRow;
 import dev.warren.engine.task.NotAcceptedException;
 import dev.warren.engine.task.NotAcceptedException.Reason;
 import dev.warren.engine.task.StoreIds;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskOptions;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -27,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.test.context.TestConfiguration;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Primary;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Says what may become of a submission or a cancellation, so that each answer of the API can be
@@ -93,11 +96,16 @@ public final class ScriptedDispatch implements Submissions, Cancellations {
   }
 
   @Override
-  public CompletableFuture<Submitted> again(
-      StoredTask finished, @Nullable Idempotency idempotency) {
-    sent.add(new Sent(null, finished.id(), idempotency));
-    return answer(StoreIds.next(Tasks.NOON.toEpochMilli()), "demo.sleep", null)
-        .thenApply(submitted -> submitted);
+  public CompletableFuture<Submitted> again(NewRow retry) {
+    StoredTask row = retry.task();
+    NewTask task =
+        new NewTask(row.task(), List.of(), Map.of(), row.queue(), row.options())
+            .calling(
+                JsonMapper.shared()
+                    .readTree(
+                        "{\"args\":%s,\"kwargs\":%s}".formatted(retry.args(), retry.kwargs())));
+    sent.add(new Sent(task, row.options().origin().retryOf(), retry.idempotency()));
+    return answer(row.id(), row.task(), task);
   }
 
   private CompletableFuture<Submitted> answer(UUID id, String name, @Nullable NewTask task) {
