@@ -7,6 +7,7 @@ import dev.warren.engine.bulk.BulkOperation.Progress;
 import dev.warren.engine.bulk.BulkOperation.State;
 import dev.warren.engine.db.Database;
 import dev.warren.engine.db.SqlValues;
+import dev.warren.engine.durable.Ancestors;
 import dev.warren.engine.durable.Repairs;
 import dev.warren.engine.result.CancelStatements;
 import dev.warren.engine.result.Cancellations.Cancelled;

@@ -2,6 +2,7 @@ package dev.warren.engine.bulk;
 
 import dev.warren.engine.bulk.BulkOperation.Action;
 import dev.warren.engine.db.Database;
+import dev.warren.engine.durable.Ancestors;
 import dev.warren.engine.search.FoundTasks;
 import dev.warren.engine.search.TaskFilter;
 import dev.warren.engine.search.TaskQuery.Place;

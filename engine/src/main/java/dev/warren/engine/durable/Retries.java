@@ -15,7 +15,6 @@ import dev.warren.engine.task.Identity;
 import dev.warren.engine.task.NewRow;
 import dev.warren.engine.task.NotAcceptedException;
 import dev.warren.engine.task.NotAcceptedException.Reason;
-import dev.warren.engine.task.StepState.ParentStep;
 import dev.warren.engine.task.StoreIds;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskCapacity;
@@ -23,7 +22,6 @@ import dev.warren.engine.task.TaskState;
 import dev.warren.wire.RefusalException;
 import dev.warren.wire.RefusalException.Refusal;
 import dev.warren.wire.WireFormat;
-import dev.warren.wire.step.PlanFormat;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
@@ -164,7 +162,10 @@ public record Retries(
   }
 
   private void requireNotRetried(StoredTask earlier) {
-    for (StoredTask task = earlier; task != null; task = repeatingParent(task)) {
+    Ancestors ancestors = new Ancestors(database);
+    for (StoredTask task = earlier;
+        task != null;
+        task = task.state() == TaskState.SUCCEEDED ? null : ancestors.above(task)) {
       UUID retry = new Identity(database).retries(List.of(task.id())).get(task.id());
       if (retry != null) {
         UUID latest = latestRetry(retry);
@@ -181,22 +182,5 @@ public record Retries(
             .with("retriedAs", retry);
       }
     }
-  }
-
-  /**
-   * The retry of a task repeats its children that have not succeeded, but not its undo. The retry
-   * of a child stands for that child.
-   */
-  private @Nullable StoredTask repeatingParent(StoredTask child) {
-    if (child.state() == TaskState.SUCCEEDED || child.task().equals(PlanFormat.UNDO)) {
-      return null;
-    }
-    ParentStep parent = child.steps().parent();
-    if (parent != null) {
-      return store.find(parent.task()).orElse(null);
-    }
-    UUID retryOf = child.options().origin().retryOf();
-    StoredTask earlier = retryOf == null ? null : store.find(retryOf).orElse(null);
-    return earlier == null ? null : repeatingParent(earlier);
   }
 }

@@ -23,11 +23,6 @@ public record NewRow(
     boolean accepted,
     @Nullable Idempotency idempotency) {
 
-  /** Returns this row with other arguments. */
-  public NewRow calling(String otherArgs, String otherKwargs) {
-    return new NewRow(task, otherArgs, otherKwargs, publishAt, accepted, idempotency);
-  }
-
   /** Whether the relay can publish it at once. */
   public boolean isDue() {
     return publishAt != null && !publishAt.isAfter(task.submittedAt()) && !task.takesTurns();

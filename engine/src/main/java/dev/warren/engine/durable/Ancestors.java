@@ -1,4 +1,4 @@
-package dev.warren.engine.bulk;
+package dev.warren.engine.durable;
 
 import dev.warren.engine.db.Database;
 import dev.warren.engine.task.Identity;
@@ -15,16 +15,16 @@ import java.util.UUID;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** What the tasks above a task mean for a bulk operation on it. For one batch; not thread-safe. */
-final class Ancestors {
+/** What the tasks above a task mean for its retry or its cancel. For one batch; not thread-safe. */
+public final class Ancestors {
   private final Database database;
   private final Map<UUID, Optional<StoredTask>> known = new HashMap<>();
 
-  Ancestors(Database database) {
+  public Ancestors(Database database) {
     this.database = database;
   }
 
-  @Nullable StoredTask parentOf(StoredTask task) {
+  public @Nullable StoredTask parentOf(StoredTask task) {
     StepState.ParentStep parent = task.steps().parent();
     return parent == null ? null : find(parent.task());
   }
@@ -46,7 +46,7 @@ final class Ancestors {
    * The retry of a task does not repeat its undo. The retry of a failed child stands for that
    * child.
    */
-  private @Nullable StoredTask above(StoredTask task) {
+  @Nullable StoredTask above(StoredTask task) {
     StoredTask child = task;
     while (child != null && child.steps().parent() == null) {
       UUID earlier = child.options().origin().retryOf();
@@ -63,13 +63,13 @@ final class Ancestors {
   }
 
   /** Whether the task above this one has failed, so that its retry would run this one again. */
-  boolean haveFailed(StoredTask task) {
+  public boolean haveFailed(StoredTask task) {
     StoredTask parent = above(task);
     return parent != null && parent.state() == TaskState.FAILED;
   }
 
   /** Whether a task is an undo, or works for one. */
-  boolean undoes(StoredTask task) {
+  public boolean undoes(StoredTask task) {
     for (StoredTask one = task; one != null; one = parentOf(one)) {
       if (isUndo(one)) {
         return true;
@@ -83,7 +83,7 @@ final class Ancestors {
    *
    * @param isRetriedNow whether the same operation applies to a task
    */
-  boolean repeat(StoredTask task, Predicate<StoredTask> isRetriedNow) {
+  public boolean repeat(StoredTask task, Predicate<StoredTask> isRetriedNow) {
     for (StoredTask one = above(task); one != null; one = above(one)) {
       // The retry of an undo's own call counts for it, and may be all that it lacks.
       if ((one.isHeld() && !(isUndo(one) && one.equals(above(task))))
