@@ -83,8 +83,11 @@ public record TurnRule(String parameter, int position, List<String> limits, bool
     }
     String key = value.isString() ? value.asString() : value.toString();
     // An argument is not refused for being a poor key.
-    return !secret && PLAIN.matcher(key).matches()
-        ? key
-        : UUID.nameUUIDFromBytes(key.getBytes(UTF_8)).toString();
+    return !secret && PLAIN.matcher(key).matches() ? key : digest(key);
+  }
+
+  /** Returns the key that stands for a text which must not show. */
+  public static String digest(String text) {
+    return UUID.nameUUIDFromBytes(text.getBytes(UTF_8)).toString();
   }
 }

@@ -1,8 +1,12 @@
 package dev.warren.worker.autoconfigure;
 
+import dev.warren.wire.TurnRule;
+import dev.warren.worker.execute.SecretParameters;
+import java.lang.reflect.Parameter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +29,7 @@ final class KeyExpression {
 
   private final StoredMethod stored;
   private final SpelExpression expression;
+  private final boolean readsSecret;
 
   KeyExpression(StoredMethod stored) {
     this.stored = stored;
@@ -42,6 +47,36 @@ final class KeyExpression {
       throw stored.refused(
           "its key \"%s\" must use the arguments, which are %s".formatted(text, known));
     }
+    this.readsSecret =
+        IntStream.range(0, stored.method().getParameterCount())
+            .anyMatch(index -> readsSecret(all, index));
+  }
+
+  /** Goes by the declaration and not by the values, so that all calls with one key agree. */
+  private boolean readsSecret(SpelNode node, int index) {
+    Parameter parameter = stored.method().getParameters()[index];
+    String head = (node instanceof CompoundExpression ? node.getChild(0) : node).toStringAST();
+    boolean isArgument =
+        List.of("#" + parameter.getName(), "#p" + index, "#a" + index).contains(head);
+    if (isArgument) {
+      // Without a member, the key is the text of the whole argument.
+      List<String> members = List.of(node.toStringAST().substring(head.length()).split("\\W+"));
+      boolean isWhole =
+          node instanceof VariableReference || members.equals(List.of("", "toString"));
+      Predicate<String> isRead =
+          name ->
+              isWhole
+                  || members.stream()
+                      .anyMatch(
+                          one -> one.equalsIgnoreCase(name) || one.equalsIgnoreCase("get" + name));
+      if (SecretParameters.isAnnotated(stored.owner(), stored.method(), index)
+          || SecretParameters.hasSecret(
+              stored.resolved(parameter.getParameterizedType()), isRead)) {
+        return true;
+      }
+    }
+    return IntStream.range(isArgument ? 1 : 0, node.getChildCount())
+        .anyMatch(child -> readsSecret(node.getChild(child), index));
   }
 
   private List<String> variables() {
@@ -78,6 +113,8 @@ final class KeyExpression {
           "the call of %s is not stored: its key is a %s without toString(), so equal keys would differ; use a field of it, such as its id"
               .formatted(stored, key.getClass().getSimpleName()));
     }
-    return text;
+    return readsSecret || SecretParameters.hasSecret(key.getClass(), name -> true)
+        ? TurnRule.digest(text)
+        : text;
   }
 }

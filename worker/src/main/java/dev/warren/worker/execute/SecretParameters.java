@@ -10,11 +10,13 @@ import dev.warren.wire.codec.SecretModule;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.BeanProperty;
@@ -31,7 +33,7 @@ import tools.jackson.databind.ser.BeanPropertyWriter;
  * Collects the {@link SecretPlaces} of one method. A value whose secrets have no fixed places, such
  * as one of a recursive or a polymorphic type, is a secret as a whole. Not thread-safe.
  */
-final class SecretParameters {
+public final class SecretParameters {
 
   private static final int DEEPEST = 16;
 
@@ -90,7 +92,7 @@ final class SecretParameters {
   private JsonNode place(int index, JavaType type) {
     JsonNode place;
     try {
-      place = isAnnotated(owner, index) ? BooleanNode.TRUE : placesIn(type, mapper);
+      place = isAnnotated(owner, method, index) ? BooleanNode.TRUE : placesIn(type, mapper);
     } catch (LinkageError | TypeNotPresentException e) { // names a class of an absent library
       place = BooleanNode.FALSE;
     }
@@ -98,20 +100,21 @@ final class SecretParameters {
     return place;
   }
 
-  /** The annotation may be on any method that this one overrides. */
-  private boolean isAnnotated(@Nullable Class<?> type, int index) {
+  /** Returns whether a parameter is marked, here or in any method that this one overrides. */
+  public static boolean isAnnotated(@Nullable Class<?> type, Method method, int index) {
     if (method.getParameters()[index].isAnnotationPresent(Secret.class)) {
       return true;
     }
     return type != null
         && (Arrays.stream(type.getDeclaredMethods())
-                .filter(this::isOverridden)
+                .filter(other -> overrides(method, other))
                 .anyMatch(other -> other.getParameters()[index].isAnnotationPresent(Secret.class))
-            || isAnnotated(type.getSuperclass(), index)
-            || Arrays.stream(type.getInterfaces()).anyMatch(api -> isAnnotated(api, index)));
+            || isAnnotated(type.getSuperclass(), method, index)
+            || Arrays.stream(type.getInterfaces())
+                .anyMatch(api -> isAnnotated(api, method, index)));
   }
 
-  private boolean isOverridden(Method other) {
+  private static boolean overrides(Method method, Method other) {
     boolean fits =
         other.getName().equals(method.getName())
             && other.getParameterCount() == method.getParameterCount();
@@ -122,7 +125,7 @@ final class SecretParameters {
   }
 
   private static JsonNode inside(JsonMapper mapper, JavaType type, List<JavaType> path) {
-    if (!hasSecret(mapper, type, new HashSet<>())) {
+    if (!hasSecret(mapper, type, name -> true, new HashSet<>())) {
       return BooleanNode.FALSE;
     }
     if (path.contains(type) || path.size() > DEEPEST) {
@@ -189,8 +192,19 @@ final class SecretParameters {
     }
   }
 
+  /** Returns whether a type has, at any depth, a secret member with one of some names. */
+  public static boolean hasSecret(Type type, Predicate<String> names) {
+    JsonMapper mapper = JsonMapper.shared();
+    try {
+      return hasSecret(mapper, mapper.constructType(type), names, new HashSet<>());
+    } catch (LinkageError | TypeNotPresentException e) { // names a class of an absent library
+      return false;
+    }
+  }
+
   /** Uses only reflection, because Jackson's introspection of all types would slow each start. */
-  private static boolean hasSecret(JsonMapper mapper, JavaType type, Set<Object> seen) {
+  private static boolean hasSecret(
+      JsonMapper mapper, JavaType type, Predicate<String> names, Set<Object> seen) {
     Class<?> raw = type.getRawClass();
     if (!seen.add(type.toCanonical())) {
       return false;
@@ -205,11 +219,12 @@ final class SecretParameters {
         && seen.add(raw)) {
       if (Arrays.stream(raw.getDeclaredConstructors())
           .flatMap(constructor -> Arrays.stream(constructor.getParameters()))
-          .anyMatch(parameter -> parameter.isAnnotationPresent(Secret.class))) {
+          .filter(parameter -> parameter.isAnnotationPresent(Secret.class))
+          .anyMatch(parameter -> names.test(parameter.getName()))) {
         return true;
       }
       for (Field field : raw.getDeclaredFields()) {
-        if (field.isAnnotationPresent(Secret.class)) {
+        if (field.isAnnotationPresent(Secret.class) && names.test(field.getName())) {
           return true;
         }
         if (!Modifier.isStatic(field.getModifiers())) {
@@ -218,7 +233,7 @@ final class SecretParameters {
       }
       relatives(raw).forEach(relative -> parts.add(mapper.constructType(relative)));
     }
-    return parts.stream().anyMatch(part -> hasSecret(mapper, part, seen));
+    return parts.stream().anyMatch(part -> hasSecret(mapper, part, names, seen));
   }
 
   private static List<Class<?>> relatives(Class<?> type) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import dev.warren.Secret;
 import dev.warren.StoredTasks;
 import dev.warren.TaskCall;
 import dev.warren.wire.WireFormat;
@@ -27,6 +28,7 @@ import org.springframework.context.event.EventListener;
 @SuppressWarnings({"UnusedMethod", "UnusedVariable"}) // no worker runs them
 class StoredCallsTest {
   private final List<String> enqueued = new ArrayList<>();
+  private final List<TaskCall<?>> calls = new ArrayList<>();
   private final List<String> queues = new ArrayList<>();
 
   @AutoClose
@@ -43,6 +45,7 @@ class StoredCallsTest {
               }
               enqueued.add(((TaskCall<?>) args[0]).task().name());
               queues.add(String.valueOf(((TaskCall<?>) args[0]).queue()));
+              calls.add((TaskCall<?>) args[0]);
               return null;
             });
     beans.getBeanFactory().registerSingleton("tasks", tasks);
@@ -164,5 +167,38 @@ class StoredCallsTest {
     assertThat(queues).containsExactly("mail");
     assertThat(TaskBeans.withQueues(WorkerProperties.defaults(), beans, "tasks").queues())
         .containsExactly("mail");
+  }
+
+  record Card(String holder, @Secret String number) {}
+
+  static class Payments {
+    @Stored(key = "#pin")
+    public void byPin(@Secret String pin) {}
+
+    @Stored(key = "#p0[0].number().substring(1)")
+    public void byNumber(List<Card> cards) {}
+
+    @Stored(key = "'of ' + #card")
+    public void byCard(Card card) {}
+
+    @Stored(key = "#card.holder")
+    public void byHolder(Card card, @Secret String pin) {}
+  }
+
+  @Test
+  void aKeyThatReadsASecretIsADigest() {
+    start(Payments.class);
+    Payments payments = beans.getBean(Payments.class);
+    Card card = new Card("Ann", "-xyzzy");
+
+    payments.byPin("xyzzy");
+    payments.byNumber(List.of(card));
+    payments.byCard(card);
+    payments.byHolder(card, "xyzzy");
+
+    List<String> keys =
+        calls.stream().map(call -> String.valueOf(call.storedOptions().get("key"))).toList();
+    assertThat(keys).noneMatch(key -> key.contains("xyzzy")).endsWith("Ann");
+    assertThat(keys.get(0)).isEqualTo(keys.get(1)).isNotEqualTo(keys.get(2));
   }
 }
