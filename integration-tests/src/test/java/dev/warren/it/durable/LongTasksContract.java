@@ -832,6 +832,26 @@ abstract class LongTasksContract extends DurableContract {
   }
 
   @Test
+  void restHidesARecordOrAMapThatQuotesASecret() throws Exception {
+    TaskValue<Card> receipt = TaskValue.of("receipt", Card.class);
+    TaskId<Object> id =
+        tasks.enqueue(
+            durable(
+                c -> {
+                  String number =
+                      c.step("card", Card.class, () -> new Card("Ann", "4111111")).number();
+                  c.publish(receipt, new Card("owner of " + number, ""));
+                  c.publish(TaskValue.of("name", Object.class), Map.of(number, true));
+                  c.publish(TaskValue.of("number", Object.class), List.of(Long.valueOf(number)));
+                  return null;
+                }));
+    result(id);
+
+    assertThat(get(id, "/output").toString()).doesNotContain("4111111");
+    assertThat(tasks.value(id, receipt, Deadline.TASK)).hasValue(new Card("owner of 4111111", ""));
+  }
+
+  @Test
   void aValueOfTheContextLabelsTheTasksOfEachDoor() throws Exception {
     String header = "context-mdc-tenant";
     Map<String, Object> options = Map.of("headers", Map.of("tenant", "t-77"));

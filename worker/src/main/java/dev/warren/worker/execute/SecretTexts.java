@@ -81,6 +81,24 @@ final class SecretTexts {
     }
   }
 
+  boolean isEmpty() {
+    return texts.isEmpty();
+  }
+
+  /** Returns whether a text, a number or a member's name quotes a secret outside a mark. */
+  boolean areQuotedIn(JsonNode value) {
+    if (!value.isContainer()) {
+      return (value.isString() || value.isNumber()) && areQuotedIn(value.asString());
+    }
+    return !Secrets.isMark(value)
+        && (value.propertyNames().stream().anyMatch(this::areQuotedIn)
+            || value.valueStream().anyMatch(this::areQuotedIn));
+  }
+
+  private boolean areQuotedIn(String text) {
+    return texts.stream().anyMatch(text::contains);
+  }
+
   String hideIn(String text) {
     String hidden = text;
     for (String secret : texts) {

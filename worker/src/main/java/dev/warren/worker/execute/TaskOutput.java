@@ -155,16 +155,24 @@ final class TaskOutput {
     return !(line instanceof RehearsalLine) && (isInAStep || !isMuted.getAsBoolean());
   }
 
-  /** A text that quotes a secret of the task is a secret. */
+  private boolean quotesSecret(Object value) {
+    try {
+      return secrets != null
+          && !secrets.isEmpty()
+          && secrets.areQuotedIn(Objects.requireNonNull(line).wire().mapper().valueToTree(value));
+    } catch (RuntimeException | StackOverflowError noJson) { // writing it says why
+      return true;
+    }
+  }
+
+  /** A value that quotes a secret of the task is a secret as a whole. */
   private String written(String what, Object value) {
     Objects.requireNonNull(value, () -> what + " must not be null");
-    boolean isSecret =
-        value instanceof String text && secrets != null && !secrets.hideIn(text).equals(text);
     String json =
         new StepValues(Objects.requireNonNull(line).wire())
             .write(
                 what,
-                isSecret ? new Secret.Value(value) : value,
+                quotesSecret(value) ? new Secret.Value(value) : value,
                 UUID.fromString(task),
                 Writing.MOST_BYTES);
     if (json.equals("null")) {
