@@ -36,13 +36,6 @@ import org.springframework.util.ClassUtils;
  * proxy of the same object, which the application never sees.
  */
 final class ProxiedMethods {
-  /** Advice that undoes or repeats a call that throws. */
-  private static final List<String> ACTS_ON_FAILURE =
-      List.of(
-          "org.springframework.transaction.",
-          "org.springframework.resilience.retry.",
-          "org.springframework.retry.");
-
   private final Method method;
   private final Class<?> targetClass;
   private final boolean isStored;
@@ -96,7 +89,7 @@ final class ProxiedMethods {
         invocable(bean) != null
             && inner == target
             && applying.stream()
-                .noneMatch(one -> handsOver(one) || undoesReplacement(one) || yieldsToOnce(one));
+                .noneMatch(one -> handsOver(one) || mistakesForFailure(one) || yieldsToOnce(one));
     if (isFit) {
       return bean;
     }
@@ -118,10 +111,13 @@ final class ProxiedMethods {
     for (Advisor advisor : proxy.getAdvisors()) {
       if (yieldsToOnce(advisor)) {
         advisors.add(new DefaultPointcutAdvisor(except((MethodInterceptor) advisor.getAdvice())));
-      } else if (undoesReplacement(advisor) && applies(advisor)) {
+      } else if (mistakesForFailure(advisor) && applies(advisor)) {
         advisors.add(new DefaultPointcutAdvisor(only(ReplacementAdvice.OUTSIDE)));
         advisors.add(advisor);
-        advisors.add(new DefaultPointcutAdvisor(only(ReplacementAdvice.INSIDE)));
+        advisors.add(
+            new DefaultPointcutAdvisor(
+                only(
+                    isRetry(advisor) ? ReplacementAdvice.INSIDE_RETRY : ReplacementAdvice.INSIDE)));
       } else if (!handsOver(advisor) || !applies(advisor)) {
         advisors.add(advisor);
       }
@@ -191,14 +187,23 @@ final class ProxiedMethods {
     return rules != null && rules.once() && advisor.getAdvice() instanceof TransactionInterceptor;
   }
 
-  private boolean undoesReplacement(Advisor advisor) {
-    if (!List.of(method.getParameterTypes()).contains(TaskContext.class)) {
-      return false;
-    }
+  /** Whether advice would undo or repeat a call that ends with an exception on purpose. */
+  private boolean mistakesForFailure(Advisor advisor) {
+    return isRetry(advisor)
+        || (List.of(method.getParameterTypes()).contains(TaskContext.class)
+            && isFrom("org.springframework.transaction.", advisor));
+  }
+
+  private static boolean isRetry(Advisor advisor) {
+    return isFrom("org.springframework.resilience.retry.", advisor)
+        || isFrom("org.springframework.retry.", advisor);
+  }
+
+  private static boolean isFrom(String prefix, Advisor advisor) {
     for (Class<?> type = advisor.getAdvice().getClass();
         type != null;
         type = type.getSuperclass()) {
-      if (ACTS_ON_FAILURE.stream().anyMatch(type.getName()::startsWith)) {
+      if (type.getName().startsWith(prefix)) {
         return true;
       }
     }

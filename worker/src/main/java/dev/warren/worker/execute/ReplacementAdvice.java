@@ -1,5 +1,7 @@
 package dev.warren.worker.execute;
 
+import dev.warren.worker.DoNotRetry;
+import dev.warren.worker.Snooze;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
@@ -17,13 +19,18 @@ public final class ReplacementAdvice {
   public static final MethodInterceptor OUTSIDE = ReplacementAdvice::throwAgain;
 
   /** Goes directly after that advice. */
-  public static final MethodInterceptor INSIDE = ReplacementAdvice::holdBack;
+  public static final MethodInterceptor INSIDE = call -> holdBack(call, false);
+
+  /**
+   * Goes directly after a retry, and also carries {@link DoNotRetry} and {@link Snooze} past it.
+   */
+  public static final MethodInterceptor INSIDE_RETRY = call -> holdBack(call, true);
 
   private static final String HELD = ReplacementAdvice.class.getName();
 
   /** Shared with the copies of the invocation that a retry makes. */
   private static final class Held {
-    @Nullable ReplacedException replacement;
+    @Nullable Throwable thrown;
   }
 
   private ReplacementAdvice() {}
@@ -32,21 +39,22 @@ public final class ReplacementAdvice {
     Held held = new Held();
     ((ProxyMethodInvocation) call).setUserAttribute(HELD, held);
     Object value = call.proceed();
-    if (held.replacement != null) {
-      throw held.replacement;
+    if (held.thrown != null) {
+      throw held.thrown;
     }
     return value;
   }
 
-  private static @Nullable Object holdBack(MethodInvocation call) throws Throwable {
+  private static @Nullable Object holdBack(MethodInvocation call, boolean isRetry)
+      throws Throwable {
     Object held = ((ProxyMethodInvocation) call).getUserAttribute(HELD);
     try {
       return call.proceed();
-    } catch (ReplacedException e) {
-      if (!(held instanceof Held place)) {
+    } catch (ReplacedException | DoNotRetry | Snooze e) {
+      if (!(held instanceof Held place) || !(isRetry || e instanceof ReplacedException)) {
         throw e;
       }
-      place.replacement = e;
+      place.thrown = e;
       return null;
     }
   }

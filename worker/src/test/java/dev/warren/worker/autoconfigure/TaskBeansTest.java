@@ -7,12 +7,15 @@ import dev.warren.TaskRef;
 import dev.warren.WarrenException.ConfigurationException;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.WireFormat;
+import dev.warren.worker.DoNotRetry;
 import dev.warren.worker.Kwargs;
+import dev.warren.worker.Snooze;
 import dev.warren.worker.Task;
 import dev.warren.worker.TaskContext;
 import dev.warren.worker.execute.Outcome;
 import dev.warren.worker.execute.TaskRegistry;
 import dev.warren.worker.execute.ThreadExecutor;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -88,6 +91,9 @@ class TaskBeansTest {
           replace       | []    | {}            | REPLACED              | commit
           replaceCached | []    | {}            | REPLACED              | commit
           replaceRetry  | []    | {}            | REPLACED              | ran
+          doNotRetry    | []    | {}            | FAILED declined       | rollback
+          snooze        | []    | {}            | RETRY                 | ran
+          retryable     | []    | {}            | FAILED busy           | ran ran
           replaceInside | []    | {}            | FAILED the transaction around replaceWith | rollback
           hiddenFuture  | []    | {}            | FAILED dev.warren.worker.autoconfigure    | ''
           kwargs        | ["a"] | {"x": 1}      | SUCCEEDED "a{x=1}"    | ''
@@ -419,6 +425,27 @@ class TaskBeansTest {
     public int retried(TaskContext context) {
       journal.lines.add("ran");
       return context.replaceWith(OTHER.with());
+    }
+
+    @Task("doNotRetry")
+    @Retryable(delay = 1)
+    @Transactional
+    public int decline() {
+      throw new DoNotRetry("declined");
+    }
+
+    @Task("snooze")
+    @Retryable(delay = 1)
+    public void snooze() {
+      journal.lines.add("ran");
+      throw Snooze.of(Duration.ofMinutes(1));
+    }
+
+    @Task("retryable")
+    @Retryable(maxRetries = 1, delay = 1)
+    public void busy() {
+      journal.lines.add("ran");
+      throw new IllegalStateException("busy");
     }
 
     @Task("replaceInside")
