@@ -14,6 +14,8 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
@@ -31,6 +33,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 final class StoredFuture<T> extends CompletableFuture<T> {
 
   private static final Duration OPEN = Duration.ofMinutes(1);
+  private static final Logger log = LoggerFactory.getLogger(StoredFuture.class);
   private static final StageExecutor STAGES = new StageExecutor();
 
   /** What a future shares with its dependent stages. */
@@ -48,6 +51,11 @@ final class StoredFuture<T> extends CompletableFuture<T> {
     @Override
     public void afterCommit() {
       transaction.complete(STATUS_COMMITTED);
+      if (transaction.isCompletedExceptionally()) {
+        log.warn(
+            "Task {} runs, although its future has failed because the transaction stayed open for too long. In such a transaction, enqueue a typed call, and ask for tasks.result(id) after the commit",
+            id);
+      }
     }
 
     @Override
@@ -80,6 +88,11 @@ final class StoredFuture<T> extends CompletableFuture<T> {
    * @param waitsForCommit whether the task is part of this thread's transaction
    */
   static <T> CompletableFuture<T> of(TaskId<T> id, StoredTasks tasks, boolean waitsForCommit) {
+    return of(id, tasks, waitsForCommit, OPEN);
+  }
+
+  static <T> CompletableFuture<T> of(
+      TaskId<T> id, StoredTasks tasks, boolean waitsForCommit, Duration timeLimit) {
     Origin origin = new Origin(id);
     StoredFuture<T> future = new StoredFuture<>(origin);
     if (waitsForCommit) {
@@ -90,7 +103,7 @@ final class StoredFuture<T> extends CompletableFuture<T> {
     var unused =
         origin
             .transaction
-            .orTimeout(OPEN.toSeconds(), TimeUnit.SECONDS)
+            .orTimeout(timeLimit.toSeconds(), TimeUnit.SECONDS)
             .whenComplete(
                 (status, timeout) -> {
                   if (timeout != null) {

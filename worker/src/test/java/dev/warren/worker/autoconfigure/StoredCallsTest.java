@@ -7,13 +7,18 @@ import com.fasterxml.jackson.annotation.JsonIgnore;
 import dev.warren.Secret;
 import dev.warren.StoredTasks;
 import dev.warren.TaskCall;
+import dev.warren.TaskId;
 import dev.warren.wire.WireFormat;
 import dev.warren.worker.Stored;
 import dev.warren.worker.WorkerProperties;
 import java.lang.reflect.Proxy;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -23,6 +28,8 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.context.event.EventListener;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.transaction.support.TransactionSynchronizationUtils;
 
 /** Which tasks the calls of stored methods and listeners become. */
 @SuppressWarnings({"UnusedMethod", "UnusedVariable"}) // no worker runs them
@@ -200,5 +207,23 @@ class StoredCallsTest {
         calls.stream().map(call -> String.valueOf(call.storedOptions().get("key"))).toList();
     assertThat(keys).noneMatch(key -> key.contains("xyzzy")).endsWith("Ann");
     assertThat(keys.get(0)).isEqualTo(keys.get(1)).isNotEqualTo(keys.get(2));
+  }
+
+  @Test
+  @ExtendWith(OutputCaptureExtension.class)
+  void aCommitAfterTheFutureHasFailedWarnsThatTheTaskRuns(CapturedOutput log) {
+    start(Orders.class);
+    TaskId<?> id = TaskId.of(UUID.randomUUID().toString());
+    TransactionSynchronizationManager.initSynchronization();
+    try {
+      var future = StoredFuture.of(id, beans.getBean(StoredTasks.class), true, Duration.ZERO);
+      assertThatThrownBy(() -> CompletableFuture.allOf(future).get(1, TimeUnit.MINUTES))
+          .hasMessageContaining("still open");
+      TransactionSynchronizationUtils.triggerAfterCommit();
+    } finally {
+      TransactionSynchronizationManager.clearSynchronization();
+    }
+
+    assertThat(log.getAll()).contains("Task " + id + " runs, although its future has failed");
   }
 }
