@@ -11,6 +11,7 @@ import dev.warren.engine.task.TaskBuilder;
 import dev.warren.engine.task.TaskReads;
 import dev.warren.engine.task.TaskRows;
 import dev.warren.engine.task.TaskState;
+import dev.warren.rabbit.connection.OncePerMinute;
 import dev.warren.schedule.Hash;
 import dev.warren.wire.step.PlanFormat;
 import java.sql.ResultSet;
@@ -30,6 +31,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.cfg.JsonNodeFeature;
 import tools.jackson.databind.json.JsonMapper;
@@ -56,6 +59,9 @@ public final class UniqueKeys {
 
   /** After this time, the store knows whether a task has begun. */
   private static final Duration START_IS_HEARD = Duration.ofSeconds(5);
+
+  private static final OncePerMinute WARNINGS = new OncePerMinute();
+  private static final Logger log = LoggerFactory.getLogger(UniqueKeys.class);
 
   private final Database database;
   private final TaskReads reads;
@@ -106,6 +112,7 @@ public final class UniqueKeys {
           for (NewRow call : calls.subList(isHeld ? 0 : 1, calls.size())) {
             kept.remove(call.task().id());
             duplicates.put(call.task().id(), winner);
+            warnOfOtherContext(call.task(), task != null && isHeld ? task : first);
           }
           if (!isHeld) {
             taken.put(key, holder(winner, first));
@@ -125,6 +132,28 @@ public final class UniqueKeys {
         });
     take(taken);
     return new Sifted(List.copyOf(kept.values()), duplicates);
+  }
+
+  /** Only the caller knows whether a header is a tenant or the id of a request. */
+  private static void warnOfOtherContext(StoredTask duplicate, StoredTask holder) {
+    Flow.Uniqueness unique = duplicate.options().flow().unique();
+    String own = Objects.requireNonNullElse(duplicate.options().headers(), "{}");
+    String held = Objects.requireNonNullElse(holder.options().headers(), "{}");
+    if (unique == null || unique.key() != null || own.equals(held)) {
+      return;
+    }
+    JsonNode one = ExactJson.read(own);
+    JsonNode other = ExactJson.read(held);
+    Set<String> names = new TreeSet<>(one.propertyNames());
+    names.addAll(other.propertyNames());
+    names.removeIf(name -> one.path(name).equals(other.path(name)));
+    if (!names.isEmpty() && WARNINGS.tryAcquire(holder.task())) {
+      log.warn(
+          "A call of {} is a duplicate of task {} by its arguments, and does not run, although their headers {} differ. Use unique(key), with all that tells such calls apart",
+          holder.task(),
+          holder.id(),
+          names);
+    }
   }
 
   /**

@@ -19,8 +19,11 @@ import java.util.concurrent.Phaser;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /** What unique tasks and debounce keep to, whatever the database is. */
@@ -49,6 +52,19 @@ public abstract class UniquenessContract extends FlowFixture {
     assertThat(ids).hasSize(1);
     assertThat(store.find(ids.iterator().next())).isPresent();
     assertThat(rows("task")).isEqualTo(1);
+  }
+
+  @Test
+  @ExtendWith(OutputCaptureExtension.class)
+  void aDuplicateByItsArgumentsThatHasAnotherContextIsReported(CapturedOutput log) {
+    String options = "'unique':true,'headers':{'locale':'en','tenant':'%s'}";
+    UUID first = submit(call("t", "[1]", options.formatted("a")));
+    submit(call("t", "[1]", options.formatted("a")));
+    assertThat(log.getAll()).doesNotContain("unique(key)");
+
+    assertThat(submit(call("t", "[1]", options.formatted("b")))).isEqualTo(first);
+
+    assertThat(log.getAll()).contains("headers [tenant]", "unique(key)");
   }
 
   /** On a busy machine, so many transactions on one row may time out, which callers are told. */
