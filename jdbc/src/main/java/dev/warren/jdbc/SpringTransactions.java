@@ -1,11 +1,13 @@
 package dev.warren.jdbc;
 
 import dev.warren.WarrenException.ConfigurationException;
+import java.lang.reflect.Method;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -15,7 +17,9 @@ import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.annotation.BeanFactoryAnnotationUtils;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.DataSourceUtils;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
+import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 import org.springframework.transaction.IllegalTransactionStateException;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
@@ -31,6 +35,9 @@ final class SpringTransactions {
   private final ListableBeanFactory beans;
   private final DataSource source;
 
+  /** Where the source leads a thread without a tenant, such as that of the outbox. */
+  private final @Nullable DataSource home;
+
   /** Found at first use: JPA's manager may depend on beans that enqueue tasks. */
   private final Supplier<List<PlatformTransactionManager>> managers;
 
@@ -44,6 +51,7 @@ final class SpringTransactions {
       ListableBeanFactory beans, Map<String, DataSource> sources, @Nullable String name) {
     this.beans = beans;
     this.source = plain(chosen(beans, sources, name));
+    this.home = target(source);
     this.managers = SingletonSupplier.of(this::findManagers)::obtain;
     this.ofJdbc = new DataSourceTransactionManager(source);
   }
@@ -71,6 +79,28 @@ final class SpringTransactions {
 
   DataSource source() {
     return source;
+  }
+
+  /** Returns whether this thread writes to another database than the one that the outbox reads. */
+  boolean isRoutedAway() {
+    return !Objects.equals(home, target(source));
+  }
+
+  /** Returns the data source that this thread would get a connection of; null if there is none. */
+  private static @Nullable DataSource target(@Nullable DataSource source) {
+    if (source instanceof DelegatingDataSource proxy) {
+      return target(proxy.getTargetDataSource());
+    }
+    if (!(source instanceof AbstractRoutingDataSource)) {
+      return source;
+    }
+    try {
+      Method route = AbstractRoutingDataSource.class.getDeclaredMethod("determineTargetDataSource");
+      route.setAccessible(true); // it is protected
+      return target((DataSource) route.invoke(source));
+    } catch (ReflectiveOperationException noRoute) {
+      return null;
+    }
   }
 
   private List<PlatformTransactionManager> findManagers() {

@@ -3,6 +3,7 @@ package dev.warren.jdbc;
 import dev.warren.autoconfigure.CommitListener;
 import dev.warren.jdbc.OutboxRows.RowKey;
 import dev.warren.rabbit.connection.ErrorText;
+import dev.warren.rabbit.connection.OncePerMinute;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
@@ -15,6 +16,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 /** Spring's transaction of the calling thread. Thread-safe. */
 record ThreadTransaction(SpringTransactions transactions, OutboxSender sender, Duration lease)
     implements CallersTransaction {
+  private static final OncePerMinute WARNINGS = new OncePerMinute();
   private static final Logger log = LoggerFactory.getLogger(ThreadTransaction.class);
 
   @Override
@@ -23,6 +25,10 @@ record ThreadTransaction(SpringTransactions transactions, OutboxSender sender, D
       throw new IllegalStateException(
           "this transaction is not one of the data source that has the outbox; choose the data"
               + " source with warren.jdbc.data-source, or use atOnce() or afterCommit()");
+    }
+    if (transactions.isRoutedAway() && WARNINGS.tryAcquire("routed")) {
+      log.warn(
+          "The data source routes this transaction away from the default database. Its tasks stay in that warren_outbox, unless you call Outbox.start for that database. Or enqueue with afterCommit()");
     }
     Written written = new Written(transactions.use(inserts.dueIn(lease)));
     if (CommitListener.hasCommitted()) { // the callback may go on to wait for the task

@@ -55,14 +55,18 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.beans.factory.support.RootBeanDefinition;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.core.io.DefaultResourceLoader;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
+import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.ReactiveTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
@@ -113,6 +117,54 @@ class OutboxTest {
     app.result(id);
     app.assertNoSuchTasks(undone);
     assertThat(app.effects(entry)).isOne();
+  }
+
+  @Test
+  @ExtendWith(OutputCaptureExtension.class)
+  void orderedCallsWithAndWithoutANamedKeyAreReported(CapturedOutput log) {
+    LedgerContext app = site.on(UserDatabase.H2);
+    app.transaction()
+        .executeWithoutResult(
+            open -> {
+              app.tasks().enqueue(Ledger.NOTE.with(entry).key("k").inOrder());
+              assertThat(log.getAll()).doesNotContain("@TaskKey");
+              app.tasks().enqueue(Ledger.NOTE.with(entry).inOrder());
+              open.setRollbackOnly();
+            });
+
+    assertThat(log.getAll()).contains("may overtake each other", "@TaskKey");
+  }
+
+  @Test
+  @ExtendWith(OutputCaptureExtension.class)
+  void aRowThatIsRoutedToAnotherDatabaseIsReported(CapturedOutput log) {
+    Set<Thread> ofTenant = ConcurrentHashMap.newKeySet();
+    AbstractRoutingDataSource routing =
+        new AbstractRoutingDataSource() {
+          @Override
+          protected Object determineCurrentLookupKey() {
+            return ofTenant.contains(Thread.currentThread());
+          }
+        };
+    try (LedgerContext app = site.own(UserDatabase.H2.newPool()).withTables()) {
+      routing.setTargetDataSources(Map.of(false, app.pool, true, site.on(UserDatabase.H2).pool));
+      app.beans.registerBean("routing", DataSource.class, () -> routing);
+      app.set("warren.jdbc.data-source", "routing").set("warren.worker.enabled", false).start();
+      Runnable enqueue =
+          () ->
+              new TransactionTemplate(new DataSourceTransactionManager(routing))
+                  .executeWithoutResult(
+                      open -> {
+                        app.note(entry);
+                        open.setRollbackOnly();
+                      });
+
+      enqueue.run();
+      assertThat(log.getAll()).doesNotContain("routes");
+      ofTenant.add(Thread.currentThread());
+      enqueue.run();
+      assertThat(log.getAll()).contains("routes", "afterCommit()");
+    }
   }
 
   @ParameterizedTest
