@@ -16,6 +16,16 @@ public record Ticket(int dispatch, int turn) {
   /** The header of a task that holds an order or a limit: each of its runs must claim it. */
   public static final String CLAIM = "warren_claim";
 
+  /**
+   * The header with the epoch of the task's store; left out for 0. A store begins an epoch when the
+   * broker may have messages that it has given up: after a restore, or a time in one process. A
+   * message of an earlier epoch must claim its task.
+   *
+   * <p>The epoch is kept and announced as the version of a resume of the store's result queue. So
+   * workers have it before their first task, and earlier releases ignore it.
+   */
+  public static final String EPOCH = "warren_epoch";
+
   /** The header that names the intake of the task's store; left out for the default. */
   public static final String INTAKE = "warren_intake";
 

@@ -28,6 +28,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -49,6 +50,7 @@ public final class TaskMessages {
   private final Clock clock;
   private final Clock brokerClock;
   private boolean claimsAll;
+  private LongSupplier epoch = () -> 0;
 
   /**
    * Creates a writer for the tasks of one store.
@@ -71,6 +73,12 @@ public final class TaskMessages {
    */
   public TaskMessages claimingAll(boolean all) {
     claimsAll = all;
+    return this;
+  }
+
+  /** Gives each message the store's {@link Ticket#EPOCH}. Call it before the first message. */
+  public TaskMessages inEpoch(LongSupplier current) {
+    epoch = current;
     return this;
   }
 
@@ -124,6 +132,9 @@ public final class TaskMessages {
         || task.steps().isStepless()
         || task.task().equals(PlanFormat.ERASE)) {
       more.put(Ticket.CLAIM, true);
+    }
+    if (epoch.getAsLong() > 0) {
+      more.put(Ticket.EPOCH, epoch.getAsLong());
     }
     if (!intake.equals(WarrenSettings.DEFAULT_INTAKE)) {
       more.put(Ticket.INTAKE, intake);

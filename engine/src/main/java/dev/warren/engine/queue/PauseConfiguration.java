@@ -9,6 +9,7 @@ import dev.warren.engine.worker.WorkerRegistry;
 import dev.warren.rabbit.Broker;
 import dev.warren.wire.WireFormat;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.Set;
 import java.util.TreeSet;
 import org.slf4j.Logger;
@@ -30,15 +31,25 @@ class PauseConfiguration {
   PausedQueues pausedQueues(
       Pauses store, QueueNames names, Broker broker, ReviewProperties review, Clock clock) {
     PausedQueues paused = new PausedQueues(clock);
-    if (review.holdForReview()) { // without the database, the start fails
+    Instant restoredAt = review.restoredAt();
+    // With either setting, the start fails without the database.
+    if (review.holdForReview() || (restoredAt != null && !store.hasEpochSince(restoredAt))) {
       Set<String> queues = new TreeSet<>(names.all());
       queues.addAll(broker.settings().queues().keySet());
       store.holdForReview(queues, clock.instant());
+      store.beginEpoch(clock.instant()); // last, because it records that the queues are held
       paused.set(store.all());
       log.warn("Queues {} are held for review; no task begins until its queue is resumed", queues);
+      if (review.holdForReview()) {
+        log.warn(
+            "Each start with warren.producer.hold-for-review holds them again; set warren.producer.restored-at instead");
+      }
       return paused;
     }
     try {
+      if (broker.inProcess() == null && store.wasInOneProcess()) {
+        store.beginEpoch(clock.instant());
+      }
       paused.set(store.all());
     } catch (StoreUnavailableException e) {
       log.debug("Database unavailable; reading paused queues later", e);
@@ -60,10 +71,12 @@ class PauseConfiguration {
         store, paused, new PauseLog(broker, wire), workers, commands, control, clock);
   }
 
-  /** The worker of the engine's own application starts later, and so finds the hold. */
+  /**
+   * The worker of the engine's own application starts later, and so finds the hold and the epoch.
+   */
   @Bean
-  InitializingBean reviewAnnouncement(QueuePauses pauses, ReviewProperties review) {
-    return review.holdForReview() ? pauses::announceMissing : () -> {};
+  InitializingBean reviewAnnouncement(QueuePauses pauses, PausedQueues paused) {
+    return paused.hasUnannounced() ? pauses::announceMissing : () -> {};
   }
 
   @Bean(initMethod = "start", destroyMethod = "close")

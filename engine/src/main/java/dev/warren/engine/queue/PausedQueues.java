@@ -33,6 +33,17 @@ public final class PausedQueues {
     return Optional.ofNullable(latest.get(queue)).filter(pause -> pause.pausesAt(clock.instant()));
   }
 
+  /** Returns the version of a queue's latest change; 0 if it has none. */
+  public long version(String queue) {
+    QueuePause change = latest.get(queue);
+    return change == null ? 0 : change.version();
+  }
+
+  /** Returns whether the broker lacks a change. */
+  boolean hasUnannounced() {
+    return !latest.values().stream().allMatch(QueuePause::isAnnounced);
+  }
+
   /** Whether a queue is paused. */
   public boolean isPaused(String queue) {
     return !latest.isEmpty() && find(queue).isPresent();

@@ -3,7 +3,10 @@ package dev.warren.engine.queue;
 import dev.warren.engine.db.Database;
 import dev.warren.engine.db.DatabaseTime;
 import dev.warren.engine.db.SqlValues;
+import dev.warren.engine.task.TaskReads;
 import dev.warren.engine.task.TaskRows;
+import dev.warren.wire.WireFormat;
+import dev.warren.wire.step.Ticket;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -64,6 +67,31 @@ public final class Pauses {
         .filter(pause -> pause.paused() && pause.until() == null)
         .forEach(pause -> open.remove(pause.queue()));
     open.forEach(queue -> pause(queue, "held for review", QueuePause.REVIEW, null, now));
+  }
+
+  /** Begins an {@linkplain Ticket#EPOCH epoch} of the store. */
+  void beginEpoch(Instant now) {
+    resume(resultQueue(), null, now);
+  }
+
+  /** Returns whether an epoch has begun at or after a time. */
+  boolean hasEpochSince(Instant time) {
+    String queue = resultQueue();
+    return all().stream().anyMatch(one -> one.queue().equals(queue) && !one.since().isBefore(time));
+  }
+
+  private String resultQueue() {
+    return WireFormat.STORE_REPLIES + new TaskReads(database).storeId();
+  }
+
+  /** Returns whether a broker in a process was the last to have the store's tasks. */
+  boolean wasInOneProcess() {
+    return database.read(
+        () ->
+            database
+                .sql("select holder <> 'rabbitmq' from engine_lease")
+                .query(Boolean.class)
+                .single());
   }
 
   /** Resumes a queue, whether or not it is paused. */

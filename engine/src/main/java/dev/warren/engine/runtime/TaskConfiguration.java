@@ -32,6 +32,7 @@ import dev.warren.engine.durable.RepairLoop;
 import dev.warren.engine.durable.Repairs;
 import dev.warren.engine.durable.Retries;
 import dev.warren.engine.history.TaskCounts;
+import dev.warren.engine.queue.PausedQueues;
 import dev.warren.engine.result.OtherEngines;
 import dev.warren.engine.result.ReplyRecorder;
 import dev.warren.engine.result.ResultConsumer;
@@ -115,6 +116,7 @@ class TaskConfiguration {
 
   /** Closed after all that publishes tasks or records their ends. */
   @Bean(initMethod = "start", destroyMethod = "close")
+  @DependsOn("pausedQueues") // which asks who had the lease before
   EngineLease engineLease(
       Database database,
       HikariDataSource pool,
@@ -143,7 +145,7 @@ class TaskConfiguration {
       Broker broker,
       WireFormat wire,
       OutboxClaims store,
-      ResultQueue results,
+      TaskMessages messages,
       Clock clock,
       ObjectProvider<WarrenTelemetry> telemetry,
       ObjectProvider<DurableTasks> plans,
@@ -163,10 +165,17 @@ class TaskConfiguration {
             (queue, message) -> spans.send(queue, message, traced -> sender.send(queue, traced)),
             plans::getObject,
             blockingExecutor),
-        new TaskMessages(wire, results::name, broker.settings().intake(), clock, broker.clock())
-            .claimingAll(broker.inProcess() != null),
+        messages,
         store,
         clock);
+  }
+
+  @Bean
+  TaskMessages taskMessages(
+      Broker broker, WireFormat wire, ResultQueue results, PausedQueues paused, Clock clock) {
+    return new TaskMessages(wire, results::name, broker.settings().intake(), clock, broker.clock())
+        .claimingAll(broker.inProcess() != null)
+        .inEpoch(() -> paused.version(results.name()));
   }
 
   @Bean

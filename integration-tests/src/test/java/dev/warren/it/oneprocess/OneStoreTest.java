@@ -17,6 +17,8 @@ import dev.warren.TaskId;
 import dev.warren.TaskStatus.State;
 import dev.warren.Warren;
 import dev.warren.WarrenException.OutcomeUnknownException;
+import dev.warren.engine.queue.PausedQueues;
+import dev.warren.engine.queue.QueuePauses;
 import dev.warren.engine.schedule.ScheduleStore;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.TestBroker;
@@ -25,6 +27,7 @@ import dev.warren.worker.Stored;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -169,6 +172,42 @@ class OneStoreTest {
       assertThat(rabbitAgain.result(rabbitAgain.tasks().enqueue(PLAIN.with("last"))))
           .isEqualTo("last");
       assertThat(rabbitAgain.count("b-behind", "once")).isOne();
+      assertThat(rabbitAgain.count("b-queued", "ran")).isOne();
+    }
+  }
+
+  @Test
+  void aRestoreIsReviewedOnceAndAMessageOfATaskThatItLacksDoesNotRun() throws Exception {
+    String broker = TestBroker.shared().newVirtualHost();
+    try (Instance before = new Instance(database).onRabbit(broker);
+        Instance restored = new Instance(database).onRabbit(broker);
+        Instance restarted = new Instance(database).onRabbit(broker)) {
+      before.set("warren.worker.concurrency", 1).start().tasks().enqueue(HOLD.with("held"));
+      before.awaitEffects("held", "began", 1);
+      TaskId<String> lacking = before.tasks().enqueue(PLAIN.with("lacking"));
+      TaskId<String> kept = before.tasks().enqueue(PLAIN.with("kept"));
+      Deadline.await(
+          "the broker has all",
+          Deadline.TASK,
+          () ->
+              before
+                  .jdbc
+                  .queryForList("select id from store.task where publish_at is not null")
+                  .isEmpty());
+      before.stop();
+      restored.jdbc.update("delete from store.task where id = ?", lacking.uuid());
+      Chores.release(restored.jdbc, "held");
+      String now = Instant.now().toString();
+
+      restored.set("warren.worker.concurrency", 1).set("warren.producer.restored-at", now).start();
+      assertThat(restored.ofEngine(PausedQueues.class).names()).contains("tasks");
+      restored.ofEngine(QueuePauses.class).resume("tasks", "ada");
+      assertThat(restored.result(kept)).isEqualTo("kept");
+      assertThat(restored.count("lacking", "ran")).isZero();
+      restored.stop();
+
+      restarted.set("warren.producer.restored-at", now).start();
+      assertThat(restarted.ofEngine(PausedQueues.class).names()).doesNotContain("tasks");
     }
   }
 

@@ -13,6 +13,7 @@ import dev.warren.worker.event.Events;
 import dev.warren.worker.event.TaskEvents;
 import dev.warren.worker.execute.TaskRegistry;
 import dev.warren.worker.settle.Replies;
+import dev.warren.worker.slot.DurableRuns;
 import dev.warren.worker.slot.Revocations;
 import java.util.HashSet;
 import java.util.List;
@@ -48,6 +49,7 @@ public final class ControlCommands {
   private final Events events;
   private final TaskEvents taskEvents;
   private final WorkerPauses pauses;
+  private final DurableRuns durable;
   private final StackCommand stacks;
   private final LogCommand logs;
   private final Runnable shutdown;
@@ -70,6 +72,7 @@ public final class ControlCommands {
     this.events = events;
     this.taskEvents = taskEvents;
     this.pauses = pauses;
+    this.durable = subjects.durable();
     this.shutdown = shutdown;
   }
 
@@ -110,8 +113,7 @@ public final class ControlCommands {
     CommandArguments arguments = new CommandArguments(command);
     switch (command.method()) {
       case "revoke" -> revoke(arguments);
-      case WorkerPauses.PAUSE, WorkerPauses.RESUME ->
-          pauses.note(WorkerPauses.Change.of(arguments));
+      case WorkerPauses.PAUSE, WorkerPauses.RESUME -> note(WorkerPauses.Change.of(arguments));
       default -> log.debug("Command {} cannot be replayed; ignored", OneLine.of(command.method()));
     }
   }
@@ -243,9 +245,14 @@ public final class ControlCommands {
 
   private Object changePause(CommandArguments arguments) {
     WorkerPauses.Change change = WorkerPauses.Change.of(arguments);
-    pauses.note(change);
+    note(change);
     pauses.enforce();
     return ok("queue " + change.queue() + (change.isPause() ? " paused" : " resumed"));
+  }
+
+  private void note(WorkerPauses.Change change) {
+    durable.noteVersion(change.queue(), change.version());
+    pauses.note(change);
   }
 
   private Object shutDown() {

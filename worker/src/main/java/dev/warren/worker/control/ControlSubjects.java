@@ -4,6 +4,7 @@ import dev.warren.worker.consume.Consumers;
 import dev.warren.worker.execute.TaskExecutor;
 import dev.warren.worker.execute.TaskRegistry;
 import dev.warren.worker.settle.Replies;
+import dev.warren.worker.slot.DurableRuns;
 import dev.warren.worker.slot.Revocations;
 import dev.warren.worker.slot.TaskRunner;
 
@@ -15,4 +16,5 @@ public record ControlSubjects(
     Consumers consumers,
     Replies replies,
     TaskRegistry registry,
-    TaskExecutor executor) {}
+    TaskExecutor executor,
+    DurableRuns durable) {}

@@ -69,7 +69,8 @@ record ControlParts(ControlConsumer consumer, List<CommandLog> logs, ControlAnsw
         consume.consumers(),
         settle.replies(),
         slot.registry(),
-        slot.executor());
+        slot.executor(),
+        slot.durable());
   }
 
   private static InspectCommands inspect(

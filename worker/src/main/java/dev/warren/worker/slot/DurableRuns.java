@@ -26,13 +26,21 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Claims tasks from their store, before they run. So no stale copy of a message begins.
  * Thread-safe.
  */
 public final class DurableRuns implements AutoCloseable {
+
+  private static final Logger log = LoggerFactory.getLogger(DurableRuns.class);
+
+  /** The {@link Ticket#EPOCH} of each store, by its result queue. Written by control commands. */
+  private final Map<String, Long> epochs = new ConcurrentHashMap<>();
 
   private final TaskRegistry registry;
   private final StepClient engine;
@@ -60,15 +68,29 @@ public final class DurableRuns implements AutoCloseable {
   }
 
   /**
-   * Whether a task comes from a store, and is durable, holds an order or a limit, or takes effect
-   * once. A durable task without a store fails when it runs.
+   * Whether a task comes from a store, and is durable, holds an order or a limit, takes effect
+   * once, or may be stale. A durable task without a store fails when it runs.
    */
   boolean mustClaim(Delivery delivery, TaskMessage task) {
     Map<String, @Nullable Object> headers = delivery.message().headers();
     return (registry.isDurable(task.task())
             || headers.containsKey(Ticket.CLAIM)
+            || isOfEarlierEpoch(headers, task)
             || (registry.isOnce(task.task()) && Life.of(headers) != null))
         && isStored(task);
+  }
+
+  /** Takes the version of a change of a queue, which is an epoch if the queue is a store's. */
+  public void noteVersion(String queue, long version) {
+    if (queue.startsWith(WireFormat.STORE_REPLIES)) {
+      epochs.merge(queue, version, Math::max);
+    }
+  }
+
+  private boolean isOfEarlierEpoch(Map<String, @Nullable Object> headers, TaskMessage task) {
+    long its = headers.get(Ticket.EPOCH) instanceof Number epoch ? epoch.longValue() : 0;
+    return its < epochs.getOrDefault(String.valueOf(task.replyTo()), 0L)
+        && Life.of(headers) != null;
   }
 
   private static boolean isStored(TaskMessage task) {
@@ -157,6 +179,13 @@ public final class DurableRuns implements AutoCloseable {
     StepRun run = run(delivery, task, losses);
     Outcome refused = run.claim(claim(delivery, task, losses, clock.instant()));
     if (refused != null) {
+      if (refused.kind() == Outcome.Kind.SUSPENDED
+          && isOfEarlierEpoch(delivery.message().headers(), task)) {
+        log.info(
+            "Dropped a stale message of task {} ({}): its store was restored, or has used another broker",
+            task.id(),
+            task.task());
+      }
       settlement.settle(delivery, task, refused, null);
       return null;
     }
