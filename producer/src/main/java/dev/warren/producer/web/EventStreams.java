@@ -3,6 +3,8 @@ package dev.warren.producer.web;
 import dev.warren.engine.ProducerProperties;
 import dev.warren.engine.result.Watch;
 import dev.warren.rabbit.connection.Threads;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.UUID;
@@ -16,6 +18,7 @@ import org.springframework.beans.factory.DisposableBean;
 import org.springframework.boot.thread.Threading;
 import org.springframework.core.env.Environment;
 import org.springframework.core.task.VirtualThreadTaskExecutor;
+import org.springframework.http.HttpHeaders;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.stereotype.Component;
@@ -101,6 +104,25 @@ public final class EventStreams implements DisposableBean {
     return ResponseEntity.ok()
         .header("X-Accel-Buffering", "no") // a proxy in between must not collect events
         .body(stream);
+  }
+
+  /**
+   * Answers a browser's {@code EventSource} with an empty stream in place of a 503. It reconnects
+   * after the end of a stream, but never after an error status.
+   *
+   * @return false for any other client, which gets no answer here
+   */
+  public static boolean askToReconnect(HttpServletRequest request, HttpServletResponse response)
+      throws IOException {
+    boolean isEventSource =
+        request.getRequestURI().endsWith("/events")
+            && MediaType.TEXT_EVENT_STREAM_VALUE.equals(request.getHeader(HttpHeaders.ACCEPT))
+            && "no-cache".equals(request.getHeader(HttpHeaders.CACHE_CONTROL));
+    if (isEventSource) {
+      response.setContentType(MediaType.TEXT_EVENT_STREAM_VALUE);
+      response.getOutputStream().print("retry:5000\n\n");
+    }
+    return isEventSource;
   }
 
   @Override

@@ -8,6 +8,9 @@ import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.engine.result.Watch;
 import dev.warren.engine.task.NotAcceptedException;
 import dev.warren.wire.RefusalException;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.UUID;
@@ -15,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.http.HttpHeaders;
+import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.ErrorResponse;
@@ -35,9 +39,11 @@ public final class ProblemAdvice {
   private static final Duration LATER = Duration.ofSeconds(5);
   private static final Logger log = LoggerFactory.getLogger(ProblemAdvice.class);
 
-  /** Returns null if the client has gone. */
+  /** Returns null if the client has gone, or has its answer. */
   @ExceptionHandler(Throwable.class)
-  @Nullable ResponseEntity<Map<String, Object>> handle(Throwable failure) {
+  @Nullable ResponseEntity<Map<String, Object>> handle(
+      Throwable failure, HttpServletRequest request, HttpServletResponse response)
+      throws IOException {
     if (DisconnectedClientHelper.isClientDisconnectedException(failure)) {
       return null;
     }
@@ -49,7 +55,9 @@ public final class ProblemAdvice {
     if (failure instanceof ErrorResponse standard) {
       return ofStatus(standard.getStatusCode().value(), standard.getHeaders());
     }
-    return problem(failure).response();
+    ResponseEntity<Map<String, Object>> answer = problem(failure).response();
+    boolean isOutage = answer.getStatusCode().equals(HttpStatus.SERVICE_UNAVAILABLE);
+    return isOutage && EventStreams.askToReconnect(request, response) ? null : answer;
   }
 
   /** The problem for an exception. */

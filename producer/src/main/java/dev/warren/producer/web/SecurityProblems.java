@@ -51,7 +51,9 @@ final class SecurityProblems implements AuthenticationEntryPoint, AccessDeniedHa
                   Problem.IDENTITY_UNAVAILABLE,
                   "the token or the session cannot be verified now; try again later")
               .retryAfter(LATER);
-      write(response, unavailable);
+      if (!EventStreams.askToReconnect(request, response)) {
+        write(response, unavailable);
+      }
       return;
     }
     log.debug("Refused an unknown caller", failure);

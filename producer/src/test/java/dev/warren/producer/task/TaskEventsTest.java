@@ -142,6 +142,24 @@ class TaskEventsTest {
   }
 
   @Test
+  void inAnOutageAnEventSourceIsToldToReconnect() throws Exception {
+    String path = path(stored(Tasks.queued()));
+    store.isDown();
+    try {
+      String request = "GET " + path + " HTTP/1.1\r\nAccept: text/event-stream\r\n";
+      assertThat(open(request).head).startsWith("HTTP/1.1 503 ");
+
+      Events browser = open(request + "Cache-Control: no-cache\r\n");
+
+      assertThat(browser.head)
+          .startsWith("HTTP/1.1 200 ")
+          .contains("Content-Type: text/event-stream");
+    } finally {
+      store.reset();
+    }
+  }
+
+  @Test
   void whatHasNoEventsIsAProblem() throws Exception {
     http.get(path(Tasks.queued())).isProblem(404, "task-not-found");
     http.send(http.request(path(stored(Tasks.queued()))).header("Accept", "application/json"))
