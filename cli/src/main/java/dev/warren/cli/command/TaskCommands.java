@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -251,8 +252,32 @@ public final class TaskCommands {
             "signals?task=%s&unique=%s&name=%s"
                 .formatted(Api.encoded(holderOf), Api.encoded(id), Api.encoded(name));
       }
-      write(api().submit(path, Body.json(value), Duration.ZERO), "id");
+      Answer stored = api().submit(path, Body.json(value), Duration.ZERO);
+      write(stored, "id");
+      try {
+        noteUnlessAwaited("tasks/" + stored.json().path("id").asString());
+      } catch (CliException e) { // a key may lack the scope to read
+        note(
+            "the signal is stored; failed to see whether the task waits for it: " + e.getMessage());
+      }
       return ExitCode.DONE;
+    }
+
+    /** A signal may come before its wait, so another name is no error. */
+    private void noteUnlessAwaited(String task) {
+      JsonNode untaken = api().get(task + "/steps?values=false").json().path("signals");
+      if (untaken.valueStream().anyMatch(one -> name.equals(one.path("name").asString("")))) {
+        JsonNode wait = api().get(task).json().path("waitingFor");
+        Set<String> awaited = new TreeSet<>(wait.path("signals").propertyNames());
+        wait.path("signal").stringValueOpt().ifPresent(awaited::add);
+        if (!awaited.contains(name)) {
+          note(
+              awaited.isEmpty()
+                  ? "the task has not taken %s yet; the signal is kept for it".formatted(name)
+                  : "the task waits for %s, not for %s; the signal is kept for a later wait"
+                      .formatted(String.join(" or ", awaited), name));
+        }
+      }
     }
   }
 

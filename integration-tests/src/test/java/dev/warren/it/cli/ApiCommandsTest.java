@@ -158,6 +158,17 @@ class ApiCommandsTest {
   }
 
   @Test
+  void aSignalThatTheTaskDoesNotAwaitIsNoted() {
+    String id = run("task", "submit", "demo.approval").json().path("id").asString();
+    Deadline.await(
+        "it waits", Deadline.TASK, () -> run("task", "get", id).json().has("waitingFor"));
+
+    assertThat(run("task", "signal", id, "aproval").err())
+        .contains("waits for approval, not for aproval");
+    assertThat(run("task", "signal", id, "approval").err()).isEmpty();
+  }
+
+  @Test
   void aDurableTaskIsSignalledListedAndRetriedFromAStep() {
     String id = run("task", "submit", "demo.approval").json().path("id").asString();
 
