@@ -4,7 +4,7 @@ import { get, optional } from "../api.js";
 import { directFailures, failuresCard } from "../parts/failures.js";
 import { card, chip, count, empty, named, number, short, tile, time, quoted } from "../parts/format.js";
 import { ranges, series, seriesCard, timesCard } from "../parts/series.js";
-import { tally } from "../parts/summary.js";
+import { OPEN_FAILURES, tally } from "../parts/summary.js";
 
 export const title = () => "Overview";
 
@@ -44,12 +44,15 @@ function problemList(problems) {
     ${more.length ? html`<details><summary>${count(more.length, "more problem")}</summary><ul class="problems">${more.map(problem)}</ul></details>` : nothing}`;
 }
 
-export function view(page, { tiles, problems, turns, counts, errors, direct, charts: [outcomes, run, wait], queues }) {
+export function view(page, { tiles, problems, turns, counts, held, openFailures = counts.FAILED, errors, direct, charts: [outcomes, run, wait], queues }) {
   const { slots } = tiles;
   const behind = (queue) => turns.find((one) => one.queue === queue)?.tasks ?? 0;
   const allBehind = turns.reduce((sum, one) => sum + one.tasks, 0);
   // Queues also hold direct tasks, which have no row before a worker reports them.
   const backlog = [tiles.waiting && `${number(tiles.waiting)} in queues`, allBehind && `${number(allBehind)} behind limits or keys`, tiles.oldestSeconds && `oldest ${short(tiles.oldestSeconds)}`];
+  const retried = (counts.FAILED?.value ?? 0) - (openFailures?.value ?? 0);
+  const failures = [errors?.length && count(errors.length, "open error"),
+    retried > 0 && (openFailures.exact && counts.FAILED.exact ? `${number(retried)} more ran again` : `${tally(counts.FAILED)} with those that ran again`)];
   const state = (name, label, more) => tile(tally(counts[name]), label, { href: `#/tasks?state=${name}`, ...more });
   return html`
     <div class="head"><h1>Overview</h1><div class="actions">${ranges(page)}</div></div>
@@ -57,9 +60,9 @@ export function view(page, { tiles, problems, turns, counts, errors, direct, cha
     <div class="tiles" aria-live="polite">
       ${state("STARTED", "running", { note: `${number(slots.busy)} of ${number(slots.all)} slots busy`, isBad: !slots.all })}
       ${state("QUEUED", "queued", { note: backlog.filter(Boolean).join(", "), isBad: tiles.oldestSeconds > 600 })}
-      ${state("SCHEDULED", "scheduled")}
+      ${state("SCHEDULED", "scheduled", held?.value ? { note: `${tally(held)} of them held`, isBad: true } : {})}
       ${state("RETRYING", "retrying")}
-      ${state("FAILED", "failed", { note: errors?.length ? count(errors.length, "open error") : "", isBad: tiles.failedLastHour > 0 })}
+      ${tile(tally(openFailures), "failed", { href: `#/tasks?q=${encodeURIComponent(OPEN_FAILURES)}`, note: failures.filter(Boolean).join(", "), isBad: tiles.failedLastHour > 0 && openFailures?.value > 0 })}
       ${tile(number(tiles.deadLetters), "dead letters", { href: "#/dead-letters", isBad: tiles.deadLetters > 0 })}
     </div>
     <div class="columns lead">${seriesCard(page, "Tasks", outcomes)} ${failuresCard(errors, direct, "#/errors")}</div>

@@ -3,7 +3,7 @@ import { get, optional } from "../api.js";
 
 /**
  * @typedef {{value: number, exact: boolean}} Count
- * @typedef {{overview: any, counts: Record<string, Count>, errors: any[] | null}} Summary
+ * @typedef {{overview: any, counts: Record<string, Count>, errors: any[] | null, openFailures?: Count, held?: Count}} Summary
  */
 
 /** The most errors that one answer has. */
@@ -11,8 +11,30 @@ export const MOST_ERRORS = 50;
 const ERRORS_FRESH_FOR = 15_000;
 const COMPACT = new Intl.NumberFormat("en", { notation: "compact" });
 
-/** @type {{at: number, failed: number | undefined, errors: any[] | null} | null} */
+/** @type {{at: number, failed: number | undefined, errors: any[] | null, openFailures?: Count} | null} */
 let known = null;
+
+/** @type {Set<string>} */
+let notUndone = new Set();
+
+export const OPEN_FAILURES = "state:failed -is:retried";
+const HELD = "state:scheduled held:true";
+
+/**
+ * Whether a task is among the latest whose undo is held, or has failed and not run again.
+ * @param {string} id
+ */
+export const hasFailedUndo = (id) => notUndone.has(id);
+
+/**
+ * The first page of a search.
+ * @param {string} q
+ * @returns {Promise<Count & {tasks: any[]} | undefined>}
+ */
+async function find(q, source = "rest") {
+  const found = await optional(get("tasks", { q, source }));
+  return found ? { tasks: found.tasks, value: found.tasks.length, exact: !found.next } : undefined;
+}
 
 /**
  * Direct tasks are known only if the producer observes them.
@@ -34,11 +56,22 @@ export async function summarize(page) {
     optional(get("overview")),
     optional(get(["tasks", "counts"], { source: everySource(page) }), {}),
   ]);
+  const has = (/** @type {string} */ code) => overview?.problems.some((/** @type {{code: string}} */ one) => one.code === code);
+  const [held, ...undos] = await Promise.all([
+    has("tasks-held") ? find(HELD) : undefined,
+    has("tasks-held") ? find(`task:warren.undo ${HELD}`) : undefined,
+    has("undo-failed") ? find(`task:warren.undo ${OPEN_FAILURES}`) : undefined,
+  ]);
+  notUndone = new Set(undos.flatMap((found) => found?.tasks ?? []).map((undo) => undo.parent));
   const failed = counts.FAILED?.value;
-  if (known && known.failed === failed && Date.now() - known.at < ERRORS_FRESH_FOR) return { overview, counts, errors: known.errors };
-  const errors = (await optional(get("errors", { status: "OPEN,REGRESSED", limit: MOST_ERRORS })))?.errors ?? null;
-  known = { at: Date.now(), failed, errors };
-  return { overview, counts, errors };
+  if (!known || known.failed !== failed || Date.now() - known.at >= ERRORS_FRESH_FOR) {
+    const [open, openFailures] = await Promise.all([
+      optional(get("errors", { status: "OPEN,REGRESSED", limit: MOST_ERRORS })),
+      failed ? find(OPEN_FAILURES, everySource(page)) : undefined,
+    ]);
+    known = { at: Date.now(), failed, errors: open?.errors ?? null, openFailures };
+  }
+  return { overview, counts, held, errors: known.errors, openFailures: known.openFailures };
 }
 
 /**

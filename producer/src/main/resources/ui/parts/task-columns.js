@@ -1,8 +1,10 @@
 // What a list can show of a task, and the user's choice of it.
 import { html, nothing } from "../lib/lit-html.js";
-import { between, chip, duration, named, number, quoted, time, waitOf } from "./format.js";
+import { between, chip, duration, named, number, quoted, time, waitOf, word } from "./format.js";
+import { hasFailedUndo } from "./summary.js";
 
 export function stateOf(task) {
+  if (hasFailedUndo(task.id)) return html`<span class="chip bad">${word(task.state)}, undo failed</span>`;
   const wait = waitOf(task);
   return wait ? html`<span class="chip ${wait[0]}">${wait[1]}</span>` : chip(task.state);
 }

@@ -58,6 +58,7 @@ abstract class ConsolePages {
         Keys.open(uri)
             .queue(QUEUE)
             .set("warren.producer.observe", "tasks")
+            .set("warren.queues." + QUEUE + "-orders.max-length", 9)
             .set(
                 "spring.application.json",
                 "{\"warren.queues[%s].max-length\": 9}".formatted(MARKED_QUEUE))

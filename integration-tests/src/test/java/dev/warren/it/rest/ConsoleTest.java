@@ -12,7 +12,11 @@ import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.PlainAmqp;
 import dev.warren.it.kit.TestBroker;
+import dev.warren.worker.Durable;
+import dev.warren.worker.TaskContext;
+import dev.warren.worker.plain.Worker;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -197,6 +201,48 @@ class ConsoleTest extends ConsolePages {
     browser.click("Fail");
     browser.awaitText("no undo call runs");
     browser.press(org.openqa.selenium.Keys.ESCAPE);
+  }
+
+  /** An order whose refund fails. */
+  public static class Unrefundable {
+    @Durable("unrefundable")
+    public void order(TaskContext context) {
+      context.step("charge", () -> {});
+      context.undoWith(
+          "refund", TaskRef.of("demo.fail", Object.class).with("no refund").onQueue(QUEUE));
+      context.sleep("pack", Duration.ofDays(1));
+    }
+  }
+
+  @Test
+  void aFailedUndoShowsOnItsTaskAndHeldTasksOnTheOverview() {
+    String queue = QUEUE + "-orders";
+    Worker worker =
+        Worker.builder(TestBroker.shared().uri()).queue(queue).register(new Unrefundable()).start();
+    try (worker) {
+      String id = post("tasks", Map.of("task", "unrefundable", "queue", queue));
+      browser.open("tasks/" + id);
+      browser.awaitText("sleeping");
+      post("tasks/" + id + "/cancel", Map.of());
+
+      browser.awaitText("cancelled, undo failed");
+      browser.open("tasks?q=id:" + id);
+      browser.awaitText("cancelled, undo failed\tunrefundable");
+      browser.open("");
+      browser.awaitText("of them held");
+      browser.photograph("overview-held");
+    }
+  }
+
+  @Test
+  void theOverviewCountsOnlyFailuresThatHaveNotRunAgain() {
+    String id = post("tasks", Map.of("task", "text.word_count", "args", List.of()));
+    browser.open("tasks/" + id);
+    browser.awaitText("Run again");
+    post("tasks/" + id + "/retry", Map.of("args", List.of("repaired")));
+
+    browser.open("");
+    browser.awaitText("more ran again");
   }
 
   @Test
