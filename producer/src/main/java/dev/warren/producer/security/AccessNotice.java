@@ -29,7 +29,7 @@ final class AccessNotice {
           SecuritySettings.TRUST_LOCALHOST);
     } else if (keys.isEmpty()) {
       log.warn(
-          "Callers on this machine need no key, and a proxy on it may pass strangers off as such. Set warren.producer.api-keys, or {}=false",
+          "Callers on this machine need no key, nor does anybody who reaches this port through a proxy or a tunnel on it: they can read all arguments and results, and run, cancel or erase any task. Set warren.producer.api-keys, or {}=false",
           SecuritySettings.TRUST_LOCALHOST);
     }
   }

@@ -103,7 +103,7 @@ final class LoopbackFilter extends OncePerRequestFilter {
             .formatted(subject, forwarded, remedy);
       }
     }
-    // A bare proxy_pass of nginx adds no header, but speaks HTTP/1.0 in this way.
+    // A bare proxy_pass of nginx before 1.29.7 looks like this. A later one cannot be recognised.
     if (request.getProtocol().equals("HTTP/1.0")
         && "close".equals(request.getHeader(HttpHeaders.CONNECTION))) {
       return "%s answers no request that a proxy passes on (HTTP/1.0): it may come from anywhere; configure %s"
