@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
+import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -208,6 +209,25 @@ final class OutboxRows {
       bind(select, 1, key);
       try (ResultSet row = select.executeQuery()) {
         return row.next() ? row.getBytes(1) : new byte[0];
+      }
+    }
+  }
+
+  /**
+   * Looks for rows in one statement. Outside a transaction, that takes no lock at any isolation.
+   */
+  static boolean hasAny(DataSource source) throws SQLException {
+    try (Connection connection = source.getConnection()) {
+      boolean wasAutomatic = connection.getAutoCommit();
+      connection.setAutoCommit(true);
+      try (PreparedStatement select =
+              connection.prepareStatement("select min(due_at) from warren_outbox");
+          ResultSet row = select.executeQuery()) {
+        return row.next() && row.getObject(1) != null;
+      } finally {
+        if (!wasAutomatic) {
+          connection.setAutoCommit(false);
+        }
       }
     }
   }

@@ -48,6 +48,8 @@ import org.slf4j.LoggerFactory;
  * </ol>
  */
 final class OutboxSender implements AutoCloseable {
+  static final String THREAD_NAME = "warren-outbox-sender";
+
   private static final int BATCH = 250;
   private static final int MOST_ROWS = 2_000;
   private static final long MOST_BYTES = 4 << 20;
@@ -65,7 +67,7 @@ final class OutboxSender implements AutoCloseable {
   private final Function<Intake.Entry, CompletableFuture<Void>> intake;
   private final Duration lease;
   private final OutboxWatch watch;
-  private final Thread thread = Threads.named("warren-outbox-sender").newThread(this::run);
+  private final Thread thread = Threads.named(THREAD_NAME).newThread(this::run);
   private final OncePerMinute warnings = new OncePerMinute();
   private final BlockingQueue<RowKey> hints = new LinkedBlockingQueue<>(MOST_HINTS);
   private final Queue<Answer> answers = new ConcurrentLinkedQueue<>();
@@ -271,6 +273,10 @@ final class OutboxSender implements AutoCloseable {
     long dueBy = isStuck() ? now - HEAD_START.toMillis() : now;
     long room = MOST_BYTES - bytesUnderWay;
     nextSweep = Deadline.in(SWEEPS);
+    if (!hasBacklog && underWay.isEmpty() && !OutboxRows.hasAny(source)) {
+      watch.foundEmpty();
+      return;
+    }
     Map<RowKey, byte[]> rows =
         SqlWork.apart(
             source,

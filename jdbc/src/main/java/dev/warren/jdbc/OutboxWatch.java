@@ -64,6 +64,12 @@ final class OutboxWatch {
     }
   }
 
+  /** Notes that the sender has found no row, which saves the next reading. */
+  void foundEmpty() {
+    note(0, Map.of());
+    next = Deadline.in(lease.dividedBy(2));
+  }
+
   private long read(Connection connection) throws SQLException {
     long count = OutboxRows.count(connection);
     Map<RowKey, Seen> before = oldest();
