@@ -18,6 +18,14 @@ public final class ProducerInstances {
   /** How long a producer is listed after its last report. */
   static final Duration KEPT = Duration.ofMinutes(1);
 
+  /** A query, so that it does not count as a change that ends the store's idle state. */
+  private static final String RENEW =
+      """
+      with renewed as (update producer_instance set seen_at = :now where id = :id returning id)
+      select * from producer_instance where (seen_at >= :before or id = :id)
+        and exists (select 1 from renewed) order by started_at, id
+      """;
+
   private final Database database;
   private volatile List<ProducerInstance> latest = List.of(); // written by the reporting thread
 
@@ -33,6 +41,22 @@ public final class ProducerInstances {
 
   /** Records that a producer runs, and returns all that do, the oldest first. */
   public List<ProducerInstance> report(ProducerInstance producer, Instant now) {
+    List<ProducerInstance> renewed =
+        database.isPostgres()
+            ? database.read(
+                () ->
+                    database
+                        .sql(RENEW)
+                        .param("now", SqlValues.time(now))
+                        .param("id", producer.id())
+                        .param("before", SqlValues.time(now.minus(KEPT)))
+                        .query(ProducerInstances::row)
+                        .list())
+            : List.of();
+    if (!renewed.isEmpty()) {
+      latest = renewed;
+      return renewed;
+    }
     latest =
         database.write(
             () -> {

@@ -18,13 +18,14 @@ import org.slf4j.LoggerFactory;
  *
  * <p>The clock queries the database every {@link #ASK_EVERY}. The error is half of a query's round
  * trip. The shortest one of {@link #QUESTIONS} counts, because the first query of a JVM takes tens
- * of milliseconds.
+ * of milliseconds. Later, one answer is enough if it agrees with this clock.
  */
 public final class DatabaseClock extends ReferenceClock implements AutoCloseable {
 
   private static final Duration ASK_EVERY = Duration.ofSeconds(10);
 
   private static final int QUESTIONS = 5;
+  private static final Duration TOLERANCE = Duration.ofMillis(1);
 
   /** A slower answer is too imprecise, and ignored. */
   private static final Duration LONGEST_ROUND_TRIP = Duration.ofMillis(500);
@@ -33,6 +34,7 @@ public final class DatabaseClock extends ReferenceClock implements AutoCloseable
 
   private final Supplier<Instant> database;
   private final ScheduledExecutorService asking = Threads.scheduler("warren-database-clock");
+  private boolean isSet; // used by the thread that asks
 
   /**
    * @param database queries the time of the database; blocks, and throws if it is unavailable
@@ -60,10 +62,17 @@ public final class DatabaseClock extends ReferenceClock implements AutoCloseable
       Instant best = null;
       long bestAt = 0;
       for (int i = 0; i < QUESTIONS; i++) {
+        Instant earliest = instant().minus(TOLERANCE);
         long before = nanoTime();
         Instant time = database.get();
         long roundTrip = nanoTime() - before;
         if (roundTrip <= shortest) {
+          if (isSet
+              && i == 0
+              && !time.isBefore(earliest)
+              && !time.isAfter(instant().plus(TOLERANCE))) {
+            return;
+          }
           shortest = roundTrip;
           best = time;
           bestAt = before + roundTrip / 2;
@@ -71,6 +80,7 @@ public final class DatabaseClock extends ReferenceClock implements AutoCloseable
       }
       if (best != null) {
         set(best, bestAt);
+        isSet = true;
       }
     } catch (RuntimeException e) {
       log.debug("Failed to query the time of the database; the last answer stays valid", e);
