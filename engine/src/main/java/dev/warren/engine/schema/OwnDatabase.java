@@ -11,6 +11,8 @@ import org.flywaydb.core.api.configuration.FluentConfiguration;
 public final class OwnDatabase implements AutoCloseable {
   private static final int CONNECTION_MILLIS = 2000;
   private static final int VALIDATION_MILLIS = 1000;
+  private static final int MIN_IDLE = 2;
+  private static final int IDLE_MILLIS = 10_000;
 
   private final HikariDataSource pool;
   private final Migration migration;
@@ -34,6 +36,10 @@ public final class OwnDatabase implements AutoCloseable {
     pool.setConnectionTimeout(CONNECTION_MILLIS);
     pool.setValidationTimeout(VALIDATION_MILLIS);
     pool.setInitializationFailTimeout(-1);
+    if (!isH2) { // each connection is a process of the server
+      pool.setMinimumIdle(MIN_IDLE);
+      pool.setIdleTimeout(IDLE_MILLIS);
+    }
     OwnDatabase database = new OwnDatabase(pool);
     try {
       DatabaseSettings.apply(pool);
