@@ -82,6 +82,23 @@ class ArchitectureTest {
           .callCodeUnitWhere(settlesADelivery());
 
   @ArchTest
+  static final ArchRule allPeriodicWorkSharesOneTimer =
+      noClasses()
+          .that()
+          .resideOutsideOfPackage("dev.warren.benchmark..")
+          .and(DescribedPredicate.not(nestedIn("dev.warren.rabbit.connection.SerialScheduler")))
+          .and(DescribedPredicate.not(nestedIn("dev.warren.cli.up.Log")))
+          .should()
+          .callCodeUnitWhere(
+              DescribedPredicate.describe(
+                  "it creates a scheduler",
+                  (JavaCall<?> call) ->
+                      call.getTarget()
+                          .getFullName()
+                          .matches(
+                              ".*(Executors.new\\w*Scheduled|(ScheduledThreadPoolExecutor|util.Timer|TaskScheduler).<init>).*")));
+
+  @ArchTest
   static final ArchRule theBrokersTypesStayWhereTheBrokerIsSpokenTo =
       noClasses()
           .that()

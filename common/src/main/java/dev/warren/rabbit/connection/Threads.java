@@ -5,8 +5,6 @@ import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ScheduledFuture;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -15,6 +13,9 @@ import org.slf4j.LoggerFactory;
 
 /** Named daemon threads: a library must not keep its application alive. */
 public final class Threads {
+
+  /** The name of the shared timer, and of a shared thread between two jobs. */
+  public static final String SHARED = "warren-timer";
 
   private static final Logger log = LoggerFactory.getLogger(Threads.class);
 
@@ -30,15 +31,12 @@ public final class Threads {
   }
 
   /**
-   * A timer with one daemon thread. Everything that its jobs throw is logged, including {@link
-   * Error}s, and repeating jobs continue. After {@code shutdown()} no job runs that was scheduled
-   * for later.
+   * Runs jobs one at a time, on the shared timer and threads of {@link SerialScheduler}. Everything
+   * that its jobs throw is logged, including {@link Error}s, and repeating jobs continue. After
+   * {@code shutdown()} no job runs that was scheduled for later.
    */
   public static ScheduledExecutorService scheduler(String name) {
-    ScheduledThreadPoolExecutor scheduler = new Guarded(name);
-    scheduler.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
-    scheduler.setRemoveOnCancelPolicy(true);
-    return scheduler;
+    return new SerialScheduler(name);
   }
 
   /** Runs a job after some milliseconds, unless the timer is shut down. Never blocks. */
@@ -59,38 +57,6 @@ public final class Threads {
         log.error("{}: a job failed; the thread continues with the next one", name, e);
       }
     };
-  }
-
-  /**
-   * Logs the exceptions of its jobs. An executor of the JDK keeps them for callers that ask, and no
-   * caller asks. It also never runs a repeating job again that has thrown.
-   */
-  private static final class Guarded extends ScheduledThreadPoolExecutor {
-
-    private final String name;
-
-    Guarded(String name) {
-      super(1, named(name));
-      this.name = name;
-    }
-
-    /** {@link #execute} calls this method, too. */
-    @Override
-    public ScheduledFuture<?> schedule(Runnable job, long delay, TimeUnit unit) {
-      return super.schedule(guarded(name, job), delay, unit);
-    }
-
-    @Override
-    public ScheduledFuture<?> scheduleWithFixedDelay(
-        Runnable job, long first, long pause, TimeUnit unit) {
-      return super.scheduleWithFixedDelay(guarded(name, job), first, pause, unit);
-    }
-
-    @Override
-    public ScheduledFuture<?> scheduleAtFixedRate(
-        Runnable job, long first, long period, TimeUnit unit) {
-      return super.scheduleAtFixedRate(guarded(name, job), first, period, unit);
-    }
   }
 
   /**

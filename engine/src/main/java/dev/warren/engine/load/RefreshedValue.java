@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
@@ -42,7 +41,7 @@ public final class RefreshedValue<T> implements AutoCloseable {
   public RefreshedValue(Supplier<T> source, Function<TimeoutException, RuntimeException> late) {
     this.source = source;
     this.late = late;
-    this.thread = Executors.newSingleThreadExecutor(Threads.named("warren-load"));
+    this.thread = Threads.scheduler("warren-load");
     this.reading = CompletableFuture.failedFuture(new IllegalStateException("nothing is read yet"));
   }
 

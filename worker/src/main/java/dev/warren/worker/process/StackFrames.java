@@ -1,5 +1,6 @@
 package dev.warren.worker.process;
 
+import dev.warren.rabbit.connection.Threads;
 import dev.warren.worker.Isolation;
 import dev.warren.worker.execute.ThreadStack;
 import dev.warren.worker.process.Frame.Type;
@@ -42,7 +43,8 @@ final class StackFrames {
     ThreadGroup group = thread.getThreadGroup(); // null once the thread has ended
     return group != null
         && task.getThreadGroup().parentOf(group)
-        && !thread.getName().startsWith(OWN);
+        && !thread.getName().startsWith(OWN)
+        && !thread.getName().equals(Threads.SHARED);
   }
 
   private static void append(StringBuilder text, Map.Entry<Thread, StackTraceElement[]> one) {
