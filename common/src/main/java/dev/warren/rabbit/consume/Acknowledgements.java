@@ -111,7 +111,10 @@ public final class Acknowledgements implements AutoCloseable {
   }
 
   private void writeNext() throws InterruptedException {
-    Ledger first = due.take();
+    Ledger first = writer.poll(due);
+    if (first == null) {
+      return;
+    }
     if (!first.isUrgent()) {
       LockSupport.parkNanos(maxDelay.toNanos()); // ends early if one becomes urgent
     }
@@ -219,6 +222,7 @@ public final class Acknowledgements implements AutoCloseable {
       }
       if (becomesDue) {
         due.add(this);
+        writer.wake();
       }
       if (closed) {
         flush(); // the writer may have ended before it could see this

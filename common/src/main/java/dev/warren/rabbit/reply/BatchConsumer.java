@@ -150,7 +150,7 @@ public final class BatchConsumer<T> {
   public void stop() {
     lifecycle.stop();
     loop.stop();
-    arrived.add(Arrived.sign(null, 0));
+    add(Arrived.sign(null, 0));
     sources.forEach(Source::endPause);
     loop.join(STOP_TIMEOUT);
     Threads.bounded("warren-replies-close", CLOSE_TIMEOUT, () -> sources.forEach(Source::abort));
@@ -159,6 +159,11 @@ public final class BatchConsumer<T> {
   /** Messages that arrived and are not acknowledged. */
   int unhandled() {
     return unhandled.get();
+  }
+
+  private void add(Arrived<T> next) {
+    arrived.add(next);
+    loop.wake();
   }
 
   private boolean isStopping() {
@@ -192,7 +197,11 @@ public final class BatchConsumer<T> {
   // --- on the thread -----------------------------------------------------------------------------
 
   private void handleNext() throws InterruptedException, IOException {
-    List<Arrived<T>> batch = nextBatch();
+    Arrived<T> first = loop.poll(arrived);
+    if (first == null) {
+      return;
+    }
+    List<Arrived<T>> batch = batchFrom(first);
     Arrived<T> last = batch.get(batch.size() - 1);
     if (last.from() != null && last.bytes() >= 0) {
       handle(last.from(), batch);
@@ -202,9 +211,8 @@ public final class BatchConsumer<T> {
   }
 
   /** The next messages of one channel; or, alone, a signal. */
-  private List<Arrived<T>> nextBatch() throws InterruptedException {
+  private List<Arrived<T>> batchFrom(Arrived<T> next) {
     List<Arrived<T>> batch = new ArrayList<>();
-    Arrived<T> next = arrived.take();
     batch.add(next);
     long bytes = next.bytes();
     int replies = next.replies().size();
@@ -249,8 +257,7 @@ public final class BatchConsumer<T> {
       source.postponed.add(message.tag());
       unhandled.incrementAndGet();
       CompletableFuture.delayedExecutor(POSTPONED_MILLIS, TimeUnit.MILLISECONDS, Runnable::run)
-          .execute(
-              () -> arrived.add(new Arrived<>(source, message.tag(), rest, 0, message.bytes())));
+          .execute(() -> add(new Arrived<>(source, message.tag(), rest, 0, message.bytes())));
     }
   }
 
@@ -328,7 +335,7 @@ public final class BatchConsumer<T> {
         String consumerTag, Envelope envelope, BasicProperties properties, byte[] body) {
       unhandled.incrementAndGet();
       Read<T> read = reader.apply(AmqpMessages.read(properties, body));
-      arrived.add(
+      add(
           new Arrived<>(
               this, envelope.getDeliveryTag(), read.items(), read.unreadable(), body.length));
     }
@@ -336,7 +343,7 @@ public final class BatchConsumer<T> {
     /** The queue was deleted. The replies that arrived before are handled first. */
     @Override
     protected void closeCancelled() {
-      arrived.add(Arrived.sign(this, -1));
+      add(Arrived.sign(this, -1));
     }
 
     @Override

@@ -85,6 +85,24 @@ class BackgroundLoopTest {
     assertThat(loop.join(PATIENCE)).isTrue();
   }
 
+  @Test
+  void aLoopThatSleepsMissesNeitherAWakeNorItsStop() throws InterruptedException {
+    loop.start();
+    for (int i = 0; i < 2000; i++) {
+      work.add(
+          () -> {
+            loop.sleepAfterRound(Duration.ofDays(1));
+            done.add("round");
+          });
+      loop.wake();
+      assertThat(next()).isEqualTo("round");
+    }
+
+    loop.interrupt();
+
+    assertThat(next()).isEqualTo("last, interrupted: false");
+  }
+
   private String next() throws InterruptedException {
     return String.valueOf(done.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS));
   }

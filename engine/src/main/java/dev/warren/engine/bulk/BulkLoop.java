@@ -19,7 +19,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -72,7 +71,7 @@ public final class BulkLoop implements AutoCloseable {
 
   /** Begins the next round now, because there is a new operation. Never blocks. */
   public void wake() {
-    loop.unpark();
+    loop.wake();
   }
 
   /** Lets a batch that has begun finish, and begins no other. */
@@ -94,10 +93,7 @@ public final class BulkLoop implements AutoCloseable {
     } catch (StoreUnavailableException e) {
       report(e);
     }
-    long pause = Duration.between(clock.instant(), next).toNanos();
-    if (pause > 0 && !loop.isStopping()) {
-      LockSupport.parkNanos(this, pause);
-    }
+    loop.sleepAfterRound(Duration.between(clock.instant(), next));
   }
 
   /** Retries that wait for room do not delay a cancellation that makes room. */

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
@@ -21,7 +20,6 @@ import java.util.function.Function;
 public final class GroupCommit<T, R> implements AutoCloseable {
 
   private static final int MOST_WAITING = 20_000;
-  private static final int IDLE_MILLIS = 200;
   private static final Duration CLOSE_LIMIT = Duration.ofSeconds(5);
 
   private final String name;
@@ -52,6 +50,7 @@ public final class GroupCommit<T, R> implements AutoCloseable {
     if (loop.isStopping() || !waiting.offer(entry)) {
       refuse(entry);
     }
+    loop.wake();
     if (ended) { // meanwhile, so that the thread will not take the entry
       refuseWaiting();
     }
@@ -75,7 +74,7 @@ public final class GroupCommit<T, R> implements AutoCloseable {
   }
 
   private void performNext() throws InterruptedException {
-    Entry<T, R> first = waiting.poll(IDLE_MILLIS, TimeUnit.MILLISECONDS);
+    Entry<T, R> first = loop.poll(waiting);
     if (first != null) {
       performFrom(first);
     }

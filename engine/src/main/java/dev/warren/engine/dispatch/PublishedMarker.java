@@ -10,7 +10,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,7 +31,6 @@ public final class PublishedMarker implements AutoCloseable {
   private static final Duration GATHER = Duration.ofMillis(100);
 
   private static final Duration PAUSE = Duration.ofSeconds(1);
-  private static final int IDLE_MILLIS = 200;
   private static final Duration CLOSE_LIMIT = Duration.ofSeconds(5);
   private static final Logger log = LoggerFactory.getLogger(PublishedMarker.class);
 
@@ -66,11 +64,12 @@ public final class PublishedMarker implements AutoCloseable {
       log.debug(
           "Too many marks wait for the database; task {} may be published twice", mark.lease.id());
     }
+    loop.wake();
   }
 
   private void writeNext() throws InterruptedException {
     if (batch.isEmpty()) {
-      Mark first = waiting.poll(IDLE_MILLIS, TimeUnit.MILLISECONDS);
+      Mark first = loop.poll(waiting);
       if (first == null) {
         return;
       }

@@ -7,7 +7,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
@@ -24,7 +23,6 @@ public final class AuditWriter implements AutoCloseable {
   static final int MOST_WAITING = 10_000;
 
   private static final int BATCH = 1000;
-  private static final Duration IDLE = Duration.ofMillis(200);
   private static final Duration PAUSE = Duration.ofSeconds(1);
   private static final Duration CLOSE_LIMIT = Duration.ofSeconds(5);
   private static final Logger log = LoggerFactory.getLogger(AuditWriter.class);
@@ -64,6 +62,7 @@ public final class AuditWriter implements AutoCloseable {
     if (!waiting.offer(entry)) {
       missing.incrementAndGet();
     }
+    loop.wake();
   }
 
   /** How many entries found no room since the last report. */
@@ -73,7 +72,7 @@ public final class AuditWriter implements AutoCloseable {
 
   private void round() throws InterruptedException {
     if (batch.isEmpty()) {
-      AuditEntry first = waiting.poll(IDLE.toMillis(), TimeUnit.MILLISECONDS);
+      AuditEntry first = loop.poll(waiting);
       if (first == null) {
         return;
       }

@@ -9,7 +9,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -52,7 +51,7 @@ final class SeriesWriter implements AutoCloseable {
     long next = (begin.toEpochMilli() / STEP_MILLIS + 1) * STEP_MILLIS;
     long left = next - clock.millis();
     if (left > 0) {
-      LockSupport.parkNanos(this, TimeUnit.MILLISECONDS.toNanos(Math.min(left, STEP_MILLIS)));
+      loop.sleepAfterRound(Duration.ofMillis(Math.min(left, STEP_MILLIS)));
     } else {
       write();
     }

@@ -24,7 +24,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -82,7 +81,7 @@ public final class ReplyForwarder implements AutoCloseable {
     } catch (StoreUnavailableException e) {
       log.debug("Database unavailable; replies to Celery's clients wait", e);
     }
-    LockSupport.parkNanos(this, (busy.hasPassed() ? IDLE_PAUSE : BUSY_PAUSE).toNanos());
+    loop.sleepAfterRound(busy.hasPassed() ? IDLE_PAUSE : BUSY_PAUSE);
   }
 
   /**

@@ -6,8 +6,6 @@ import dev.warren.rabbit.connection.BackgroundLoop;
 import dev.warren.rabbit.connection.OncePerMinute;
 import java.time.Clock;
 import java.time.Duration;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -74,14 +72,7 @@ public final class ScheduleLoop implements AutoCloseable {
         log.warn("Schedules wait for the database: {}", e.getMessage());
       }
     }
-    waitForNextPoll();
-  }
-
-  private void waitForNextPoll() {
     long poll = properties.poll().toMillis();
-    if (!loop.isStopping()) {
-      LockSupport.parkNanos(
-          this, TimeUnit.MILLISECONDS.toNanos(poll - Math.floorMod(clock.millis(), poll) + 1));
-    }
+    loop.sleepAfterRound(Duration.ofMillis(poll - Math.floorMod(clock.millis(), poll) + 1));
   }
 }
