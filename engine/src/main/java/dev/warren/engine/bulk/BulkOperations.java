@@ -194,7 +194,7 @@ public final class BulkOperations {
    * @param except an action to leave out, or null
    */
   public List<BulkOperation> running(int limit, @Nullable Action except) {
-    return database.read(() -> runningNow(limit, except));
+    return database.idle().isIdle() ? List.of() : database.read(() -> runningNow(limit, except));
   }
 
   private List<BulkOperation> runningNow(int limit, @Nullable Action except) {

@@ -83,6 +83,7 @@ public final class Database {
   private final JdbcTemplate jdbc;
   private final JdbcClient client;
   private final TransactionTemplate transactions;
+  private final IdleState idle;
 
   public Database(DataSource source) {
     HikariDataSource pool = poolOf(source);
@@ -95,11 +96,23 @@ public final class Database {
           @Override
           protected int update(
               PreparedStatementCreator statement, @Nullable PreparedStatementSetter values) {
-            return turns.take(() -> super.update(statement, values));
+            int rows = turns.take(() -> super.update(statement, values));
+            if (rows != 0) {
+              noteChange();
+            }
+            return rows;
+          }
+
+          @Override
+          public int[] batchUpdate(String sql, BatchPreparedStatementSetter values) {
+            int[] rows = super.batchUpdate(sql, values);
+            noteChange();
+            return rows;
           }
         };
     jdbc.setQueryTimeout(STATEMENT_SECONDS);
     this.client = JdbcClient.create(jdbc);
+    this.idle = new IdleState(client, postgres);
     this.transactions = new TransactionTemplate(new JdbcTransactionManager(source));
   }
 
@@ -260,9 +273,27 @@ public final class Database {
     }
   }
 
+  /** As {@link #read}, but only once for each key while the store is idle. */
+  public <T> T readCached(String key, Supplier<T> work) {
+    return idle.cached(key, () -> read(work));
+  }
+
   /** The background jobs on this database that fail; see {@link Periodic#watched}. */
   public FailingJobs jobs() {
     return jobs;
+  }
+
+  public IdleState idle() {
+    return idle;
+  }
+
+  /** Notes it again at the commit, because a probe in between does not see the change. */
+  private void noteChange() {
+    idle.changed();
+    List<Runnable> actions = AFTER_COMMIT.get();
+    if (actions != null) {
+      actions.add(0, idle::changed);
+    }
   }
 
   WriteTurns turns() {

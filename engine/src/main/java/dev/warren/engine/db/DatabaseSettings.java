@@ -31,6 +31,8 @@ import org.springframework.boot.context.properties.source.InvalidConfigurationPr
  */
 public final class DatabaseSettings {
 
+  static final String APPLICATION_NAME = "warren-producer";
+
   private static final String H2_FILE = "jdbc:h2:file:";
 
   /** As in the default URL. Without them the store fails, or commits may be lost. */
@@ -60,7 +62,7 @@ public final class DatabaseSettings {
       setDefault(pool, url, "connectTimeout", CONNECT_SECONDS);
       setDefault(pool, url, "socketTimeout", SECONDS);
       setDefault(pool, url, "cancelSignalTimeout", CONNECT_SECONDS);
-      setDefault(pool, url, "ApplicationName", "warren-producer");
+      setDefault(pool, url, "ApplicationName", APPLICATION_NAME);
       setDefault(pool, url, "reWriteBatchedInserts", "true");
       pool.setDataSource(
           new PostgresConnections(

@@ -7,7 +7,9 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.WeakHashMap;
 import javax.sql.DataSource;
 import org.springframework.beans.BeanWrapper;
 import org.springframework.beans.PropertyAccessorFactory;
@@ -56,6 +58,7 @@ final class PostgresConnections extends DelegatingDataSource {
   private static final String PATH_OF_TRANSACTION = "SELECT set_config('search_path', ?, true)";
 
   private final List<String> sessionSettings;
+  private final Map<Connection, Integer> processes = new WeakHashMap<>(); // guarded by itself
   private volatile boolean isPooled; // written by the threads that connect
 
   /**
@@ -81,12 +84,26 @@ final class PostgresConnections extends DelegatingDataSource {
     return !isPooled && sessionSettings.contains(LIMIT_SESSION);
   }
 
+  boolean isPooled() {
+    return isPooled;
+  }
+
+  /** Returns the server's process ids of the open connections, and of some that were closed. */
+  List<Integer> serverProcesses() {
+    synchronized (processes) {
+      return List.copyOf(processes.values());
+    }
+  }
+
   private Connection prepared(Connection connection) throws SQLException {
     try (Statement statement = connection.createStatement()) {
       // The driver's classes are on the class path at run time only.
       BeanWrapper driver = PropertyAccessorFactory.forBeanPropertyAccess(connection);
       Object announced = driver.getPropertyValue("backendPID"); // a pooler makes up a number
       if (Objects.equals(announced, serverProcess(statement))) {
+        synchronized (processes) {
+          processes.put(connection, (Integer) announced);
+        }
         statement.execute(KEEP_ALIVE);
         for (String setting : sessionSettings) {
           statement.execute(setting);

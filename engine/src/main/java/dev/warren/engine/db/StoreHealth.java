@@ -38,20 +38,32 @@ public final class StoreHealth implements HealthIndicator, AutoCloseable {
   private final AtomicReference<@Nullable FutureTask<Boolean>> asking = new AtomicReference<>();
 
   private final HikariDataSource pool;
+  private final IdleState idle;
   private final ScheduledExecutorService timer = Threads.scheduler("warren-store-check");
   private final OncePerMinute logLimit = new OncePerMinute();
   private volatile @Nullable String refusal; // written by the one thread that asks
   private volatile @Nullable Deadline due; // the same; null between checks
 
-  public StoreHealth(HikariDataSource pool) {
+  public StoreHealth(HikariDataSource pool, IdleState idle) {
+    this.idle = idle;
     this.pool = pool;
     this.jdbc = new JdbcTemplate(pool);
   }
 
-  /** Also checks while nobody asks for the health. */
+  /**
+   * Also checks while nobody asks for the health, unless an idle store's probe has just written.
+   */
   @SuppressWarnings("FutureReturnValueIgnored") // a check logs its own failure
   void start() {
-    timer.scheduleWithFixedDelay(this::question, CHECK_SECONDS, CHECK_SECONDS, TimeUnit.SECONDS);
+    timer.scheduleWithFixedDelay(
+        () -> {
+          if (refusal != null || !idle.isIdle()) {
+            question();
+          }
+        },
+        CHECK_SECONDS,
+        CHECK_SECONDS,
+        TimeUnit.SECONDS);
   }
 
   /** Why the database refused the last check; null if it accepted it. Never blocks. */

@@ -40,6 +40,10 @@ public final class EngineLease implements AutoCloseable {
   }
 
   private static final Duration EVERY = Duration.ofSeconds(1);
+
+  /** Skips every other turn. */
+  private static final Duration WHILE_IDLE = Duration.ofMillis(1500);
+
   private static final Duration IN_PROCESS = Duration.ofSeconds(5);
   private static final Duration ON_RABBITMQ = Duration.ofSeconds(15);
   private static final Logger log = LoggerFactory.getLogger(EngineLease.class);
@@ -132,6 +136,11 @@ public final class EngineLease implements AutoCloseable {
     while (true) {
       Deadline end =
           isInProcess && !isForGood ? Deadline.in(IN_PROCESS.minus(EVERY)) : Deadline.NEVER;
+      if (serves() && row.renewIfIdle(cancels)) {
+        serves = end;
+        renewal = Deadline.in(WHILE_IDLE);
+        return;
+      }
       boolean isHeld = row.hold();
       LeaseRow.Holder holder = row.read();
       if (!isHeld || !row.isMine(holder)) {

@@ -5,6 +5,7 @@ import dev.warren.engine.db.Database;
 import dev.warren.rabbit.connection.HostName;
 import dev.warren.wire.codec.ShortText;
 import java.time.Duration;
+import java.util.Map;
 import java.util.UUID;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -31,9 +32,13 @@ final class LeaseRow {
       where holder = :me or held_until is null or held_until < current_timestamp or %s
       """;
 
+  private static final String RENEW =
+      "update engine_lease set held_until = current_timestamp + interval '%d' second where holder = :me and left_behind is null and cancels = :cancels";
+
   private final Database database;
   private final String me;
   private final String hold;
+  private final String renew;
   private final String host =
       ShortText.of(HostName.get(), 200) + " (pid " + ProcessHandle.current().pid() + ")";
 
@@ -51,6 +56,7 @@ final class LeaseRow {
     // One process at a time opens such a database, so a holder in another one has ended.
     boolean isAlone =
         String.valueOf(pool.getJdbcUrl()).matches("(?i)jdbc:h2:(?!tcp:|ssl:|mem:|.*AUTO_SERVER).*");
+    this.renew = RENEW.formatted(length.toSeconds());
     this.hold =
         HOLD.formatted(
             length.toSeconds(), isAlone ? "holder not like '" + THIS_JVM + "%'" : "false");
@@ -59,6 +65,11 @@ final class LeaseRow {
   /** Takes or extends the lease, unless another holder has it. Returns whether this one has it. */
   boolean hold() {
     return database.read(() -> database.sql(hold).param("me", me).param("host", host).update()) > 0;
+  }
+
+  /** Extends the lease if neither its row nor the store has any news. Returns whether it has. */
+  boolean renewIfIdle(long cancels) {
+    return database.idle().probe(renew, Map.of("me", me, "cancels", cancels));
   }
 
   Holder read() {

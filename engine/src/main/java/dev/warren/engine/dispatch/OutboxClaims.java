@@ -122,6 +122,9 @@ public final class OutboxClaims {
       Instant now,
       Instant leaseUntil,
       int limit) {
+    if (database.idle().isIdle()) {
+      return List.of();
+    }
     Instant until = DatabaseTime.micros(leaseUntil);
     Instant from = scan.from(now);
     Claimed claimed =
@@ -259,6 +262,9 @@ public final class OutboxClaims {
    * longest silent first.
    */
   public List<Silent> silent(String queue, Instant before, int limit) {
+    if (database.idle().isDrained()) {
+      return List.of();
+    }
     return database.read(
         () ->
             database

@@ -231,6 +231,9 @@ public final class Repairs {
 
   /** The next held tasks behind a place, in the order in which they were held. */
   List<HeldTask> heldAfter(Instant since, UUID id, int limit) {
+    if (database.idle().isDrained()) {
+      return List.of();
+    }
     return database.read(
         () ->
             database

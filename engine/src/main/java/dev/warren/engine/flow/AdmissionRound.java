@@ -104,6 +104,9 @@ public final class AdmissionRound {
 
   /** When a round may have work. Takes no lock. */
   public Instant next(Instant now) {
+    if (database.idle().isIdle()) {
+      return now.plus(NEVER);
+    }
     return database.read(
         () ->
             database

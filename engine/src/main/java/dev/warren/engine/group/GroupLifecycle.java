@@ -224,6 +224,9 @@ public final class GroupLifecycle {
 
   /** Releases groups that were sealed by a producer that died. */
   public void releaseForgotten(Instant now) {
+    if (database.idle().isIdle()) {
+      return;
+    }
     List<UUID> sealed =
         database.read(
             () ->

@@ -66,6 +66,9 @@ public final class Recipients {
 
   /** Claims replies, which no other engine sends before the lease ends. */
   public List<Due> claim(Instant now, Instant leaseUntil, int limit) {
+    if (database.idle().isIdle()) {
+      return List.of();
+    }
     return database.write(
         () -> {
           List<UUID> ids = new ArrayList<>();

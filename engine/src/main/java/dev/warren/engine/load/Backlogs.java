@@ -82,9 +82,10 @@ public final class Backlogs {
    * The tasks that the broker does not have yet, by queue. Queues without such tasks are left out.
    */
   public Map<String, Backlog> byQueue(Instant now) {
-    Map<String, Backlog> backlogs = new HashMap<>();
-    database.read(
+    return database.readCached(
+        "backlogs",
         () -> {
+          Map<String, Backlog> backlogs = new HashMap<>();
           database
               .sql(COUNTS)
               .param("now", SqlValues.time(now))
@@ -95,9 +96,8 @@ public final class Backlogs {
                     backlogs.put(TaskRows.text(row, "queue"), backlog(row));
                   });
           addTurns(backlogs, now);
-          return null;
+          return Map.copyOf(backlogs);
         });
-    return backlogs;
   }
 
   /**
@@ -135,7 +135,8 @@ public final class Backlogs {
 
   /** Since when the oldest task is due that was published to a queue and has not begun. */
   public Optional<Instant> oldestPublished(String queue) {
-    return database.read(
+    return database.readCached(
+        "oldest of " + queue,
         () ->
             database
                 .sql(OLDEST)

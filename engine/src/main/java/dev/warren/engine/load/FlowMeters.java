@@ -1,5 +1,7 @@
 package dev.warren.engine.load;
 
+import dev.warren.engine.db.Database;
+import dev.warren.engine.db.IdleState;
 import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.engine.flow.FlowReads;
 import dev.warren.rabbit.connection.Threads;
@@ -35,17 +37,19 @@ final class FlowMeters implements AutoCloseable {
 
   private final FlowReads reads;
   private final Clock clock;
+  private final IdleState idle;
   private final MultiGauge admitted;
   private final MultiGauge waiting;
   private final MultiGauge concurrent;
   private final MultiGauge keys;
   private final RefreshedValue<Reading> reading =
       new RefreshedValue<>(
-          this::read,
+          this::readCached,
           late -> new StoreUnavailableException("the database did not answer in time", late, true));
   private final ScheduledExecutorService thread = Threads.scheduler("warren-flow-meters");
 
-  FlowMeters(MeterRegistry registry, FlowReads reads, Clock clock) {
+  FlowMeters(MeterRegistry registry, FlowReads reads, Database database, Clock clock) {
+    this.idle = database.idle();
     this.reads = reads;
     this.clock = clock;
     admitted = gauges(registry, "warren.limit.admitted", "tasks that hold a permit");
@@ -74,6 +78,10 @@ final class FlowMeters implements AutoCloseable {
     } catch (RuntimeException e) {
       log.debug("Failed to measure limits and keys", e);
     }
+  }
+
+  private Reading readCached() {
+    return idle.cached("flow meters", this::read);
   }
 
   private Reading read() {

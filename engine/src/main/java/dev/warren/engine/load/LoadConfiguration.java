@@ -1,5 +1,6 @@
 package dev.warren.engine.load;
 
+import dev.warren.engine.db.Database;
 import dev.warren.engine.flow.FlowReads;
 import dev.warren.rabbit.Broker;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -14,8 +15,8 @@ import org.springframework.context.annotation.Import;
 class LoadConfiguration {
 
   @Bean(initMethod = "start", destroyMethod = "close")
-  FlowMeters flowMeters(MeterRegistry registry, FlowReads reads, Clock clock) {
-    return new FlowMeters(registry, reads, clock);
+  FlowMeters flowMeters(MeterRegistry registry, FlowReads reads, Database database, Clock clock) {
+    return new FlowMeters(registry, reads, database, clock);
   }
 
   @Bean(initMethod = "start", destroyMethod = "close")

@@ -139,7 +139,7 @@ public final class ProblemList implements AutoCloseable {
     try {
       if (rest.hasPassed()) {
         long began = System.nanoTime();
-        stored = store.read(clock.instant());
+        stored = database.idle().cached("problems", () -> store.read(clock.instant()));
         rest = Deadline.inNanos((System.nanoTime() - began) * SHARE);
       }
       count();
@@ -159,6 +159,11 @@ public final class ProblemList implements AutoCloseable {
   }
 
   private void count() {
+    if (database.idle().isDrained()) {
+      census = new Census(clock.instant(), Map.of());
+      walk = null;
+      return;
+    }
     CensusWalk current = walk == null ? new CensusWalk(database, clock.instant(), PAGE) : walk;
     walk = current;
     Deadline enough = Deadline.in(PERIOD.dividedBy(SHARE));

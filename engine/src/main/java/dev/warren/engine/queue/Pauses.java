@@ -30,7 +30,8 @@ public final class Pauses {
 
   /** The latest change of each queue that was ever paused or resumed. */
   public List<QueuePause> all() {
-    return database.read(
+    return database.readCached(
+        "pauses",
         () -> database.sql("select * from queue_pause order by queue").query(Pauses::row).list());
   }
 

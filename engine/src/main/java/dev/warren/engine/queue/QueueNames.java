@@ -36,7 +36,8 @@ public final class QueueNames {
   }
 
   public List<String> all() {
-    return database.read(
+    return database.readCached(
+        "queues",
         () ->
             database
                 .sql("select name from known_queue")

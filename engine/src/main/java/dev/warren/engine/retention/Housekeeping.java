@@ -25,6 +25,9 @@ public final class Housekeeping implements AutoCloseable {
 
   private static final int PRUNE_AT_ONCE = 1000;
 
+  /** How many turns the pruning of other rows than tasks skips while the store is idle. */
+  private static final int IDLE_TURNS = 20;
+
   private final TaskCapacity capacity;
   private final FinishedBytes finished;
   private final List<Predicate<Instant>> others;
@@ -59,8 +62,21 @@ public final class Housekeeping implements AutoCloseable {
         .watched(failing, "retention", period, this::prune)
         .watched(failing, "max-finished-bytes", PRUNE_EVERY, Periodic.once(finished::bound));
     for (Predicate<Instant> other : others) {
+      int index = others.indexOf(other);
+      int maxSkipped = IDLE_TURNS + 2 * index; // staggered, so that they come in different minutes
+      int[] skipped = {0};
       jobs.watched(
-          failing, "old-rows-" + others.indexOf(other), period, () -> other.test(clock.instant()));
+          failing,
+          "old-rows-" + index,
+          period,
+          () -> {
+            if (retention.isIdle() && skipped[0]++ < maxSkipped) {
+              return false;
+            }
+            boolean hasMore = other.test(clock.instant());
+            skipped[0] = 0;
+            return hasMore;
+          });
     }
   }
 

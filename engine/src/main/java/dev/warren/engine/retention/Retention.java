@@ -111,7 +111,7 @@ public final class Retention {
    * that no statement times out in a large store.
    */
   public long finishedBytes() {
-    return database.read(this::sumOfSlices);
+    return database.readCached("finished bytes", this::sumOfSlices);
   }
 
   private long sumOfSlices() {

@@ -70,6 +70,10 @@ public final class TaskRetention {
     return database.jobs();
   }
 
+  boolean isIdle() {
+    return database.idle().isIdle();
+  }
+
   Duration shortest() {
     return times.first();
   }
@@ -81,6 +85,9 @@ public final class TaskRetention {
 
   /** Deletes some tasks and groups that are old, and returns whether more may be left. */
   synchronized boolean prune(Instant now, Instant openBefore, int limit) {
+    if (isIdle() && !hasAnyBefore(now.minus(shortest()))) {
+      return false;
+    }
     if (now.isAfter(walksSince.plus(WALK_AGAIN))) {
       walksSince = now;
       walkAgain();
@@ -91,6 +98,19 @@ public final class TaskRetention {
       hasMore |= walk(time, now, limit);
     }
     return hasMore;
+  }
+
+  private boolean hasAnyBefore(Instant time) {
+    return database.read(
+        () ->
+            database
+                .sql(
+                    "select exists (select 1 from task where finished_at <= :time)"
+                        + " or exists (select 1 from task_group where stage in ('OPEN', 'DROPPED'))"
+                        + " or exists (select 1 from task_group where stage = 'RELEASED' and submitted_at <= :time)")
+                .param("time", SqlValues.time(time))
+                .query(Boolean.class)
+                .single());
   }
 
   private boolean walk(Duration time, Instant now, int limit) {

@@ -126,8 +126,8 @@ class StoreConfiguration {
   static class WithHealth {
     @Bean(initMethod = "start", destroyMethod = "close")
     @DependsOnDatabaseInitialization
-    StoreHealth storeHealthIndicator(HikariDataSource source) {
-      return new StoreHealth(source);
+    StoreHealth storeHealthIndicator(HikariDataSource source, Database database) {
+      return new StoreHealth(source, database.idle());
     }
   }
 

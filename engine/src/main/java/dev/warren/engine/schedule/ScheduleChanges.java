@@ -103,6 +103,9 @@ final class ScheduleChanges {
   }
 
   Fired fire(Instant now, int limit, Function<List<LockedSchedule>, List<ScheduleChange>> decide) {
+    if (database.idle().isIdle()) {
+      return new Fired(0, 0, 0);
+    }
     Fired fired =
         database.write(
             () -> {

@@ -118,7 +118,8 @@ public final class TaskReads {
 
   /** How many tasks are not finished. Expensive when there are many. */
   public long countUnfinished() {
-    return database.read(
+    return database.readCached(
+        "unfinished",
         () ->
             database
                 .sql("select count(*) from task where state in " + TaskRows.UNFINISHED)

@@ -1,0 +1,138 @@
+package dev.warren.it.oneprocess;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.warren.TaskId;
+import dev.warren.engine.db.Database;
+import dev.warren.engine.db.IdleState;
+import dev.warren.it.kit.Ci;
+import dev.warren.it.kit.Deadline;
+import dev.warren.it.kit.TestPostgres;
+import dev.warren.rabbit.connection.Threads;
+import io.micrometer.observation.Observation;
+import io.micrometer.observation.ObservationPredicate;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+import org.awaitility.Awaitility;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+
+/** An application on PostgreSQL that has nothing to do. */
+@NullMarked
+@Tag(Ci.IN_PROCESS)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class IdleTest {
+
+  /** This application has no console, which adds these to half a minute. */
+  private static final int CONSOLE_STATEMENTS = 3;
+
+  private final String url = TestPostgres.shared().newDatabase();
+  private final Set<Thread> threadsBefore = Thread.getAllStackTraces().keySet();
+  private final Instance app = new Instance(url).set("warren.worker.concurrency", 2).start();
+  private final IdleState store = app.ofEngine(Database.class).idle();
+
+  @BeforeEach
+  void awaitIdle() {
+    Deadline.await("an idle store", Deadline.TASK, store::isDrained);
+  }
+
+  @AfterAll
+  void stop() {
+    app.close();
+  }
+
+  @Test
+  void itAddsAtMost120StatementsAMinute20ThreadsAnd3Connections() {
+    AtomicInteger statements = new AtomicInteger();
+    Logger driver = Logger.getLogger("org.postgresql.core.v3.QueryExecutorImpl");
+    driver.setFilter(
+        line -> {
+          if (line.getMessage().contains("<=BE CommandStatus")) {
+            statements.incrementAndGet();
+          }
+          return false;
+        });
+    driver.setLevel(Level.FINEST);
+    try {
+      NavigableMap<Long, Integer> counts = new TreeMap<>();
+      Deadline.awaitAsserted(
+          "half a minute with few statements",
+          Deadline.HEALED,
+          () -> {
+            long now = System.nanoTime();
+            counts.put(now, statements.get());
+            var earlier = counts.floorEntry(now - Duration.ofSeconds(30).toNanos());
+            assertThat(earlier).isNotNull();
+            assertThat(statements.get() - earlier.getValue()).isBetween(1, 60 - CONSOLE_STATEMENTS);
+          });
+    } finally {
+      driver.setLevel(null);
+      driver.setFilter(null);
+    }
+
+    Deadline.awaitAsserted(
+        "few threads and connections",
+        Deadline.TASK,
+        () -> {
+          assertThat(Thread.getAllStackTraces().keySet())
+              .filteredOn(thread -> !threadsBefore.contains(thread))
+              .hasSizeLessThanOrEqualTo(20);
+          assertThat(
+                  app.jdbc.queryForObject(
+                      "select count(*) from pg_stat_activity where datname = current_database() and application_name = 'warren-producer'",
+                      Integer.class))
+              .isBetween(1, 3);
+        });
+  }
+
+  @Test
+  void aCommitEndsTheIdleStateAndWhatBecomesDueInItRuns() throws Exception {
+    store.cached("test", () -> "old");
+
+    TaskId<String> id =
+        app.tasks().enqueue(Chores.ONCE.with("later").countdown(Duration.ofDays(1)));
+    app.status(id);
+
+    assertThat(store.isDrained()).isFalse();
+    assertThat(store.cached("test", () -> "new")).isEqualTo("new");
+    Deadline.await("an idle store", Deadline.TASK, store::isIdle);
+    app.jdbc.update(
+        "update store.task set publish_at = now(), due_at = null, eta = null where finished_at is null");
+    app.result(id);
+  }
+
+  @Test
+  @SuppressWarnings("try") // it only has to be open
+  void theConnectionOfAnotherEngineEndsTheIdleState() throws SQLException {
+    try (Connection other =
+        DriverManager.getConnection(
+            url + "?ApplicationName=warren-producer", TestPostgres.USER, TestPostgres.PASSWORD)) {
+      Awaitility.await("polling")
+          .during(Duration.ofSeconds(3))
+          .atMost(Deadline.TASK)
+          .until(() -> !store.isIdle());
+    }
+  }
+
+  @Test
+  void onlyTheStatementsOfTheOutboxAreNotObserved() throws Exception {
+    ObservationPredicate predicate = app.beans.getBean(ObservationPredicate.class);
+    Callable<Boolean> isObserved = () -> predicate.test("jdbc.query", new Observation.Context());
+
+    assertThat(isObserved.call()).isTrue();
+    assertThat(Threads.scheduler("warren-outbox-sender").submit(isObserved).get()).isFalse();
+  }
+}
