@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -411,5 +412,31 @@ class MoneyTest {
     assertThat(own.get(0).status()).isEqualTo(new StoredMap.Status(3, 3, 3, true));
     assertThat(foreign.status().done()).isZero();
     assertThat(ledger).containsExactly("refund");
+  }
+
+  @Test
+  void aStepIsUndoneIfItsWorkerIsLostBeforeUndoWithAndItsTaskIsCancelled() {
+    AtomicBoolean isFirstRun = new AtomicBoolean(true);
+    probe.loseWorker();
+    TaskId<Object> id =
+        start(
+            c -> {
+              c.now("begin");
+              c.step("charge", () -> ledger.add("charge"));
+              if (isFirstRun.getAndSet(false)) {
+                new Thread(() -> tasks.cancel(TaskId.of(c.id()))).start();
+                assertThatThrownBy(() -> Thread.sleep(30_000))
+                    .isInstanceOf(InterruptedException.class);
+                throw new IllegalStateException("the worker is lost here");
+              }
+              c.undoWith("refund", REFUND.with());
+              c.step("ship", () -> ledger.add("ship"));
+              c.undoWith("recall", RECALL.with());
+            });
+
+    probe.advance(Duration.ofHours(2));
+
+    assertThat(ledger).containsExactly("charge", "refund");
+    assertThat(probe.tasks("state:revoked")).map(TaskStatus::id).containsExactly(id);
   }
 }

@@ -312,8 +312,12 @@ public final class OutboxClaims {
         });
   }
 
-  /** Ends those of some lost tasks that were cancelled while they ran, within a transaction. */
+  /**
+   * Ends those of some lost tasks that were cancelled while they ran, and need no replay. Call it
+   * in a transaction.
+   */
   List<UUID> revokeCancelled(Collection<UUID> lost, Instant now) {
+    Set<UUID> replayed = new TaskReads(database).withCodeSteps(lost);
     List<UUID> revoked =
         database.changed(
             """
@@ -324,7 +328,7 @@ public final class OutboxClaims {
             where id = ? and cancel_requested = true
             """
                 .formatted(TaskRows.STEP_BYTES),
-            List.copyOf(lost),
+            lost.stream().filter(id -> !replayed.contains(id)).toList(),
             (to, id) ->
                 to.timestamp(now)
                     .text(TaskStateMachine.CANCELLED.type())

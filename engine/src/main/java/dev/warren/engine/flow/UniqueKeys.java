@@ -309,7 +309,8 @@ public final class UniqueKeys {
     }
     Flow.Uniqueness unique = task.options().flow().unique();
     if (unique == null || !unique.untilStarted()) {
-      return task.state() != TaskState.STARTED
+      // A durable task may be cancelled, and wait for its replay.
+      return (task.state() != TaskState.STARTED && !task.steps().isDurable())
           || !database
               .sql("select cancel_requested from task where id = ?")
               .param(task.id())

@@ -90,12 +90,16 @@ public final class CancelStatements {
     return all;
   }
 
-  private static Cancelled cancelled(Locked row, Instant now) {
+  private boolean needsReplay(StoredTask task) {
+    return task.steps().run().losses() > 0 && !reads.withCodeSteps(List.of(task.id())).isEmpty();
+  }
+
+  private Cancelled cancelled(Locked row, Instant now) {
     StoredTask task = row.task();
     if (task.state().isFinished()) {
       return new Cancelled(task, false, false);
     }
-    if (task.state() == TaskState.STARTED) {
+    if (task.state() == TaskState.STARTED || needsReplay(task)) {
       return new Cancelled(task, false, true);
     }
     TaskBuilder draft = new TaskBuilder(task);

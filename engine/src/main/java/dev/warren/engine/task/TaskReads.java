@@ -12,6 +12,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
 import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
@@ -222,4 +223,21 @@ public final class TaskReads {
   private static final String CLAIMED =
       "select %s, args, kwargs from task join task_content on task_id = id where id = any(:ids)"
           .formatted(TaskRows.COLUMNS);
+
+  /**
+   * Returns the durable ones of some tasks that have run the code of a step. If such a task has
+   * lost its worker, it may not have recorded the step's undo call. So a worker replays it before a
+   * cancel ends it.
+   */
+  public Set<UUID> withCodeSteps(Collection<UUID> ids) {
+    return ids.isEmpty()
+        ? Set.of()
+        : database
+            .sql(
+                "select id from task where id = any(:ids) and stepless is not true and exists"
+                    + " (select 1 from task_step where task_id = task.id and kind in ('STEP', 'ATTEMPT'))",
+                ids)
+            .query(UUID.class)
+            .set();
+  }
 }

@@ -13,6 +13,7 @@ import dev.warren.engine.retention.Housekeeping;
 import dev.warren.engine.retention.TaskRetention;
 import dev.warren.engine.schema.StoreFixture;
 import dev.warren.engine.task.NewRow;
+import dev.warren.engine.task.StepState;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskOptions;
 import dev.warren.engine.task.TaskState;
@@ -459,6 +460,21 @@ public abstract class StepStoreContract {
     tasks.republish(tasks.silent("q", LATER, 10), LATER);
 
     assertThat(stopped).containsExactly(task, StepRecord.childId(task, "a"));
+  }
+
+  @Test
+  protected void aTaskThatIsCancelledAfterACrashBehindAStepWaitsForItsReplay() {
+    claim(0, 0);
+    record(task, run(0, 0), step("charge", 1, Kind.STEP, "1"));
+    tasks
+        .database
+        .sql("update task set state = 'RETRYING', dispatch = 1, run_state = ?")
+        .param(StepState.Run.NONE.abandoned(true).text())
+        .update();
+
+    tasks.cancel(task, NOW);
+
+    assertThat(claim(1, 1).verdict()).isEqualTo(Verdict.CANCELLED);
   }
 
   @Test

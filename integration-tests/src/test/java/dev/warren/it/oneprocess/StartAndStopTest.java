@@ -7,9 +7,12 @@ import static org.mockito.Mockito.mock;
 
 import dev.warren.TaskId;
 import dev.warren.TaskRef;
+import dev.warren.TaskStatus;
 import dev.warren.engine.db.Database;
 import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
+import dev.warren.it.kit.TestPostgres;
+import dev.warren.worker.Durable;
 import dev.warren.worker.Stored;
 import dev.warren.worker.Task;
 import dev.warren.worker.TaskContext;
@@ -26,6 +29,8 @@ import org.springframework.boot.web.server.GracefulShutdownResult;
 import org.springframework.boot.web.server.WebServer;
 import org.springframework.boot.web.server.context.WebServerGracefulShutdownLifecycle;
 import org.springframework.core.env.Environment;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /** What an application declares at its start, and what its stop interrupts. */
 @Tag(Ci.IN_PROCESS)
@@ -90,6 +95,60 @@ class StartAndStopTest {
                   .list())
           .filteredOn("WorkerShutdown"::equals)
           .hasSize(3);
+    }
+  }
+
+  /** Its step commits, and is not recorded before the application stops. */
+  static class Payment {
+    final CountDownLatch committed = new CountDownLatch(1);
+    final CompletableFuture<String> refunded = new CompletableFuture<>();
+
+    @Durable("pay")
+    public void pay(TaskContext context) {
+      String charge = context.stepOnce("charge", String.class, this::charge);
+      context.undoWith("refund", TaskRef.of("refund", Object.class).with(charge));
+    }
+
+    private String charge() {
+      TransactionSynchronizationManager.registerSynchronization(
+          new TransactionSynchronization() {
+            @Override
+            public void afterCommit() {
+              committed.countDown();
+              while (!TaskContext.current().isCancelled()) {
+                LockSupport.parkNanos(1_000_000);
+              }
+              throw new AssertionError("the run ends here");
+            }
+          });
+      return "charge-7";
+    }
+
+    @Task("refund")
+    public void refund(String charge) {
+      refunded.complete(charge);
+    }
+  }
+
+  @Test
+  void aCancelledTaskUndoesAStepThatHadCommittedWhenItsProcessEnded() {
+    String url = TestPostgres.shared().newDatabase();
+    TaskId<Object> id;
+    try (Instance first = new Instance(url).start(Payment.class)) {
+      id = first.tasks().enqueue(TaskRef.of("pay", Object.class).with());
+      Deadline.await(
+          "the commit",
+          Deadline.TASK,
+          () -> first.beans.getBean(Payment.class).committed.getCount() == 0);
+    }
+
+    try (Instance second = new Instance(url)) {
+      second.jdbc.update("update store.task set cancel_requested = true");
+      Payment payment = second.start(Payment.class).beans.getBean(Payment.class);
+
+      assertThat(payment.refunded).succeedsWithin(Deadline.TASK).isEqualTo("charge-7");
+      assertThat(payment.committed.getCount()).as("no second charge").isOne();
+      second.awaitState(id, TaskStatus.State.REVOKED);
     }
   }
 

@@ -311,6 +311,7 @@ final class RunningSteps implements Steps {
       try {
         Callable<String> value =
             () -> {
+              journal.requireNoUndoReplay();
               String result = written(name, code.call());
               running.requireNotStopped();
               running.output().succeeded();

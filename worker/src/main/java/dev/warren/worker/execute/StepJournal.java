@@ -52,6 +52,8 @@ import org.slf4j.LoggerFactory;
  *   <li>J5: a step that has held its task does not run behind the steps of its finally block. Only
  *       an error tells that block from a catch block, so a run first unwinds at that step. It holds
  *       the task if the code then asks for a recorded step. Otherwise the next run begins the step.
+ *   <li>J6: a run whose task was cancelled before its claim passes the recorded steps, and records
+ *       the undo calls behind them. It runs the code of no step.
  * </ul>
  */
 final class StepJournal {
@@ -117,6 +119,7 @@ final class StepJournal {
   private boolean hasHistory;
   private boolean hasAdvanced;
   private boolean isCancelled;
+  private boolean isUndoReplay; // J6
   private boolean isUnwinding;
   private boolean isReleased;
   private @Nullable CallSite waitedAt;
@@ -143,6 +146,7 @@ final class StepJournal {
     queue = grant.queue();
     scope = Objects.requireNonNullElse(grant.scope(), task);
     hasHistory = !page.steps().isEmpty();
+    isUndoReplay = isCancelled;
     while (true) {
       history.load(
           page.steps().stream().map(this::whole).toList(),
@@ -206,7 +210,14 @@ final class StepJournal {
 
   /** Throws if the run must not go on. */
   synchronized void requireLive() {
-    if (isUnwinding || isCancelled) {
+    if (isUnwinding || (isCancelled && !isUndoReplay)) {
+      throw unwind();
+    }
+  }
+
+  /** Throws if the run may begin nothing new (J6). */
+  synchronized void requireNoUndoReplay() {
+    if (isUndoReplay) {
       throw unwind();
     }
   }
@@ -357,6 +368,11 @@ final class StepJournal {
                 .formatted(name, step.kind(), kind));
       }
       return new Begun(name, step, null);
+    }
+    // A stepOnce with a marker may have committed. Its result is in the application's database
+    // then.
+    if (kind != Kind.UNDO && FailedStep.of(step).marker() == null) {
+      requireNoUndoReplay();
     }
     if (history.isFull()) {
       throw refusal(
@@ -574,6 +590,7 @@ final class StepJournal {
   private StepAnswer giveUp(
       Verb verb, List<String> names, List<StepRecord> steps, @Nullable Condition condition) {
     requireLive();
+    requireNoUndoReplay();
     if (condition == null || !Long.valueOf(0).equals(condition.millis())) {
       awaitRunningSteps();
     }

@@ -66,7 +66,15 @@ public final class StepRun implements StepLine {
   /** Asks for the task. Returns null if the run may begin, and otherwise its outcome. */
   public @Nullable Outcome claim(RunClaim claim) {
     claimed = send(new StepRequest(Verb.CLAIM, task, run, claim, List.of(), List.of(), null));
-    return claimed.verdict() == Verdict.GO_ON ? null : ended(Outcome.revoked());
+    return claimed.verdict() == Verdict.GO_ON || isUndoReplay() ? null : ended(Outcome.revoked());
+  }
+
+  /**
+   * Returns whether the task is cancelled, and runs only to record the undo calls that a lost run
+   * has not reached.
+   */
+  public boolean isUndoReplay() {
+    return claimed.verdict() == Verdict.CANCELLED && !claimed.steps().isEmpty();
   }
 
   /** Lets the run begin without a claim. Returns this. */
@@ -157,6 +165,12 @@ public final class StepRun implements StepLine {
   /** Ends this run, and returns the outcome that counts. */
   public Outcome ended(Outcome ofTheCode) {
     StepAnswer end = last.getAndSet(StepAnswer.of(Verdict.RELEASED));
+    if (end == null && isUndoReplay()) {
+      return switch (ofTheCode.kind()) {
+        case LOST, ABANDONED, NOT_STARTED -> ofTheCode;
+        default -> Outcome.revoked();
+      };
+    }
     if (end == null) {
       boolean isStopped =
           isCancelled

@@ -21,6 +21,7 @@ import dev.warren.worker.execute.TaskRegistry;
 import dev.warren.worker.settle.Delivery;
 import dev.warren.worker.settle.Settlement;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Objects;
@@ -36,6 +37,9 @@ import org.slf4j.LoggerFactory;
  * Thread-safe.
  */
 public final class DurableRuns implements AutoCloseable {
+
+  /** No cancel interrupts an undo replay, so it needs a bound of its own. */
+  private static final Duration REPLAY_TIMEOUT = Duration.ofSeconds(10);
 
   private static final Logger log = LoggerFactory.getLogger(DurableRuns.class);
 
@@ -147,6 +151,9 @@ public final class DurableRuns implements AutoCloseable {
 
   /** The message as it runs: only the store knows how often a durable task has waited. */
   TaskMessage counted(TaskMessage task, StepRun run) {
+    if (run.isUndoReplay()) {
+      return run.counted(task).limitedTo(REPLAY_TIMEOUT);
+    }
     return registry.isDurable(task.task()) ? run.counted(task) : task;
   }
 
@@ -173,11 +180,24 @@ public final class DurableRuns implements AutoCloseable {
     return Life.of(headers) == null ? null : WarrenSettings.DEFAULT_INTAKE;
   }
 
-  /** Blocks for the store. Returns null if the task does not run; its delivery is settled then. */
-  @Nullable StepRun claim(Delivery delivery, TaskMessage task) {
+  boolean mayHaveSteps(TaskMessage task) {
+    return registry.isDurable(task.task()) && isStored(task);
+  }
+
+  /**
+   * Blocks for the store. Returns null if the task does not run; its delivery is settled then.
+   *
+   * @param isRevoked whether only an {@linkplain StepRun#isUndoReplay undo replay} may run
+   */
+  @Nullable StepRun claim(Delivery delivery, TaskMessage task, boolean isRevoked) {
     int losses = delivery.countLost();
     StepRun run = run(delivery, task, losses);
     Outcome refused = run.claim(claim(delivery, task, losses, clock.instant()));
+    boolean isAnswered = refused == null || refused.kind() != Outcome.Kind.NOT_STARTED;
+    // Code that is no longer durable would repeat its effects in a replay.
+    if (run.isUndoReplay() ? !mayHaveSteps(task) : (isRevoked && isAnswered)) {
+      refused = Outcome.revoked();
+    }
     if (refused != null) {
       if (refused.kind() == Outcome.Kind.SUSPENDED
           && isOfEarlierEpoch(delivery.message().headers(), task)) {
@@ -194,7 +214,11 @@ public final class DurableRuns implements AutoCloseable {
       delivery.holdsFailures();
     }
     if (delivery.countCharged() >= properties.maxLostAttempts()) {
-      settlement.workerLost(delivery, counted(task, run));
+      if (run.isUndoReplay()) {
+        settlement.settle(delivery, task, Outcome.revoked(), null);
+      } else {
+        settlement.workerLost(delivery, counted(task, run));
+      }
       return null;
     }
     return run;

@@ -21,8 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the revoked tasks and runs all others. Every task runs through this class, so that a
- * revoked task does not begin, or is interrupted. Thread-safe.
+ * Keeps the revoked tasks and runs all others. Every task but an undo replay runs through this
+ * class, so that a revoked task does not begin, or is interrupted. Thread-safe.
  *
  * <ul>
  *   <li>V1: A thread is interrupted only while it runs the very task that is revoked. Both the

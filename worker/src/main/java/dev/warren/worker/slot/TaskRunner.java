@@ -153,10 +153,22 @@ public final class TaskRunner {
     return durable.hasSucceeded(delivery);
   }
 
-  /** Settles a task that has expired or was revoked before it began. */
+  /**
+   * Settles a task that has expired or was revoked before it began. A durable one may need an undo
+   * replay first.
+   */
   void endUnrun(Delivery delivery, TaskMessage task, Outcome outcome) {
     chords.endedUncalled(delivery, task);
-    settlement.settle(delivery, task, outcome, null);
+    if (outcome.kind() != Outcome.Kind.REVOKED || !durable.mayHaveSteps(task)) {
+      settlement.settle(delivery, task, outcome, null);
+      return;
+    }
+    try (SlotNumbers.Held held = threads.take(1, () -> false)) {
+      holding.set(held);
+      claimAndBegin(delivery, task, true);
+    } catch (InterruptedException e) { // the worker stops
+      settlement.requeue(delivery);
+    }
   }
 
   /** Runs a task and settles its delivery. Blocks until the task has ended. */
@@ -219,7 +231,11 @@ public final class TaskRunner {
       begin(delivery, task, executor.knows(task) ? durable.unclaimed(delivery, task) : null);
       return;
     }
-    StepRun steps = durable.claim(delivery, task);
+    claimAndBegin(delivery, task, false);
+  }
+
+  private void claimAndBegin(Delivery delivery, TaskMessage task, boolean isRevoked) {
+    StepRun steps = durable.claim(delivery, task, isRevoked);
     if (steps != null) {
       begin(delivery, durable.counted(task, steps), steps);
     }
@@ -281,6 +297,9 @@ public final class TaskRunner {
           }
         };
     try {
+      if (StepLine.current() instanceof StepRun run && run.isUndoReplay()) {
+        return around.apply(task, () -> executor.run(task, () -> false, progress, stuck));
+      }
       return around.apply(
           task,
           () ->
