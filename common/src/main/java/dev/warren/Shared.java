@@ -33,7 +33,7 @@ public interface Shared<T> extends AutoCloseable {
 
   /**
    * Deletes the value from the blob store, so tasks that still need it may fail. Otherwise it
-   * expires as other blobs do. In a task, this has no effect.
+   * expires once no stored task has it. In a task, this has no effect.
    */
   @Override
   void close();

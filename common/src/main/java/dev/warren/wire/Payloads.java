@@ -26,6 +26,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.StringNode;
 
 /**
@@ -164,7 +165,20 @@ public final class Payloads {
         throw failure(codec, "encode", e);
       }
     }
-    return layers.isEmpty() && !isAmbiguous ? null : Envelope.of(layers, body, isSecret).json();
+    if (layers.isEmpty() && !isAmbiguous) {
+      return null;
+    }
+    JsonNode envelope = Envelope.of(layers, body, isSecret).json();
+    if (!layers.isEmpty() && Secrets.contains(plain, SharedValues.MARK)) {
+      // A store has no codec, and keeps only the shared values whose names it can read.
+      ArrayNode names = envelope.path(Envelope.MARK).path(0).withArrayProperty("shared");
+      BlobName.mentionedIn(new String(plain, UTF_8)).stream()
+          .filter(blob -> BlobName.isShareOwner(blob.storedTask()))
+          .map(BlobName::text)
+          .distinct()
+          .forEach(names::add);
+    }
+    return envelope;
   }
 
   /**

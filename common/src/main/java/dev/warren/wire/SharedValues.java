@@ -7,11 +7,13 @@ import dev.warren.WarrenException.ConfigurationException;
 import dev.warren.WarrenException.EncodingException;
 import dev.warren.payload.BlobCodec;
 import dev.warren.payload.FolderBlobStore;
+import dev.warren.wire.codec.BlobName;
 import dev.warren.wire.codec.SharedJson;
 import java.lang.ref.SoftReference;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
@@ -32,7 +34,7 @@ import tools.jackson.databind.node.ArrayNode;
  */
 @NullMarked
 public final class SharedValues implements SharedJson.Source {
-  private static final String MARK = "__warren_shared__";
+  static final String MARK = "__warren_shared__";
   private static final String BYTES = "bytes";
   private static final int MOST = 32;
   private static final int MOST_SECRETS = 1_000;
@@ -134,13 +136,18 @@ public final class SharedValues implements SharedJson.Source {
             ? inFolder(new FolderBlobStore(LocalShares.created()))
             : payloads.with(new BlobCodec(blobs.store(), 0, blobs.keep()));
     byte[] body = payloads.write(Objects.requireNonNull(value, "a shared value"), "a shared value");
+    UUID owner = BlobName.newShareOwner();
     JsonNode envelope =
-        Objects.requireNonNull(
-            always.seal(body, new Owner(UUID.randomUUID().toString(), false, null)));
+        Objects.requireNonNull(always.seal(body, new Owner(owner.toString(), true, null)));
+    List<String> own =
+        BlobName.mentionedIn(envelope.toString()).stream()
+            .filter(blob -> owner.equals(blob.storedTask()))
+            .map(BlobName::text)
+            .toList();
     return new Reference<>(
         mapper.createObjectNode().put(MARK, envelope.toString()).put(BYTES, body.length),
         () -> value,
-        () -> always.discard(always.blobsIn(envelope)));
+        () -> always.discard(own));
   }
 
   private Payloads inFolder(FolderBlobStore folder) {

@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
  * The name of a blob, which has all that decides when the blob may go.
  *
  * @param since when its age begins
- * @param storedTask the stored task that it was made for; null for a direct one
+ * @param storedTask the stored task that it was made for, or a {@link #newShareOwner}; null for a
+ *     direct one
  */
 public record BlobName(String text, Instant since, @Nullable UUID storedTask) {
 
@@ -27,6 +28,21 @@ public record BlobName(String text, Instant since, @Nullable UUID storedTask) {
 
   /** The end of the year 9999, as for a task's earliest start. */
   private static final long LATEST = 253_402_300_799L;
+
+  /** The first half of the id of each shared value's owner: "shared" in ASCII. */
+  private static final long SHARED = 0x7368_6172_6564_0000L;
+
+  /**
+   * Returns an owner for a shared value. No task has its id, so a store needs the blob while any
+   * task mentions it.
+   */
+  public static UUID newShareOwner() {
+    return new UUID(SHARED, UUID.randomUUID().getLeastSignificantBits());
+  }
+
+  public static boolean isShareOwner(@Nullable UUID owner) {
+    return owner != null && owner.getMostSignificantBits() == SHARED;
+  }
 
   /** Returns a new name. */
   public static BlobName next(Owner owner, Instant now) {

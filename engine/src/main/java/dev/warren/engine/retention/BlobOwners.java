@@ -21,13 +21,13 @@ public final class BlobOwners {
 
   /**
    * A retry has the values of the first task, however many retries lie between them. Steps,
-   * children and follow-ups have values of other tasks, too.
+   * children and follow-ups have values of other tasks, too. Any task may have a shared value.
    */
   private static final String IN_RETRIES =
       """
       select c.args, c.kwargs, t.on_failure from task t join task_content c on c.task_id = t.id
       where c.task_id between :from and :to
-        and (t.retry_of is not null or t.group_id is not null or t.parent_id is not null or t.headers like '%"parent_id"%')
+        and (:anyTask or t.retry_of is not null or t.group_id is not null or t.parent_id is not null or t.headers like '%"parent_id"%')
         and (c.args like :name or c.kwargs like :name or t.on_failure like :name)
       union all select step_value, '', '' from task_step where task_id between :from and :to and step_value like :name
       union all select output_value, '', '' from task_output where task_id between :from and :to and output_value like :name
@@ -116,6 +116,7 @@ public final class BlobOwners {
         .sql(IN_RETRIES)
         .param("from", from)
         .param("to", to)
+        .param("anyTask", owners.stream().anyMatch(BlobName::isShareOwner))
         .param("name", "%" + BlobName.PREFIX + "%")
         .query(
             row -> {

@@ -454,6 +454,40 @@ class PayloadPathsTest {
     }
   }
 
+  @Test
+  void anOldSharedValueStaysWhileAStoredTaskHasItInAnEncryptedArgument() throws Exception {
+    Shared<String> text = pool.share("text");
+    TaskId<String> waiting =
+        warren
+            .stored()
+            .enqueue(
+                TaskRef.of("nested", String.class)
+                    .with(List.of(text))
+                    .countdown(Duration.ofDays(1)));
+    List<String> needed = files();
+    pool.share("of no task");
+
+    try (Worker sweeping = readers(blobs(Duration.ofSeconds(1)))) {
+      Deadline.await("the other value goes", Deadline.TASK, () -> needed.containsAll(files()));
+
+      assertThat(warren.stored().cancel(waiting)).isTrue();
+      assertThat(get(warren.stored().result(warren.stored().retry(waiting)))).isEqualTo("text");
+    }
+  }
+
+  @Test
+  void anOldSharedValueGoesWhereNoEngineHasEverRun() throws Exception {
+    pool.share("text");
+
+    try (Worker sweeping =
+        Worker.builder(TestBroker.shared().newVirtualHost())
+            .register(new Readers())
+            .codec(blobs(Duration.ofSeconds(1)))
+            .start()) {
+      Deadline.await("it goes", Deadline.TASK, () -> files().isEmpty());
+    }
+  }
+
   private static void deleteAll(String search) {
     Map<String, Object> request =
         new HashMap<>(

@@ -120,7 +120,13 @@ final class BlobSweeper implements AutoCloseable {
       }
       ScheduledExecutorService timer = Threads.scheduler("warren-blobs-timer");
       try (StepClient engine = new StepClient(broker, wire, timer)) {
-        Set<UUID> gone = engine.unneeded(ofStoredTasks.keySet());
+        Set<UUID> owners = ofStoredTasks.keySet();
+        // Pools share values without any engine. The first engine declares the intake.
+        boolean isOnlyOfPools =
+            owners.stream().allMatch(BlobName::isShareOwner)
+                && !broker.ownEngine().exists()
+                && broker.intakeCount() == null;
+        Set<UUID> gone = isOnlyOfPools ? owners : engine.unneeded(owners);
         gone.forEach(task -> wire.payloads().discard(ofStoredTasks.getOrDefault(task, List.of())));
       } catch (WarrenException e) {
         isEngineSilent = true;
