@@ -218,4 +218,19 @@ class MapProbeTest {
 
     assertChunk("sized", kilobytes, 1, kilobytes);
   }
+
+  static final class SharesOfATotal {
+    @Task("share")
+    public int share(int total, int number) {
+      return total / number;
+    }
+  }
+
+  @Test
+  void aRehearsalSeesTheItemsOfAMap() {
+    tasks.map(SHARE.with().countdown(Duration.ofHours(1)), List.of(2, 4, 5), 2);
+
+    assertThat(probe.rehearse().findings()).isEmpty();
+    assertThat(probe.rehearse(new SharesOfATotal()).toString()).contains("2 share would fail");
+  }
 }

@@ -8,6 +8,7 @@ import dev.warren.engine.search.TaskWalk;
 import dev.warren.engine.task.Content;
 import dev.warren.engine.task.DurableState;
 import dev.warren.engine.task.ExactJson;
+import dev.warren.engine.task.GroupPart;
 import dev.warren.engine.task.ScheduledTick;
 import dev.warren.engine.task.StepState;
 import dev.warren.engine.task.StoredTask;
@@ -83,7 +84,7 @@ public final class UnfinishedTasks {
         () ->
             page(
                 new TaskWalk(database, "task", TaskRows.BRIEF, Set.of(), TaskRows::task)
-                    .step(STATES, filter, " and group_id is null", before, PAGE)));
+                    .step(STATES, filter, "", before, PAGE)));
   }
 
   private static Place place(String cursor) {
@@ -98,7 +99,7 @@ public final class UnfinishedTasks {
   private Unfinished page(FoundTasks found) {
     List<StoredTask> tasks =
         found.tasks().stream().filter(task -> !PlanFormat.is(task.task())).toList();
-    Map<UUID, String> arguments = arguments(tasks.stream().map(StoredTask::id).toList());
+    Map<UUID, Content> arguments = arguments(tasks.stream().map(StoredTask::id).toList());
     Map<UUID, Set<String>> steps =
         steps(tasks.stream().filter(task -> task.steps().isDurable()).map(StoredTask::id).toList());
     List<Unfinished.Call> calls = new ArrayList<>();
@@ -114,7 +115,7 @@ public final class UnfinishedTasks {
           new Unfinished.Call(
               task.id(),
               task.task(),
-              arguments.getOrDefault(task.id(), ""),
+              both(task, arguments.get(task.id())),
               headers(task),
               durable.application(),
               task.isHeld() || task.state() == TaskState.RETRYING,
@@ -146,8 +147,8 @@ public final class UnfinishedTasks {
                 .put(WireFormat.SCHEDULED_FOR, tick.tick().toString()));
   }
 
-  private Map<UUID, String> arguments(List<UUID> ids) {
-    Map<UUID, String> arguments = new HashMap<>();
+  private Map<UUID, Content> arguments(List<UUID> ids) {
+    Map<UUID, Content> arguments = new HashMap<>();
     database
         .sql(
             "select task_id, args, kwargs from task_content where task_id = any(:ids) and octet_length(args) + octet_length(kwargs) <= "
@@ -157,12 +158,21 @@ public final class UnfinishedTasks {
             row -> {
               arguments.put(
                   TaskRows.uuid(row, "task_id"),
-                  both(new Content(TaskRows.text(row, "args"), TaskRows.text(row, "kwargs"))));
+                  new Content(TaskRows.text(row, "args"), TaskRows.text(row, "kwargs")));
             });
     return arguments;
   }
 
-  private static String both(Content content) {
+  /** Returns the arguments of a task's next call, which for a chunk is its next item. */
+  private static String both(StoredTask task, @Nullable Content content) {
+    if (content == null) {
+      return "";
+    }
+    GroupPart part = task.part();
+    if (part != null) {
+      return (part.star() ? "[%s,{}]" : "[[%s],{}]")
+          .formatted(ExactJson.write(ExactJson.read(content.args()).path(part.done())));
+    }
     return "[" + content.args() + "," + content.kwargs() + "]";
   }
 
@@ -214,7 +224,7 @@ public final class UnfinishedTasks {
                     StepPages.slice(
                         Verdict.GO_ON,
                         request.names().get(0).isEmpty()
-                            ? tables.content(task.id()).map(UnfinishedTasks::both).orElse("")
+                            ? both(task, tables.content(task.id()).orElse(null))
                             : StepPages.value(tables, task, request),
                         request);
                 default -> throw new IllegalArgumentException("a rehearsal only reads");
