@@ -27,4 +27,9 @@ public record EmbeddedSettings(Boolean embedded) {
   public static boolean isChildOfEmbedded(Environment environment) {
     return isChild(environment) && environment.getProperty("warren.embedded", Boolean.class, false);
   }
+
+  /** Returns whether the application starts only to rehearse, so Warren must change nothing. */
+  public static boolean isRehearsal(Environment environment) {
+    return "only".equalsIgnoreCase(environment.getProperty("warren.worker.rehearse"));
+  }
 }

@@ -66,6 +66,7 @@ public class WarrenJdbcAutoConfiguration {
       ListableBeanFactory beans) {
     try {
       return EmbeddedSettings.isChildOfEmbedded(environment)
+              || EmbeddedSettings.isRehearsal(environment)
           ? Outbox.forOthersToSend(warren.stored(), transactions.source(), settings)
           : Outbox.start(warren.stored(), transactions.source(), settings);
     } catch (ConfigurationException e) {

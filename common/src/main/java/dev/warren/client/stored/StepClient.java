@@ -7,6 +7,7 @@ import dev.warren.rabbit.connection.Deadline;
 import dev.warren.rabbit.connection.Pace;
 import dev.warren.wire.IntakeFormat.Operation;
 import dev.warren.wire.WireFormat;
+import dev.warren.wire.step.RehearsalSource;
 import dev.warren.wire.step.StepAnswer;
 import dev.warren.wire.step.StepRequest;
 import dev.warren.wire.step.Unfinished;
@@ -30,7 +31,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.util.RawValue;
 
 /** Sends a worker's requests to an engine: those of claimed tasks, and about blobs. Thread-safe. */
-public final class StepClient implements AutoCloseable {
+public final class StepClient implements RehearsalSource {
 
   private static final String ANSWERS = StepAnswer.QUEUES;
 
@@ -117,13 +118,13 @@ public final class StepClient implements AutoCloseable {
     }
   }
 
-  /**
-   * Returns a page of the unfinished tasks of some queues. Asks until an engine answers, for about
-   * half a minute.
-   *
-   * @param cursor empty for the first page
-   * @throws WarrenException if none answers
-   */
+  @Override
+  public StepAnswer read(StepRequest request) {
+    return ask(null, Operation.REHEARSE, request);
+  }
+
+  /** Asks until an engine answers, for about half a minute. */
+  @Override
   public Unfinished unfinished(List<String> queues, String cursor) {
     Deadline end = Deadline.in(Pace.of(PATIENCE));
     Backoff pauses = new Backoff(FIRST_PAUSE, LONGEST_PAUSE);

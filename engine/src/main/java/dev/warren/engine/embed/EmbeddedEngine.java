@@ -3,6 +3,7 @@ package dev.warren.engine.embed;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.warren.WarrenException.ConfigurationException;
 import dev.warren.autoconfigure.EarlyEngine;
+import dev.warren.autoconfigure.EmbeddedSettings;
 import dev.warren.autoconfigure.IdleWorker;
 import dev.warren.engine.db.StoreHealth;
 import dev.warren.engine.dispatch.EngineLease;
@@ -12,6 +13,7 @@ import dev.warren.rabbit.OwnEngine;
 import dev.warren.telemetry.WarrenTelemetry;
 import dev.warren.wire.ConsumedQueues;
 import dev.warren.wire.WireFormat;
+import dev.warren.wire.step.RehearsalSource;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import javax.sql.DataSource;
@@ -55,6 +57,10 @@ public final class EmbeddedEngine implements SmartLifecycle, EarlyEngine {
     if (running != null) {
       return;
     }
+    if (!isAutoStartup()) {
+      log.warn(
+          "A bean calls Warren while the application starts, so the engine runs and changes its store during this rehearsal. Move that call to an ApplicationRunner");
+    }
     HikariDataSource pool;
     try {
       pool = EngineAddress.pool(settings, application.getBeanProvider(DataSource.class));
@@ -95,6 +101,20 @@ public final class EmbeddedEngine implements SmartLifecycle, EarlyEngine {
       database.close();
       throw e;
     }
+  }
+
+  @Override
+  public boolean isAutoStartup() {
+    return !EmbeddedSettings.isRehearsal(application.getEnvironment());
+  }
+
+  @Override
+  public @Nullable RehearsalSource openForRehearsal() {
+    return isAutoStartup()
+        ? null
+        : new ReadOnlyStore(
+            EngineAddress.pool(settings, application.getBeanProvider(DataSource.class)),
+            settings.schema());
   }
 
   /** The beans of the engine, while it runs. */

@@ -29,9 +29,8 @@ public final class OwnDatabase implements AutoCloseable {
    * @param schema for the tables and their history on PostgreSQL
    */
   public static OwnDatabase open(HikariDataSource pool, String schema) {
-    String url = pool.getJdbcUrl();
-    boolean isH2 = url.startsWith("jdbc:h2:");
-    pool.setJdbcUrl(isH2 ? DatabaseSettings.withNeeded(url) : inSchema(url, schema));
+    boolean isH2 = pool.getJdbcUrl().startsWith("jdbc:h2:");
+    pool.setJdbcUrl(storeUrl(pool.getJdbcUrl(), schema));
     pool.setPoolName("warren-store");
     pool.setConnectionTimeout(CONNECTION_MILLIS);
     pool.setValidationTimeout(VALIDATION_MILLIS);
@@ -54,6 +53,11 @@ public final class OwnDatabase implements AutoCloseable {
       database.close();
       throw e;
     }
+  }
+
+  /** Returns the URL under which a database shows the store's tables. */
+  public static String storeUrl(String url, String schema) {
+    return url.startsWith("jdbc:h2:") ? DatabaseSettings.withNeeded(url) : inSchema(url, schema);
   }
 
   /** The driver takes the last value of a parameter. */

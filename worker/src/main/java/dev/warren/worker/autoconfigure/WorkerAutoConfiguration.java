@@ -2,6 +2,7 @@ package dev.warren.worker.autoconfigure;
 
 import dev.warren.WarrenException.ConfigurationException;
 import dev.warren.WarrenSettings;
+import dev.warren.autoconfigure.EarlyEngine;
 import dev.warren.autoconfigure.IdleWorker;
 import dev.warren.autoconfigure.WarrenAutoConfiguration;
 import dev.warren.rabbit.Broker;
@@ -263,6 +264,12 @@ public class WorkerAutoConfiguration {
     }
 
     @Bean
+    StartRehearsal warrenStartRehearsal(
+        WorkerRuntime runtime, RehearsalProperties rehearsal, ObjectProvider<EarlyEngine> engines) {
+      return new StartRehearsal(runtime, rehearsal.rehearse(), engines);
+    }
+
+    @Bean
     WorkerLifecycle warrenWorkerLifecycle(
         WorkerRuntime runtime,
         TaskBeans tasks,
@@ -271,7 +278,7 @@ public class WorkerAutoConfiguration {
         ScheduleBeans schedules,
         Initializer initializer,
         WorkerProperties properties,
-        RehearsalProperties rehearsal) {
+        StartRehearsal rehearsal) {
       return new WorkerLifecycle(
           runtime,
           tasks,
@@ -284,7 +291,7 @@ public class WorkerAutoConfiguration {
             }
           },
           initializer,
-          new StartRehearsal(runtime, rehearsal.rehearse()),
+          rehearsal,
           properties.readyFile());
     }
 

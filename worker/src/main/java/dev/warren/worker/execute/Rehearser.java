@@ -1,8 +1,6 @@
 package dev.warren.worker.execute;
 
 import dev.warren.WarrenException;
-import dev.warren.client.stored.StepClient;
-import dev.warren.wire.IntakeFormat.Operation;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.WireFormat;
@@ -11,6 +9,7 @@ import dev.warren.wire.codec.DroppedFields;
 import dev.warren.wire.codec.OneLine;
 import dev.warren.wire.step.EndNote;
 import dev.warren.wire.step.PlanFormat;
+import dev.warren.wire.step.RehearsalSource;
 import dev.warren.wire.step.StepRecord;
 import dev.warren.wire.step.StepRequest;
 import dev.warren.wire.step.Unfinished;
@@ -57,7 +56,7 @@ public final class Rehearser {
 
   private final TaskRegistry registry;
   private final WireFormat wire;
-  private final StepClient engine;
+  private final RehearsalSource engine;
   private final ThreadExecutor executor;
   private final Map<String, Shape> shapes = new HashMap<>();
   private final Map<String, Finding> findings = new HashMap<>();
@@ -70,7 +69,10 @@ public final class Rehearser {
    * @param timer ends a replay that takes too long
    */
   public Rehearser(
-      TaskRegistry registry, WireFormat wire, StepClient engine, ScheduledExecutorService timer) {
+      TaskRegistry registry,
+      WireFormat wire,
+      RehearsalSource engine,
+      ScheduledExecutorService timer) {
     this.registry = registry;
     this.wire = wire;
     this.engine = engine;
@@ -140,9 +142,7 @@ public final class Rehearser {
   }
 
   private @Nullable Verdict tried(Unfinished.Call call) {
-    RehearsalLine line =
-        new RehearsalLine(
-            call.id(), wire, request -> engine.ask(null, Operation.REHEARSE, request));
+    RehearsalLine line = new RehearsalLine(call.id(), wire, engine::read);
     String text =
         !call.arguments().isEmpty()
             ? call.arguments()

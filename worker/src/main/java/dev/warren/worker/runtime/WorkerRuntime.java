@@ -10,6 +10,7 @@ import dev.warren.wire.SecretPlaces;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.step.CodeVersion;
+import dev.warren.wire.step.RehearsalSource;
 import dev.warren.worker.ConsumedQueue;
 import dev.warren.worker.Rehearsal;
 import dev.warren.worker.WorkerProperties;
@@ -250,8 +251,13 @@ public final class WorkerRuntime {
 
   /** As above, for the tasks of another build. */
   public Rehearsal rehearse(TaskRegistry build) {
-    try (StepClient engine = new StepClient(broker, context.wire(), timer)) {
-      return new Rehearser(build, context.wire(), engine, timer).run(queueNames());
+    return rehearse(build, new StepClient(broker, context.wire(), timer));
+  }
+
+  /** As above, and closes the source. */
+  public Rehearsal rehearse(TaskRegistry build, RehearsalSource source) {
+    try (source) {
+      return new Rehearser(build, context.wire(), source, timer).run(queueNames());
     }
   }
 
