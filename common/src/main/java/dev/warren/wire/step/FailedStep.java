@@ -21,10 +21,15 @@ public record FailedStep(int tries, @Nullable String marker, @Nullable String th
 
   /** Returns what is known of a step's failures, which may be nothing. */
   public static FailedStep of(@Nullable StepRecord step) {
-    if (step == null || step.error() == null || step.value() == null) {
+    return read(step == null || step.error() == null ? null : step.value());
+  }
+
+  /** Parses a {@link #text}; null stands for no failure. */
+  public static FailedStep read(@Nullable String text) {
+    if (text == null) {
       return NONE;
     }
-    JsonNode value = Json.forTrees().readTree(step.value());
+    JsonNode value = Json.forTrees().readTree(text);
     return new FailedStep(
         value.path("tries").asInt(0),
         value.path("marker").stringValue(null),

@@ -18,7 +18,7 @@ import tools.jackson.databind.JsonNode;
  *     the call. For a SIGNAL that still waits, the places of the secrets in its value, if it has
  *     any. For a failure, a {@link FailedStep}. Null for a sleep, a time-out, and other steps that
  *     have not ended. In an answer, empty if it needs {@link StepRequest.Verb#SLICE}
- * @param child the id of a CHILD's task
+ * @param child the id of a CHILD's task. In a request, see also {@link #withOnceMarker}
  * @param endedAt null while a wait lasts or a child runs
  */
 public record StepRecord(
@@ -101,6 +101,14 @@ public record StepRecord(
   /** Returns this step with another value. */
   public StepRecord with(@Nullable String other) {
     return new StepRecord(name, number, kind, other, error, child, startedAt, endedAt);
+  }
+
+  /**
+   * Returns this STEP with the marker of a renamed {@code stepOnce} in the place of a child. An
+   * erasure cannot derive that marker from the name, so the store keeps it.
+   */
+  public StepRecord withOnceMarker(@Nullable UUID marker) {
+    return new StepRecord(name, number, kind, value, error, marker, startedAt, endedAt);
   }
 
   /** Returns the value of a signal for this wait, with marks around its secrets. */

@@ -10,7 +10,9 @@ import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskOptions;
 import dev.warren.engine.task.TaskOrigin;
 import dev.warren.engine.task.TaskRows;
+import dev.warren.wire.TaskIds;
 import dev.warren.wire.codec.BlobName;
+import dev.warren.wire.step.FailedStep;
 import dev.warren.wire.step.PlanFormat;
 import dev.warren.wire.step.StepRecord;
 import java.time.Instant;
@@ -19,6 +21,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -116,7 +119,8 @@ record WorkerCopies(Database database) {
     }
     database
         .sql(
-            "select task_id, name from task_step where task_id = any(:ids) and kind in ('STEP', 'ATTEMPT')",
+            "select task_id, name, child_id, case when error_type is not null then step_value end as failure"
+                + " from task_step where task_id = any(:ids) and kind in ('STEP', 'ATTEMPT')",
             scopes.keySet())
         .query(
             row -> {
@@ -124,6 +128,12 @@ record WorkerCopies(Database database) {
                   StepRecord.idempotencyKey(
                       TaskRows.present(scopes.get(TaskRows.uuid(row, "task_id"))),
                       TaskRows.text(row, "name")));
+              // A renamed step has the marker of its first name.
+              Stream.of(
+                      row.getString("child_id"), FailedStep.read(row.getString("failure")).marker())
+                  .filter(Objects::nonNull)
+                  .flatMap(marker -> Stream.ofNullable(TaskIds.parse(marker)))
+                  .forEach(markers::add);
             });
     return markers;
   }

@@ -232,7 +232,7 @@ public final class StepMachine {
         step.kind(),
         step.value(),
         step.error(),
-        null,
+        step.kind() == Kind.STEP ? step.child() : null,
         took.isNegative() ? now : now.minus(took),
         ended == null ? null : now);
   }

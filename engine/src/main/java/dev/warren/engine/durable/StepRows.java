@@ -477,13 +477,15 @@ final class StepRows implements StepTables {
 
   private static StepRecord step(ResultSet row, int index) throws SQLException {
     String error = row.getString("error_type");
+    StepRecord.Kind kind = StepRecord.Kind.valueOf(TaskRows.text(row, "kind"));
     return new StepRecord(
         TaskRows.text(row, "name"),
         row.getInt("step_number"),
-        StepRecord.Kind.valueOf(TaskRows.text(row, "kind")),
+        kind,
         row.getString("step_value"),
         error == null ? null : new TaskError(error, TaskRows.text(row, "error_message"), null),
-        row.getObject("child_id", UUID.class),
+        // See StepRecord.withOnceMarker.
+        kind == StepRecord.Kind.STEP ? null : row.getObject("child_id", UUID.class),
         TaskRows.present(TaskRows.timestamp(row, "started_at")),
         TaskRows.timestamp(row, "ended_at"));
   }

@@ -74,6 +74,8 @@ class Store {
   @Durable("store.signUp")
   public String signUp(String address, TaskContext steps) {
     steps.stepOnce("account", String.class, () -> "account of " + address);
+    steps.renamed("card", "wallet");
+    steps.stepOnce("wallet", String.class, () -> "wallet of " + address);
     steps.step("contract", String.class, () -> large(address));
     steps.undoWith("farewell", MAIL.with("farewell " + address));
     steps.publish(TaskValue.of("owner", String.class), address);

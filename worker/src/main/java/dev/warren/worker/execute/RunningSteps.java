@@ -274,7 +274,8 @@ final class RunningSteps implements Steps {
       INSIDE.set(new Inside(begun.name(), names.get(names.size() - 1), isOnce));
       try {
         step = run(begun, retry, isOnce, code);
-        journal.record(List.of(step));
+        UUID key = isOnce && names.size() > 1 ? UUID.fromString(idempotencyKey()) : null;
+        journal.record(List.of(step.withOnceMarker(key)));
       } finally {
         INSIDE.remove();
         journal.leave();
