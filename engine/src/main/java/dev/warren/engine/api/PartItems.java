@@ -32,7 +32,7 @@ final class PartItems {
     for (int i = 0; i < place.items(); i++) {
       int index = place.first() + i;
       items.add(
-          outcomes != null && i < known
+          outcomes != null && i < known && !outcomes.get(i).equals(ItemOutcomes.ERASED)
               ? new Item(index, true, done(index, outcomes.get(i)))
               : i < place.done()
                   ? new Item(index, true, REMOVED.formatted(index))

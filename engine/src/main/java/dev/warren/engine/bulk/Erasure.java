@@ -109,7 +109,8 @@ final class Erasure {
     BulkBatches.ids(tasks).forEach(parents::remove);
     effect.skip(Leftover.PARENT.reason(), parents.size());
     effect.done = tasks.size();
-    List<NewRow> orders = withWorkers.orders(tasks, now, effect);
+    List<MatchedItems> items = matchedItems(tasks, filter, effect);
+    List<NewRow> orders = withWorkers.orders(tasks, items, now, effect);
     return commit(
         operation,
         effect,
@@ -117,18 +118,36 @@ final class Erasure {
         dueAt,
         now,
         () -> {
-          slices(tasks, MOST_TASKS).forEach(this::remove);
+          slices(tasks, MOST_TASKS).forEach(some -> remove(some, items));
           inserts.insertUnsifted(orders);
         });
   }
 
-  private void remove(List<StoredTask> tasks) {
+  /** Leaves out the parts that go as a whole with their parent. */
+  private List<MatchedItems> matchedItems(
+      List<StoredTask> tasks, TaskFilter filter, Effect effect) {
+    Set<UUID> ids = Set.copyOf(BulkBatches.ids(tasks));
+    return tasks.stream()
+        .filter(task -> task.part() != null && !filter.ofArguments().isEmpty())
+        .filter(
+            part -> part.steps().parent() == null || !ids.contains(part.steps().parent().task()))
+        .map(part -> MatchedItems.find(database, filter, part, effect))
+        .toList();
+  }
+
+  private void remove(List<StoredTask> tasks, List<MatchedItems> items) {
     List<UUID> ids = BulkBatches.ids(tasks);
     List<String> errors = new ErrorGroups(database).ofTasks(ids);
     Map<Boolean, List<StoredTask>> isPart =
         tasks.stream().collect(Collectors.partitioningBy(task -> task.part() != null));
     retention.remove(BulkBatches.ids(isPart.getOrDefault(false, List.of())));
-    retention.emptyParts(BulkBatches.ids(isPart.getOrDefault(true, List.of())));
+    List<UUID> parts = new ArrayList<>(BulkBatches.ids(isPart.getOrDefault(true, List.of())));
+    for (MatchedItems some : items) {
+      if (!some.isWholePart() && parts.remove(some.part().id())) {
+        some.erase(database);
+      }
+    }
+    retention.emptyParts(parts);
     database
         .sql("delete from idempotency where task_id = any(:ids)", Families.groups(tasks))
         .update();

@@ -54,7 +54,14 @@ record WorkerCopies(Database database) {
                   " = any(:ids)) as texts (id, content) where content like :blob"));
 
   /** Returns the orders for tasks that still have their rows, and counts the blobs that stay. */
-  List<NewRow> orders(List<StoredTask> tasks, Instant now, Effect effect) {
+  List<NewRow> orders(
+      List<StoredTask> tasks, List<MatchedItems> items, Instant now, Effect effect) {
+    // These also own the blobs of items that stay, so their blobs are deleted by name.
+    Set<UUID> spared =
+        new HashSet<>(Families.groups(items.stream().map(MatchedItems::part).toList()));
+    items.stream()
+        .filter(some -> !some.isWholePart())
+        .forEach(some -> spared.add(some.part().id()));
     List<UUID> ids = BulkBatches.ids(tasks);
     Set<UUID> owners = new HashSet<>(ids);
     owners.addAll(Families.groups(tasks));
@@ -67,13 +74,14 @@ record WorkerCopies(Database database) {
     Set<UUID> withBlobs = new HashSet<>();
     Set<BlobName> blobs = new HashSet<>();
     database
-        .sql(TEXTS, ids)
+        .sql(TEXTS, ids.stream().filter(id -> !spared.contains(id)).toList())
         .param("blob", "%" + BlobName.PREFIX + "%")
         .query(
             row -> {
               withBlobs.add(TaskRows.uuid(row, "id"));
               blobs.addAll(BlobName.mentionedIn(TaskRows.text(row, "content")));
             });
+    items.forEach(some -> blobs.addAll(some.blobs()));
     List<StoredTask> ofWorkers =
         tasks.stream().filter(task -> !PlanFormat.is(task.task())).toList();
     // A workflow has no worker, and its blobs are where those of its members are.
@@ -86,6 +94,7 @@ record WorkerCopies(Database database) {
             .filter(blob -> ofWorkers.isEmpty() || !owners.contains(blob.storedTask()))
             .count());
 
+    owners.removeAll(spared);
     List<NewRow> orders = new ArrayList<>();
     ofWorkers.stream()
         .collect(Collectors.groupingBy(StoredTask::queue))
@@ -95,10 +104,19 @@ record WorkerCopies(Database database) {
                   isInPlan || its.stream().anyMatch(task -> withBlobs.contains(task.id()));
               if (hasBlobs || !duplicates.isEmpty()) {
                 Erasure.slices(List.copyOf(owners), IDS_OF_A_TASK)
-                    .forEach(some -> orders.add(order(queue, some, List.of(), hasBlobs, now)));
+                    .forEach(some -> orders.add(order(queue, now, some, List.of(), hasBlobs)));
               }
+              List<String> names =
+                  items.stream()
+                      .filter(some -> some.part().queue().equals(queue))
+                      .flatMap(some -> some.blobs().stream())
+                      .filter(blob -> spared.contains(blob.storedTask()))
+                      .map(BlobName::text)
+                      .toList();
+              Erasure.slices(names, IDS_OF_A_TASK)
+                  .forEach(some -> orders.add(order(queue, now, List.of(), List.of(), true, some)));
               Erasure.slices(markers(its), IDS_OF_A_TASK)
-                  .forEach(some -> orders.add(order(queue, List.of(), some, false, now)));
+                  .forEach(some -> orders.add(order(queue, now, List.of(), some, false)));
             });
     return orders;
   }
@@ -138,8 +156,11 @@ record WorkerCopies(Database database) {
     return markers;
   }
 
-  private static NewRow order(
-      String queue, List<UUID> owners, List<UUID> markers, boolean hasBlobs, Instant now) {
+  /**
+   * @param args the owners of blobs, the markers, whether there are blobs, and optionally names of
+   *     blobs. A worker that knows no names fails that order, which the report counts
+   */
+  private static NewRow order(String queue, Instant now, Object... args) {
     TaskOptions options =
         new TaskOptions(
             null,
@@ -162,7 +183,7 @@ record WorkerCopies(Database database) {
             options,
             DatabaseTime.micros(now),
             null),
-        JsonMapper.shared().writeValueAsString(List.of(owners, markers, hasBlobs)),
+        JsonMapper.shared().writeValueAsString(args),
         "{}");
   }
 

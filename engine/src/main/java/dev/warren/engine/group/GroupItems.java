@@ -6,7 +6,6 @@ import dev.warren.engine.task.GroupPart;
 import dev.warren.engine.task.ItemOutcomes;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskState;
-import dev.warren.wire.TaskError;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -22,10 +21,6 @@ public record GroupItems(QueryStore store) {
 
   /** In characters, each of which takes at most three bytes of a message of 512 KiB. */
   private static final int PAGE = 128 * 1024;
-
-  private static final TaskError REMOVED =
-      new TaskError(
-          "ResultRemoved", "the store has removed it, by an erasure or to save space", null);
 
   /**
    * Some items.
@@ -64,12 +59,12 @@ public record GroupItems(QueryStore store) {
     GroupPart place = Objects.requireNonNull(part.part());
     String all =
         part.result() == null
-            ? ItemOutcomes.withErrors(null, REMOVED, place.done())
+            ? ItemOutcomes.withErrors(null, ItemOutcomes.REMOVED, place.done())
             : part.result();
     if (part.state().isFinished()) {
       all =
           ItemOutcomes.withErrors(
-              all, Objects.requireNonNullElse(part.error(), REMOVED), place.left());
+              all, Objects.requireNonNullElse(part.error(), ItemOutcomes.REMOVED), place.left());
     }
     return Objects.requireNonNullElse(ItemOutcomes.elements(all), List.of());
   }
@@ -117,7 +112,7 @@ public record GroupItems(QueryStore store) {
     JsonNode items = ExactJson.read(args);
     List<String> outcomes = outcomes(part);
     for (int i = 0; i < outcomes.size(); i++) {
-      if (!ItemOutcomes.isValue(outcomes.get(i))) {
+      if (!ItemOutcomes.isValue(outcomes.get(i)) && !items.path(i).has(ItemOutcomes.ERASED_MARK)) {
         page.add(items.path(i));
       }
     }

@@ -15,6 +15,7 @@ import dev.warren.wire.codec.Secrets;
 import dev.warren.wire.step.PlanFormat;
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -31,7 +32,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Conditions on arguments, which are JSON in a table of their own. H2 cannot search in JSON. */
-final class ArgumentSearch {
+public final class ArgumentSearch {
 
   private static final JsonMapper JSON =
       JsonMapper.builder()
@@ -50,7 +51,7 @@ final class ArgumentSearch {
   private final List<Condition> conditions;
   private final Map<String, Pattern> patterns = new HashMap<>();
 
-  ArgumentSearch(Database database, TaskFilter filter) {
+  public ArgumentSearch(Database database, TaskFilter filter) {
     this.database = database;
     this.conditions = filter.ofArguments();
   }
@@ -91,6 +92,24 @@ final class ArgumentSearch {
       }
     }
     return new FoundTasks(matching, all.next(), unsearchable);
+  }
+
+  /**
+   * The items of a part that match by themselves.
+   *
+   * @param mayMissSome whether another item has values that no search sees
+   */
+  public record Items(BitSet places, boolean mayMissSome) {}
+
+  public Items matchingItems(StoredTask part, Content content) {
+    JsonNode items = read(KnownSecrets.hide(KnownSecrets.read(database), part, content).args());
+    BitSet matching = new BitSet();
+    boolean mayMissSome = false;
+    for (int i = 0; i < items.size(); i++) { // each keeps its place, which a condition may name
+      matching.set(i, matches(new Content("[" + "[],".repeat(i) + items.get(i) + "]", "{}")));
+      mayMissSome |= !matching.get(i) && hides(items.get(i).toString());
+    }
+    return new Items(matching, mayMissSome);
   }
 
   /** Neither a child, nor the order to delete blobs. */

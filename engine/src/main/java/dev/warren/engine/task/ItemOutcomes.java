@@ -17,6 +17,17 @@ import tools.jackson.core.io.JsonStringEncoder;
  */
 public final class ItemOutcomes {
 
+  /** The error of an item whose outcome the store no longer has. */
+  public static final TaskError REMOVED =
+      new TaskError(
+          "ResultRemoved", "the store has removed it, by an erasure or to save space", null);
+
+  /** Replaces an erased item among the outcomes of its part. */
+  public static final String ERASED = element(REMOVED, null);
+
+  /** The only member of the object that replaces an erased item among the arguments. */
+  public static final String ERASED_MARK = "__warren_erased__";
+
   private ItemOutcomes() {}
 
   /** Appends a value for each JSON text; null is an empty list. */

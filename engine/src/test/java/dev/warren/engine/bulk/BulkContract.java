@@ -278,6 +278,22 @@ public abstract class BulkContract {
   }
 
   @Test
+  void anErasureOfOneItemReportsTheHiddenOnesOfItsChunkAndSparesTheirBlobs() {
+    UUID group = UUID.randomUUID();
+    UUID part = add(TaskState.SUCCEEDED, "order", new GroupPart(group, 0, 2, 0, 0, 0, false));
+    String hidden =
+        "{\"__warren_codecs__\":[{\"blob\":\"warren-blob-1-%s-of-%s\"}]}".formatted(part, group);
+    jdbc.update("update task_content set args = ?", "[\"ada\"," + hidden + "]");
+
+    jdbc.update("update task set queue = 'gone'");
+    BulkOperation done = finish(start(Action.ERASE, "arg:ada"));
+
+    assertThat(done.progress().skipped()).containsEntry("unsearchable", 1L);
+    assertThat(tasks.content(part).orElseThrow().args()).contains(hidden).doesNotContain("\"ada\"");
+    assertThat(found("task:warren.erase arg:" + group)).isEmpty();
+  }
+
+  @Test
   void anErasureForgetsTheErrorThatACancelledTaskNoLongerHas() {
     add(TaskState.REVOKED, "order", null);
     jdbc.update("update task set queue = 'gone'");

@@ -33,6 +33,7 @@ class Store {
   static final TaskRef<String> ORDER = TaskRef.of("store.order", String.class);
   static final TaskRef<String> SIGN_UP = TaskRef.of("store.signUp", String.class);
   static final TaskRef<String> INVOICE = TaskRef.of("store.invoice", String.class);
+  static final TaskRef<String> LETTER = TaskRef.of("store.letter", String.class);
   static final Signal<String> NOTE = Signal.of("note", String.class);
 
   /** The addresses whose mail fails. */
@@ -93,6 +94,11 @@ class Store {
   @Task(value = "store.invoice", once = true)
   public String invoice(String contract) {
     return contract.strip();
+  }
+
+  @Task("store.letter")
+  public String letter(String address) {
+    return large(address);
   }
 
   /** Becomes a blob. */

@@ -13,6 +13,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.rabbitmq.client.AMQP.BasicProperties;
 import com.rabbitmq.client.GetResponse;
 import dev.warren.Cron;
+import dev.warren.StoredMap;
 import dev.warren.StoredTasks;
 import dev.warren.TaskCall;
 import dev.warren.TaskId;
@@ -346,6 +347,41 @@ class TenantDrillsTest {
 
     assertThat(erased.exitCode).as(erased.err).isZero();
     assertThat(placesOf(eve)).isEmpty();
+  }
+
+  @Test
+  void anErasureLeavesTheItemsAndBlobsOfOtherCustomersInAMap() throws Exception {
+    List<String> customers =
+        List.of(
+            "ivy@example.com",
+            "joe@example.com",
+            "kim@example.com",
+            "ivy@example.com",
+            "lou@example.com");
+    UNREACHABLE.addAll(customers.subList(0, 2));
+    StoredMap<String> mails = tasks.map(MAIL.with(), customers, 3);
+    StoredMap<String> letters = tasks.map(Store.LETTER.with(), customers, 3);
+    mails.await(Deadline.TASK);
+    letters.await(Deadline.TASK);
+
+    Result erased =
+        run(
+            "bulk",
+            "erase",
+            "--search",
+            "task:store.mail,store.letter arg:ivy@example.com",
+            "--yes",
+            "--wait");
+
+    assertThat(erased.exitCode).as(erased.err).isZero();
+    assertThat(placesOf("ivy@example.com")).isEmpty();
+    assertThat(placesOf("joe@example.com")).contains("blob");
+    assertThat(run("group", "results", mails.id()).out.split("REMOVED", -1))
+        .hasSize(3)
+        .anyMatch(
+            between -> between.contains("no route to joe") && between.contains("sent to kim"));
+    UNREACHABLE.removeAll(customers);
+    assertThat(mails.retryFailed().results().stream()).containsExactly("sent to joe@example.com");
   }
 
   @Test

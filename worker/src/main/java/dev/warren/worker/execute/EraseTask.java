@@ -31,7 +31,8 @@ record EraseTask(Payloads payloads, Supplier<@Nullable OnceTransactions> transac
     if (StepLine.current() == null
         || !context.name().equals(PlanFormat.ERASE)
         || ((RunningTask) context).isPart()
-        || args.size() != 3) {
+        || args.size() < 3
+        || args.size() > 4) {
       throw new TaskArgumentException("runs only for an erasure that an engine has begun");
     }
     OnceTransactions once = transactions.get();
@@ -39,13 +40,15 @@ record EraseTask(Payloads payloads, Supplier<@Nullable OnceTransactions> transac
       once.forget(WireFormat.strings(args.get(1)));
     }
     Set<String> owners = Set.copyOf(WireFormat.strings(args.get(0)));
-    if (!owners.isEmpty() && (payloads.blobs() != null || args.get(2).asBoolean(true))) {
-      deleteBlobs(owners);
+    Set<String> named = args.size() == 3 ? Set.of() : Set.copyOf(WireFormat.strings(args.get(3)));
+    if (owners.size() + named.size() > 0
+        && (payloads.blobs() != null || args.get(2).asBoolean(true))) {
+      deleteBlobs(owners, named);
     }
     return null;
   }
 
-  private void deleteBlobs(Set<String> owners) throws IOException {
+  private void deleteBlobs(Set<String> owners, Set<String> named) throws IOException {
     BlobCodec blobs = payloads.blobs();
     if (blobs == null) {
       throw new IllegalStateException(
@@ -57,7 +60,8 @@ record EraseTask(Payloads payloads, Supplier<@Nullable OnceTransactions> transac
         .list(
             name -> {
               BlobName blob = BlobName.parse(name);
-              if (blob != null && owners.contains(String.valueOf(blob.storedTask()))) {
+              if (blob != null
+                  && (named.contains(name) || owners.contains(String.valueOf(blob.storedTask())))) {
                 names.add(name);
               }
             });
