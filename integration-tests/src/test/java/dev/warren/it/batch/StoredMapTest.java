@@ -122,6 +122,19 @@ class StoredMapTest {
   }
 
   @Test
+  void theItemsThatABatchHasFinishedBehindFailedOnesDoNotRunAgain() throws Exception {
+    BROKEN.addAll(List.of("x", "y"));
+
+    StoredMap<String> map =
+        tasks.map(SMALL.with(), List.of("flaky", "a", "x", "b", "c", "y", "d"), 7);
+
+    assertThat(ends(map))
+        .containsExactly(
+            "FLAKY", "A", "IllegalStateException", "B", "C", "IllegalStateException", "D");
+    assertThat(RUNS.stream().flatMap(List::stream)).containsOnlyOnce("a", "b", "c", "d");
+  }
+
+  @Test
   void aCallerThatComesBackFindsItsMapAndReadsNoItem() throws Exception {
     TaskCall<String> call = SMALL.with().idempotencyKey("again");
     Iterable<String> diesMidway =

@@ -42,6 +42,7 @@ record BatchTask(
     final RunningTask context;
     @Nullable Object value;
     @Nullable Throwable failure;
+    private boolean hasSucceeded;
     private final List<JsonNode> args;
     private final Map<String, JsonNode> kwargs;
     private Supplier<@Nullable Object[]> binder = () -> new Object[0];
@@ -88,6 +89,10 @@ record BatchTask(
     RunningTask batch = (RunningTask) context;
     List<TaskMessage> calls = BatchMessage.callsIn(args);
     if (calls == null) {
+      Object saved = new BatchCheckpoint(batch.message()).get(0); // a chunk's last item comes alone
+      if (saved != null) {
+        return saved;
+      }
       Item alone = new Item(args, kwargs, batch.ofCall(batch.message()));
       run(List.of(alone), alone.context, UnaryOperator.identity());
       if (alone.failure != null) {
@@ -106,19 +111,41 @@ record BatchTask(
 
   /**
    * Runs the next items of a chunk as a batch, and adds their values up to the first failure. The
-   * items behind that one are sent again, so no batch or half begins with them.
+   * items behind that one are sent again, so no batch or half begins with them. Those that have
+   * succeeded already go to the checkpoint.
    *
    * @throws Throwable that failure
    */
-  void runItems(List<List<JsonNode>> arguments, RunningTask chunk, ChunkResults values)
+  void runItems(
+      List<List<JsonNode>> arguments,
+      RunningTask chunk,
+      ChunkResults values,
+      BatchCheckpoint checkpoint)
       throws Throwable {
     List<Item> items = arguments.stream().map(args -> new Item(args, Map.of(), chunk)).toList();
-    run(items, chunk, some -> beforeFirstFailure(some, items));
-    for (Item item : items) {
-      if (item.failure != null) {
-        throw item.failure;
+    int from = values.values().size();
+    for (int i = 0; i < items.size(); i++) {
+      items.get(i).value = checkpoint.get(from + i);
+    }
+    run(
+        items.stream().filter(item -> item.value == null).toList(),
+        chunk,
+        some -> beforeFirstFailure(some, items));
+    try {
+      for (Item item : items) {
+        if (item.failure != null) {
+          throw item.failure;
+        }
+        values.add(item.value);
       }
-      values.add(item.value);
+    } finally {
+      Map<Integer, @Nullable Object> ahead = new LinkedHashMap<>();
+      for (int i = values.values().size() - from; i < items.size(); i++) {
+        if (items.get(i).hasSucceeded) {
+          ahead.put(from + i, items.get(i).value);
+        }
+      }
+      checkpoint.save(ahead);
     }
   }
 
@@ -219,6 +246,7 @@ record BatchTask(
       item.value =
           new EncodedTask((args, kwargs, context) -> value, SecretPlaces.NONE, payloads, isTyped)
               .call(List.of(), Map.of(), item.context);
+      item.hasSucceeded = true;
     } catch (Throwable e) {
       item.failure = e;
     }

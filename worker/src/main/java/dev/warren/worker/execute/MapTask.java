@@ -90,6 +90,7 @@ final class MapTask implements TaskHandler {
     int together = handler instanceof BatchTask batch ? batch.rules().size() : 1;
     int step = 1 + (items.size() - 1) / MOST_REPORTS;
     int nextReport = step;
+    BatchCheckpoint checkpoint = null;
     while (results.size() < items.size()) {
       if (itemsContext.takeInterrupt()) { // ignores an interrupt that an item left behind
         throw new ChunkFailedException(new InterruptedException(), results);
@@ -98,12 +99,15 @@ final class MapTask implements TaskHandler {
       try {
         collected.requireRoom();
         if (handler instanceof BatchTask batch) {
+          checkpoint =
+              checkpoint == null ? new BatchCheckpoint(itemsContext.message()) : checkpoint;
           batch.runItems(
               IntStream.range(results.size(), Math.min(items.size(), results.size() + together))
                   .mapToObj(place -> arguments(items.get(place)))
                   .toList(),
               itemsContext,
-              collected);
+              collected,
+              checkpoint);
         } else {
           collected.add(handler.call(arguments(items.get(results.size())), Map.of(), itemsContext));
         }

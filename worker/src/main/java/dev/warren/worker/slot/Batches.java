@@ -4,6 +4,7 @@ import dev.warren.rabbit.connection.Deadline;
 import dev.warren.rabbit.connection.Threads;
 import dev.warren.wire.TaskMessage;
 import dev.warren.worker.Isolation;
+import dev.warren.worker.execute.BatchCheckpoint;
 import dev.warren.worker.execute.BatchRules;
 import dev.warren.worker.execute.Outcome;
 import dev.warren.worker.execute.TaskExecutor;
@@ -97,7 +98,9 @@ public final class Batches {
   }
 
   boolean gathers(TaskMessage task) {
-    return !isStepped && registry.batchRules(task.task()) != null;
+    return !isStepped
+        && registry.batchRules(task.task()) != null
+        && !BatchCheckpoint.mayExist(task);
   }
 
   /** Runs the way of one call on a thread of its own. */
