@@ -225,6 +225,8 @@ public final class Database {
           isConnected ? NO_ANSWER : NO_CONNECTION,
           e,
           !mayHaveCommitted || state.equals(LOCK_TIMEOUT) || state.equals(QUERY_CANCELED));
+    } finally {
+      idle.changed();
     }
   }
 

@@ -19,9 +19,6 @@ import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.logging.Level;
-import java.util.logging.Logger;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AfterAll;
@@ -56,17 +53,7 @@ class IdleTest {
 
   @Test
   void itAddsAtMost120StatementsAMinute20ThreadsAnd3Connections() {
-    AtomicInteger statements = new AtomicInteger();
-    Logger driver = Logger.getLogger("org.postgresql.core.v3.QueryExecutorImpl");
-    driver.setFilter(
-        line -> {
-          if (line.getMessage().contains("<=BE CommandStatus")) {
-            statements.incrementAndGet();
-          }
-          return false;
-        });
-    driver.setLevel(Level.FINEST);
-    try {
+    try (StatementCounter statements = new StatementCounter()) {
       NavigableMap<Long, Integer> counts = new TreeMap<>();
       Deadline.awaitAsserted(
           "half a minute with few statements",
@@ -78,9 +65,6 @@ class IdleTest {
             assertThat(earlier).isNotNull();
             assertThat(statements.get() - earlier.getValue()).isBetween(1, 60 - CONSOLE_STATEMENTS);
           });
-    } finally {
-      driver.setLevel(null);
-      driver.setFilter(null);
     }
 
     Deadline.awaitAsserted(

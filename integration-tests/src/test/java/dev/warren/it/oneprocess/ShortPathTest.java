@@ -20,20 +20,15 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.logging.Level;
-import java.util.logging.Logger;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import java.util.function.IntSupplier;
 import org.junit.jupiter.api.Test;
 
 /** Counts what one stored task costs on PostgreSQL, from its call to its result. */
 class ShortPathTest {
 
-  private static final Logger DRIVER = Logger.getLogger("org.postgresql.core.v3.QueryExecutorImpl");
   private static final TaskCall<Integer> PLAIN = TaskRef.of("plain", Integer.class).with();
   private static final TaskCall<Integer> STEPS = TaskRef.of("steps", Integer.class).with();
 
-  private final AtomicInteger statements = new AtomicInteger();
   private final String url = TestPostgres.shared().newDatabase();
 
   public static class Work {
@@ -55,32 +50,20 @@ class ShortPathTest {
     }
   }
 
-  /** The server completes each statement with a status, also BEGIN and COMMIT. */
-  @BeforeEach
-  void countStatements() {
-    DRIVER.setFilter(
-        line -> {
-          if (line.getMessage().startsWith(" <=BE CommandStatus")) {
-            statements.incrementAndGet();
-          }
-          return false;
-        });
-  }
-
-  @AfterEach
-  void stopCounting() {
-    DRIVER.setLevel(null);
-    DRIVER.setFilter(null);
+  private static int statements(Callable<Integer> task) throws Exception {
+    try (StatementCounter counter = new StatementCounter()) {
+      return cost(counter::get, task);
+    }
   }
 
   /** Returns the lowest count of many runs, because background jobs add to some. */
-  private static int cost(AtomicInteger counter, Callable<Integer> task) throws Exception {
-    DRIVER.setLevel(Level.FINEST);
+  private static int cost(IntSupplier counter, Callable<Integer> task) throws Exception {
+
     int lowest = Integer.MAX_VALUE;
     for (int run = 0; run < 60; run++) {
-      int before = counter.get();
+      int before = counter.getAsInt();
       assertThat(task.call()).isEqualTo(3);
-      lowest = Math.min(lowest, counter.get() - before);
+      lowest = Math.min(lowest, counter.getAsInt() - before);
     }
     return lowest;
   }
@@ -96,13 +79,11 @@ class ShortPathTest {
           PLAIN.label("shop", "north").maxRetries(3).timeLimit(Duration.ofMinutes(1));
       Work bean = one.beans.getBean(Work.class);
 
-      assertThat(cost(statements, run(one, PLAIN))).isEqualTo(3);
-      assertThat(cost(statements, run(one, withOptions))).isEqualTo(3);
-      assertThat(
-              cost(
-                  statements, () -> bean.stored().get(Deadline.TASK.toSeconds(), TimeUnit.SECONDS)))
+      assertThat(statements(run(one, PLAIN))).isEqualTo(3);
+      assertThat(statements(run(one, withOptions))).isEqualTo(3);
+      assertThat(statements(() -> bean.stored().get(Deadline.TASK.toSeconds(), TimeUnit.SECONDS)))
           .isEqualTo(3);
-      assertThat(cost(statements, run(one, STEPS))).isEqualTo(6);
+      assertThat(statements(run(one, STEPS))).isEqualTo(6);
     }
   }
 
@@ -119,11 +100,11 @@ class ShortPathTest {
           });
 
       // The handle's read runs beside the task, and may end after it.
-      assertThat(cost(statements, run(one, PLAIN))).isBetween(2, 3);
+      assertThat(statements(run(one, PLAIN))).isBetween(2, 3);
       Deadline.awaitAsserted(
           "the replies stay off the broker, also after a slow commit",
           Deadline.TASK,
-          () -> assertThat(cost(messages, run(one, PLAIN))).isEqualTo(1));
+          () -> assertThat(cost(messages::get, run(one, PLAIN))).isEqualTo(1));
     }
   }
 
@@ -149,7 +130,7 @@ class ShortPathTest {
                   .path("result")
                   .asInt();
 
-      assertThat(cost(statements, post)).isEqualTo(4);
+      assertThat(statements(post)).isEqualTo(4);
     }
   }
 }
