@@ -10,11 +10,13 @@ import dev.warren.it.kit.TestPostgres;
 import dev.warren.worker.Durable;
 import dev.warren.worker.TaskContext;
 import dev.warren.worker.autoconfigure.RehearsalProperties;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.jdbc.core.JdbcTemplate;
 
@@ -50,6 +52,14 @@ class RehearsalTest {
     }
   }
 
+  private static void leaveASleepingOrder(String url) {
+    try (Instance live = new Instance(url).start(Before.class)) {
+      live.awaitState(
+          live.tasks().enqueue(TaskRef.of("order", Object.class).with()),
+          TaskStatus.State.SCHEDULED);
+    }
+  }
+
   private static void rehearse(Instance build) {
     build.set("warren.worker.rehearse", "only").start(WithoutHalt.class, After.class);
   }
@@ -71,11 +81,7 @@ class RehearsalTest {
 
   @Test
   void aRehearsalReadsTheStoreAndChangesNoRow() {
-    try (Instance live = new Instance(database).start(Before.class)) {
-      live.awaitState(
-          live.tasks().enqueue(TaskRef.of("order", Object.class).with()),
-          TaskStatus.State.SCHEDULED);
-    }
+    leaveASleepingOrder(database);
 
     try (Instance build = new Instance(database);
         Instance reader = new Instance(database)) {
@@ -85,6 +91,16 @@ class RehearsalTest {
           .hasStackTraceContaining("1 order would be held: step 'old'");
 
       assertThat(rows(reader.jdbc)).isEqualTo(before);
+    }
+  }
+
+  @Test
+  void aRehearsalFindsTheStoreBesideAFileOfH2(@TempDir Path folder) {
+    String url = "jdbc:h2:" + folder.resolve("shop");
+    leaveASleepingOrder(url);
+
+    try (Instance build = new Instance(url)) {
+      assertThatThrownBy(() -> rehearse(build)).hasStackTraceContaining("1 order would be held");
     }
   }
 }
