@@ -12,9 +12,11 @@ import dev.warren.WarrenSettings;
 import dev.warren.WorkerPool;
 import dev.warren.client.RabbitWarren;
 import dev.warren.rabbit.Broker;
+import dev.warren.rabbit.connection.Threads;
 import dev.warren.rabbit.inprocess.InProcessBroker;
 import dev.warren.telemetry.WarrenTelemetry;
 import dev.warren.wire.WireFormat;
+import io.micrometer.observation.ObservationPredicate;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.springframework.amqp.rabbit.connection.CachingConnectionFactory;
@@ -217,5 +219,18 @@ public class WarrenAutoConfiguration {
   @ConditionalOnSingleCandidate(Warren.class)
   WorkerPool warrenWorkerPool(Warren warren) {
     return warren.pool();
+  }
+
+  @ConditionalOnClass(name = "io.micrometer.observation.ObservationPredicate")
+  static class WithObservations {
+
+    /** An observed data source would begin a trace for each poll of the outbox. */
+    @Bean
+    static ObservationPredicate warrenUnobservedOutbox() {
+      return (name, context) ->
+          !(Thread.currentThread().getName().equals(Threads.OUTBOX)
+              && name != null
+              && name.startsWith("jdbc."));
+    }
   }
 }

@@ -48,8 +48,6 @@ import org.slf4j.LoggerFactory;
  * </ol>
  */
 final class OutboxSender implements AutoCloseable {
-  static final String THREAD_NAME = "warren-outbox-sender";
-
   private static final int BATCH = 250;
   private static final int MOST_ROWS = 2_000;
   private static final long MOST_BYTES = 4 << 20;
@@ -67,7 +65,7 @@ final class OutboxSender implements AutoCloseable {
   private final Function<Intake.Entry, CompletableFuture<Void>> intake;
   private final Duration lease;
   private final OutboxWatch watch;
-  private final Thread thread = Threads.named(THREAD_NAME).newThread(this::run);
+  private final Thread thread = Threads.named(Threads.OUTBOX).newThread(this::run);
   private final OncePerMinute warnings = new OncePerMinute();
   private final BlockingQueue<RowKey> hints = new LinkedBlockingQueue<>(MOST_HINTS);
   private final Queue<Answer> answers = new ConcurrentLinkedQueue<>();

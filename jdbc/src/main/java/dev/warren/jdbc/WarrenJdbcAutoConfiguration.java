@@ -11,7 +11,6 @@ import dev.warren.autoconfigure.WarrenAutoConfiguration;
 import dev.warren.autoconfigure.WarrenHealthAutoConfiguration;
 import dev.warren.autoconfigure.WarrenMetersAutoConfiguration;
 import dev.warren.client.stored.Intake;
-import io.micrometer.observation.ObservationPredicate;
 import java.time.Duration;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -102,15 +101,6 @@ public class WarrenJdbcAutoConfiguration {
         return outbox.backlog();
       }
     };
-  }
-
-  /** An observed data source would begin a trace for each poll of the outbox. */
-  @Bean
-  static ObservationPredicate warrenUnobservedOutbox() {
-    return (name, context) ->
-        !(Thread.currentThread().getName().equals(OutboxSender.THREAD_NAME)
-            && name != null
-            && name.startsWith("jdbc."));
   }
 
   @ConditionalOnClass(name = "com.zaxxer.hikari.HikariDataSource")

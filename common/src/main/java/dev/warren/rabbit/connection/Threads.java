@@ -17,6 +17,9 @@ public final class Threads {
   /** The name of the shared timer, and of a shared thread between two jobs. */
   public static final String SHARED = "warren-timer";
 
+  /** The name of the thread that polls the outbox. */
+  public static final String OUTBOX = "warren-outbox-sender";
+
   private static final Logger log = LoggerFactory.getLogger(Threads.class);
 
   private Threads() {}
