@@ -157,7 +157,10 @@ public final class Repairs {
     GroupPart part = task.part();
     if (part != null && !task.isFailedStrictItem()) {
       return new Obstacle(
-          Obstacle.PART, "a part of a group cannot run again by itself; post its items");
+          Obstacle.PART,
+          part.items() == 1 && part.failed() == 0 && task.state() == TaskState.SUCCEEDED
+              ? "this item of a map has succeeded, by itself or by its retry"
+              : "a part of a group cannot run again by itself; post its items");
     }
     if (part != null
         && store.inserts().knows(Idempotency.ofMap(MapVerb.keyOfRetry(part.group().toString())))) {

@@ -76,6 +76,11 @@ public final class BeanCalls implements Calls.BeanClass {
       return known;
     }
     Method method = task.method();
+    if (task.name().isBlank()) {
+      throw refused(
+          "the task of %s has no name; give it one, as in @Task(\"mail.send\")"
+              .formatted(method.getName()));
+    }
     Type result =
         method.getReturnType().isPrimitive()
             ? MethodType.methodType(method.getReturnType()).wrap().returnType()

@@ -344,12 +344,12 @@ public final class RoundTrip {
   }
 
   private static String loss(Field field) {
-    return "%s.%s does not travel; %s, or pass its value as another argument"
+    return "%s.%s does not travel; if the task needs it, pass its value as another argument, or %s"
         .formatted(
             field.getDeclaringClass().getSimpleName(),
             field.getName(),
             Modifier.isTransient(field.getModifiers())
                 ? "remove transient"
-                : "give it @JsonProperty and no @JsonIgnore");
+                : "give it @JsonProperty if all of the application's JSON may show it");
   }
 }

@@ -109,9 +109,8 @@ final class RetryingRepublish extends RetryingPublish {
     lost = end;
     if (end.hasPassed()) {
       log.warn(
-          "Gave up publishing a message for queue '{}' {} after its delivery's channel closed; the broker redelivers the task",
-          OneLine.of(queue),
-          afterLoss);
+          "Gave up publishing a message for queue '{}', because its delivery's channel has closed; the broker redelivers the task",
+          OneLine.of(queue));
       delivery.abandon();
       return false;
     }

@@ -279,7 +279,7 @@ class RoundTripTest {
     JavaType owner = mapper.constructType(Owner.class);
 
     assertThat(check.losses(owner).toString())
-        .contains("Owner is an entity", "Owner.visits does not travel; remove transient");
+        .contains("Owner is an entity", "Owner.visits does not travel", "remove transient");
     assertThat(check.mismatch(new Owner(), owner)).isNull();
   }
 }
