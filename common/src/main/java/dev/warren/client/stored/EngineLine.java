@@ -182,14 +182,18 @@ final class EngineLine implements ReplyListener.Handler, SharedRequests.Line, Au
 
   /**
    * A client asks its own engine, unless that gives way and the request needs no permission. A
-   * worker sends only steps there, while that succeeds.
+   * worker sends only steps and lookups there, while that succeeds.
    */
   private OwnEngine.@Nullable Door doorFor(Operation operation) {
     if (isOfClient) {
       boolean needsTrust = operation == Operation.MANAGE || operation == Operation.TAKE;
       return needsTrust ? broker.ownEngine().door() : broker.ownEngine().workingDoor();
     }
-    return operation == Operation.STEP || operation == Operation.STRICT_STEP ? shortcut() : null;
+    return operation == Operation.STEP
+            || operation == Operation.STRICT_STEP
+            || operation == Operation.FIND
+        ? shortcut()
+        : null;
   }
 
   private OwnEngine.@Nullable Door shortcut() {

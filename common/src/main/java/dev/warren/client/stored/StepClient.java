@@ -21,7 +21,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -41,8 +40,6 @@ public final class StepClient implements RehearsalSource {
   /** Enough to meet an upgraded engine among earlier ones. */
   private static final int MOST_REFUSALS = 5;
 
-  private static final Duration LOOKUP_TIMEOUT = Duration.ofSeconds(2);
-  private static final Duration LOOKUP_PAUSE = Duration.ofSeconds(10);
   private static final Duration FIRST_PAUSE = Duration.ofMillis(100);
   private static final Duration LONGEST_PAUSE = Duration.ofSeconds(2);
 
@@ -52,7 +49,6 @@ public final class StepClient implements RehearsalSource {
   private final Function<String, EngineLine> opener;
   private final Map<String, EngineLine> lines = new ConcurrentHashMap<>();
   private final EngineLine line;
-  private volatile Deadline noLookups = Deadline.in(Duration.ZERO); // written when one has failed
 
   /** Touches the broker only when it is first used. */
   public StepClient(Broker broker, WireFormat wire, ScheduledExecutorService timer) {
@@ -142,23 +138,12 @@ public final class StepClient implements RehearsalSource {
     }
   }
 
-  /**
-   * Asks whether a task has succeeded. Never blocks. The result is false if no engine answers soon,
-   * and for a while after that.
-   */
+  /** Asks whether a task has succeeded. Never blocks. Fails if no engine answers. */
   public CompletableFuture<Boolean> hasSucceeded(@Nullable String intake, UUID task) {
-    if (!noLookups.hasPassed()) {
-      return CompletableFuture.completedFuture(false);
-    }
+
     return CompletableFuture.completedFuture(Map.of("id", task.toString()))
         .thenCompose(members -> lineOf(intake).ask(Operation.FIND, members))
-        .thenApply(status -> status.path("state").asString("").equals("SUCCEEDED"))
-        .orTimeout(LOOKUP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
-        .exceptionally(
-            failure -> {
-              noLookups = Deadline.in(LOOKUP_PAUSE);
-              return false;
-            });
+        .thenApply(status -> status.path("state").asString("").equals("SUCCEEDED"));
   }
 
   private EngineLine lineOf(@Nullable String intake) {

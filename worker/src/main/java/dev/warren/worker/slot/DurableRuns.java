@@ -48,6 +48,8 @@ public final class DurableRuns implements AutoCloseable {
 
   private final TaskRegistry registry;
   private final StepClient engine;
+  private final SuccessLookup atRedelivery;
+  private final SuccessLookup beforeRun;
   private final WireFormat wire;
   private final WarrenTelemetry telemetry;
   private final Settlement settlement;
@@ -64,6 +66,9 @@ public final class DurableRuns implements AutoCloseable {
       Clock clock) {
     this.registry = registry;
     this.engine = engine;
+    this.atRedelivery = new SuccessLookup(engine, Duration.ofSeconds(2), Duration.ofSeconds(10));
+    // This one holds a slot while it waits, so it pauses for longer.
+    this.beforeRun = new SuccessLookup(engine, Duration.ofSeconds(5), Duration.ofSeconds(30));
     this.wire = wire;
     this.telemetry = telemetry;
     this.settlement = settlement;
@@ -138,6 +143,19 @@ public final class DurableRuns implements AutoCloseable {
 
   /** Whether the task is known to have succeeded in its store. Never blocks, and never fails. */
   CompletableFuture<Boolean> hasSucceeded(Delivery delivery) {
+    return hasSucceeded(delivery, atRedelivery);
+  }
+
+  /**
+   * Asks again for a copy whose redelivery got no answer, as is usual while engines reconnect to a
+   * restarted broker. Blocks for that.
+   */
+  boolean isCopyOfSuccess(Delivery delivery) {
+    return delivery.message().headers().containsKey(WireFormat.UNVERIFIED)
+        && hasSucceeded(delivery, beforeRun).join();
+  }
+
+  private CompletableFuture<Boolean> hasSucceeded(Delivery delivery, SuccessLookup lookup) {
     Map<String, @Nullable Object> headers = delivery.message().headers();
     UUID id = TaskIds.parse(String.valueOf(WireFormat.taskId(delivery.message())));
     // A claim asks anyway, and the store does not know the id in the message of a group's part.
@@ -146,7 +164,15 @@ public final class DurableRuns implements AutoCloseable {
             || headers.containsKey(Ticket.CLAIM)
             || headers.containsKey(ItemPlace.HEADER)
         ? CompletableFuture.completedFuture(false)
-        : engine.hasSucceeded(intake(headers), id);
+        : lookup
+            .ask(intake(headers), id)
+            .thenApply(
+                answer -> {
+                  if (answer == SuccessLookup.Answer.UNKNOWN) {
+                    delivery.markUnverified();
+                  }
+                  return answer == SuccessLookup.Answer.SUCCEEDED;
+                });
   }
 
   /** The message as it runs: only the store knows how often a durable task has waited. */

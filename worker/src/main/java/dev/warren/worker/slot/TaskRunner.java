@@ -173,6 +173,10 @@ public final class TaskRunner {
 
   /** Runs a task and settles its delivery. Blocks until the task has ended. */
   void run(Delivery delivery, TaskMessage task) {
+    if (durable.isCopyOfSuccess(delivery)) {
+      delivery.ack();
+      return;
+    }
     TaskMessage called = chords.resolve(delivery, task);
     if (called == null) {
       return; // settled, or deferred until more results are there

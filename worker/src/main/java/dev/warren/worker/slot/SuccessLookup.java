@@ -1,0 +1,49 @@
+package dev.warren.worker.slot;
+
+import dev.warren.client.stored.StepClient;
+import dev.warren.rabbit.connection.Deadline;
+import java.time.Duration;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Asks whether a redelivered task has succeeded. After a lookup has failed, it asks nothing for a
+ * while, so that a backlog drains without an engine, too. Thread-safe.
+ */
+final class SuccessLookup {
+
+  enum Answer {
+    SUCCEEDED,
+    NOT_SUCCEEDED,
+    UNKNOWN
+  }
+
+  private final StepClient engine;
+  private final Duration timeout;
+  private final Duration pause;
+  private volatile Deadline paused = Deadline.in(Duration.ZERO); // written when a lookup fails
+
+  SuccessLookup(StepClient engine, Duration timeout, Duration pause) {
+    this.engine = engine;
+    this.timeout = timeout;
+    this.pause = pause;
+  }
+
+  /** Never blocks. The future completes within the timeout, and never fails. */
+  CompletableFuture<Answer> ask(@Nullable String intake, UUID task) {
+    if (!paused.hasPassed()) {
+      return CompletableFuture.completedFuture(Answer.UNKNOWN);
+    }
+    return engine
+        .hasSucceeded(intake, task)
+        .thenApply(has -> has ? Answer.SUCCEEDED : Answer.NOT_SUCCEEDED)
+        .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
+        .exceptionally(
+            failure -> {
+              paused = Deadline.in(pause);
+              return Answer.UNKNOWN;
+            });
+  }
+}
