@@ -346,7 +346,7 @@ final class EngineLine implements ReplyListener.Handler, SharedRequests.Line, Au
     }
     if (why instanceof NoSuchQueueException && broker.ownEngine().exists()) {
       return new EngineUnavailableException(
-          "the engine of this application has not declared queue '%s' yet; call Warren after the beans are created, as in an ApplicationRunner"
+          "the engine of this application has not declared queue '%s' yet, because the application still starts; it takes calls from the time of an ApplicationRunner on"
               .formatted(queue));
     }
     if (why instanceof NoSuchQueueException) {
