@@ -245,6 +245,9 @@ public interface TaskContext extends Steps {
    * Whether the task's thread is interrupted, which asks the task to end. The task was cancelled,
    * has reached a time limit, or the worker shuts down. Returns false again after the interrupt was
    * consumed, for instance by an {@link InterruptedException}.
+   *
+   * <p>A cancelled task that learns of it here and then returns nothing ends as revoked. If it
+   * returns a value, that is its result.
    */
   boolean isCancelled();
 }

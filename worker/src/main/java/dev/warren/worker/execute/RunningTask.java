@@ -45,6 +45,7 @@ final class RunningTask implements TaskContext {
   private static final Steps NO_STEPS = new Steps() {};
 
   private final TaskMessage task;
+  private volatile boolean hasSeenCancel; // written by any thread of the task
   private volatile CallClock clock = new CallClock(); // set before the task runs
 
   private final @Nullable Instant deadline;
@@ -355,7 +356,16 @@ final class RunningTask implements TaskContext {
   @Override
   public boolean isCancelled() {
     Thread running = thread;
-    return running != null && DeferredInterrupts.isPending(running);
+    if (running == null || !DeferredInterrupts.isPending(running)) {
+      return false;
+    }
+    hasSeenCancel = true;
+    return true;
+  }
+
+  /** Returns whether {@link #isCancelled} has told the task to end. */
+  boolean hasSeenCancel() {
+    return hasSeenCancel;
   }
 
   // --- the steps of a durable task ---------------------------------------------------------------

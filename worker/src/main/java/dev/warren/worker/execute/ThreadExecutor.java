@@ -121,6 +121,9 @@ public final class ThreadExecutor implements TaskExecutor {
     try {
       Object value = registry.call(task.task(), args(task), kwargs(task), context);
       context.requireNotStopped();
+      if (value == null && context.hasSeenCancel() && revoked.getAsBoolean()) {
+        return Outcome.terminated(); // a value, in contrast, may be meant as the best result so far
+      }
       context.output().succeeded();
       Duration exceeded = limits.hard();
       return exceeded == null

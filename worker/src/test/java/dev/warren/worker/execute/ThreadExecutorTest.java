@@ -189,6 +189,15 @@ class ThreadExecutorTest {
     theContextThatWasKeptDoesNothing();
   }
 
+  @Test
+  void aTaskThatObeysItsCancelAndReturnsNothingHasNotSucceeded() {
+    TaskMessage task = TaskMessage.of("id", "keep", List.of(), Map.of());
+
+    assertThat(executor.run(task, () -> true, reports::add).kind()).isEqualTo(Outcome.Kind.REVOKED);
+    assertThat(executor.run(task, () -> false, reports::add).kind())
+        .isEqualTo(Outcome.Kind.SUCCEEDED);
+  }
+
   private void theContextThatWasKeptDoesNothing() {
     assertThat(cancelledWhileItRan).isTrue();
     assertThat(kept).isNotNull();
