@@ -6,6 +6,7 @@ import dev.warren.engine.task.StepState.ParentStep;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskOptions;
 import dev.warren.engine.task.TaskOrigin;
+import dev.warren.engine.task.TaskReads.Locked;
 import dev.warren.engine.task.TaskState;
 import dev.warren.wire.step.ChildTry;
 import dev.warren.wire.step.PlanFormat;
@@ -74,8 +75,8 @@ record ChildRetries(StepTables tables, Instant now) {
    * @return the step, which the caller stores; null if the child has to start again
    */
   @Nullable StepRecord adopt(UUID parent, StepRecord step, @Nullable StoredTask candidate) {
-    for (StepTables.Held held :
-        candidate == null ? List.<StepTables.Held>of() : tables.lock(List.of(candidate.id()))) {
+    for (Locked held :
+        candidate == null ? List.<Locked>of() : tables.lock(List.of(candidate.id()))) {
       StoredTask retry = held.task();
       StepRecord open =
           new StepRecord(

@@ -8,6 +8,7 @@ import dev.warren.engine.task.StepState;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskBuilder;
 import dev.warren.engine.task.TaskGroup;
+import dev.warren.engine.task.TaskReads.Locked;
 import dev.warren.engine.task.TaskState;
 import dev.warren.engine.task.TaskStateMachine;
 import dev.warren.engine.task.TaskUpdate;
@@ -115,8 +116,7 @@ public final class PlanMachine {
    * @param builds the builds that consume a queue now
    */
   public @Nullable TaskUpdate advance(UUID id, Function<String, List<String>> builds) {
-    StoredTask task =
-        tables.lock(List.of(id)).stream().map(StepTables.Held::task).findFirst().orElse(null);
+    StoredTask task = tables.lock(List.of(id)).stream().map(Locked::task).findFirst().orElse(null);
     if (task == null
         || task.state().isFinished()
         || (task.waitsFor() != null && (task.dueAt() == null || task.dueAt().isAfter(now)))) {
@@ -201,7 +201,7 @@ public final class PlanMachine {
           tables.find(List.of(key)).stream()
               .map(first -> StepRecord.childId(first.scope(), AGAIN))
               .toList();
-      for (StepTables.Held carrier : tables.lock(again)) {
+      for (Locked carrier : tables.lock(again)) {
         tables
             .content(carrier.task().id())
             .filter(call -> !carrier.task().state().isFinished())

@@ -11,6 +11,7 @@ import dev.warren.engine.task.Idempotency;
 import dev.warren.engine.task.StepState;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskBuilder;
+import dev.warren.engine.task.TaskReads.Locked;
 import dev.warren.engine.task.TaskRows;
 import dev.warren.engine.task.TaskState;
 import dev.warren.engine.task.TaskUpdate;
@@ -142,10 +143,7 @@ public final class Repairs {
   }
 
   private static List<StoredTask> held(StepTables tables, Collection<UUID> tasks) {
-    return tables.lock(tasks).stream()
-        .map(StepTables.Held::task)
-        .filter(StoredTask::isHeld)
-        .toList();
+    return tables.lock(tasks).stream().map(Locked::task).filter(StoredTask::isHeld).toList();
   }
 
   /**

@@ -1,7 +1,6 @@
 package dev.warren.engine.durable;
 
 import dev.warren.engine.durable.StepMachine.CallRules;
-import dev.warren.engine.durable.StepTables.Held;
 import dev.warren.engine.task.DurableState;
 import dev.warren.engine.task.StepState;
 import dev.warren.engine.task.StepState.Run;
@@ -9,6 +8,7 @@ import dev.warren.engine.task.StepState.Wait;
 import dev.warren.engine.task.StoreIds;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskBuilder;
+import dev.warren.engine.task.TaskReads.Locked;
 import dev.warren.engine.task.TaskState;
 import dev.warren.engine.task.TaskStateMachine;
 import dev.warren.wire.step.Life;
@@ -37,7 +37,7 @@ final class RunClaims {
   private final StepMachine steps;
   private final Predicate<String> isOlderWorker;
   private final Instant now;
-  private final Map<UUID, Held> held = new HashMap<>();
+  private final Map<UUID, Locked> held = new HashMap<>();
 
   /** An older worker may claim without a life, because its release knows none. */
   RunClaims(StepTables tables, CallRules calls, Predicate<String> isOlderWorker, Instant now) {
@@ -56,7 +56,7 @@ final class RunClaims {
   }
 
   private StepAnswer answer(StepRequest request) {
-    Held row = held.get(StoreIds.inStore(request.task()));
+    Locked row = held.get(StoreIds.inStore(request.task()));
     if (row == null) {
       return request.claim() != null
               && !Objects.equals(request.claim().life(), Life.NONE)
@@ -91,16 +91,16 @@ final class RunClaims {
     };
   }
 
-  private static Verdict verdict(Held row) {
-    return row.isCancelled() ? Verdict.CANCELLED : Verdict.GO_ON;
+  private static Verdict verdict(Locked row) {
+    return row.cancelRequested() ? Verdict.CANCELLED : Verdict.GO_ON;
   }
 
   private StoredTask keep(StoredTask task) {
-    held.computeIfPresent(task.id(), (id, row) -> new Held(task, row.isCancelled()));
+    held.computeIfPresent(task.id(), (id, row) -> new Locked(task, row.cancelRequested()));
     return task;
   }
 
-  private StepAnswer claim(Held row, UUID run, RunClaim claim) {
+  private StepAnswer claim(Locked row, UUID run, RunClaim claim) {
     StoredTask task = row.task();
     if (claim.attempt() == null && !task.task().equals(claim.name())) {
       return StepAnswer.of(

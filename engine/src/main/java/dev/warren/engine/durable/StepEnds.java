@@ -11,6 +11,7 @@ import dev.warren.engine.task.StepState.Run;
 import dev.warren.engine.task.StepState.Wait;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskBuilder;
+import dev.warren.engine.task.TaskReads.Locked;
 import dev.warren.engine.task.TaskState;
 import dev.warren.engine.task.TaskStateMachine;
 import dev.warren.wire.TaskError;
@@ -91,7 +92,7 @@ public final class StepEnds {
       }
     }
     if (!byParent.isEmpty()) {
-      for (StepTables.Held parent : tables.lock(byParent.keySet())) {
+      for (Locked parent : tables.lock(byParent.keySet())) {
         tell(parent.task(), Objects.requireNonNull(byParent.get(parent.task().id())));
       }
     }
@@ -238,8 +239,7 @@ public final class StepEnds {
     for (StoredTask above = task;
         above != null && above.state().isFinished();
         above = parentOf(above, tables)) {
-      for (StepTables.Held undo :
-          tables.lock(List.of(StepRecord.childId(above.scope(), PlanFormat.UNDO)))) {
+      for (Locked undo : tables.lock(List.of(StepRecord.childId(above.scope(), PlanFormat.UNDO)))) {
         if (UndoPlan.waitsForOthers(undo.task())) {
           tables.released(StepMachine.woken(undo.task(), now));
         }

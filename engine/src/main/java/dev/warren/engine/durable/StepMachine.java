@@ -1,7 +1,6 @@
 package dev.warren.engine.durable;
 
 import dev.warren.engine.db.DatabaseTime;
-import dev.warren.engine.durable.StepTables.Held;
 import dev.warren.engine.durable.StepTables.Received;
 import dev.warren.engine.task.DurableState;
 import dev.warren.engine.task.ExactJson;
@@ -12,6 +11,7 @@ import dev.warren.engine.task.StepState.Run;
 import dev.warren.engine.task.StepState.Wait;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskBuilder;
+import dev.warren.engine.task.TaskReads.Locked;
 import dev.warren.engine.task.TaskState;
 import dev.warren.schedule.Hash;
 import dev.warren.wire.IntakeFormat;
@@ -102,13 +102,13 @@ public final class StepMachine {
   }
 
   /** Answers a request to record a step, to wait or to continue. */
-  StepAnswer answer(Held row, StepRequest request) {
-    if (row.isCancelled() && request.verb() != StepRequest.Verb.RECORD) {
+  StepAnswer answer(Locked row, StepRequest request) {
+    if (row.cancelRequested() && request.verb() != StepRequest.Verb.RECORD) {
       return StepAnswer.of(Verdict.CANCELLED);
     }
     StoredTask task = remarked(row.task(), request);
     return switch (request.verb()) {
-      case RECORD -> record(task, row.isCancelled(), request);
+      case RECORD -> record(task, row.cancelRequested(), request);
       case CONTINUE -> continueAs(task, request);
       default -> suspend(task, request);
     };
@@ -416,7 +416,7 @@ public final class StepMachine {
    */
   public Signalled signal(UUID id, UUID key, String name, String value) {
     requireSignal(name, value);
-    List<Held> found = tables.lock(List.of(id));
+    List<Locked> found = tables.lock(List.of(id));
     if (found.isEmpty()) {
       return Signalled.NO_SUCH_TASK;
     }

@@ -86,15 +86,15 @@ public final class StepStore implements Relatives {
     this.after = after;
   }
 
-  StepRows rows(Instant now) {
-    return new StepRows(database, after, this, now);
+  StepTables rows(Instant now) {
+    return new StepTables(database, after, this, now);
   }
 
   /** Applies {@link StepEnds}. Tasks without steps and parent cost no statement. */
   @Override
   public void changed(List<StoredTask> written, Instant now) {
     List<StoredTask> tasks = written.stream().filter(StepEnds::concerns).toList();
-    StepRows rows = rows(now);
+    StepTables rows = rows(now);
     new StepEnds(rows, now).changed(tasks);
     rows.flush();
   }
@@ -129,7 +129,7 @@ public final class StepStore implements Relatives {
               ? retries.getOrDefault(earlier.id(), List.of())
               : List.<NewRow>of()) {
         Instant now = retry.task().submittedAt();
-        StepRows rows = rows(now);
+        StepTables rows = rows(now);
         new StepEnds(rows, now).inherit(earlier, retry);
         rows.flush();
       }
@@ -156,7 +156,7 @@ public final class StepStore implements Relatives {
   }
 
   private <T> T apply(Instant now, Function<StepTables, T> rules) {
-    StepRows rows = rows(now);
+    StepTables rows = rows(now);
     T result = rules.apply(rows);
     rows.flush();
     FailPoint.STEP_BEFORE_COMMIT.hit();
@@ -177,7 +177,7 @@ public final class StepStore implements Relatives {
     Instant now = retry.task().submittedAt();
     TaskRows.removeSteps(database, List.of(retry.task().id()));
     database.sql("delete from task_output where task_id = ?").param(retry.task().id()).update();
-    StepRows rows = rows(now);
+    StepTables rows = rows(now);
     try {
       new StepEnds(rows, now).inheritBefore(earlier, retry, from);
     } catch (IllegalArgumentException e) {
@@ -196,7 +196,7 @@ public final class StepStore implements Relatives {
   public Timeline timeline(UUID task, int after, int limit, boolean withValues) {
     return database.read(
         () -> {
-          StepRows rows = rows(Instant.EPOCH);
+          StepTables rows = rows(Instant.EPOCH);
           List<StepRecord> all =
               rows.outline(task).stream().filter(step -> step.number() > after).toList();
           List<StepRecord> steps = all.subList(0, Math.min(limit, all.size()));
@@ -243,7 +243,7 @@ public final class StepStore implements Relatives {
     return database.read(() -> rows(Instant.EPOCH).untaken(task, limit));
   }
 
-  private static List<StepRecord> valued(StepRows rows, UUID task, List<StepRecord> steps) {
+  private static List<StepRecord> valued(StepTables rows, UUID task, List<StepRecord> steps) {
     int atOnce = 20;
     List<StepRecord> whole = new ArrayList<>();
     long characters = 0;
