@@ -1,7 +1,6 @@
 package dev.warren.rabbit.connection;
 
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.LongSupplier;
 
@@ -17,15 +16,7 @@ public final class OncePerMinute {
   private final LongSupplier nanoTime;
 
   /** The end of the silence about each cause, in the order of the reports. Guarded by this. */
-  private final Map<String, Deadline> quiet =
-      new LinkedHashMap<>() {
-        private static final long serialVersionUID = 1L;
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<String, Deadline> eldest) {
-          return size() > MOST_CAUSES;
-        }
-      };
+  private final Map<String, Deadline> quiet = BoundedMaps.fifo(MOST_CAUSES);
 
   public OncePerMinute() {
     this(System::nanoTime);

@@ -1,9 +1,9 @@
 package dev.warren.engine.worker;
 
 import dev.warren.engine.worker.KnownWorker.Status;
+import dev.warren.rabbit.connection.BoundedMaps;
 import java.time.Duration;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,15 +32,7 @@ public final class WorkerRegistry {
   private final LongSupplier nanoTime;
 
   /** By name, in the order of their last events. Guarded by this. */
-  private final Map<String, Heard> workers =
-      new LinkedHashMap<>() {
-        private static final long serialVersionUID = 1L;
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<String, Heard> eldest) {
-          return size() > MOST;
-        }
-      };
+  private final Map<String, Heard> workers = BoundedMaps.fifo(MOST);
 
   /** An event, and when it came. */
   private record Heard(WorkerEvent event, long at) {}

@@ -1,5 +1,6 @@
 package dev.warren.producer.security;
 
+import dev.warren.rabbit.connection.BoundedMaps;
 import dev.warren.rabbit.connection.TokenBucket;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
@@ -7,7 +8,6 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import org.springframework.security.authentication.AnonymousAuthenticationToken;
 import org.springframework.security.core.Authentication;
@@ -30,14 +30,7 @@ final class RateLimitFilter extends OncePerRequestFilter {
   private final int perSecond;
   private final AccessDeniedHandler refusal;
   private final Map<String, TokenBucket> buckets = // guarded by itself
-      new LinkedHashMap<>(16, 0.75f, true) {
-        private static final long serialVersionUID = 1L;
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<String, TokenBucket> eldest) {
-          return size() > MAX_CALLERS;
-        }
-      };
+      BoundedMaps.lru(MAX_CALLERS);
 
   RateLimitFilter(int perSecond, AccessDeniedHandler refusal) {
     this.perSecond = perSecond;

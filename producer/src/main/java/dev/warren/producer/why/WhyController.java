@@ -6,10 +6,10 @@ import dev.warren.producer.task.TaskLookup;
 import dev.warren.producer.web.Problem;
 import dev.warren.producer.web.ProblemAdvice;
 import dev.warren.producer.web.ProblemException;
+import dev.warren.rabbit.connection.BoundedMaps;
 import dev.warren.rabbit.connection.Deadline;
 import io.swagger.v3.oas.annotations.Operation;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.Semaphore;
@@ -33,15 +33,7 @@ public final class WhyController {
   private final Semaphore calls = new Semaphore(MOST_CALLS);
 
   /** The latest answers, the oldest first. Guarded by itself. */
-  private final Map<UUID, Answer> answers =
-      new LinkedHashMap<>() {
-        private static final long serialVersionUID = 1L;
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<UUID, Answer> eldest) {
-          return size() > MOST_ANSWERS;
-        }
-      };
+  private final Map<UUID, Answer> answers = BoundedMaps.fifo(MOST_ANSWERS);
 
   private record Answer(WhyView view, Deadline stale) {}
 

@@ -1,5 +1,6 @@
 package dev.warren.worker.event;
 
+import dev.warren.rabbit.connection.BoundedMaps;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.celery.PythonText;
@@ -40,16 +41,7 @@ public final class TaskEvents {
 
   /** Ids of tasks with a {@code task-received} event: a waiting task is checked repeatedly. */
   private final Set<String> received =
-      Collections.synchronizedSet(
-          Collections.newSetFromMap(
-              new LinkedHashMap<>() {
-                private static final long serialVersionUID = 1L;
-
-                @Override
-                protected boolean removeEldestEntry(Map.Entry<String, Boolean> eldest) {
-                  return size() > MOST_RECEIVED;
-                }
-              }));
+      Collections.synchronizedSet(Collections.newSetFromMap(BoundedMaps.fifo(MOST_RECEIVED)));
 
   private volatile boolean enabled;
 

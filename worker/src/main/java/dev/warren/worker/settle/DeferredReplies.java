@@ -8,6 +8,7 @@ import com.rabbitmq.client.Envelope;
 import dev.warren.WarrenException.AccessRefusedException;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.connection.AmqpMessages;
+import dev.warren.rabbit.connection.BoundedMaps;
 import dev.warren.rabbit.connection.Channels;
 import dev.warren.rabbit.connection.Topology;
 import dev.warren.rabbit.consume.ConsumerLifecycle;
@@ -75,15 +76,7 @@ final class DeferredReplies {
   private final AtomicLong dropped = new AtomicLong();
 
   /** When the reply of each task was deferred last; guarded by itself. */
-  private final Map<String, Long> deferredAt =
-      new LinkedHashMap<>() {
-        private static final long serialVersionUID = 1L;
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<String, Long> eldest) {
-          return size() > Topology.MOST_DEFERRED_REPLIES;
-        }
-      };
+  private final Map<String, Long> deferredAt = BoundedMaps.fifo(Topology.MOST_DEFERRED_REPLIES);
 
   /** Sends a reply; set before {@link #start}. */
   private @Nullable BiFunction<ReplySending.Holder, ReplySending.Reply, CompletableFuture<Void>>

@@ -1,10 +1,10 @@
 package dev.warren.worker.settle;
 
+import dev.warren.rabbit.connection.BoundedMaps;
 import dev.warren.rabbit.connection.Nanos;
 import dev.warren.rabbit.connection.QueueState;
 import dev.warren.rabbit.connection.Threads;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -41,14 +41,7 @@ final class ReplyQueueChecks implements AutoCloseable {
   private final ConcurrentMap<String, CompletableFuture<QueueState>> underWay =
       new ConcurrentHashMap<>();
   private final Map<String, Long> goneAt = // guarded by itself
-      new LinkedHashMap<>() {
-        private static final long serialVersionUID = 1L;
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<String, Long> eldest) {
-          return size() > MOST_BELIEVED;
-        }
-      };
+      BoundedMaps.fifo(MOST_BELIEVED);
 
   /**
    * @param nanos as {@link System#nanoTime}

@@ -1,8 +1,8 @@
 package dev.warren.worker.settle;
 
+import dev.warren.rabbit.connection.BoundedMaps;
 import dev.warren.wire.codec.OneLine;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
@@ -34,16 +34,7 @@ final class UnavailableReplyQueues {
   private static final Logger log = LoggerFactory.getLogger(UnavailableReplyQueues.class);
 
   private final LongSupplier nanos;
-  private final int most;
-  private final Map<String, Long> nextProbe =
-      new LinkedHashMap<>(16, 0.75f, true) { // guarded by this
-        private static final long serialVersionUID = 1L;
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<String, Long> eldest) {
-          return size() > most;
-        }
-      };
+  private final Map<String, Long> nextProbe; // guarded by this
 
   /** Whether there are any such queues. Each reply reads this field, and usually nothing else. */
   private volatile boolean any; // written under this
@@ -54,7 +45,7 @@ final class UnavailableReplyQueues {
    */
   UnavailableReplyQueues(LongSupplier nanos, int most) {
     this.nanos = nanos;
-    this.most = most;
+    this.nextProbe = BoundedMaps.lru(most);
   }
 
   boolean contains(String queue) {

@@ -1,9 +1,9 @@
 package dev.warren.worker.settle;
 
+import dev.warren.rabbit.connection.BoundedMaps;
 import dev.warren.rabbit.connection.Nanos;
 import dev.warren.wire.WireFormat;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
@@ -46,15 +46,7 @@ public final class UnsettledDeliveries {
   private final Set<Delivery> unsettled = ConcurrentHashMap.newKeySet();
 
   /** When each task was released, by {@link System#nanoTime()}; guarded by itself. */
-  private final Map<String, Long> released =
-      new LinkedHashMap<>() {
-        private static final long serialVersionUID = 1L;
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<String, Long> eldest) {
-          return size() > MOST_RELEASED;
-        }
-      };
+  private final Map<String, Long> released = BoundedMaps.fifo(MOST_RELEASED);
 
   /** Finds tasks that are held elsewhere in this worker. */
   private final UnaryOperator<Set<String>> others;
