@@ -26,8 +26,6 @@ import org.jspecify.annotations.Nullable;
 /** The {@link ExecutorService} view of a pool; see {@link WorkerPool#asExecutorService()}. */
 public final class PoolExecutorService implements ExecutorService {
 
-  private static final Duration FOR_EVER = Duration.ofNanos(Long.MAX_VALUE);
-
   private final WorkerPool pool;
   private final PoolLifecycle life;
 

@@ -438,10 +438,6 @@ public final class RabbitWarren implements Warren, ClientContext {
     return callbacks;
   }
 
-  ControlSender control() {
-    return control;
-  }
-
   @Override
   public Revoker revoker() {
     return control::revoke;

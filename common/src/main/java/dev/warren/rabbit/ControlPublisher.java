@@ -20,8 +20,6 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Publishes commands, and the answers to them, to named exchanges. Messages are transient,
@@ -31,7 +29,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class ControlPublisher implements AutoCloseable {
 
-  private static final Logger log = LoggerFactory.getLogger(ControlPublisher.class);
   private static final int MOST_WAITING = 1_000;
   private static final Duration CONFIRM_TIMEOUT = Duration.ofSeconds(3);
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);

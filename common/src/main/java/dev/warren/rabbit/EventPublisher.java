@@ -12,8 +12,6 @@ import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Publishes events to Celery's exchange for them. Events are transient and not confirmed, because
@@ -22,7 +20,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class EventPublisher {
 
-  private static final Logger log = LoggerFactory.getLogger(EventPublisher.class);
   private static final int TRANSIENT = 1;
 
   private final BrokerLink link;

@@ -35,9 +35,4 @@ public record GroupProperties(
     ProducerProperties.require(
         this.maxGroupStreams >= 0, "max-group-streams", "not be negative", maxGroupStreams);
   }
-
-  /** All defaults. */
-  public static GroupProperties defaults() {
-    return new GroupProperties(null, null, null);
-  }
 }

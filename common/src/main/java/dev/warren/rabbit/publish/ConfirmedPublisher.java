@@ -22,8 +22,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Publishes mandatory messages, persistent by default, and returns the broker's answer to each,
@@ -50,7 +48,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class ConfirmedPublisher implements AutoCloseable {
 
-  private static final Logger log = LoggerFactory.getLogger(ConfirmedPublisher.class);
   private static final int MOST_IN_FLIGHT = 200_000;
 
   /** The largest number of messages in one flush. */

@@ -28,8 +28,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The replies of the tasks of one chord, which wait in a queue of their own for the chord's
@@ -60,8 +58,6 @@ public final class ChordReplies implements AutoCloseable {
   public static final Duration EXPIRY = Duration.ofDays(8);
 
   private static final Duration CELERY_EXPIRY = Duration.ofDays(1);
-
-  private static final Logger log = LoggerFactory.getLogger(ChordReplies.class);
 
   /** How long the broker may take to deliver the replies; a slot waits for it. */
   private static final Duration LONGEST_LOOK = Duration.ofSeconds(2);

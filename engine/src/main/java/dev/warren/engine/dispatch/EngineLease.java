@@ -108,11 +108,6 @@ public final class EngineLease implements AutoCloseable {
     return role() == Role.SERVES;
   }
 
-  /** Why this engine stands by, for people; null if it does not. Never blocks. */
-  public @Nullable String whyStandingBy() {
-    return whyStandingBy;
-  }
-
   /** Tells the holder, if that is another engine, that tasks were cancelled. Never blocks. */
   public void cancelled() {
     if (!serves()) {
