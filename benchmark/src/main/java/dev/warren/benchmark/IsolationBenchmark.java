@@ -114,7 +114,8 @@ final class IsolationBenchmark {
         List.of(),
         List.of("PATH"),
         WarrenSettings.defaults().maxMessageBytes(),
-        folder);
+        folder,
+        false);
   }
 
   private static ProcessOrders orders() {

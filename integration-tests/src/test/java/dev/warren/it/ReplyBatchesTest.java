@@ -331,7 +331,7 @@ class ReplyBatchesTest {
     Broker connected = new Broker(factory, addresses, WarrenSettings.defaults(), "batches");
     opened.add(connected);
     assertThat(connected.start()).isNull();
-    ReplyBatches batches = new ReplyBatches(connected, wire, queue, type, recorder);
+    ReplyBatches batches = new ReplyBatches(connected, wire, queue, type, false, recorder);
     opened.add(batches);
     return batches;
   }

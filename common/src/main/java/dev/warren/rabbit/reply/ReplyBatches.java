@@ -92,13 +92,6 @@ public final class ReplyBatches implements AutoCloseable {
    *
    * @param queue the queue's name, the same in all processes
    * @param type the type of queue to declare; an existing queue must have this type
-   */
-  public ReplyBatches(
-      Broker broker, WireFormat wire, String queue, QueueType type, Handler handler) {
-    this(broker, wire, queue, type, false, handler);
-  }
-
-  /**
    * @param isDefaultType whether an existing queue of another type is used as it is
    */
   public ReplyBatches(

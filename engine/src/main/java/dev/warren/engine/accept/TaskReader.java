@@ -81,17 +81,7 @@ public final class TaskReader implements Destinations {
         new ContextLabels(properties.contextLabels()));
   }
 
-  public TaskReader(
-      WarrenSettings settings,
-      KnownQueues queues,
-      RequestBinder binder,
-      Clock clock,
-      FlowRules flows,
-      Payloads payloads) {
-    this(settings, queues, binder, clock, flows, payloads, new ContextLabels(List.of()));
-  }
-
-  private TaskReader(
+  TaskReader(
       WarrenSettings settings,
       KnownQueues queues,
       RequestBinder binder,

@@ -34,17 +34,6 @@ public record TaskQuery(
     @Nullable Place before,
     int limit) {
 
-  /** A query without a search. */
-  public TaskQuery(
-      Set<TaskState> states,
-      @Nullable String task,
-      @Nullable String queue,
-      @Nullable UUID group,
-      @Nullable Place before,
-      int limit) {
-    this(states, task, queue, group, TaskFilter.ALL, before, limit);
-  }
-
   /** The search with the conditions on name, queue and group. */
   public TaskFilter search() {
     List<Condition> conditions = new ArrayList<>(filter.conditions());

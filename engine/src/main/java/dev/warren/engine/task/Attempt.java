@@ -23,14 +23,4 @@ public record Attempt(
     @Nullable String errorType,
     @Nullable String errorMessage,
     @Nullable String application,
-    @Nullable String version) {
-  public Attempt(
-      int number,
-      @Nullable String worker,
-      @Nullable Instant startedAt,
-      @Nullable Instant endedAt,
-      @Nullable String errorType,
-      @Nullable String errorMessage) {
-    this(number, worker, startedAt, endedAt, errorType, errorMessage, null, null);
-  }
-}
+    @Nullable String version) {}

@@ -28,17 +28,6 @@ record Facts(
     Instant now,
     FlowReads.@Nullable Held held) {
 
-  /** The facts of a task that does not wait for its turn. */
-  Facts(
-      StoredTask task,
-      @Nullable TaskPlace place,
-      @Nullable QueuePause pause,
-      BrokerFacts broker,
-      WorkerFacts workers,
-      Instant now) {
-    this(task, place, pause, broker, workers, now, null);
-  }
-
   /**
    * What the broker says.
    *

@@ -7,6 +7,7 @@ import dev.warren.rabbit.KnownQueues;
 import dev.warren.wire.Payloads;
 import jakarta.validation.Validation;
 import java.time.Clock;
+import java.util.List;
 
 /** Binds request bodies without Spring. */
 public final class RequestFixture {
@@ -18,6 +19,12 @@ public final class RequestFixture {
 
   public static TaskReader tasks(WarrenSettings settings, Clock clock) {
     return new TaskReader(
-        settings, new KnownQueues(settings), BINDER, clock, FlowRules.ANY, Payloads.none());
+        settings,
+        new KnownQueues(settings),
+        BINDER,
+        clock,
+        FlowRules.ANY,
+        Payloads.none(),
+        new ContextLabels(List.of()));
   }
 }

@@ -12,6 +12,7 @@ import dev.warren.engine.dispatch.TaskMessages;
 import dev.warren.engine.dispatch.TaskPublisher;
 import dev.warren.engine.history.TaskCounts;
 import dev.warren.engine.schema.StoreFixture;
+import dev.warren.engine.search.TaskFilter;
 import dev.warren.engine.search.TaskQuery;
 import dev.warren.engine.task.Claim;
 import dev.warren.engine.task.Idempotency;
@@ -313,7 +314,9 @@ class StoredSubmissionsTest {
   }
 
   private List<StoredTask> all() {
-    return store.list(new TaskQuery(Set.of(), null, null, null, null, LIMIT)).tasks();
+    return store
+        .list(new TaskQuery(Set.of(), null, null, null, TaskFilter.ALL, null, LIMIT))
+        .tasks();
   }
 
   private static Submitted get(CompletableFuture<Submitted> submitted) throws Exception {

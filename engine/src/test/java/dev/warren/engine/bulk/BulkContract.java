@@ -496,7 +496,9 @@ public abstract class BulkContract {
   }
 
   private List<StoredTask> list(TaskState state) {
-    return tasks.list(new TaskQuery(Set.of(state), null, null, null, null, 10_000)).tasks();
+    return tasks
+        .list(new TaskQuery(Set.of(state), null, null, null, TaskFilter.ALL, null, 10_000))
+        .tasks();
   }
 
   private List<UUID> add(int count, TaskState state, String name) {

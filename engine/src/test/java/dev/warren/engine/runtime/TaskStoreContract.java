@@ -854,18 +854,19 @@ public abstract class TaskStoreContract {
     assertThat(store.attempts(store.find(task.id()).orElseThrow()))
         .containsExactly(
             new Attempt(
-                1, "w1", NOW, null, null, null), // a start without a time is dated on arrival
-            new Attempt(2, "w2", NOW, NOW, "IllegalStateException", "no"));
+                1, "w1", NOW, null, null, null, null,
+                null), // a start without a time is dated on arrival
+            new Attempt(2, "w2", NOW, NOW, "IllegalStateException", "no", null, null));
 
     store.apply(List.of(Updates.started(task.id(), 3)), NOW);
     store.apply(List.of(Updates.failure(task.id(), "no", 2)), NOW);
     assertThat(store.attempts(store.find(task.id()).orElseThrow()))
         .hasSize(3)
-        .endsWith(new Attempt(3, "w3", NOW, null, null, null));
+        .endsWith(new Attempt(3, "w3", NOW, null, null, null, null, null));
 
     store.apply(List.of(Updates.success(task.id(), "1", 3)), NOW.plusSeconds(1));
     assertThat(store.attempts(store.find(task.id()).orElseThrow()))
-        .endsWith(new Attempt(3, "w3", NOW, NOW.plusSeconds(1), null, null));
+        .endsWith(new Attempt(3, "w3", NOW, NOW.plusSeconds(1), null, null, null, null));
   }
 
   @Test
@@ -1085,15 +1086,21 @@ public abstract class TaskStoreContract {
     store.apply(List.of(Updates.success(second.id(), "\"long\"")), NOW);
 
     assertThat(listed(query(Set.of()))).containsExactly(third.id(), second.id(), first.id());
-    assertThat(listed(new TaskQuery(Set.of(), null, null, null, Place.of(third), 1)))
+    assertThat(
+            listed(new TaskQuery(Set.of(), null, null, null, TaskFilter.ALL, Place.of(third), 1)))
         .containsExactly(second.id());
     assertThat(listed(query(Set.of(TaskState.QUEUED)))).containsExactly(third.id(), first.id());
     assertThat(listed(query(Set.of(TaskState.QUEUED, TaskState.SUCCEEDED, TaskState.FAILED))))
         .containsExactly(third.id(), second.id(), first.id());
-    assertThat(listed(new TaskQuery(Set.of(TaskState.QUEUED), "t", "q", null, Place.of(third), 10)))
+    assertThat(
+            listed(
+                new TaskQuery(
+                    Set.of(TaskState.QUEUED), "t", "q", null, TaskFilter.ALL, Place.of(third), 10)))
         .containsExactly(first.id());
-    assertThat(listed(new TaskQuery(Set.of(), "other", null, null, null, 10))).isEmpty();
-    assertThat(listed(new TaskQuery(Set.of(), null, "other", null, null, 10))).isEmpty();
+    assertThat(listed(new TaskQuery(Set.of(), "other", null, null, TaskFilter.ALL, null, 10)))
+        .isEmpty();
+    assertThat(listed(new TaskQuery(Set.of(), null, "other", null, TaskFilter.ALL, null, 10)))
+        .isEmpty();
     assertThat(store.list(query(Set.of(TaskState.SUCCEEDED))).tasks())
         .extracting(StoredTask::result)
         .containsOnlyNulls();
@@ -1196,7 +1203,10 @@ public abstract class TaskStoreContract {
     assertThat(firsts(group, 10, 1)).containsExactly(10);
     assertThat(firsts(group, 34, 5)).containsExactly(30);
     assertThat(firsts(group, 35, 5)).isEmpty();
-    assertThat(listed(new TaskQuery(Set.of(TaskState.QUEUED), null, null, group, null, 10)))
+    assertThat(
+            listed(
+                new TaskQuery(
+                    Set.of(TaskState.QUEUED), null, null, group, TaskFilter.ALL, null, 10)))
         .hasSize(4);
   }
 
@@ -1660,7 +1670,7 @@ public abstract class TaskStoreContract {
   }
 
   private static TaskQuery query(Set<TaskState> states) {
-    return new TaskQuery(states, null, null, null, null, 10);
+    return new TaskQuery(states, null, null, null, TaskFilter.ALL, null, 10);
   }
 
   private List<UUID> listed(TaskQuery query) {

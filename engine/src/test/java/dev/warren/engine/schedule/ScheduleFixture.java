@@ -6,6 +6,7 @@ import dev.warren.engine.SchedulesProperties;
 import dev.warren.engine.TaskStore;
 import dev.warren.engine.accept.RequestFixture;
 import dev.warren.engine.schema.StoreFixture;
+import dev.warren.engine.search.TaskFilter;
 import dev.warren.engine.search.TaskQuery;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskCapacity;
@@ -90,6 +91,8 @@ final class ScheduleFixture {
 
   /** The tasks of this name, newest first. */
   List<StoredTask> tasksOf(String name) {
-    return tasks.list(new TaskQuery(Set.of(), name, null, null, null, 100_000)).tasks();
+    return tasks
+        .list(new TaskQuery(Set.of(), name, null, null, TaskFilter.ALL, null, 100_000))
+        .tasks();
   }
 }

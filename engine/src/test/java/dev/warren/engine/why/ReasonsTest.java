@@ -73,7 +73,7 @@ class ReasonsTest {
 
   private static Facts facts(
       StoredTask task, @Nullable TaskPlace place, BrokerFacts broker, WorkerFacts workers) {
-    return new Facts(task, place, null, broker, workers, NOW);
+    return new Facts(task, place, null, broker, workers, NOW, null);
   }
 
   private static Arguments row(String codes, Facts facts) {
@@ -91,7 +91,7 @@ class ReasonsTest {
         row("running", facts(task(TaskState.STARTED, null), PUBLISHED, EMPTY, IDLE)),
         row("scheduled", facts(task(TaskState.SCHEDULED, LATER), IN_OUTBOX, EMPTY, IDLE)),
         row("retry-wait", facts(task(TaskState.RETRYING, LATER), IN_OUTBOX, EMPTY, IDLE)),
-        row("paused", new Facts(queued, IN_OUTBOX, pause, EMPTY, IDLE, NOW)),
+        row("paused", new Facts(queued, IN_OUTBOX, pause, EMPTY, IDLE, NOW, null)),
         row("broker-unavailable", facts(queued, IN_OUTBOX, broker(Broker.State.DOWN, null), IDLE)),
         row("broker-blocked", facts(queued, IN_OUTBOX, broker(Broker.State.BLOCKED, null), IDLE)),
         row("queue-missing", facts(queued, IN_OUTBOX, broker(Broker.State.UP, null), IDLE)),

@@ -204,8 +204,9 @@ class TaskApiTest {
     store.put(
         task.id(),
         List.of(
-            new Attempt(1, "a", Tasks.NOON, Tasks.NOON.plusSeconds(1), "OSError", "disk full"),
-            new Attempt(2, null, null, null, null, null)));
+            new Attempt(
+                1, "a", Tasks.NOON, Tasks.NOON.plusSeconds(1), "OSError", "disk full", null, null),
+            new Attempt(2, null, null, null, null, null, null, null)));
 
     assertThat(http.get(path(task) + "/attempts").json())
         .hasToString(

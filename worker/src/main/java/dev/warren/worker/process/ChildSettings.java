@@ -65,30 +65,4 @@ public record ChildSettings(
         child.cache(),
         child.exposeOutput());
   }
-
-  /** Creates settings with which no caller gets the output of a child. */
-  public ChildSettings(
-      int most,
-      @Nullable Integer maxTasks,
-      @Nullable Duration maxAge,
-      @Nullable Long maxMemory,
-      Duration startTimeout,
-      Duration silence,
-      List<String> jvmArgs,
-      List<String> environment,
-      int maxMessageBytes,
-      @Nullable Path cache) {
-    this(
-        most,
-        maxTasks,
-        maxAge,
-        maxMemory,
-        startTimeout,
-        silence,
-        jvmArgs,
-        environment,
-        maxMessageBytes,
-        cache,
-        false);
-  }
 }

@@ -32,6 +32,6 @@ class ChildLauncherTest {
   private static ChildSettings settings(int most) {
     Duration minute = Duration.ofMinutes(1);
     return new ChildSettings(
-        most, null, null, null, minute, minute, List.of("-Xmx64m"), List.of(), 1024, null);
+        most, null, null, null, minute, minute, List.of("-Xmx64m"), List.of(), 1024, null, false);
   }
 }

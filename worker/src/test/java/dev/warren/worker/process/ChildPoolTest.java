@@ -130,7 +130,8 @@ class ChildPoolTest {
             List.of(),
             List.of(),
             MOST_BYTES,
-            null);
+            null,
+            false);
     return new ChildPool(
         settings,
         () -> {

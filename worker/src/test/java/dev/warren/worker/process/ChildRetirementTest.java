@@ -42,7 +42,8 @@ class ChildRetirementTest {
 
   private static ChildRetirement retirement(@Nullable Integer maxTasks, @Nullable Duration maxAge) {
     return new ChildRetirement(
-        new ChildSettings(1, maxTasks, maxAge, null, HOUR, HOUR, List.of(), List.of(), 1024, null),
+        new ChildSettings(
+            1, maxTasks, maxAge, null, HOUR, HOUR, List.of(), List.of(), 1024, null, false),
         mock(ScheduledExecutorService.class));
   }
 }

@@ -45,7 +45,17 @@ class DevtoolsTest {
     Duration minute = Duration.ofMinutes(1);
     ChildSettings settings =
         new ChildSettings(
-            1, null, null, null, minute, minute, List.of(), List.of("PATH"), MOST_BYTES, null);
+            1,
+            null,
+            null,
+            null,
+            minute,
+            minute,
+            List.of(),
+            List.of("PATH"),
+            MOST_BYTES,
+            null,
+            false);
     ProcessOrders orders =
         new ProcessOrders(Map.of(), Map.of(), List.of(Application.class.getName()));
 
