@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -112,65 +113,47 @@ public record TaskMessage(
 
   /** Returns this task with another queue for the reply. */
   public TaskMessage replyingTo(String queue) {
-    Copy copy = new Copy(this);
-    copy.replyTo = queue;
-    return copy.message();
+    return with(copy -> copy.replyTo = queue);
   }
 
   /** Returns this task for a receiver that understands several replies in one message. */
   public TaskMessage bundlingReplies() {
-    Copy copy = new Copy(this);
-    copy.bundledReplies = true;
-    return copy.message();
+    return with(copy -> copy.bundledReplies = true);
   }
 
   /** Returns this task with another expiry. */
   public TaskMessage expiringAt(@Nullable Instant timestamp) {
-    Copy copy = new Copy(this);
-    copy.expires = timestamp;
-    return copy.message();
+    return with(copy -> copy.expires = timestamp);
   }
 
   /** Returns this task with another earliest start. */
   public TaskMessage notBefore(@Nullable Instant timestamp) {
-    Copy copy = new Copy(this);
-    copy.eta = timestamp;
-    return copy.message();
+    return with(copy -> copy.eta = timestamp);
   }
 
   /** Returns this task with a request for a STARTED reply. */
   public TaskMessage trackingStart() {
-    Copy copy = new Copy(this);
-    copy.trackStarted = true;
-    return copy.message();
+    return with(copy -> copy.trackStarted = true);
   }
 
   /** Returns this chunk with a request for the values of the items before a failing one. */
   public TaskMessage wantingPartial() {
-    Copy copy = new Copy(this);
-    copy.wantsPartial = true;
-    return copy.message();
+    return with(copy -> copy.wantsPartial = true);
   }
 
   /** Returns this task with another hard time limit. */
   public TaskMessage limitedTo(@Nullable Duration limit) {
-    Copy copy = new Copy(this);
-    copy.timeLimit = limit;
-    return copy.message();
+    return with(copy -> copy.timeLimit = limit);
   }
 
   /** Returns this task with another soft time limit. */
   public TaskMessage softlyLimitedTo(@Nullable Duration limit) {
-    Copy copy = new Copy(this);
-    copy.softTimeLimit = limit;
-    return copy.message();
+    return with(copy -> copy.softTimeLimit = limit);
   }
 
   /** Returns this task with a priority of 0 to 255, or none. */
   public TaskMessage withPriority(@Nullable Integer newPriority) {
-    Copy copy = new Copy(this);
-    copy.priority = newPriority;
-    return copy.message();
+    return with(copy -> copy.priority = newPriority);
   }
 
   /** Returns a call of another task in place of this one. */
@@ -187,36 +170,32 @@ public record TaskMessage(
 
   /** Returns this task with another canvas. */
   public TaskMessage in(Canvas newCanvas) {
-    Copy copy = new Copy(this);
-    copy.canvas = newCanvas;
-    return copy.message();
+    return with(copy -> copy.canvas = newCanvas);
   }
 
   /** Returns this task with other headers of the caller. */
   public TaskMessage withHeaders(Map<String, @Nullable Object> newHeaders) {
-    Copy copy = new Copy(this);
-    copy.headers = newHeaders;
-    return copy.message();
+    return with(copy -> copy.headers = newHeaders);
   }
 
   /** Returns this task with the properties of its delivery. */
   public TaskMessage deliveredAs(Map<String, @Nullable Object> how) {
-    Copy copy = new Copy(this);
-    copy.delivery = how;
-    return copy.message();
+    return with(copy -> copy.delivery = how);
   }
 
   /** Returns this task with another number of retries. */
   public TaskMessage retriedTimes(int times) {
-    Copy copy = new Copy(this);
-    copy.retries = times;
-    return copy.message();
+    return with(copy -> copy.retries = times);
   }
 
   /** Returns this task with another number of lost attempts. */
   public TaskMessage withLostAttempts(int count) {
+    return with(copy -> copy.lostAttempts = count);
+  }
+
+  private TaskMessage with(Consumer<Copy> change) {
     Copy copy = new Copy(this);
-    copy.lostAttempts = count;
+    change.accept(copy);
     return copy.message();
   }
 
