@@ -8,6 +8,7 @@ import dev.warren.engine.task.TaskState;
 import dev.warren.schedule.DurationText;
 import dev.warren.wire.RefusalException;
 import dev.warren.wire.RefusalException.Refusal;
+import dev.warren.wire.TaskIds;
 import dev.warren.wire.Turn;
 import java.time.DateTimeException;
 import java.time.Duration;
@@ -191,7 +192,7 @@ public final class TaskFilterReader {
     if (name == null) {
       List<String> parts =
           values.stream().map(one -> one.isEmpty() ? "" : "*" + one + "*").toList();
-      boolean isId = id(values.get(0)) != null;
+      boolean isId = TaskIds.parse(values.get(0)) != null;
       return condition(isNegated, isId ? "id" : "task", isId ? values : parts);
     }
     if (name.startsWith(LABEL)) {
@@ -261,13 +262,13 @@ public final class TaskFilterReader {
           case ID, GROUP ->
               field == Field.ID && END_OF_ID.matcher(small).matches()
                   ? new TaskFilter.Text(small)
-                  : id(text) != null || (field == Field.ID && takesAnyId)
+                  : TaskIds.parse(text) != null || (field == Field.ID && takesAnyId)
                       ? new TaskFilter.Id(ObservedTask.idOf(text))
                       : null;
           case PARENT ->
               small.equals("none")
                   ? new TaskFilter.Exact(small)
-                  : id(text) == null ? null : new TaskFilter.Id(UUID.fromString(text));
+                  : TaskIds.parse(text) == null ? null : new TaskFilter.Id(UUID.fromString(text));
           case STATE -> states(text.toUpperCase(Locale.ROOT));
           case SUBMITTED, STARTED, FINISHED, DUE -> time(text);
           case LABEL ->
@@ -307,15 +308,6 @@ public final class TaskFilterReader {
           "use " + words(TaskState.values()) + ", running, cancelled, unfinished or finished";
       default -> "use a name; * matches any characters";
     };
-  }
-
-  private static @Nullable UUID id(String text) {
-    try {
-      UUID id = UUID.fromString(text);
-      return id.toString().equalsIgnoreCase(text) ? id : null;
-    } catch (IllegalArgumentException e) {
-      return null;
-    }
   }
 
   private static @Nullable Value states(String name) {
