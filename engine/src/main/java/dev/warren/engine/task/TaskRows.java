@@ -171,6 +171,8 @@ public final class TaskRows {
   }
 
   /**
+   * Binds the parameters of the statement that updates a task.
+   *
    * @param publishAt its place in the outbox, or null
    * @param heardAt now, or null if it is finished
    * @param failure the fingerprint of a failed task's error, or null
