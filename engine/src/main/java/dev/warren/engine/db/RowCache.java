@@ -1,9 +1,9 @@
 package dev.warren.engine.db;
 
+import dev.warren.rabbit.connection.BoundedMaps;
 import dev.warren.rabbit.connection.Deadline;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +24,7 @@ public final class RowCache {
    */
   record Entry(Object row, String version, Deadline recent) {}
 
-  private final Map<UUID, Entry> entries = new LinkedHashMap<>(); // guarded by this; oldest first
+  private final Map<UUID, Entry> entries = BoundedMaps.fifo(MAX_ROWS); // guarded by this
 
   /** Returns a row that was written within the last second, or null. Use it only as a hint. */
   public @Nullable Object recent(UUID id) {
@@ -45,9 +45,6 @@ public final class RowCache {
     evict(rows.keySet());
     Deadline recent = Deadline.in(RECENT);
     rows.forEach((id, row) -> entries.put(id, new Entry(row, version, recent)));
-    while (entries.size() > MAX_ROWS) {
-      entries.remove(entries.keySet().iterator().next());
-    }
   }
 
   /** Drops all rows. A server that takes over after a failure may use versions again. */
