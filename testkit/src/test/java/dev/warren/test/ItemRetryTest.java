@@ -86,6 +86,23 @@ class ItemRetryTest {
   }
 
   @Test
+  void aSecondRetryOfTheItemTakesThePlaceOfItsFailedFirstOne() {
+    StoredMap<String> map = stoppedAtTwo(1, 2, 3);
+    TaskId<?> item = failed();
+    for (int round = 0; round < 2; round++) {
+      tasks.retry(item);
+      probe.drain();
+    }
+    isBroken = false;
+
+    tasks.retry(item);
+    probe.drain();
+
+    assertThat(ledger).containsExactly("a1", "a2", "a3");
+    assertThat(map.results().stream()).containsExactly("a1", "a2", "a3");
+  }
+
+  @Test
   void theRetryOfTheMapLeavesOutAnItemWhoseOwnRetryWaits() {
     StoredMap<String> map = stoppedAtTwo(1, 2);
     isBroken = false;

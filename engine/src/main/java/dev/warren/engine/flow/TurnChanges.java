@@ -8,6 +8,7 @@ import dev.warren.engine.flow.TurnRows.Place;
 import dev.warren.engine.flow.TurnRows.Stage;
 import dev.warren.engine.flow.TurnRows.TurnOf;
 import dev.warren.engine.task.Flow;
+import dev.warren.engine.task.Identity;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskRows;
 import dev.warren.engine.task.TaskState;
@@ -29,6 +30,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The first half of a round of the admission: frees the permits of tasks that have finished or are
@@ -60,6 +62,7 @@ final class TurnChanges {
   private final LaneRows lanes;
   private final Gates gates;
   private final Instant now;
+  private final Map<UUID, List<UUID>> predecessors = new HashMap<>(); // of retries
   private final Map<UUID, TurnOf> stored = new HashMap<>();
   private final Map<UUID, TurnOf> turns = new HashMap<>();
   private final Map<String, Integer> unstarted = new HashMap<>();
@@ -173,8 +176,16 @@ final class TurnChanges {
 
   /** A retry takes the place of its task, but not while that is undone. */
   private boolean followsAnUndo(StoredTask task) {
-    UUID earlier = task.options().origin().retryOf();
-    return earlier != null && turns.containsKey(earlier) && isBeingUndone(earlier);
+    TurnOf earlier = turnOfPredecessor(task);
+    return earlier != null && isBeingUndone(earlier.task());
+  }
+
+  private @Nullable TurnOf turnOfPredecessor(StoredTask retry) {
+    return predecessors.getOrDefault(retry.id(), List.of()).stream()
+        .map(turns::get)
+        .filter(Objects::nonNull)
+        .findFirst()
+        .orElse(null);
   }
 
   private void remove(TurnOf turn) {
@@ -231,9 +242,20 @@ final class TurnChanges {
   }
 
   private void load(Set<UUID> ids, Collection<StoredTask> tasks) {
-    Stream<UUID> retried =
-        tasks.stream().map(task -> task.options().origin().retryOf()).filter(Objects::nonNull);
-    for (TurnOf turn : rows.of(Stream.concat(ids.stream(), retried).toList())) {
+    for (StoredTask task : tasks) {
+      UUID retryOf = task.options().origin().retryOf();
+      if (retryOf != null) {
+        predecessors.put(
+            task.id(),
+            task.options().flow().order() == Flow.Order.NONE
+                ? List.of(retryOf)
+                : new Identity(database).predecessors(task.id(), retryOf));
+      }
+    }
+    for (TurnOf turn :
+        rows.of(
+            Stream.concat(ids.stream(), predecessors.values().stream().flatMap(List::stream))
+                .toList())) {
       if (stored.putIfAbsent(turn.task(), turn) == null) {
         turns.put(turn.task(), turn);
       }
@@ -272,7 +294,7 @@ final class TurnChanges {
   /** A task that holds its key, or the retry of one, stays the first of its lane. */
   private void enter(StoredTask task, long seq) {
     Flow flow = task.options().flow();
-    TurnOf holder = turns.getOrDefault(task.id(), turns.get(task.options().origin().retryOf()));
+    TurnOf holder = turns.getOrDefault(task.id(), turnOfPredecessor(task));
     boolean returns = holder != null && holder.stage() == Stage.HOLDING;
     boolean replaces = holder != null && holder.stage() == Stage.WAITING; // a refused call
     if (holder != null && (returns || replaces)) {

@@ -2,6 +2,7 @@ package dev.warren.engine.task;
 
 import dev.warren.engine.db.Database;
 import dev.warren.engine.db.SqlValues;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -71,6 +72,18 @@ public record Identity(Database database) {
       }
       last = retry.id();
     }
+  }
+
+  /** Returns a retried task, and its retries that had failed before this one was added. */
+  public List<UUID> predecessors(UUID retry, UUID retryOf) {
+    List<UUID> earlier = new ArrayList<>();
+    for (UUID task = retryOf; task != null; task = retries(List.of(task)).get(task)) {
+      if (task.equals(retry)) {
+        return earlier;
+      }
+      earlier.add(task);
+    }
+    return List.of(retryOf);
   }
 
   /** Lets the ids of duplicates lead to their tasks. */
