@@ -63,6 +63,7 @@ final class SerialScheduler extends AbstractExecutorService implements Scheduled
   }
 
   private final String name;
+  private final @Nullable Object owner = Threads.OWNER.get();
   private final @Nullable ClassLoader loader = Thread.currentThread().getContextClassLoader();
 
   // Guarded by this.
@@ -162,6 +163,7 @@ final class SerialScheduler extends AbstractExecutorService implements Scheduled
     try {
       current.setName(name);
       current.setContextClassLoader(loader);
+      Threads.OWNER.set(owner);
       for (Job<?> job = next(); job != null; job = next()) {
         job.run();
       }
@@ -169,6 +171,7 @@ final class SerialScheduler extends AbstractExecutorService implements Scheduled
       borrowThread();
       throw e;
     } finally {
+      Threads.OWNER.remove();
       current.setName(Threads.SHARED);
       current.setContextClassLoader(SerialScheduler.class.getClassLoader());
     }

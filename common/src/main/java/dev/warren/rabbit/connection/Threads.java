@@ -8,6 +8,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,6 +20,12 @@ public final class Threads {
 
   /** The name of the thread that polls the outbox. */
   public static final String OUTBOX = "warren-outbox-sender";
+
+  /**
+   * Tells apart the threads of several applications in one JVM, as a test does for their logs. A
+   * new thread inherits the value, and a shared thread has that of its scheduler's creator.
+   */
+  public static final ThreadLocal<@Nullable Object> OWNER = new InheritableThreadLocal<>();
 
   private static final Logger log = LoggerFactory.getLogger(Threads.class);
 

@@ -7,10 +7,10 @@ import ch.qos.logback.classic.PatternLayout;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.filter.Filter;
 import ch.qos.logback.core.spi.FilterReply;
+import dev.warren.rabbit.connection.Threads;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 import org.slf4j.bridge.SLF4JBridgeHandler;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -25,9 +25,6 @@ import org.springframework.core.env.StandardEnvironment;
  * signals, children, exit codes, a small heap, or the format of the log.
  */
 public abstract class EmbeddedApp implements AutoCloseable {
-
-  /** The log of the application that has started the current thread. */
-  private static final ThreadLocal<@Nullable StringBuffer> LOG = new InheritableThreadLocal<>();
 
   static {
     Logger root = (Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME);
@@ -45,11 +42,11 @@ public abstract class EmbeddedApp implements AutoCloseable {
   EmbeddedApp(String name, Supplier<ConfigurableApplicationContext> start) {
     this.name = name;
     ClassCosts.countStart(getClass().getSimpleName());
-    LOG.set(log);
+    Threads.OWNER.set(log);
     try {
       this.context = start.get();
     } finally {
-      LOG.remove();
+      Threads.OWNER.remove();
     }
   }
 
@@ -109,11 +106,11 @@ public abstract class EmbeddedApp implements AutoCloseable {
 
   /** Shuts it down. Unless it has a drain timeout, a worker interrupts and requeues its tasks. */
   public void stop() {
-    LOG.set(log);
+    Threads.OWNER.set(log);
     try {
       context.close();
     } finally {
-      LOG.remove();
+      Threads.OWNER.remove();
     }
   }
 
@@ -135,8 +132,7 @@ public abstract class EmbeddedApp implements AutoCloseable {
 
     @Override
     public FilterReply decide(ILoggingEvent event) {
-      StringBuffer log = LOG.get();
-      if (log != null) {
+      if (Threads.OWNER.get() instanceof StringBuffer log) {
         log.append(layout.doLayout(event));
         return FilterReply.DENY;
       }
