@@ -34,7 +34,10 @@ final class OwnDoor implements OwnEngine.Door, AutoCloseable {
   private final ResultConsumer results;
   private final GroupCommit<WireMessage, Boolean> replies;
 
-  /** A client's code follows an answer, and must not run on a thread that records results. */
+  /**
+   * A client's code follows an answer, and must not run on a thread that records results. It holds
+   * no thread while idle, and stays open for the requests that are under way at the close.
+   */
   private final ScheduledExecutorService toOwnClient = Threads.scheduler("warren-answers");
 
   OwnDoor(
@@ -111,6 +114,5 @@ final class OwnDoor implements OwnEngine.Door, AutoCloseable {
     offers.close();
     steps.close();
     replies.close();
-    toOwnClient.shutdown();
   }
 }
