@@ -50,9 +50,6 @@ public final class WireFormat {
   /** Header of a last attempt whose start cannot be recorded, so that each redelivery counts. */
   public static final String UNRECORDED = "warren_unrecorded";
 
-  /** Header of a redelivered task's copy, if no engine has said whether the task had succeeded. */
-  public static final String UNVERIFIED = "warren_unverified";
-
   /** The header with the time since when no worker knows the task, as ISO-8601. */
   public static final String UNKNOWN_SINCE = "warren_unknown_since";
 

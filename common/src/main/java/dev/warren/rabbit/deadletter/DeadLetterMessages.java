@@ -124,7 +124,6 @@ final class DeadLetterMessages {
         || header.equals(WireFormat.LOST_ATTEMPTS) // the same
         || header.equals(WireFormat.COUNTED_AT)
         || header.equals(WireFormat.UNRECORDED)
-        || header.equals(WireFormat.UNVERIFIED)
         || header.equals(RetryBudget.HEADER) // the store has finished with the task
         || header.equals("was-message-id")
         || header.equals("x-death")

@@ -3,14 +3,18 @@ package dev.warren.it.oneprocess;
 import static dev.warren.it.oneprocess.Chores.PLAIN;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.rabbitmq.client.GetResponse;
 import dev.warren.engine.result.ResultUpdates;
 import dev.warren.engine.task.Updates;
 import dev.warren.it.kit.AmqpProxy;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.PlainAmqp;
 import dev.warren.it.kit.TestBroker;
+import dev.warren.wire.WireFormat;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AutoClose;
@@ -59,6 +63,22 @@ class ForgottenAckTest {
           });
       worker.onRabbit(proxy.before(uri)).set("warren.worker.concurrency", 1).startWithoutEngine();
       Deadline.await("the worker's copy", Deadline.TASK, isCopyDelivered::get);
+
+      assertThat(engine.result(engine.tasks().enqueue(PLAIN.with("next")))).isEqualTo("next");
+      assertThat(engine.count("done", "ran")).isZero();
+    }
+  }
+
+  @Test
+  void aCopyThatWasMadeBeforeTheTaskSucceededDoesNotRun() throws Exception {
+    try (PlainAmqp amqp = PlainAmqp.to(uri);
+        Instance worker = new Instance(database)) {
+      GetResponse message = amqp.awaitOne("tasks", Deadline.TASK);
+      Map<String, Object> headers = new HashMap<>(message.getProps().getHeaders());
+      headers.put(WireFormat.COUNTED_AT, System.currentTimeMillis());
+      amqp.put("tasks", message.getProps().builder().headers(headers).build(), message.getBody());
+
+      worker.onRabbit(uri).set("warren.worker.concurrency", 1).startWithoutEngine();
 
       assertThat(engine.result(engine.tasks().enqueue(PLAIN.with("next")))).isEqualTo("next");
       assertThat(engine.count("done", "ran")).isZero();

@@ -51,7 +51,6 @@ public final class Delivery implements Comparable<Delivery>, ReplySending.Holder
   private volatile boolean hasClaimed;
   private volatile boolean holdsFailures; // written by the slot, before the task runs
   private volatile int forgiven;
-  private volatile boolean isUnverified; // written before the copy is made
   private volatile boolean isExcused; // written at the arrival, as is the next
   private volatile boolean isLastAttempt;
   private volatile @Nullable Instant begunAt;
@@ -223,11 +222,6 @@ public final class Delivery implements Comparable<Delivery>, ReplySending.Holder
     isExcused = true;
   }
 
-  /** Gives its copy the header {@link WireFormat#UNVERIFIED}. */
-  public void markUnverified() {
-    isUnverified = true;
-  }
-
   public boolean isExcused() {
     return isExcused;
   }
@@ -243,9 +237,6 @@ public final class Delivery implements Comparable<Delivery>, ReplySending.Holder
     if (more > 0 || needsRecount()) {
       headers.put(WireFormat.LOST_ATTEMPTS, countLost() + more);
       headers.put(WireFormat.COUNTED_AT, System.currentTimeMillis());
-    }
-    if (isUnverified) {
-      headers.put(WireFormat.UNVERIFIED, true);
     }
     if (isExcused) { // the ticket still has to rise
       headers.put(Ticket.COPIES, Ticket.count(message.headers(), Ticket.COPIES) + 1);

@@ -147,11 +147,12 @@ public final class DurableRuns implements AutoCloseable {
   }
 
   /**
-   * Asks again for a copy whose redelivery got no answer, as is usual while engines reconnect to a
-   * restarted broker. Blocks for that.
+   * Asks again before the copy of a redelivery runs, and blocks for that. The first lookup may have
+   * come while the engines reconnected. And a broker that forgets an acknowledgement gets two
+   * copies of one task.
    */
   boolean isCopyOfSuccess(Delivery delivery) {
-    return delivery.message().headers().containsKey(WireFormat.UNVERIFIED)
+    return delivery.message().headers().containsKey(WireFormat.COUNTED_AT)
         && hasSucceeded(delivery, beforeRun).join();
   }
 
@@ -164,15 +165,7 @@ public final class DurableRuns implements AutoCloseable {
             || headers.containsKey(Ticket.CLAIM)
             || headers.containsKey(ItemPlace.HEADER)
         ? CompletableFuture.completedFuture(false)
-        : lookup
-            .ask(intake(headers), id)
-            .thenApply(
-                answer -> {
-                  if (answer == SuccessLookup.Answer.UNKNOWN) {
-                    delivery.markUnverified();
-                  }
-                  return answer == SuccessLookup.Answer.SUCCEEDED;
-                });
+        : lookup.ask(intake(headers), id);
   }
 
   /** The message as it runs: only the store knows how often a durable task has waited. */

@@ -14,12 +14,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class SuccessLookup {
 
-  enum Answer {
-    SUCCEEDED,
-    NOT_SUCCEEDED,
-    UNKNOWN
-  }
-
   private final StepClient engine;
   private final Duration timeout;
   private final Duration pause;
@@ -31,19 +25,20 @@ final class SuccessLookup {
     this.pause = pause;
   }
 
-  /** Never blocks. The future completes within the timeout, and never fails. */
-  CompletableFuture<Answer> ask(@Nullable String intake, UUID task) {
+  /**
+   * Never blocks. The future completes within the timeout, with false if no engine has answered.
+   */
+  CompletableFuture<Boolean> ask(@Nullable String intake, UUID task) {
     if (!paused.hasPassed()) {
-      return CompletableFuture.completedFuture(Answer.UNKNOWN);
+      return CompletableFuture.completedFuture(false);
     }
     return engine
         .hasSucceeded(intake, task)
-        .thenApply(has -> has ? Answer.SUCCEEDED : Answer.NOT_SUCCEEDED)
         .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
         .exceptionally(
             failure -> {
               paused = Deadline.in(pause);
-              return Answer.UNKNOWN;
+              return false;
             });
   }
 }

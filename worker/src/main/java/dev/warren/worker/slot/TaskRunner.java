@@ -173,10 +173,6 @@ public final class TaskRunner {
 
   /** Runs a task and settles its delivery. Blocks until the task has ended. */
   void run(Delivery delivery, TaskMessage task) {
-    if (durable.isCopyOfSuccess(delivery)) {
-      delivery.ack();
-      return;
-    }
     TaskMessage called = chords.resolve(delivery, task);
     if (called == null) {
       return; // settled, or deferred until more results are there
@@ -212,6 +208,10 @@ public final class TaskRunner {
   }
 
   private void reserve(Delivery delivery, TaskMessage called) {
+    if (durable.isCopyOfSuccess(delivery)) {
+      delivery.ack();
+      return;
+    }
     Duration wait = executor.acquirePermit(called);
     if (wait != null) {
       settlement.delayFor(delivery, called, wait);
