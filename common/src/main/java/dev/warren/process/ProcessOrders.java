@@ -1,7 +1,10 @@
 package dev.warren.process;
 
+import java.lang.management.ManagementFactory;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.TimeZone;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -57,6 +60,22 @@ public record ProcessOrders(
     systemProperties.forEach(System::setProperty);
     System.setProperty("spring.devtools.restart.enabled", "false");
     System.setProperty("spring.devtools.livereload.enabled", "false");
+    // The JVM has read these properties already, and does not read them again.
+    if (decides("user.timezone")) {
+      TimeZone.setDefault(null);
+    }
+    if (decides("user.language") || decides("user.country")) {
+      String tag =
+          System.getProperty("user.language") + "-" + System.getProperty("user.country", "");
+      Locale.setDefault(Locale.forLanguageTag(tag));
+    }
+  }
+
+  /** Whether the orders have this system property, and the process's command line does not. */
+  private boolean decides(String name) {
+    return systemProperties.containsKey(name)
+        && ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+            .noneMatch(argument -> argument.startsWith("-D" + name + "="));
   }
 
   /** The orders as one line of JSON. */
