@@ -57,8 +57,12 @@ class CoalescedRepliesTest {
 
   @Test
   void theStartsOfAProducersTasksComeTogetherToo() {
+    // A task of under 10 ms would not report its start.
     List<WireMessage> messages =
-        repliesTo(Map.of("warren_bundled_replies", true, "warren_track_started", true));
+        repliesTo(
+            "demo.sleep",
+            "0.02",
+            Map.of("warren_bundled_replies", true, "warren_track_started", true));
 
     assertThat(messages)
         .filteredOn(CoalescedReplies::is)
@@ -138,12 +142,17 @@ class CoalescedRepliesTest {
 
   /** The replies to many short tasks that waited for their worker, when all have come. */
   private static List<WireMessage> repliesTo(Map<String, Object> headers) {
+    return repliesTo("text.word_count", "\"a b\"", headers);
+  }
+
+  private static List<WireMessage> repliesTo(
+      String task, String argument, Map<String, Object> headers) {
     String queue = TestBroker.uniqueName("waiting");
     String replies = amqp.replyQueue();
     amqp.declare(queue, Map.of());
     for (int i = 0; i < MANY; i++) {
       String id = UUID.randomUUID().toString();
-      Map<String, Object> all = CeleryHeaders.of("text.word_count", id);
+      Map<String, Object> all = CeleryHeaders.of(task, id);
       all.putAll(headers);
       BasicProperties properties =
           new BasicProperties.Builder()
@@ -153,10 +162,11 @@ class CoalescedRepliesTest {
               .replyTo(replies)
               .headers(all)
               .build();
-      amqp.put(queue, properties, "[[\"a b\"], {}, {}]".getBytes(StandardCharsets.UTF_8));
+      amqp.put(
+          queue, properties, "[[%s], {}, {}]".formatted(argument).getBytes(StandardCharsets.UTF_8));
     }
     List<WireMessage> all = new ArrayList<>();
-    try (EmbeddedWorker own = WorkerProcess.on(URI).queue(queue).startEmbedded()) {
+    try (EmbeddedWorker own = WorkerProcess.on(URI).queue(queue).concurrency(32).startEmbedded()) {
       Deadline.await(
           "all have come",
           Deadline.TASK,
