@@ -208,6 +208,11 @@ public final class BrokerLink implements AutoCloseable {
     return connection != null && connection.isOpen();
   }
 
+  /** Returns whether the broker is in this process, so that no write waits for a socket. */
+  public boolean isInProcess() {
+    return factory instanceof Connector;
+  }
+
   /** Why the broker accepts no messages from this connection; null if it accepts them. */
   public @Nullable String blockedReason() {
     return isUp() ? blockedReason : null;
@@ -302,7 +307,7 @@ public final class BrokerLink implements AutoCloseable {
         return null;
       }
       connection.addShutdownListener(cause -> lost(connection, cause));
-      log.atLevel(factory instanceof Connector ? Level.DEBUG : Level.INFO)
+      log.atLevel(isInProcess() ? Level.DEBUG : Level.INFO)
           .log(
               "{}: connected to {}:{}",
               name,

@@ -68,7 +68,10 @@ public final class Acknowledgements implements AutoCloseable {
     this(name, MAX_DELAY);
   }
 
-  /** As above, with another delay than {@link #MAX_DELAY}. */
+  /**
+   * As above, with another delay than {@link #MAX_DELAY}. With zero the callers write, which suits
+   * a broker without a socket.
+   */
   public Acknowledgements(String name, Duration maxDelay) {
     this.maxDelay = maxDelay;
     this.writer = new BackgroundLoop(name, this::writeNext, this::writeRest);
@@ -219,6 +222,10 @@ public final class Acknowledgements implements AutoCloseable {
         becomesDue = !isDue;
         isDue = true;
         urgent = done.size() >= eager;
+      }
+      if (maxDelay.isZero()) {
+        flush();
+        return;
       }
       if (becomesDue) {
         due.add(this);

@@ -17,6 +17,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -120,6 +121,15 @@ public final class InProcessBroker implements AutoCloseable {
   /** Returns the broker behind a factory, or behind its copy; null if it is another's. */
   public static @Nullable InProcessBroker behind(ConnectionFactory factory) {
     return factory instanceof Factory ours ? ours.broker() : null;
+  }
+
+  /**
+   * Publishes to a queue, and then calls its idle consumers and confirm listeners on this thread,
+   * which saves waking others. The caller holds no lock, waits for no confirm, and knows that these
+   * receivers do not block. On RabbitMQ it only publishes.
+   */
+  public static <T> T deliverInline(String queue, Supplier<T> publish) {
+    return Notifier.inline(queue, publish);
   }
 
   /** Removes what has expired. The broker does so by itself, ten times a second. */

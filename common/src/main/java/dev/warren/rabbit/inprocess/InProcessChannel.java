@@ -237,6 +237,7 @@ final class InProcessChannel extends ShutdownNotifierComponent {
     hasNack |= !isTaken;
     for (ConfirmListener listener : number == 0 ? List.<ConfirmListener>of() : confirmListeners) {
       connection.reader.add(
+          message.routingKey,
           isTaken
               ? () -> listener.handleAck(number, false)
               : () -> listener.handleNack(number, false));
@@ -337,6 +338,7 @@ final class InProcessChannel extends ShutdownNotifierComponent {
   void deliver(Subscription to, Entry entry) {
     Envelope envelope = hold(new Held(to.queue, entry, to), to.isAutoAck);
     deliveries.add(
+        to.queue.name(),
         () ->
             to.consumer.handleDelivery(
                 to.tag,

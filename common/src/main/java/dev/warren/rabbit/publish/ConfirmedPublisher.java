@@ -18,6 +18,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -33,7 +34,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>C2: FULL follows only a {@code basic.nack} from the broker, and for a task queue only if
  *       the queue is full (see {@link QueueFullCheck}). If the channel closes, or no answer comes
  *       in time, the outcome is UNKNOWN.
- *   <li>C3: One thread, the writer's, writes to the channel. No caller waits for a socket.
+ *   <li>C3: One thread, the writer's, writes to the channel. No caller waits for a socket. A broker
+ *       in this process has none, so there the callers take turns as the writer.
  *   <li>C4: Memory is bounded: beyond {@value #MOST_IN_FLIGHT} messages in flight a publish is
  *       refused.
  *   <li>C5: An idle publisher learns within about a second that the broker is blocked, because it
@@ -74,6 +76,8 @@ public final class ConfirmedPublisher implements AutoCloseable {
   /** Messages that have no outcome yet. */
   private final AtomicInteger inFlight = new AtomicInteger();
 
+  private final AtomicBoolean isCallerWriting = new AtomicBoolean();
+
   private volatile @Nullable ConfirmChannel channel; // written by the link's supervisor
 
   /**
@@ -94,7 +98,9 @@ public final class ConfirmedPublisher implements AutoCloseable {
     this.leaderless = leaderless;
     this.link = link;
     this.confirmTimeoutNanos = confirmTimeout.toNanos();
-    writer.start();
+    if (!link.isInProcess()) {
+      writer.start();
+    }
     sweeper.scheduleWithFixedDelay(
         this::expire, SWEEP.toMillis(), SWEEP.toMillis(), TimeUnit.MILLISECONDS);
     sweeper.scheduleWithFixedDelay(
@@ -154,6 +160,7 @@ public final class ConfirmedPublisher implements AutoCloseable {
       if (closed) {
         refuseUnwritten();
       }
+      writeInProcess();
     }
     return message.outcome();
   }
@@ -167,6 +174,7 @@ public final class ConfirmedPublisher implements AutoCloseable {
               ? failure instanceof EncodingException
               : outcome != PublishOutcome.UNKNOWN;
       window.ended(message, isAnswered && !closed);
+      writeInProcess();
     }
     if (outcome == PublishOutcome.UNKNOWN
         && message.isLate(System.nanoTime())
@@ -298,6 +306,20 @@ public final class ConfirmedPublisher implements AutoCloseable {
 
   private void writeNext() throws InterruptedException {
     write(toWrite.take());
+  }
+
+  /** Writes what waits on this thread, unless another one does (C3). */
+  private void writeInProcess() {
+    while (link.isInProcess() && !toWrite.isEmpty() && isCallerWriting.compareAndSet(false, true)) {
+      try {
+        Outgoing first = toWrite.poll();
+        if (first != null) {
+          write(first);
+        }
+      } finally {
+        isCallerWriting.set(false);
+      }
+    }
   }
 
   /**

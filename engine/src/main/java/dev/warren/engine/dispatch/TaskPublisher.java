@@ -7,6 +7,7 @@ import dev.warren.engine.db.Periodic;
 import dev.warren.engine.task.Claim;
 import dev.warren.engine.task.Claim.Lease;
 import dev.warren.rabbit.TaskSender;
+import dev.warren.rabbit.inprocess.InProcessBroker;
 import dev.warren.rabbit.publish.PublishOutcome;
 import dev.warren.wire.codec.WireMessage;
 import java.time.Clock;
@@ -94,7 +95,7 @@ public final class TaskPublisher implements AutoCloseable {
     inFlight.put(lease.id(), lease);
     CompletableFuture<PublishOutcome> answered;
     try {
-      answered = sender.send(queue, message);
+      answered = InProcessBroker.deliverInline(queue, () -> sender.send(queue, message));
     } catch (RuntimeException e) {
       answered = CompletableFuture.failedFuture(e);
     }

@@ -6,6 +6,7 @@ import dev.warren.worker.ConsumedQueue;
 import dev.warren.worker.settle.Delivery;
 import dev.warren.worker.settle.UnsettledDeliveries;
 import dev.warren.worker.slot.SlotPool;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +26,7 @@ public final class Consumers {
   private final Broker broker;
   private final SlotPool slots;
   private final UnsettledDeliveries unsettled;
-  private final Acknowledgements acks = new Acknowledgements("warren-acks");
+  private final Acknowledgements acks;
   private final WorkerQueues queues; // changed under this lock
   private boolean started; // guarded by this
   private volatile boolean stopped;
@@ -52,6 +53,10 @@ public final class Consumers {
       WorkerQueues queues,
       int count) {
     this.broker = broker;
+    this.acks =
+        broker.inProcess() == null
+            ? new Acknowledgements("warren-acks")
+            : new Acknowledgements("warren-acks", Duration.ZERO);
     this.slots = slots;
     this.unsettled = unsettled;
     this.queues = queues;
