@@ -133,8 +133,9 @@ public final class TaskMessages {
         || task.task().equals(PlanFormat.ERASE)) {
       more.put(Ticket.CLAIM, true);
     }
-    if (epoch.getAsLong() > 0) {
-      more.put(Ticket.EPOCH, epoch.getAsLong());
+    long current = epoch.getAsLong();
+    if (current > 0) {
+      more.put(Ticket.EPOCH, current);
     }
     if (!intake.equals(WarrenSettings.DEFAULT_INTAKE)) {
       more.put(Ticket.INTAKE, intake);

@@ -31,8 +31,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -336,20 +339,32 @@ public final class Replies {
    * that fails or is slow, they take the broker as well: a second copy changes nothing.
    */
   private CompletableFuture<PublishOutcome> deliver(String queue, WireMessage message) {
-    OwnEngine.Door engine =
-        broker.inProcess() == null && brokerOnly.hasPassed() ? broker.ownEngine().shortcut() : null;
+    OwnEngine.Door engine = brokerOnly.hasPassed() ? broker.ownEngine().shortcut() : null;
     CompletableFuture<?> recorded = engine == null ? null : engine.reply(queue, message);
     if (recorded == null) {
       return publish(queue, message);
     }
-    return recorded
-        .orTimeout(COMMIT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+    return withTimeout(recorded)
         .thenApply(done -> PublishOutcome.ACCEPTED)
         .exceptionallyCompose(
             failure -> {
               brokerOnly = Deadline.in(FALLBACK_PERIOD);
               return publish(queue, message);
             });
+  }
+
+  /** Does what {@code orTimeout} does, whose own thread would wake for each reply. */
+  private CompletableFuture<?> withTimeout(CompletableFuture<?> commit) {
+    try {
+      Future<?> timeout =
+          timer.schedule(
+              () -> commit.completeExceptionally(new TimeoutException()),
+              COMMIT_TIMEOUT.toMillis(),
+              TimeUnit.MILLISECONDS);
+      return commit.whenComplete((done, failure) -> timeout.cancel(false));
+    } catch (RejectedExecutionException stopping) {
+      return CompletableFuture.failedFuture(stopping);
+    }
   }
 
   private CompletableFuture<PublishOutcome> publish(String queue, WireMessage message) {
