@@ -4,6 +4,7 @@ import dev.warren.WarrenException.EngineUnavailableException;
 import dev.warren.rabbit.connection.Deadline;
 import dev.warren.wire.codec.WireMessage;
 import java.time.Duration;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -13,15 +14,27 @@ public final class OwnEngine {
 
   /** Takes requests without the broker. */
   public interface Door {
-    /** Never blocks. The answers come on the engine's threads, which must not be blocked. */
+    /**
+     * Blocks only for a claim in one process. The answers come on the engine's threads, which must
+     * not be blocked.
+     */
     void ask(WireMessage request, Consumer<WireMessage> answers);
 
     /**
-     * As {@link #ask}, for a message with new tasks. It overtakes those that wait in the intake.
+     * As {@link #ask}, for a message with new tasks; never blocks. It overtakes those that wait in
+     * the intake.
      *
      * @return fails if no answer will come; the tasks may be stored or not
      */
     CompletableFuture<?> offer(WireMessage entries, Consumer<WireMessage> answers);
+
+    /**
+     * Watches a task as a request would, if that needs no read. Never blocks. The reports come on
+     * the thread that commits.
+     *
+     * @return false if the client has to send the request
+     */
+    boolean watch(UUID task, Consumer<WireMessage> reports);
 
     /**
      * Records replies of the application's own worker. Never blocks.

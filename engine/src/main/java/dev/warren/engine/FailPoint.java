@@ -28,6 +28,10 @@ public enum FailPoint {
   INTAKE_COMMITTED,
   /** Tasks from the intake are published and answered; their messages are not acknowledged. */
   INTAKE_ANSWERED,
+  /** In one process, a task is committed as running; its code has not begun. */
+  EAGER_COMMITTED,
+  /** The ends of the application's own worker are committed; their tasks are not acknowledged. */
+  OWN_REPLY_COMMITTED,
 
   /** Tasks have their permits and their places in the outbox; nothing is committed. */
   ADMISSION_BEFORE_COMMIT,

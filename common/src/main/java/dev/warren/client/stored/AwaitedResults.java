@@ -86,7 +86,11 @@ final class AwaitedResults {
       handles.computeIfAbsent(handle.id(), first -> new ArrayList<>(1)).add(handle);
     }
     var unused = handle.future().whenComplete((value, failure) -> forget(handle));
-    watchSoon(handle.id());
+    if (handle.follower == null && line.watchWithin(handle.task.uuid(), handle::reportAtCommit)) {
+      var unusedId = correlationId(); // later requests renew the watch
+    } else {
+      watchSoon(handle.id());
+    }
     OpenHandles.add(handle.future(), handle::queue);
     return handle;
   }
@@ -269,6 +273,18 @@ final class AwaitedResults {
         mayStillArrive = Deadline.in(IntakeFormat.WATCH_FOR);
       } else if (grace.hasPassed()) {
         fail(new NoSuchTaskException(id()));
+      }
+    }
+
+    /** Keeps the application's codecs and deserializers off the engine's writer. */
+    void reportAtCommit(JsonNode json) {
+      JsonNode result = json.path("result");
+      if (result.isMissingNode()
+          || result.isNull()
+          || warren.wire().plainValues().read(result, task.resultType()) != null) {
+        report(json);
+      } else {
+        warren.results().later(() -> report(json));
       }
     }
 

@@ -31,6 +31,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
@@ -137,7 +138,10 @@ final class EngineLine implements ReplyListener.Handler, SharedRequests.Line, Au
     return id;
   }
 
-  /** Asks an engine. Never blocks. The future has the answer, or fails within a few seconds. */
+  /**
+   * Asks an engine. Blocks only as {@link OwnEngine.Door#ask} does. The future has the answer, or
+   * fails within a few seconds.
+   */
   CompletableFuture<JsonNode> ask(Operation operation, Map<String, ?> members) {
     CompletableFuture<JsonNode> answer = future();
     String id = listen(reply -> complete(answer, reply, members), answer);
@@ -207,6 +211,19 @@ final class EngineLine implements ReplyListener.Handler, SharedRequests.Line, Au
   @Nullable CompletableFuture<?> offer(WireMessage entries) {
     OwnEngine.Door door = shortcut();
     return door == null ? null : door.offer(entries, this::onOwnReply);
+  }
+
+  /** As {@link OwnEngine.Door#watch}. */
+  boolean watchWithin(UUID task, Consumer<JsonNode> reports) {
+    OwnEngine.Door door = doorFor(Operation.WATCH);
+    return door != null
+        && door.watch(
+            task,
+            report ->
+                Optional.ofNullable(answers.readReply(report).value())
+                    .filter(reply -> reply.error() == null)
+                    .map(EngineLine::value)
+                    .ifPresent(reports));
   }
 
   /** Leaves new tasks and steps to the broker for a while, where any engine can take them. */

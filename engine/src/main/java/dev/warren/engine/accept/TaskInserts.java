@@ -160,12 +160,17 @@ public final class TaskInserts {
 
   /** Inserts tasks that neither take a unique key nor yield to one. */
   public void insertUnsifted(List<NewRow> added) {
-    database.batchAtOnce(TaskRows.INSERT, added, TaskRows::bindInsert);
+    List<NewRow> waiting = added.stream().filter(row -> !row.isStarted()).toList();
+    database.batchAtOnce(TaskRows.INSERT, waiting, TaskRows::bindInsert);
+    database.batchAtOnce(
+        TaskRows.INSERT_STARTED,
+        added.stream().filter(NewRow::isStarted).toList(),
+        TaskRows::bindInsertStarted);
     database.batchAtOnce(TaskRows.INSERT_CONTENT, added, TaskRows::bindContent);
     TaskRows.insertLabels(database, added);
     new TaskCache(database).wrote(added.stream().map(NewRow::task).toList());
     markRetried(added);
-    relatives.added(added);
+    relatives.added(waiting);
     after.added(added.size());
     if (added.stream().anyMatch(NewRow::isDue)) {
       after.wakeRelay();

@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 
 /**
@@ -27,7 +29,9 @@ public final class GroupCommit<T, R> implements AutoCloseable {
   private final Function<List<T>, List<R>> work;
   private final BlockingQueue<Entry<T, R>> waiting = new ArrayBlockingQueue<>(MOST_WAITING);
   private final BackgroundLoop loop;
-  private final Gathering gathering = new Gathering(Gathering.FOR_CALLERS); // the thread's
+  private final Gathering gathering; // guarded by turn
+  private final Lock turn = new ReentrantLock(); // held by the thread that works
+  private volatile boolean wasAlone = true; // the last request; written under turn
   private volatile boolean ended; // written by the thread, at its end
 
   private record Entry<T, R>(T item, CompletableFuture<R> outcome) {}
@@ -37,6 +41,12 @@ public final class GroupCommit<T, R> implements AutoCloseable {
    * @param work performs requests, and returns the outcome of each in the same order
    */
   public GroupCommit(String name, int most, Function<List<T>, List<R>> work) {
+    this(name, most, Gathering.FOR_CALLERS, work);
+  }
+
+  /** As above, with the longest time for which a request waits for others. */
+  public GroupCommit(String name, int most, Duration linger, Function<List<T>, List<R>> work) {
+    this.gathering = new Gathering(linger);
     this.name = name;
     this.most = most;
     this.work = work;
@@ -53,6 +63,22 @@ public final class GroupCommit<T, R> implements AutoCloseable {
     loop.wake();
     if (ended) { // meanwhile, so that the thread will not take the entry
       refuseWaiting();
+    }
+    return entry.outcome;
+  }
+
+  /**
+   * As {@link #add}, but while requests come one at a time, the caller does the work and blocks.
+   */
+  public CompletableFuture<R> addOrRun(T item) {
+    if (!wasAlone || !waiting.isEmpty() || loop.isStopping() || !turn.tryLock()) {
+      return add(item);
+    }
+    Entry<T, R> entry = new Entry<>(item, new CompletableFuture<>());
+    try {
+      perform(List.of(entry));
+    } finally {
+      turn.unlock();
     }
     return entry.outcome;
   }
@@ -93,8 +119,17 @@ public final class GroupCommit<T, R> implements AutoCloseable {
 
   private void performFrom(Entry<T, R> first) {
     List<Entry<T, R>> batch = new ArrayList<>(List.of(first));
-    gathering.fill(batch, waiting);
-    waiting.drainTo(batch, most - batch.size());
+    turn.lock();
+    try {
+      gathering.fill(batch, waiting);
+      waiting.drainTo(batch, most - batch.size());
+      perform(batch);
+    } finally {
+      turn.unlock();
+    }
+  }
+
+  private void perform(List<Entry<T, R>> batch) {
     List<R> outcomes;
     try {
       outcomes = work.apply(batch.stream().map(Entry::item).toList());
@@ -103,6 +138,7 @@ public final class GroupCommit<T, R> implements AutoCloseable {
       return;
     }
     gathering.ended(Math.min(most, batch.size() + waiting.size()), 0);
+    wasAlone = batch.size() == 1 && waiting.isEmpty();
     for (int i = 0; i < batch.size(); i++) {
       batch.get(i).outcome.complete(outcomes.get(i));
     }

@@ -90,6 +90,15 @@ public final class DurableTasks {
     }
   }
 
+  /** The answer to a claim, and the task after it. */
+  public record Claimed(StepAnswer answer, StoredTask task) {}
+
+  /** Judges the claim of a task that is not stored yet. Writes nothing. */
+  public Claimed claimNew(StoredTask task, StepRequest request) {
+    Instant now = now();
+    return new RunClaims(store.rows(now), calls, this::isOlderWorker, now).claimNew(task, request);
+  }
+
   /** A client's account cannot send the heartbeats that would make it pass for one. */
   private boolean isOlderWorker(String name) {
     return workers

@@ -55,6 +55,17 @@ final class RunClaims {
     return requests.stream().map(this::answer).toList();
   }
 
+  /** Needs no transaction, because a new task has no steps to read. */
+  DurableTasks.Claimed claimNew(StoredTask task, StepRequest request) {
+    held.put(task.id(), new Locked(task, false));
+    StepAnswer answer = answer(request);
+    return new DurableTasks.Claimed(
+        answer,
+        answer.verdict() == Verdict.GO_ON
+            ? Objects.requireNonNull(held.get(task.id())).task()
+            : task);
+  }
+
   private StepAnswer answer(StepRequest request) {
     Locked row = held.get(StoreIds.inStore(request.task()));
     if (row == null) {

@@ -68,6 +68,25 @@ record ClientWatches(
     }
   }
 
+  /**
+   * Watches a task that this engine has just written, in one process. No other engine runs it, so
+   * the commit of its end tells the watcher. Never blocks.
+   *
+   * @return false if the task has to be read
+   */
+  boolean watchCached(Recipient to, UUID id) {
+    Watch<StoredTask>.Registration place =
+        broker.inProcess() == null
+            ? null
+            : watch.registerIfFree(
+                id, IntakeFormat.WATCH_FOR, false, new Reporter(answers, reports, to, id, null));
+    if (place != null && !cache.isJustUnderWay(id)) {
+      place.cancel();
+      return false;
+    }
+    return place != null;
+  }
+
   /** Returns the ids that no task has. */
   private Set<UUID> watch(
       Recipient to, List<UUID> ids, UnaryOperator<UUID> askedAs, JsonNode seen) {
@@ -78,12 +97,7 @@ record ClientWatches(
           new Reporter(answers, reports, to, asked, seen.path(asked.toString()).stringValue(null));
       Watch<StoredTask>.Registration place =
           watch.registerIfFree(id, IntakeFormat.WATCH_FOR, reporter.revision != null, reporter);
-      if (place != null
-          && reporter.revision == null
-          && broker.inProcess() != null
-          && cache.isJustUnderWay(id)) {
-        continue; // no other engine runs it, so the commit of its end tells the watcher
-      }
+
       Consumer<StoredTask> offer =
           place == null ? task -> reporter.onChange(task, task.state().isFinished()) : place::offer;
       offers.put(
@@ -95,10 +109,10 @@ record ClientWatches(
             offer.accept(task);
           });
     }
-    List<UUID> unread = ids.stream().filter(offers::containsKey).toList();
-    for (int from = 0; from < unread.size(); from += RESULTS_AT_ONCE) {
+
+    for (int from = 0; from < ids.size(); from += RESULTS_AT_ONCE) {
       for (StoredTask task :
-          store.findAll(unread.subList(from, Math.min(unread.size(), from + RESULTS_AT_ONCE)))) {
+          store.findAll(ids.subList(from, Math.min(ids.size(), from + RESULTS_AT_ONCE)))) {
         Optional.ofNullable(offers.remove(task.id())).ifPresent(offer -> offer.accept(task));
       }
     }

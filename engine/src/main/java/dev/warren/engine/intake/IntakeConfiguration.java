@@ -33,6 +33,7 @@ import org.springframework.context.annotation.Import;
   CeleryRevocations.class,
   ClientActions.class,
   ClientWatches.class,
+  EagerStart.class,
   LimitActions.class,
   MapRequests.class,
   OutputRequests.class,

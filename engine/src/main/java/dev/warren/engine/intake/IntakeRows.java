@@ -90,7 +90,7 @@ public final class IntakeRows {
     return inserted.orElseGet(() -> database.write(() -> insert(arrivals, known(arrivals), now)));
   }
 
-  private static boolean mayBeKnown(Arrival arrival) {
+  static boolean mayBeKnown(Arrival arrival) {
     return arrival.row.task().options().flow().mayBeDuplicate()
         || arrival.row.task().mayHaveForerunner();
   }

@@ -32,6 +32,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
@@ -61,6 +63,7 @@ final class IntakeWriter {
   private final OncePerMinute logLimit = new OncePerMinute();
   private final IntakeBarrier barrier;
   private final ScheduleActions schedules;
+  private final EagerStart eager;
 
   IntakeWriter(
       OfferRules rules,
@@ -70,7 +73,9 @@ final class IntakeWriter {
       Answers answers,
       IntakeBarrier barrier,
       ScheduleActions schedules,
+      EagerStart eager,
       Clock clock) {
+    this.eager = eager;
     this.schedules = schedules;
     this.barrier = barrier;
     this.rules = rules;
@@ -145,32 +150,39 @@ final class IntakeWriter {
         continue;
       }
       if (batch.size() == MOST_ROWS || batch.containsKey(offer.id())) {
-        store(batch.values(), absent, refused);
+        store(batch.values(), absent, refused, false);
         batch.clear();
       }
       batch.put(offer.id(), offer);
     }
-    if (!batch.isEmpty()) {
-      store(batch.values(), absent, refused);
+    Recipient sender = offers.get(0).message();
+    boolean isLoneOwnCall = offers.size() == 1 && sender != null && sender.within() != null;
+    if (batch.isEmpty() || !store(batch.values(), absent, refused, isLoneOwnCall)) {
+      answer(offers, refused);
     }
-    answer(offers, refused);
     FailPoint.INTAKE_ANSWERED.hit();
   }
 
-  private void store(Collection<Offer> offers, Set<String> absent, Map<Offer, String> refused) {
+  /** Returns whether it has answered too, as an {@link EagerStart} does. */
+  private boolean store(
+      Collection<Offer> offers, Set<String> absent, Map<Offer, String> refused, boolean mayStart) {
     Instant now = DatabaseTime.micros(clock.instant());
     try {
-      commit(
-          offers,
-          offers.stream().map(offer -> leased(rules.judge(offer, now, absent))).toList(),
-          now,
-          refused);
+      List<Arrival> arrivals =
+          offers.stream().map(offer -> leased(rules.judge(offer, now, absent))).toList();
+      if (mayStart && storeEagerly(List.copyOf(offers), arrivals.get(0), now)) {
+        return true;
+      }
+      publish(
+          commit(offers, arrivals, now, refused).stream()
+              .flatMap(added -> Stream.ofNullable(claim(added, now)))
+              .toList());
     } catch (StoreUnavailableException | BrokerUnavailableException e) {
       throw e;
     } catch (RuntimeException e) {
       if (offers.size() > 1) {
-        offers.forEach(offer -> store(List.of(offer), absent, refused));
-        return;
+        offers.forEach(offer -> store(List.of(offer), absent, refused, false));
+        return false;
       }
       Offer offer = offers.iterator().next();
       log.error("Failed to store task {}; it is refused", offer.id(), e);
@@ -183,6 +195,37 @@ final class IntakeWriter {
           now,
           refused);
     }
+    return false;
+  }
+
+  /** Returns false if the task does not suit, and nothing is done. */
+  private boolean storeEagerly(List<Offer> offer, Arrival arrival, Instant now) {
+    NewRow row = arrival.row();
+    Claim claim = claim(arrival, now);
+    if (claim == null || IntakeRows.mayBeKnown(arrival) || !eager.suits(row)) {
+      return false;
+    }
+    eager.publishAndInsert(
+        row.task(),
+        () -> publish(List.of(claim)),
+        task -> {
+          NewRow changed = new NewRow(task, row.args(), row.kwargs(), row.publishAt(), true, null);
+          IdentityHashMap<Offer, String> refused = new IdentityHashMap<>();
+          List<Arrival> added =
+              commit(offer, List.of(new Arrival(changed, arrival.recipient(), null)), now, refused);
+          answer(offer, refused);
+          return !added.isEmpty();
+        });
+    return true;
+  }
+
+  /** Returns null unless the task is {@link #leased}. */
+  private static @Nullable Claim claim(Arrival arrival, Instant now) {
+    NewRow row = arrival.row();
+    Instant until = row.publishAt();
+    return row.task().state() == TaskState.QUEUED && until != null && until.isAfter(now)
+        ? new Claim(row.task(), row.args(), row.kwargs(), until)
+        : null;
   }
 
   /** A task that can go to its queue at once is stored with this engine's lease. */
@@ -202,11 +245,12 @@ final class IntakeWriter {
             null);
   }
 
-  private void commit(
+  /** Returns the tasks that are new, and not refused. */
+  private List<Arrival> commit(
       Collection<Offer> offers, List<Arrival> arrivals, Instant now, Map<Offer, String> refused) {
     Map<UUID, IntakeRows.Known> known = store.add(arrivals, now);
     FailPoint.INTAKE_COMMITTED.hit();
-    List<Claim> claims = new ArrayList<>();
+    List<Arrival> added = new ArrayList<>();
     List<Arrival> others = new ArrayList<>();
     Iterator<Offer> each = offers.iterator();
 
@@ -224,19 +268,14 @@ final class IntakeWriter {
         refused.put(offer, arrival.refusal());
       } else if (earlier == null) {
 
-        if (row.task().state() == TaskState.QUEUED
-            && row.publishAt() != null
-            && row.publishAt().isAfter(now)) {
-          claims.add(new Claim(row.task(), row.args(), row.kwargs(), row.publishAt()));
-        }
+        added.add(arrival);
       }
     }
-
-    publish(claims);
 
     if (!others.isEmpty()) {
       store.add(others, now);
     }
+    return added;
   }
 
   /** The id depends on the call only, so a message that comes again adds no second refusal. */

@@ -7,9 +7,11 @@ import dev.warren.rabbit.OwnEngine;
 import dev.warren.rabbit.connection.Threads;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.codec.WireMessage;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Consumer;
@@ -18,7 +20,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Takes the new tasks, steps, replies and requests of the engine's own application, without the
- * broker. They go to the same code as those from the broker. Thread-safe; never blocks.
+ * broker. They go to the same code as those from the broker. Thread-safe; only a claim in one
+ * process blocks.
  */
 @NullMarked
 final class OwnDoor implements OwnEngine.Door, AutoCloseable {
@@ -28,6 +31,7 @@ final class OwnDoor implements OwnEngine.Door, AutoCloseable {
 
   private final ClientRequests requests;
   private final Answers answers;
+  private final EagerStart eager;
   private final WireFormat wire;
   private final GroupCommit<List<Offer>, Boolean> offers;
   private final GroupCommit<Request, Boolean> steps;
@@ -45,7 +49,9 @@ final class OwnDoor implements OwnEngine.Door, AutoCloseable {
       ClientRequests requests,
       ResultConsumer results,
       Answers answers,
+      EagerStart eager,
       WireFormat wire) {
+    this.eager = eager;
     this.results = results;
     this.requests = requests;
     this.answers = answers;
@@ -64,6 +70,7 @@ final class OwnDoor implements OwnEngine.Door, AutoCloseable {
     return new GroupCommit<>(
         name,
         most,
+        Duration.ZERO,
         all -> {
           work.accept(all);
           return Collections.nCopies(all.size(), true);
@@ -80,9 +87,11 @@ final class OwnDoor implements OwnEngine.Door, AutoCloseable {
       return;
     }
     // The answer to a step only wakes its run, so it needs no thread in between.
+    // A claim in one process comes before the task's code, so its slot can do the write.
     var unused =
-        steps
-            .add(request)
+        (eager.isEnabled() && StepRequests.isClaim(request)
+                ? steps.addOrRun(request)
+                : steps.add(request))
             .whenComplete(
                 (done, failure) -> {
                   if (failure != null) {
@@ -93,7 +102,16 @@ final class OwnDoor implements OwnEngine.Door, AutoCloseable {
 
   @Override
   public CompletableFuture<?> offer(WireMessage entries, Consumer<WireMessage> within) {
-    return offers.add(OfferReader.entries(entries, sender(entries, async(within))));
+
+    return offers.add(OfferReader.entries(entries, sender(entries, within)));
+  }
+
+  @Override
+  public boolean watch(UUID task, Consumer<WireMessage> within) {
+    return requests
+        .helpers()
+        .watches()
+        .watchCached(new Recipient("", task.toString(), within), task);
   }
 
   @Override

@@ -15,11 +15,17 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.util.RawValue;
 
 /** Answers the requests of durable tasks' runs, many in one transaction. One thread; blocks. */
-record StepRequests(DurableTasks tasks, Answers answers, EngineLease lease) {
+record StepRequests(DurableTasks tasks, Answers answers, EngineLease lease, EagerStart eager) {
   static boolean is(Request request) {
     String operation = request.body().path("operation").asString("");
     return IntakeFormat.Operation.STEP.name().equals(operation)
         || IntakeFormat.Operation.STRICT_STEP.name().equals(operation);
+  }
+
+  static boolean isClaim(Request request) {
+    return StepRequest.Verb.CLAIM
+        .name()
+        .equals(request.body().path("request").path("verb").asString(""));
   }
 
   void answer(List<Request> requests) {
@@ -32,8 +38,13 @@ record StepRequests(DurableTasks tasks, Answers answers, EngineLease lease) {
             step.verb() == StepRequest.Verb.CLAIM ? lease.role() : EngineLease.Role.SERVES;
         switch (role) {
           case SERVES -> {
-            read.add(step);
-            runs.add(request.from());
+            StepAnswer started = eager.tryClaim(step);
+            if (started == null) {
+              read.add(step);
+              runs.add(request.from());
+            } else {
+              answer(request.from(), started);
+            }
           }
           case UNSURE ->
               answers.fail(

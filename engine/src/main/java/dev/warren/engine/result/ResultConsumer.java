@@ -3,6 +3,7 @@ package dev.warren.engine.result;
 import dev.warren.WarrenException;
 import dev.warren.WarrenException.BrokerUnavailableException;
 import dev.warren.control.LostTaskDetector;
+import dev.warren.engine.FailPoint;
 import dev.warren.rabbit.connection.Deadline;
 import dev.warren.rabbit.connection.Threads;
 import dev.warren.rabbit.reply.ReplyBatches;
@@ -118,6 +119,7 @@ public final class ResultConsumer implements AutoCloseable {
   /** Records replies to the queue that it {@link #consumes}, as {@link ReplyBatches#handle}. */
   public void record(List<WireMessage> replies) {
     Objects.requireNonNull(results).handle(replies);
+    FailPoint.OWN_REPLY_COMMITTED.hit();
   }
 
   /** Hands back the replies that are not recorded, and takes no more until {@link #resume}. */

@@ -46,6 +46,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.json.JsonWriteFeature;
 import tools.jackson.databind.json.JsonMapper;
@@ -80,6 +81,7 @@ public final class ResultUpdates {
   private final ErrorGroups errors;
   private final AttemptLogs logs;
   private volatile long skipUntil = System.nanoTime(); // written by any thread that applies
+  private volatile Consumer<UUID> beforeUpdate = task -> {}; // set once
 
   public ResultUpdates(Database database, AfterCommit after, Relatives relatives) {
     this.database = database;
@@ -90,12 +92,18 @@ public final class ResultUpdates {
     this.logs = new AttemptLogs(database);
   }
 
+  /** Sets what waits for the insert of a task that was published before it. */
+  public void beforeUpdate(Consumer<UUID> awaitInsert) {
+    beforeUpdate = awaitInsert;
+  }
+
   /**
    * Applies updates in their order, in one transaction. Waits for locked rows, which keeps the
    * replies of a task in order. Once that has taken too long, it leaves locked rows out, until it
    * has met none for a while.
    */
   public Applied apply(List<TaskUpdate> updates, Instant timestamp) {
+    updates.forEach(update -> beforeUpdate.accept(update.id()));
     Instant now = DatabaseTime.micros(timestamp);
     Applied applied =
         System.nanoTime() - skipUntil >= 0

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A new task, with its place in the outbox.
  *
- * @param task in state SCHEDULED or QUEUED
+ * @param task in state SCHEDULED or QUEUED, or STARTED after an eager start
  * @param args positional arguments, a JSON array; for a part of a group, its items
  * @param kwargs keyword arguments, a JSON object
  * @param publishAt when the relay may publish it. This is the end of the lease if the caller
@@ -37,6 +37,10 @@ public record NewRow(
         Objects.requireNonNullElse(task.dueAt(), task.submittedAt()),
         true,
         null);
+  }
+
+  public boolean isStarted() {
+    return task.state() == TaskState.STARTED;
   }
 
   public Content content() {

@@ -73,14 +73,22 @@ public final class TaskRows {
           "due_at",
           "content_bytes");
 
-  public static final String INSERT =
-      """
-      insert into task (%s, id, task, queue, state, submitted_at, group_id, first_item, items, generation,
-        star, publish_at, accepted, schedule_id, scheduled_for, retry_of, life, attempts, retries, done,
-        failed, cancel_requested)
-      values (%s?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, 0, 0, 0, 0, false)
-      """
-          .formatted(String.join(", ", OF_CALL), "?, ".repeat(OF_CALL.size()));
+  public static final String INSERT = insert(List.of("attempts"));
+
+  /** Also has what a claim writes. Each column costs time, so other tasks do without. */
+  public static final String INSERT_STARTED =
+      insert(
+          List.of(
+              "attempts",
+              "heard_at",
+              "worker",
+              "started_at",
+              "dispatch",
+              "run_state",
+              "stepless",
+              "durable_state",
+              "application",
+              "app_version"));
 
   private static final String INSERT_LABEL =
       "insert into task_label (name, label_value, task_id) values (?, ?, ?)";
@@ -107,6 +115,19 @@ public final class TaskRows {
 
   private TaskRows() {}
 
+  private static String insert(List<String> ofRun) {
+    return """
+    insert into task (%s, id, task, queue, state, submitted_at, group_id, first_item, items,
+      generation, star, publish_at, accepted, schedule_id, scheduled_for, retry_of, life,
+      %s, retries, done, failed, cancel_requested)
+    values (%s?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, 0, 0, 0, false)
+    """
+        .formatted(
+            String.join(", ", OF_CALL),
+            String.join(", ", ofRun),
+            "?, ".repeat(OF_CALL.size() + ofRun.size()));
+  }
+
   private static ParameterBinder bindCall(ParameterBinder to, NewRow row) throws SQLException {
     TaskOptions options = row.task().options();
     to.count(options.priority()).timestamp(options.eta()).timestamp(options.expires());
@@ -125,11 +146,25 @@ public final class TaskRows {
     to.id(part == null ? null : part.group()).count(part == null ? null : part.first());
     to.count(part == null ? null : part.items()).count(part == null ? null : part.generation());
     to.flag(part == null ? null : part.star());
-    to.timestamp(task.takesTurns() ? null : row.publishAt()).flag(row.accepted());
+    to.timestamp(task.takesTurns() || row.isStarted() ? null : row.publishAt())
+        .flag(row.accepted());
     ScheduledTick scheduled = task.options().origin().scheduled();
     to.text(scheduled == null ? null : scheduled.schedule());
     to.timestamp(scheduled == null ? null : scheduled.tick());
-    to.id(task.options().origin().retryOf()).number(task.life());
+    to.id(task.options().origin().retryOf())
+        .number(task.life())
+        .count(row.isStarted() ? task.attempts() : 0);
+  }
+
+  public static void bindInsertStarted(ParameterBinder to, NewRow row) throws SQLException {
+    bindInsert(to, row);
+    StoredTask task = row.task();
+    StepState steps = task.steps();
+    to.timestamp(task.submittedAt()).text(task.worker()).timestamp(task.startedAt());
+    to.count(steps.dispatch()).text(steps.run().text()).flag(steps.isStepless());
+    to.text(steps.durable().text())
+        .text(steps.durable().application())
+        .text(steps.durable().version());
   }
 
   /** Gives a task whose row is locked other arguments and options. */

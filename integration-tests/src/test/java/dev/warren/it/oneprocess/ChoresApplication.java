@@ -49,6 +49,12 @@ class ChoresApplication {
         .toString();
   }
 
+  /** Runs a task and waits for it, so that the next one finds a free slot. */
+  @PostMapping("/lone")
+  void runLone() throws InterruptedException {
+    tasks.result(tasks.enqueue(Chores.LENGTH.with("abc"))).get();
+  }
+
   @GetMapping("/effects/{what}")
   List<String> effects(@PathVariable("what") String what) {
     return jdbc.queryForList("select tag from effect where what = ?", String.class, what);

@@ -83,9 +83,12 @@ class OneProcessCrashTest {
       throws Exception {
     use(database);
     List<FailPoint> points =
-        Turn.faults("warren.one-process.faults", List.of(FailPoint.values()), 4);
+        new ArrayList<>(Turn.faults("warren.one-process.faults", List.of(FailPoint.values()), 4));
+    if (database.equals("h2")) {
+      points.remove(FailPoint.EAGER_COMMITTED);
+    }
     for (FailPoint point : points) {
-      int hit = point.name().matches("S0_.*|BULK_.*") ? 1 : 12;
+      int hit = point.name().matches("S0_.*|BULK_.*|EAGER_.*") ? 1 : 12;
       try (ShopProcess application = launch("-Dwarren.fail-at=" + point + ":" + hit)) {
         loadUntilDead(application, point);
         assertThat(application.awaitExit()).as("%s", point).isEqualTo(137);
@@ -93,6 +96,12 @@ class OneProcessCrashTest {
     }
     try (ShopProcess application = start()) {
       assertAllSucceed(application.rest(), points.size());
+      Deadline.awaitAsserted(
+          "no task stays started",
+          Deadline.TASK,
+          () ->
+              assertThat(application.rest().get(TASKS + "?state=STARTED").json().get("tasks"))
+                  .isEmpty());
     }
   }
 
@@ -146,6 +155,10 @@ class OneProcessCrashTest {
       order.put("token", rest.post(API + "/bulk", order).json().path("token").asString(""));
       order.remove("dryRun");
       rest.post(API + "/bulk", order);
+    } else if (point == FailPoint.EAGER_COMMITTED) {
+      for (int lone = 0; lone < 100; lone++) {
+        rest.post("/lone", "text/plain", "");
+      }
     } else {
       rest.get(TASKS + "/" + TaskApi.id(rest.post(TASKS, task)) + "?wait=1s");
     }

@@ -1,9 +1,13 @@
 package dev.warren.it.oneprocess;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.warren.TaskCall;
+import dev.warren.TaskId;
 import dev.warren.TaskRef;
+import dev.warren.TaskStatus;
+import dev.warren.WarrenException.TaskRefusedException;
 import dev.warren.it.kit.AmqpProxy;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.EmbeddedProducer;
@@ -14,6 +18,8 @@ import dev.warren.worker.Durable;
 import dev.warren.worker.Stored;
 import dev.warren.worker.Task;
 import dev.warren.worker.TaskContext;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -73,17 +79,58 @@ class ShortPathTest {
   }
 
   @Test
-  void inOneProcessATaskTakesThreeStatementsAndEachStepOneMore() throws Exception {
+  void inOneProcessATaskTakesTwoStatementsAndFiveHandOffsAndEachStepOneStatement()
+      throws Exception {
     try (Instance one = new Instance(url).start(Work.class)) {
       TaskCall<Integer> withOptions =
           PLAIN.label("shop", "north").maxRetries(3).timeLimit(Duration.ofMinutes(1));
       Work bean = one.beans.getBean(Work.class);
 
-      assertThat(statements(run(one, PLAIN))).isEqualTo(3);
-      assertThat(statements(run(one, withOptions))).isEqualTo(3);
-      assertThat(statements(() -> bean.stored().get(Deadline.TASK.toSeconds(), TimeUnit.SECONDS)))
-          .isEqualTo(3);
-      assertThat(statements(run(one, STEPS))).isEqualTo(6);
+      assertStatements(2, run(one, PLAIN));
+      assertStatements(2, run(one, withOptions));
+      assertStatements(2, () -> bean.stored().get(Deadline.TASK.toSeconds(), TimeUnit.SECONDS));
+      assertStatements(5, run(one, STEPS));
+      Deadline.awaitAsserted(
+          "the replies stay off the broker, also after a slow commit",
+          Deadline.TASK,
+          () -> assertThat(HandOffs.of(run(one, withOptions))).isBetween(2L, 5L));
+    }
+  }
+
+  private static void assertStatements(int count, Callable<Integer> task) {
+    Deadline.awaitAsserted(
+        "a task reaches its slot in time for an eager start",
+        Deadline.TASK,
+        () -> assertThat(statements(task)).isEqualTo(count));
+  }
+
+  @Test
+  void aTaskThatIsPublishedBeforeItsInsertNeitherRunsEarlyNorLosesAReply() throws Exception {
+    try (Instance one =
+        new Instance(url).set("warren.worker.concurrency", 1).start(SimpleMeterRegistry.class)) {
+      one.result(one.tasks().enqueue(Chores.PLAIN.with("first")));
+      one.jdbc.execute("alter table store.task add check (max_retries <> 7)");
+      one.jdbc.execute("alter table store.task_content add check (pg_sleep(0.05)::text = '')");
+
+      for (int round = 0; round < 10; round++) {
+        assertThatThrownBy(() -> one.tasks().enqueue(Chores.PLAIN.with("unstorable").maxRetries(7)))
+            .isInstanceOf(TaskRefusedException.class);
+        TaskId<String> unknown = one.tasks().enqueue(TaskRef.of("unknown", String.class).with());
+        one.awaitState(unknown, TaskStatus.State.RETRYING);
+        one.tasks().cancel(unknown);
+      }
+      TaskId<String> running = one.tasks().enqueue(Chores.HOLD.with("h"));
+      one.awaitEffects("h", "began", 1);
+      TaskId<String> waiting = one.tasks().enqueue(Chores.PLAIN.with("w"));
+
+      assertThat(one.status(running).state()).isEqualTo(TaskStatus.State.STARTED);
+      assertThat(one.status(waiting).attempts()).isZero();
+      Chores.release(one.jdbc, "h");
+      assertThat(one.result(waiting)).isEqualTo("w");
+      assertThat(one.status(running).attempts()).isOne();
+      assertThat(one.count("unstorable", "ran")).isZero();
+      assertThat(one.ofEngine(MeterRegistry.class).counter("warren.results.unknown").count())
+          .isZero();
     }
   }
 
