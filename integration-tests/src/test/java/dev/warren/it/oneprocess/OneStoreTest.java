@@ -179,7 +179,8 @@ class OneStoreTest {
   @Test
   void aRestoreIsReviewedOnceAndAMessageOfATaskThatItLacksDoesNotRun() throws Exception {
     String broker = TestBroker.shared().newVirtualHost();
-    try (Instance before = new Instance(database).onRabbit(broker);
+    try (LogLines log = new LogLines("dev.warren.worker.slot");
+        Instance before = new Instance(database).onRabbit(broker);
         Instance restored = new Instance(database).onRabbit(broker);
         Instance restarted = new Instance(database).onRabbit(broker)) {
       before.set("warren.worker.concurrency", 1).start().tasks().enqueue(HOLD.with("held"));
@@ -203,6 +204,10 @@ class OneStoreTest {
       assertThat(restored.ofEngine(PausedQueues.class).names()).contains("tasks");
       restored.ofEngine(QueuePauses.class).resume("tasks", "ada");
       assertThat(restored.result(kept)).isEqualTo("kept");
+      Deadline.await(
+          "the drop in the log",
+          Deadline.TASK,
+          () -> log.all.toString().contains("Dropped a stale message of task " + lacking.uuid()));
       assertThat(restored.count("lacking", "ran")).isZero();
       restored.stop();
 

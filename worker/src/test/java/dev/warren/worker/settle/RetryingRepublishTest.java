@@ -23,8 +23,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 
 /** What becomes of a message that a worker publishes for a delivery, for each answer. */
 class RetryingRepublishTest {
@@ -83,7 +86,8 @@ class RetryingRepublishTest {
   }
 
   @Test
-  void aCopyIsNotPublishedOnceTheBrokerDeliversTheTaskItself() {
+  @ExtendWith(OutputCaptureExtension.class)
+  void aCopyIsNotPublishedOnceTheBrokerDeliversTheTaskItself(CapturedOutput log) {
     when(channel.isOpen()).thenReturn(false);
 
     CompletableFuture<Void> end =
@@ -91,6 +95,7 @@ class RetryingRepublishTest {
 
     assertThat(end).isNotDone();
     assertThat(delivery.done()).isCompleted();
+    assertThat(log.getAll()).contains("channel has closed").doesNotContain("PT0S");
   }
 
   @Test

@@ -1,0 +1,33 @@
+package dev.warren.it.oneprocess;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.AppenderBase;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.slf4j.LoggerFactory;
+
+/** Collects the log of a package or class from INFO up, which the tests' console leaves out. */
+final class LogLines extends AppenderBase<ILoggingEvent> implements AutoCloseable {
+  final List<String> all = new CopyOnWriteArrayList<>();
+  private final Logger logger;
+
+  LogLines(String name) {
+    logger = (Logger) LoggerFactory.getLogger(name);
+    start();
+    logger.addAppender(this);
+    logger.setLevel(Level.INFO);
+  }
+
+  @Override
+  protected void append(ILoggingEvent line) {
+    all.add(line.getFormattedMessage());
+  }
+
+  @Override
+  public void close() {
+    logger.setLevel(null);
+    logger.detachAppender(this);
+  }
+}
