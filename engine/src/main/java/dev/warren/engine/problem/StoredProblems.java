@@ -36,10 +36,16 @@ record StoredProblems(
   private static final Duration FAILED_WITHIN = Duration.ofMinutes(5);
   private static final int FEWEST_FAILURES = 20;
   private static final double FAILED_SHARE = 0.05;
-  private static final String INTENDED =
+
+  /** In a storm of failures, it looks for retries only among some of them. */
+  private static final String EXCUSED =
       """
       select t.task, count(*) as tasks from error_group g join task t on t.error_fingerprint = g.fingerprint
-      where g.error_type = 'DoNotRetry' and t.finished_at >= ? group by t.task
+      where g.error_type = 'DoNotRetry' and t.finished_at >= :since group by t.task
+      union all
+      select task, count(retried_as) from (
+        select t.task, t.retried_as from error_group g join task t on t.error_fingerprint = g.fingerprint
+        where g.error_type <> 'DoNotRetry' and t.finished_at >= :since limit 20000) failed group by task
       """;
 
   /**
@@ -57,7 +63,7 @@ record StoredProblems(
     repairs.needed(now).forEach(needed -> found.add(repair(needed)));
     List<TaskSeries.Ends> ends = series.ends(now.minus(FAILED_WITHIN));
     if (!failures(ends, now).isEmpty()) {
-      found.addAll(failures(withoutIntended(ends, now), now));
+      found.addAll(failures(withoutExcused(ends, now), now));
     }
     addSchedules(found, now);
     return new Reading(
@@ -65,25 +71,25 @@ record StoredProblems(
   }
 
   /**
-   * A task that throws DoNotRetry has done what its code intends. The counts begin up to 30 s
-   * early.
+   * A task that throws DoNotRetry has done what its code intends. For one that was retried, its
+   * retry counts. The counts begin up to 30 s early.
    */
-  private List<TaskSeries.Ends> withoutIntended(List<TaskSeries.Ends> ends, Instant now) {
-    Map<String, Long> intended =
+  private List<TaskSeries.Ends> withoutExcused(List<TaskSeries.Ends> ends, Instant now) {
+    Map<String, Long> excused =
         database.read(
             () ->
                 database
-                    .sql(INTENDED)
-                    .param(SqlValues.time(now.minus(FAILED_WITHIN).minusSeconds(30)))
+                    .sql(EXCUSED)
+                    .param("since", SqlValues.time(now.minus(FAILED_WITHIN).minusSeconds(30)))
                     .query(
                         (row, index) -> Map.entry(TaskRows.text(row, "task"), row.getLong("tasks")))
                     .list()
                     .stream()
-                    .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)));
+                    .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, Long::sum)));
     return ends.stream()
         .map(
             one -> {
-              long count = Math.min(one.failed(), intended.getOrDefault(one.task(), 0L));
+              long count = Math.min(one.failed(), excused.getOrDefault(one.task(), 0L));
               return new TaskSeries.Ends(one.task(), one.failed() - count, one.succeeded() + count);
             })
         .toList();

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.warren.StoredTasks;
 import dev.warren.TaskId;
+import dev.warren.TaskQuery;
 import dev.warren.TaskRef;
 import dev.warren.TaskStatus;
 import dev.warren.Warren;
@@ -162,14 +163,18 @@ class OneProcessTest {
       throw new DoNotRetry("the card is declined");
     }
 
+    volatile boolean isMended;
+
     @Task("broken")
     public void broken() {
-      throw new IllegalStateException("a bug");
+      if (!isMended) {
+        throw new IllegalStateException("a bug");
+      }
     }
   }
 
   @Test
-  void failuresByDoNotRetryAreNoProblem() {
+  void failuresByDoNotRetryAndRepairedOnesAreNoProblem() {
     try (Instance one = new Instance(database).start(Failing.class)) {
       for (String name : List.of("declined", "broken")) {
         Stream.generate(() -> one.tasks().enqueue(TaskRef.of(name, Void.class).with()))
@@ -189,6 +194,13 @@ class OneProcessTest {
                 .map(FoundProblem::name)
                 .containsExactly("broken");
           });
+
+      one.beans.getBean(Failing.class).isMended = true;
+      one.tasks().retryAll(TaskQuery.all().task("broken").state(TaskStatus.State.FAILED));
+      problems.refresh();
+      assertThat(problems.report().problems())
+          .map(FoundProblem::cause)
+          .doesNotContain(Cause.TASKS_FAILING, Cause.MANY_FAILING, Cause.DATABASE_UNREAD);
     }
   }
 }
