@@ -1,17 +1,20 @@
 package dev.warren.engine.api;
 
+import dev.warren.engine.durable.Repairs;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.why.BrokerWatch;
 import dev.warren.engine.why.FactFinder;
 import dev.warren.engine.why.Reason;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import org.springframework.context.annotation.Import;
 
 /** Says why a task waits. Blocks for about a second if a worker does not answer. */
 @Import({FactFinder.class, BrokerWatch.class})
-public record WhyApi(FactFinder facts, QueriesApi queries) {
+public record WhyApi(FactFinder facts, QueriesApi queries, Repairs repairs) {
 
   /**
    * Why a task waits.
@@ -24,6 +27,11 @@ public record WhyApi(FactFinder facts, QueriesApi queries) {
   /** Explains a stored or a direct task. */
   public WhyView why(StoredTask task) {
     FactFinder.Explanation found = facts.explain(task, queries.messageId(task.id()).orElse(null));
-    return new WhyView(task.id(), task.state().name(), found.since(), found.reasons());
+    List<Reason> reasons = new ArrayList<>(found.reasons());
+    String openUndo = task.state().isFinished() ? repairs.openUndo(task) : null;
+    if (openUndo != null) {
+      reasons.add(new Reason("not-undone", openUndo, Map.of()));
+    }
+    return new WhyView(task.id(), task.state().name(), found.since(), reasons);
   }
 }

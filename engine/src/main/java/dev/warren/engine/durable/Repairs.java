@@ -193,7 +193,7 @@ public final class Repairs {
    * Says why a finished task with {@code @Durable} must not simply run again: its undo is not done,
    * so its effects would double. Null if it may.
    */
-  private @Nullable String openUndo(StoredTask task) {
+  public @Nullable String openUndo(StoredTask task) {
     if (!task.steps().durable().holdsFailures() || task.steps().durable().skipsUndo()) {
       return null;
     }
@@ -215,8 +215,15 @@ public final class Repairs {
               return null;
             }
             if (undo.retriedAs == null) {
-              return "its undo, task %s, is %s, so a retry would repeat what is not undone; let that task succeed first, or retry from a step"
-                  .formatted(next, undo.state);
+              String remedy =
+                  switch (undo.state) {
+                    case "HELD" -> "mend its cause and resume it (warren task resume " + next + ")";
+                    case "FAILED", "REVOKED", "EXPIRED" ->
+                        "retry it (warren task retry " + next + ")";
+                    default -> "wait for it";
+                  };
+              return "its undo, task %s, is %s, so a retry would repeat what is not undone; first %s, or retry from a step"
+                  .formatted(next, undo.state, remedy);
             }
             next = undo.retriedAs;
           }

@@ -666,6 +666,11 @@ abstract class LongTasksContract extends DurableContract {
         .contains("For input string");
     assertThat(steps(id))
         .containsExactly("first FAILED", "second SUCCEEDED", "warren.undo WAITING");
+    String remedy = "warren task resume " + get(id, "/steps").at("/steps/2/child/id").asString();
+    assertThat(get(id, "/why").at("/reasons/1/detail").asString("")).contains(remedy);
+    assertThat(producer.rest().post("/api/v1/tasks/" + id.uuid() + "/retry", Map.of()).body())
+        .contains("not-terminal", remedy)
+        .doesNotContain("The task has not finished");
     Deadline.await(
         "the problem",
         Deadline.TASK,

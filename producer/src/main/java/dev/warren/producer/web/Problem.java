@@ -34,7 +34,7 @@ public enum Problem {
   REQUEST_TIMEOUT(408, "request-timeout", "The body did not arrive in time"),
   IN_PROGRESS(409, "in-progress", "A request with the same key is under way"),
   ALREADY_TERMINAL(409, "already-terminal", "The task has finished"),
-  NOT_TERMINAL(409, "not-terminal", "The task has not finished"),
+  NOT_TERMINAL(409, "not-terminal", "The task or its undo is not done"),
   NOT_RUNNING(409, "not-running", "The task does not run"),
   PART_OF_GROUP(409, "part-of-group", "The task is a part of a group"),
   DUPLICATE(409, "duplicate", "Another task holds the unique key"),
