@@ -1,6 +1,5 @@
 package dev.warren.client;
 
-import dev.warren.AsyncResult;
 import dev.warren.Callbacks;
 import dev.warren.WarrenException;
 import dev.warren.WarrenException.BrokerUnavailableException;
@@ -40,7 +39,7 @@ final class PoolMaps {
   }
 
   /** Sends a map or group in the background. */
-  <R> AsyncResult<List<@Nullable R>> start(
+  <R> MapResult<R> start(
       ItemSender<R> sending,
       Collection<? extends @Nullable Object> items,
       ChunkSize chunkSize,

@@ -17,6 +17,7 @@ import dev.warren.WarrenException;
 import dev.warren.WarrenException.EncodingException;
 import dev.warren.WorkerPool;
 import dev.warren.client.result.ChunkSize;
+import dev.warren.client.result.FutureResult;
 import dev.warren.client.result.PendingResult;
 import dev.warren.client.submit.ChainSender;
 import dev.warren.client.submit.ChordQueues;
@@ -40,6 +41,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -112,10 +114,17 @@ final class RabbitWorkerPool extends BlockingCalls {
     } catch (RuntimeException | Error e) {
       handle.fail(new WarrenException("the task could not be submitted: " + ErrorText.of(e), e));
     }
-    if (call.callbacks().isEmpty()) { // a callback may be what its caller waits for
-      handle.passesToCaller();
-    }
+    return toCaller(handle);
+  }
+
+  private <R> AsyncResult<R> toCaller(FutureResult<R> handle) {
+    handle.passesToCaller(life::isRunning);
     return handle;
+  }
+
+  /** The callback of a part may be what the caller waits for. */
+  private <R> AsyncResult<R> toCaller(FutureResult<R> handle, Stream<? extends TaskCall<?>> parts) {
+    return parts.allMatch(part -> part.callbacks().isEmpty()) ? toCaller(handle) : handle;
   }
 
   // --- maps --------------------------------------------------------------------------------------
@@ -158,7 +167,8 @@ final class RabbitWorkerPool extends BlockingCalls {
       Collection<? extends @Nullable Object> items,
       ChunkSize chunkSize,
       Callbacks<? super List<@Nullable R>> callbacks) {
-    return maps.start(new ChunkSender<>(tasks, task, star, false), items, chunkSize, callbacks);
+    return toCaller(
+        maps.start(new ChunkSender<>(tasks, task, star, false), items, chunkSize, callbacks));
   }
 
   private static <T> Collection<T> listed(Iterable<T> items) {
@@ -181,23 +191,23 @@ final class RabbitWorkerPool extends BlockingCalls {
 
   @Override
   public <R> AsyncResult<R> applyAsync(Chain<R> chain) {
-    return new ChainSender(tasks).start(warren.interceptors().apply(chain));
+    Chain<R> sent = warren.interceptors().apply(chain);
+    return toCaller(
+        new ChainSender(tasks).start(sent), sent.links().stream().map(Chain.Link::call));
   }
 
   @Override
   public <R> AsyncResult<List<@Nullable R>> applyAsync(Group<R> group) {
-    return maps.start(
-        new GroupSender<>(tasks),
-        warren.interceptors().apply(group).calls(),
-        () -> 1,
-        Callbacks.none());
+    List<TaskCall<R>> calls = warren.interceptors().apply(group).calls();
+    return toCaller(
+        maps.start(new GroupSender<R>(tasks), calls, () -> 1, Callbacks.none()), calls.stream());
   }
 
   @Override
   public <R> AsyncResult<R> applyAsync(Chord<R> chord) {
-    return new ChordSender<>(
-            tasks, new ChordQueues(warren, queue), warren.interceptors().apply(chord))
-        .start();
+    return toCaller(
+        new ChordSender<>(tasks, new ChordQueues(warren, queue), warren.interceptors().apply(chord))
+            .start());
   }
 
   // --- streams -----------------------------------------------------------------------------------

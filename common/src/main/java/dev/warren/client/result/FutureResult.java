@@ -11,6 +11,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +27,8 @@ public abstract class FutureResult<R> implements AsyncResult<R> {
   private final CompletableFuture<Void> accepted = new CompletableFuture<>();
   private final CompletableFuture<R> result = new CompletableFuture<>();
   private final AtomicBoolean ended = new AtomicBoolean();
+  private volatile BooleanSupplier hasWaiter = () -> true; // written once, by the caller
+  private volatile boolean isAskedFor; // written by callers; the feeder of a chord adds stages, too
 
   protected FutureResult(String id, Callbacks<? super R> callbacks, CallbackRunner runner) {
     this.id = id;
@@ -35,6 +38,27 @@ public abstract class FutureResult<R> implements AsyncResult<R> {
 
   /** Describes the handle and its state, for the message of a timeout. */
   protected abstract String whereabouts();
+
+  /**
+   * Notes that only the caller adds waiters and stages from now on. Without one, and without a
+   * callback, nobody waits for the result.
+   *
+   * @param isPoolRunning once it is not, the caller may wait in the pool's join
+   */
+  public final void passesToCaller(BooleanSupplier isPoolRunning) {
+    if (callbacks.isEmpty()) {
+      int own = result.getNumberOfDependents();
+      hasWaiter =
+          () ->
+              (isAskedFor && result.getNumberOfDependents() > own)
+                  || (!accepted.isDone() && accepted.getNumberOfDependents() > 0)
+                  || !isPoolRunning.getAsBoolean();
+    }
+  }
+
+  final boolean mayBeAwaited() {
+    return hasWaiter.getAsBoolean();
+  }
 
   // --- ending ----------------------------------------------------------------------------------
 
@@ -100,6 +124,7 @@ public abstract class FutureResult<R> implements AsyncResult<R> {
 
   @Override
   public final @Nullable R get() throws InterruptedException {
+    isAskedFor = true;
     try {
       return result.get();
     } catch (ExecutionException e) {
@@ -109,6 +134,7 @@ public abstract class FutureResult<R> implements AsyncResult<R> {
 
   @Override
   public final @Nullable R get(Duration timeout) throws InterruptedException, TimeoutException {
+    isAskedFor = true;
     try {
       return result.get(Math.max(0, Nanos.of(timeout)), TimeUnit.NANOSECONDS);
     } catch (ExecutionException e) {
@@ -120,6 +146,7 @@ public abstract class FutureResult<R> implements AsyncResult<R> {
 
   @Override
   public final boolean await(Duration timeout) throws InterruptedException {
+    isAskedFor = true;
     try {
       result.get(Math.max(0, Nanos.of(timeout)), TimeUnit.NANOSECONDS);
       return true;
@@ -155,6 +182,7 @@ public abstract class FutureResult<R> implements AsyncResult<R> {
 
   @Override
   public final CompletableFuture<R> toCompletableFuture() {
+    isAskedFor = true;
     return result.isDone()
         ? result.copy()
         : result.whenCompleteAsync(

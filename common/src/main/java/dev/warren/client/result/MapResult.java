@@ -112,6 +112,7 @@ public final class MapResult<R> extends FutureResult<List<@Nullable R>> {
           open.incrementAndGet();
           toBeAccepted.incrementAndGet();
           running.put(chunk.handle(), chunk);
+          chunk.handle().isAwaitedThrough(this);
           chunk.handle().acceptance().whenComplete((done, failure) -> accepted(failure));
           chunk.values().whenComplete((list, failure) -> ended(chunk, at, list, failure));
           if (hasEnded()) { // cancelled meanwhile

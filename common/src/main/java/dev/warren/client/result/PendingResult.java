@@ -47,7 +47,7 @@ public final class PendingResult<R> extends FutureResult<R> {
   private volatile @Nullable PendingResult<?> whole; // written before the task is sent
   private volatile boolean keepsBlobs; // written before a task of the whole is sent
   private volatile boolean isDecoding; // written by the reply thread
-  private volatile int ownDependents = -1; // written once, by the caller
+  private volatile FutureResult<?> callersHandle = this; // written before the task is sent
 
   public PendingResult(
       String id,
@@ -62,16 +62,12 @@ public final class PendingResult<R> extends FutureResult<R> {
     this.resultType = resultType;
     this.reader = reader;
     this.revoker = revoker;
-    OpenHandles.add(
-        future(), () -> future().getNumberOfDependents() > ownDependents ? queue : null);
+    OpenHandles.add(future(), () -> callersHandle.mayBeAwaited() ? queue : null);
   }
 
-  /**
-   * Notes that only the caller adds waiters and stages from now on. Without one, nobody waits for
-   * the task.
-   */
-  public void passesToCaller() {
-    ownDependents = future().getNumberOfDependents();
+  /** Names the handle that the caller gets in place of this one. */
+  void isAwaitedThrough(FutureResult<?> handle) {
+    callersHandle = handle;
   }
 
   // --- blobs -----------------------------------------------------------------------------------
@@ -79,6 +75,7 @@ public final class PendingResult<R> extends FutureResult<R> {
   /** Makes this a task of a chain or a chord, whose blobs stay until that has succeeded. */
   public void isPartOf(PendingResult<?> last) {
     whole = last;
+    isAwaitedThrough(last);
   }
 
   /**

@@ -1,6 +1,5 @@
 package dev.warren.client.submit;
 
-import dev.warren.AsyncResult;
 import dev.warren.Chain;
 import dev.warren.TaskCall;
 import dev.warren.WarrenException;
@@ -32,7 +31,7 @@ public final class ChainSender {
     this.tasks = tasks;
   }
 
-  public <R> AsyncResult<R> start(Chain<R> chain) {
+  public <R> PendingResult<R> start(Chain<R> chain) {
     List<Chain.Link> links = chain.links();
     links.forEach(link -> ids.add(TaskIds.next()));
     int last = links.size() - 1;

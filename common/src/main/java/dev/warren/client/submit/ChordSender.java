@@ -1,6 +1,5 @@
 package dev.warren.client.submit;
 
-import dev.warren.AsyncResult;
 import dev.warren.Callbacks;
 import dev.warren.Chord;
 import dev.warren.TaskCall;
@@ -68,7 +67,7 @@ public final class ChordSender<R> {
   }
 
   /** Sends the chord in the background, because sending waits for room in the queue. */
-  public AsyncResult<R> start() {
+  public PendingResult<R> start() {
     tasks.begin(handle);
     tasks.follow(handle, false);
     tasks.feed(this::send, handle.future(), handle::fail);

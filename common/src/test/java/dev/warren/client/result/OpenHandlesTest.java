@@ -2,6 +2,7 @@ package dev.warren.client.result;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.mockito.Mockito.mock;
 
 import dev.warren.Callbacks;
 import java.lang.reflect.Method;
@@ -110,20 +111,21 @@ class OpenHandlesTest {
 
   @Test
   void aHandleThatTheRunHasDroppedCountsOnlyOnceSomethingDependsOnIt() throws Exception {
+    CallbackRunner runner = mock(CallbackRunner.class);
     List<PendingResult<String>> dropped = new CopyOnWriteArrayList<>();
     OpenHandles run =
         waitingRun(
             () -> {
               PendingResult<String> handle =
-                  new PendingResult<>("id", "task", null, null, Callbacks.none(), null, null);
+                  new PendingResult<>("id", "task", null, null, Callbacks.none(), runner, null);
               handle.acceptedBy(QUEUE);
-              handle.passesToCaller();
+              handle.passesToCaller(() -> true);
               dropped.add(handle);
               end.join();
             });
 
     assertThat(run.awaitedQueues()).isEmpty();
-    var unused = dropped.get(0).future().copy();
+    var unused = dropped.get(0).toCompletableFuture();
     assertThat(run.awaitedQueues()).contains(QUEUE);
   }
 }
