@@ -24,6 +24,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 import org.springframework.boot.web.server.GracefulShutdownCallback;
 import org.springframework.boot.web.server.GracefulShutdownResult;
 import org.springframework.boot.web.server.WebServer;
@@ -189,23 +190,41 @@ class StartAndStopTest {
   void theWorkerOutlivesTheRequestsThatAWebServerFinishes() {
     AtomicInteger answer = new AtomicInteger();
     try (Instance one = new Instance(database)) {
-      WebServer server = mock(WebServer.class);
-      doAnswer(
-              call -> {
-                answer.set(one.result(one.tasks().enqueue(Chores.LENGTH.with("abc"))));
-                call.<GracefulShutdownCallback>getArgument(0)
-                    .shutdownComplete(GracefulShutdownResult.IDLE);
-                return null;
-              })
-          .when(server)
-          .shutDownGracefully(any());
-      one.beans
-          .getBeanFactory()
-          .registerSingleton(
-              "webServerGracefulShutdown", new WebServerGracefulShutdownLifecycle(server));
+      drainsRequests(
+          one, () -> answer.set(one.result(one.tasks().enqueue(Chores.LENGTH.with("abc")))));
       one.start();
     }
 
     assertThat(answer).hasValue(3);
+  }
+
+  @Test
+  void theDrainOfATaskIncludesTheWaitForRequests() {
+    try (LogLines log = new LogLines("dev.warren.worker.runtime");
+        Instance one = new Instance(database).set("warren.worker.drain-timeout", "1s")) {
+      drainsRequests(one, () -> Thread.sleep(1_100));
+      one.start().tasks().enqueue(Chores.HOLD.with("long"));
+      one.awaitEffects("long", "began", 1);
+      one.stop();
+
+      assertThat(log.all).contains("stopping 3/4: 1 tasks run and have 0 s to end");
+    }
+  }
+
+  private static void drainsRequests(Instance one, Executable request) {
+    WebServer server = mock(WebServer.class);
+    doAnswer(
+            call -> {
+              request.execute();
+              call.<GracefulShutdownCallback>getArgument(0)
+                  .shutdownComplete(GracefulShutdownResult.IDLE);
+              return null;
+            })
+        .when(server)
+        .shutDownGracefully(any());
+    one.beans
+        .getBeanFactory()
+        .registerSingleton(
+            "webServerGracefulShutdown", new WebServerGracefulShutdownLifecycle(server));
   }
 }

@@ -9,13 +9,16 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.BeanFactoryAware;
+import org.springframework.context.ApplicationListener;
 import org.springframework.context.SmartLifecycle;
+import org.springframework.context.event.ContextClosedEvent;
 
 /**
  * Starts the worker when the application is complete. When the application stops, drains the worker
  * as soon as the web server has finished its requests, which may wait for tasks.
  */
-final class WorkerLifecycle implements SmartLifecycle, BeanFactoryAware {
+final class WorkerLifecycle
+    implements SmartLifecycle, BeanFactoryAware, ApplicationListener<ContextClosedEvent> {
   private static final String WEB_SHUTDOWN = "webServerGracefulShutdown";
 
   private final WorkerRuntime runtime;
@@ -75,6 +78,14 @@ final class WorkerLifecycle implements SmartLifecycle, BeanFactoryAware {
       readyFile.start();
     }
     running = true;
+  }
+
+  @Override
+  public void onApplicationEvent(ContextClosedEvent event) {
+    // The events of child contexts arrive here, too.
+    if (event.getApplicationContext().getAutowireCapableBeanFactory().equals(beans)) {
+      runtime.expectStop();
+    }
   }
 
   @Override

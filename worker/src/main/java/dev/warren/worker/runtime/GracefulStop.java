@@ -1,5 +1,7 @@
 package dev.warren.worker.runtime;
 
+import dev.warren.rabbit.connection.Deadline;
+import dev.warren.rabbit.connection.Nanos;
 import dev.warren.rabbit.connection.Threads;
 import dev.warren.worker.settle.UnsettledDeliveries;
 import java.time.Duration;
@@ -32,12 +34,25 @@ final class GracefulStop {
   private final UnsettledDeliveries unsettled;
   private final Duration drainTimeout;
   private final Duration publishTimeout;
+  private volatile Deadline drain = Deadline.NEVER; // written by the thread that stops
 
   GracefulStop(WorkerContext context, SlotParts slot, UnsettledDeliveries unsettled) {
     this.slot = slot;
     this.unsettled = unsettled;
     this.drainTimeout = context.properties().drainTimeout();
     this.publishTimeout = context.broker().settings().publishTimeout();
+  }
+
+  /** Notes that the application begins to stop. Its web server finishes its requests first. */
+  void expect() {
+    drain = Deadline.in(drainTimeout);
+  }
+
+  /** A task that has begun since {@link #expect} still gets the whole timeout. */
+  private long nanosLeft() {
+    long whole = Nanos.of(drainTimeout);
+    long ofNewest = Math.max(0, whole - slot.threads().newestAge().toNanos());
+    return Math.max(ofNewest, Math.min(whole, drain.leftNanos()));
   }
 
   /**
@@ -54,8 +69,10 @@ final class GracefulStop {
     log.info(
         "stopping 3/4: {} tasks run and have {} s to end",
         slot.threads().running(),
-        drainTimeout.toSeconds());
-    int left = await(drainTimeout, publishTimeout);
+        Math.round(nanosLeft() / 1e9));
+    int left =
+        unsettled.awaitSettled(
+            drainTimeout, publishTimeout, slot.threads()::running, () -> nanosLeft() == 0);
     if (left > 0 && slot.threads().running() > 0) { // a slot outlasts the ack of its task
       left = interrupt();
     } else {
@@ -75,15 +92,16 @@ final class GracefulStop {
     log.warn(
         "stopping 4/4: interrupting {} tasks that did not end in time", slot.threads().running());
     slot.runner().interrupt(GRACE_AFTER_INTERRUPT);
-    int left = await(REQUEUE_TIMEOUT, REQUEUE_TIMEOUT);
+    int left = awaitRequeued();
     if (left > 0) {
       slot.runner().requeueRunning();
-      left = await(REQUEUE_TIMEOUT, REQUEUE_TIMEOUT);
+      left = awaitRequeued();
     }
     return left;
   }
 
-  private int await(Duration longest, Duration confirms) throws InterruptedException {
-    return unsettled.awaitSettled(longest, confirms, slot.threads()::running);
+  private int awaitRequeued() throws InterruptedException {
+    return unsettled.awaitSettled(
+        REQUEUE_TIMEOUT, REQUEUE_TIMEOUT, slot.threads()::running, () -> false);
   }
 }

@@ -318,7 +318,7 @@ public final class WorkerRuntime {
 
   private void awaitLastTasks() {
     try {
-      consume.unsettled().awaitSettled(UNLIMITED, UNLIMITED, slot.threads()::running);
+      consume.unsettled().awaitSettled(UNLIMITED, UNLIMITED, slot.threads()::running, () -> false);
       spent.complete(null);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -337,6 +337,11 @@ public final class WorkerRuntime {
       Thread.currentThread().interrupt();
     }
     stop();
+  }
+
+  /** Starts the drain timeout of the running tasks, ahead of {@link #stop}. */
+  public void expectStop() {
+    gracefulStop.expect();
   }
 
   /** Stops gracefully. Blocks until that is done. */

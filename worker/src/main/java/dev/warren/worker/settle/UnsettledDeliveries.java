@@ -12,6 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -90,9 +91,11 @@ public final class UnsettledDeliveries {
    * @param longest the timeout for tasks to end and to be settled
    * @param confirms the timeout for publisher confirms, once no task runs any more
    * @param running returns the number of running tasks
+   * @param isOverdue ends the wait before its timeout
    * @return the number of deliveries that are not settled
    */
-  public int awaitSettled(Duration longest, Duration confirms, IntSupplier running)
+  public int awaitSettled(
+      Duration longest, Duration confirms, IntSupplier running, BooleanSupplier isOverdue)
       throws InterruptedException {
     long deadline = System.nanoTime() + Nanos.of(longest);
     boolean ended = false;
@@ -102,7 +105,7 @@ public final class UnsettledDeliveries {
         ended = true;
         deadline = now + Math.min(deadline - now, Nanos.of(confirms));
       }
-      if (deadline - now <= 0) {
+      if (deadline - now <= 0 || isOverdue.getAsBoolean()) {
         break;
       }
       try {

@@ -158,4 +158,12 @@ final class SlotNumbers {
           LONG_WAIT.toSeconds());
     }
   }
+
+  /** Returns the age of the newest run; zero unless so many runs have begun. */
+  synchronized Duration newestAge(int expected) {
+    long now = System.nanoTime();
+    return runs.size() < expected
+        ? Duration.ZERO
+        : Duration.ofNanos(runs.stream().mapToLong(run -> now - run.since).min().orElse(0));
+  }
 }

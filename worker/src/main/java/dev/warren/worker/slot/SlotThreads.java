@@ -101,6 +101,11 @@ public final class SlotThreads {
     return threads.getActiveCount();
   }
 
+  /** Returns for how long all running tasks have run at least; zero if none runs. */
+  public Duration newestAge() {
+    return numbers.newestAge(running());
+  }
+
   /** The number of slots without an action. */
   int idle() {
     return Math.max(0, threads.getCorePoolSize() - threads.getActiveCount());
