@@ -51,6 +51,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
     name = "warren",
     description = "Starts Warren, and drives a producer from a shell.",
     mixinStandardHelpOptions = true,
+    preprocessor = LeadingOptions.class,
     versionProvider = Main.Version.class,
     synopsisSubcommandLabel = "COMMAND",
     commandListHeading = "",
@@ -179,7 +180,9 @@ public final class Main {
     if (e instanceof UnmatchedArgumentException unknown
         && unknown.isUnknownOption()
         && !command.getSubcommands().isEmpty()) {
-      command.getErr().println("Options follow the command, as in: warren task list --url URL");
+      command
+          .getErr()
+          .println("Options follow the command, as in: warren task list --state failed");
     }
     command.getErr().println("Help: " + command.getCommandSpec().qualifiedName() + " --help");
     return ExitCode.USAGE;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -41,8 +42,19 @@ class MainTest {
   }
 
   @Test
-  void anOptionBeforeItsCommandIsToldItsPlace() {
-    assertThat(errorOf("--url", "http://127.0.0.1:1", "doctor")).contains("follow the command");
+  void theProducerMayBeNamedBeforeTheCommand() {
+    for (String words :
+        List.of("--url URL task list", "--url=URL task get -- 1", "--profile p --url URL doctor")) {
+      String[] args = words.split(" ", -1);
+      assertThat(Main.commandLine(args).parseArgs(args).asCommandLineList())
+          .last()
+          .returns("URL", command -> command.getParseResult().matchedOptionValue("--url", ""));
+    }
+  }
+
+  @Test
+  void anotherOptionBeforeItsCommandIsToldItsPlace() {
+    assertThat(errorOf("--state", "failed", "task", "list")).contains("follow the command");
     assertThat(errorOf("doctor", "--uri", "x")).doesNotContain("follow the command");
   }
 
