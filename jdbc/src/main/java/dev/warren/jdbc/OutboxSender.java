@@ -144,7 +144,7 @@ final class OutboxSender implements AutoCloseable {
             && underWay.isEmpty()
             && confirmed.isEmpty()
             && orders.isEmpty()) {
-          return;
+          break;
         }
         if (!hasMore) {
           LockSupport.parkNanos(pause().toNanos());
@@ -157,6 +157,22 @@ final class OutboxSender implements AutoCloseable {
           LockSupport.parkNanos(pause.leftNanos());
         }
       }
+    }
+    if (isFailing || hasBacklog || !hints.isEmpty() || !underWay.isEmpty() || !orders.isEmpty()) {
+      reportWaiting();
+    }
+  }
+
+  private void reportWaiting() {
+    try {
+      long rows = SqlWork.apart(source, OutboxRows::count);
+      if (rows > 0) {
+        log.warn(
+            "The application stops while {} tasks wait in the outbox. Another instance or the next start sends them. To finish them before an exit, wait for their results",
+            rows);
+      }
+    } catch (SQLException | RuntimeException e) {
+      log.debug("Failed to count the rows that wait at the stop", e);
     }
   }
 

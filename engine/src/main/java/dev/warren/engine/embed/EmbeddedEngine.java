@@ -24,6 +24,8 @@ import org.springframework.boot.health.contributor.Health;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.core.simple.JdbcClient;
 
 /**
  * The engine inside an application, in a {@link PrivateContext}. It shares the application's
@@ -38,6 +40,7 @@ public final class EmbeddedEngine implements SmartLifecycle, EarlyEngine {
   public static final String CONFIGURATION =
       "dev.warren.engine.embed.WarrenEngineAutoConfiguration";
 
+  private static final int MAX_COUNTED = 10_000;
   private static final Logger log = LoggerFactory.getLogger(EmbeddedEngine.class);
 
   private record Running(OwnDatabase database, GenericApplicationContext context) {}
@@ -149,9 +152,36 @@ public final class EmbeddedEngine implements SmartLifecycle, EarlyEngine {
     Running was = running;
     running = null;
     if (was != null) {
-      was.context().getBean(Broker.class).ownEngine().stopped();
+      Broker broker = was.context().getBean(Broker.class);
+      boolean ranAllTasks =
+          broker.inProcess() != null
+              && was.context().getBean(EngineLease.class).role() != EngineLease.Role.STANDS_BY;
+      broker.ownEngine().stopped();
       was.context().close();
+      if (ranAllTasks) {
+        reportWaiting(was.database().pool());
+      }
       was.database().close();
+    }
+  }
+
+  private static void reportWaiting(DataSource store) {
+    try {
+      long waiting =
+          JdbcClient.create(store)
+              .sql(
+                  "select count(*) from (select 1 from task where state in ('QUEUED', 'STARTED', 'RETRYING') limit ?) due")
+              .param(MAX_COUNTED)
+              .query(Long.class)
+              .single();
+      if (waiting > 0) {
+        log.warn(
+            "The application stops while {}{} stored tasks wait. They run when an instance runs on this store again. To finish them before an exit, wait for their results",
+            waiting == MAX_COUNTED ? "at least " : "",
+            waiting);
+      }
+    } catch (DataAccessException e) {
+      log.debug("Failed to count the tasks that wait at the stop", e);
     }
   }
 

@@ -18,6 +18,8 @@ import dev.warren.worker.Stored;
 import dev.warren.worker.Task;
 import dev.warren.worker.pool.PoolWorker;
 import dev.warren.worker.runtime.WorkerRuntime;
+import java.time.Duration;
+import java.util.Collections;
 import java.util.function.IntSupplier;
 import javax.sql.DataSource;
 import org.jspecify.annotations.NullMarked;
@@ -153,5 +155,23 @@ class GuestTest {
     return context.getBean(InProcessBroker.class).queues(name -> name.startsWith("tasks")).stream()
         .mapToInt(queue -> queue.consumers())
         .sum();
+  }
+
+  @Test
+  void aStopSaysHowManyTasksItLeavesInTheStoreAndInTheOutbox() throws Exception {
+    try (LogLines log = new LogLines("dev.warren");
+        Instance one = new Instance(Instance.newH2()).set("warren.worker.concurrency", 1).start()) {
+      StoredTasks tasks = one.tasks();
+      one.result(tasks.enqueue(Chores.PLAIN.with("done")));
+      tasks.enqueue(Chores.PLAIN.with("not due").countdown(Duration.ofDays(1)));
+      tasks.enqueueAll(Collections.nCopies(3, Chores.HOLD.with("left")));
+      one.beans.stop();
+      one.transaction.executeWithoutResult(
+          open -> tasks.enqueueAll(Collections.nCopies(2, Chores.PLAIN.with("late"))));
+      one.stop();
+
+      assertThat(String.join("\n", log.all))
+          .contains("3 stored tasks wait", "2 tasks wait in the outbox", "wait for their results");
+    }
   }
 }
