@@ -6,6 +6,9 @@ import java.util.Objects;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.configuration.FluentConfiguration;
+import org.springframework.boot.logging.LogLevel;
+import org.springframework.boot.logging.LoggerConfiguration;
+import org.springframework.boot.logging.LoggingSystem;
 
 /** The pool and the migrations of an engine inside an application. Neither is a bean of it. */
 public final class OwnDatabase implements AutoCloseable {
@@ -13,6 +16,7 @@ public final class OwnDatabase implements AutoCloseable {
   private static final int VALIDATION_MILLIS = 1000;
   private static final int MIN_IDLE = 2;
   private static final int IDLE_MILLIS = 10_000;
+  private static final String VERSION_LOGGER = "org.flywaydb.core.internal.database.base.Database";
 
   private final HikariDataSource pool;
   private final Migration migration;
@@ -40,6 +44,7 @@ public final class OwnDatabase implements AutoCloseable {
       pool.setIdleTimeout(IDLE_MILLIS);
     }
     OwnDatabase database = new OwnDatabase(pool);
+    Runnable unmute = isH2 ? muteVersionWarning() : () -> {};
     try {
       DatabaseSettings.apply(pool);
       DataSource patient = DatabaseSettings.withoutTimeout(pool);
@@ -52,7 +57,25 @@ public final class OwnDatabase implements AutoCloseable {
     } catch (RuntimeException e) {
       database.close();
       throw e;
+    } finally {
+      unmute.run();
     }
+  }
+
+  /** Mutes Flyway's warning of an H2 that is newer than itself, and returns what ends that. */
+  private static Runnable muteVersionWarning() {
+    try {
+      LoggingSystem logging =
+          LoggingSystem.get(Objects.requireNonNull(OwnDatabase.class.getClassLoader()));
+      LoggerConfiguration chosen = logging.getLoggerConfiguration(VERSION_LOGGER);
+      if (chosen == null || chosen.getConfiguredLevel() == null) {
+        logging.setLogLevel(VERSION_LOGGER, LogLevel.ERROR);
+        return () -> logging.setLogLevel(VERSION_LOGGER, null);
+      }
+    } catch (RuntimeException | LinkageError e) {
+      // Spring Boot does not control this logging library, so the warning stays.
+    }
+    return () -> {};
   }
 
   /** Returns the URL under which a database shows the store's tables. */
