@@ -18,16 +18,20 @@ final class TaskSpans {
   private final Tracer tracer;
   private final Propagator propagator;
 
+  /** With the export of traces off, Spring Boot propagates nothing, but logs still show the ids. */
+  private final boolean lacksPropagation;
+
   TaskSpans(Tracer tracer, Propagator propagator) {
     this.tracer = tracer;
     this.propagator = propagator;
+    this.lacksPropagation = propagator.fields().isEmpty();
   }
 
   /** Starts a span below the one in the headers, or else below that of the calling thread. */
   Span start(Span.Kind kind, Map<String, @Nullable Object> headers) {
     Span.Builder builder =
         kind == Span.Kind.CONSUMER || headers.containsKey(TraceHeaders.PARENT)
-            ? propagator.extract(headers, HEADERS)
+            ? extract(headers)
             : tracer.spanBuilder();
     TraceContext previous = context(headers.get(TraceHeaders.PREVIOUS));
     if (previous != null) {
@@ -36,11 +40,26 @@ final class TaskSpans {
     return builder.kind(kind).start();
   }
 
+  private Span.Builder extract(Map<String, @Nullable Object> headers) {
+    TraceContext parent = lacksPropagation ? context(headers.get(TraceHeaders.PARENT)) : null;
+    return parent == null
+        ? propagator.extract(headers, HEADERS)
+        : tracer.spanBuilder().setParent(parent);
+  }
+
   /** Replaces the trace in headers by a span. */
   void inject(Span span, Map<String, @Nullable Object> headers) {
     headers.remove(TraceHeaders.PREVIOUS);
     headers.remove(TraceHeaders.STATE);
-    propagator.inject(span.context(), headers, TaskSpans::put);
+    TraceContext own = span.context();
+    propagator.inject(own, headers, TaskSpans::put);
+    if (lacksPropagation) {
+      String parent =
+          TraceHeaders.parent(own.traceId(), own.spanId(), !Boolean.FALSE.equals(own.sampled()));
+      if (parent != null) {
+        headers.put(TraceHeaders.PARENT, parent);
+      }
+    }
   }
 
   /** Returns the span in a header; null if the header is missing or invalid. */

@@ -16,6 +16,7 @@ import io.opentelemetry.api.common.AttributeKey;
 import io.opentelemetry.api.trace.StatusCode;
 import io.opentelemetry.api.trace.propagation.W3CTraceContextPropagator;
 import io.opentelemetry.context.propagation.ContextPropagators;
+import io.opentelemetry.context.propagation.TextMapPropagator;
 import io.opentelemetry.sdk.common.CompletableResultCode;
 import io.opentelemetry.sdk.trace.SdkTracerProvider;
 import io.opentelemetry.sdk.trace.data.SpanData;
@@ -37,9 +38,9 @@ class ObservationTelemetryTest {
   private final List<SpanData> spans = new CopyOnWriteArrayList<>();
   private final ObservationRegistry registry = ObservationRegistry.create();
   private final WireFormat wire = new WireFormat(1_000);
-  private final WarrenTelemetry telemetry = telemetry();
+  private WarrenTelemetry telemetry = telemetry(W3CTraceContextPropagator.getInstance());
 
-  private WarrenTelemetry telemetry() {
+  private WarrenTelemetry telemetry(TextMapPropagator headers) {
     io.opentelemetry.api.trace.Tracer otel =
         SdkTracerProvider.builder()
             .addSpanProcessor(SimpleSpanProcessor.create(new Kept()))
@@ -47,10 +48,7 @@ class ObservationTelemetryTest {
             .get("test");
     Tracer tracer = new OtelTracer(otel, new OtelCurrentTraceContext(), event -> {});
     return ObservationTelemetry.of(
-        registry,
-        tracer,
-        new OtelPropagator(
-            ContextPropagators.create(W3CTraceContextPropagator.getInstance()), otel));
+        registry, tracer, new OtelPropagator(ContextPropagators.create(headers), otel));
   }
 
   private final class Kept implements SpanExporter {
@@ -168,5 +166,17 @@ class ObservationTelemetryTest {
     attempt(message(Map.of(TraceHeaders.PARENT, SAMPLED)));
 
     assertThat(spans).hasSize(3);
+  }
+
+  @Test
+  void aTaskKeepsItsCallersTraceWithoutAPropagator() {
+    telemetry = telemetry(TextMapPropagator.noop());
+
+    attempt(sent(Map.of(TraceHeaders.PARENT, SAMPLED), PublishOutcome.ACCEPTED));
+    assertThat(spans).map(SpanData::getTraceId).containsOnly(TRACE);
+
+    spans.clear();
+    attempt(sent(Map.of(), PublishOutcome.ACCEPTED));
+    assertThat(spans).hasSize(3).map(SpanData::getTraceId).containsOnly(spans.get(0).getTraceId());
   }
 }
