@@ -33,6 +33,9 @@ public record ProcessOrders(
    */
   public static final String STARTING = "warren.pool.process.starting";
 
+  private static final List<String> LOCALE =
+      List.of("user.language", "user.script", "user.country", "user.variant");
+
   /** Created only where JSON is used, because that takes time. */
   private static final class Json {
     static final JsonMapper MAPPER = new JsonMapper();
@@ -53,29 +56,35 @@ public record ProcessOrders(
   }
 
   /**
-   * Sets the system properties, and disables Spring Boot's devtools. They would run the main method
-   * again, for which there are no orders, and listen on a port that can be used only once.
+   * Sets the system properties that the process's own options do not, and disables Spring Boot's
+   * devtools. They would run the main method again, for which there are no orders, and listen on a
+   * port that can be used only once.
    */
   public void setSystemProperties() {
-    systemProperties.forEach(System::setProperty);
+    systemProperties.forEach(
+        (name, value) -> {
+          if (!isOwnOption(name)) {
+            System.setProperty(name, value);
+          }
+        });
     System.setProperty("spring.devtools.restart.enabled", "false");
     System.setProperty("spring.devtools.livereload.enabled", "false");
     // The JVM has read these properties already, and does not read them again.
-    if (decides("user.timezone")) {
+    if (systemProperties.containsKey("user.timezone")) {
       TimeZone.setDefault(null);
     }
-    if (decides("user.language") || decides("user.country")) {
-      String tag =
-          System.getProperty("user.language") + "-" + System.getProperty("user.country", "");
-      Locale.setDefault(Locale.forLanguageTag(tag));
+    if (LOCALE.stream().anyMatch(systemProperties::containsKey)) {
+      Object[] parts = LOCALE.stream().map(name -> System.getProperty(name, "")).toArray();
+      // A tag has no empty parts, and only lvariant carries a variant such as WIN.
+      String tag = "%s-%s-%s-x-lvariant-%s".formatted(parts).replaceAll("[-_]+", "-");
+      Locale.setDefault(Locale.forLanguageTag(tag.replaceFirst("-x-lvariant-$", "")));
     }
   }
 
-  /** Whether the orders have this system property, and the process's command line does not. */
-  private boolean decides(String name) {
-    return systemProperties.containsKey(name)
+  private static boolean isOwnOption(String name) {
+    return System.getProperty(name) != null // spares most children the start of JMX
         && ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
-            .noneMatch(argument -> argument.startsWith("-D" + name + "="));
+            .anyMatch(argument -> (argument + "=").startsWith("-D" + name + "="));
   }
 
   /** The orders as one line of JSON. */

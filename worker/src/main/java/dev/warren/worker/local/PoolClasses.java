@@ -106,11 +106,7 @@ final class PoolClasses {
     Map<String, String> system = new HashMap<>(pool.orders().systemProperties());
     system.put(ProcessOrders.STARTING, "true");
     if (!usesSpring) {
-      Map<String, String> inherited = PlainChild.inheritedProperties();
-      for (String own : pool.settings().jvmArgs()) { // the pool's options have precedence
-        inherited.keySet().removeIf(name -> own.startsWith("-D" + name + "="));
-      }
-      inherited.forEach(system::putIfAbsent);
+      PlainChild.inheritedProperties().forEach(system::putIfAbsent);
       return new PlainChild(classes, List.of(), List.of(), List.of())
           .orders(worker, pool.broker().settings().maxMessageBytes(), system);
     }
