@@ -78,7 +78,7 @@ public final class ArgumentSearch {
                 Content content =
                     new Content(TaskRows.text(row, "args"), TaskRows.text(row, "kwargs"));
                 Content visible = KnownSecrets.hide(secrets, task, content);
-                if (matches(visible)) {
+                if (matches(visible, 0)) {
                   found.add(task.id());
                 } else if (isOwnCall(task) && (hides(visible.args()) || hides(visible.kwargs()))) {
                   hidden.add(task.id());
@@ -105,8 +105,8 @@ public final class ArgumentSearch {
     JsonNode items = read(KnownSecrets.hide(KnownSecrets.read(database), part, content).args());
     BitSet matching = new BitSet();
     boolean mayMissSome = false;
-    for (int i = 0; i < items.size(); i++) { // each keeps its place, which a condition may name
-      matching.set(i, matches(new Content("[" + "[],".repeat(i) + items.get(i) + "]", "{}")));
+    for (int i = 0; i < items.size(); i++) {
+      matching.set(i, matches(new Content("[" + items.get(i) + "]", "{}"), i));
       mayMissSome |= !matching.get(i) && hides(items.get(i).toString());
     }
     return new Items(matching, mayMissSome);
@@ -121,12 +121,13 @@ public final class ArgumentSearch {
     return json.contains(Envelope.MARK) || json.contains(Secrets.HIDDEN);
   }
 
-  private boolean matches(Content content) {
+  /** Matches arguments of which the first stands at an offset, since a path may name its place. */
+  private boolean matches(Content content, int offset) {
     return conditions.stream()
-        .allMatch(condition -> condition.isNegated() != matches(condition, content));
+        .allMatch(condition -> condition.isNegated() != matches(condition, content, offset));
   }
 
-  private boolean matches(Condition condition, Content content) {
+  private boolean matches(Condition condition, Content content, int offset) {
     if (condition.field() == Field.ARG) {
       List<JsonNode> both = List.of(read(content.args()), read(content.kwargs()));
       return condition.values().stream()
@@ -138,8 +139,10 @@ public final class ArgumentSearch {
         .anyMatch(
             argument -> {
               JsonNode at = all;
+              int first = offset;
               for (String step : argument.path()) {
-                at = at.isArray() ? at.path(index(step)) : at.path(step);
+                at = at.isArray() ? at.path(index(step) - first) : at.path(step);
+                first = 0;
               }
               return at.isValueNode() && matches(at, argument.text());
             });

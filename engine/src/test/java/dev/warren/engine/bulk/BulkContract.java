@@ -1,6 +1,7 @@
 package dev.warren.engine.bulk;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import dev.warren.WarrenSettings;
 import dev.warren.engine.TaskStore;
@@ -12,6 +13,7 @@ import dev.warren.engine.bulk.BulkOperation.Progress;
 import dev.warren.engine.bulk.BulkOperation.State;
 import dev.warren.engine.durable.Repairs;
 import dev.warren.engine.schema.StoreFixture;
+import dev.warren.engine.search.ArgumentSearch;
 import dev.warren.engine.search.BriefArguments;
 import dev.warren.engine.search.TaskFilter;
 import dev.warren.engine.search.TaskFilterReader;
@@ -31,6 +33,7 @@ import dev.warren.rabbit.inprocess.InProcessBroker;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -291,6 +294,20 @@ public abstract class BulkContract {
     assertThat(done.progress().skipped()).containsEntry("unsearchable", 1L);
     assertThat(tasks.content(part).orElseThrow().args()).contains(hidden).doesNotContain("\"ada\"");
     assertThat(found("task:warren.erase arg:" + group)).isEmpty();
+  }
+
+  @Test
+  void eachItemOfAHugeChunkIsMatchedAtItsOwnPlace() {
+    StoredTask part = tasks.find(add(TaskState.SUCCEEDED, "order", null)).orElseThrow();
+    Content items = new Content(Collections.nCopies(100_000, "[7]").toString(), "{}");
+    TaskFilter filter = new TaskFilterReader("q", clock.instant()).read("arg:7 args.99998.0:7");
+
+    ArgumentSearch.Items found =
+        assertTimeoutPreemptively(
+            Duration.ofMinutes(1),
+            () -> new ArgumentSearch(tasks.database, filter).matchingItems(part, items));
+
+    assertThat(found.places().stream()).containsExactly(99_998);
   }
 
   @Test
