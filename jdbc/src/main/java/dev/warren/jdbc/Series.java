@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Chooses the one series within which a row keeps its place: the first that its entry has. Calls
@@ -57,15 +56,13 @@ final class Series {
     return before;
   }
 
-  /** Only an engine knows the key that a task declares, so such calls are a series of their own. */
   private List<UUID> all(Intake.Entry entry) {
-    List<UUID> all = entry.series();
-    if (all.isEmpty() || entry.changesSchedule()) {
-      return all;
-    }
-    JsonNode call = JsonMapper.shared().readTree(entry.bytes());
-    if (call.path("options").has("inOrder")
-        && !call.path("task").asString("").equals(PlanFormat.SIGNAL)) {
+    return entry.series(call -> warnOfMixedKeys(entry, call));
+  }
+
+  /** Only an engine knows the key that a task declares, so such calls are a series of their own. */
+  private void warnOfMixedKeys(Intake.Entry entry, JsonNode call) {
+    if (!entry.changesSchedule() && !call.path("task").asString("").equals(PlanFormat.SIGNAL)) {
       String queue = call.path("queue").asString("");
       boolean isNamed = call.path("options").has("key");
       Boolean wasNamed = namesKey.put(queue, isNamed);
@@ -75,6 +72,5 @@ final class Series {
             queue);
       }
     }
-    return all;
   }
 }

@@ -26,7 +26,9 @@ record ThreadTransaction(SpringTransactions transactions, OutboxSender sender, D
           "this transaction is not one of the data source that has the outbox; choose the data"
               + " source with warren.jdbc.data-source, or use atOnce() or afterCommit()");
     }
-    if (transactions.isRoutedAway() && WARNINGS.tryAcquire("routed")) {
+    if (!WARNINGS.isMuted("routed")
+        && transactions.isRoutedAway()
+        && WARNINGS.tryAcquire("routed")) {
       log.warn(
           "The data source routes this transaction away from the default database. Its tasks stay in that warren_outbox, unless you call Outbox.start for that database. Or enqueue with afterCommit()");
     }

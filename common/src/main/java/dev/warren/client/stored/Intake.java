@@ -42,6 +42,11 @@ public interface Intake {
      * ordered key, of its debounce key and of its unique key, in this order.
      */
     public List<UUID> series() {
+      return series(call -> {});
+    }
+
+    /** As above, and passes the parsed call on if it has an ordered key. */
+    public List<UUID> series(Consumer<JsonNode> ifOrdered) {
       if (!ORDERING.matcher(new String(bytes, StandardCharsets.ISO_8859_1)).find()) {
         return List.of();
       }
@@ -49,6 +54,7 @@ public interface Intake {
       JsonNode options = call.path("options");
       List<UUID> series = new ArrayList<>();
       if (options.has("inOrder")) {
+        ifOrdered.accept(call);
         series.add(Hash.uuid(call.path("queue") + " " + options.path("key")));
       }
       for (String option : List.of("debounce", "unique")) {

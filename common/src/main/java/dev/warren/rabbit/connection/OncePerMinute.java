@@ -31,12 +31,17 @@ public final class OncePerMinute {
 
   /** Whether the cause was not reported within the last minute; true counts as a report. */
   public synchronized boolean tryAcquire(String cause) {
-    Deadline end = quiet.get(cause);
-    if (end != null && !end.hasPassed()) {
+    if (isMuted(cause)) {
       return false;
     }
     quiet.remove(cause); // to the end of the order
     quiet.put(cause, Deadline.in(QUIET, nanoTime));
     return true;
+  }
+
+  /** Returns whether the cause was reported within the last minute. */
+  public synchronized boolean isMuted(String cause) {
+    Deadline end = quiet.get(cause);
+    return end != null && !end.hasPassed();
   }
 }

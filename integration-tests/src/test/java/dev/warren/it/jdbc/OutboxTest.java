@@ -37,6 +37,7 @@ import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -139,10 +140,12 @@ class OutboxTest {
   @ExtendWith(OutputCaptureExtension.class)
   void aRowThatIsRoutedToAnotherDatabaseIsReported(CapturedOutput log) {
     Set<Thread> ofTenant = ConcurrentHashMap.newKeySet();
+    List<Thread> lookups = new CopyOnWriteArrayList<>();
     AbstractRoutingDataSource routing =
         new AbstractRoutingDataSource() {
           @Override
           protected Object determineCurrentLookupKey() {
+            lookups.add(Thread.currentThread());
             return ofTenant.contains(Thread.currentThread());
           }
         };
@@ -164,6 +167,10 @@ class OutboxTest {
       ofTenant.add(Thread.currentThread());
       enqueue.run();
       assertThat(log.getAll()).contains("routes", "afterCommit()");
+
+      lookups.clear();
+      enqueue.run();
+      assertThat(lookups).as("only for the connection").containsOnlyOnce(Thread.currentThread());
     }
   }
 
