@@ -46,8 +46,8 @@ public final class DroppedFields extends DeserializationProblemHandler {
       ValueDeserializer<?> reader,
       Object beanOrClass,
       String name) {
-    String type =
-        (beanOrClass instanceof Class<?> given ? given : beanOrClass.getClass()).getName();
+    Class<?> owner = beanOrClass instanceof Class<?> given ? given : beanOrClass.getClass();
+    String type = owner.getName();
     String field = OneLine.of(name);
     if (type.startsWith("dev.warren.wire.step.")) {
       return false; // Warren's own messages may come from a newer release
@@ -58,7 +58,9 @@ public final class DroppedFields extends DeserializationProblemHandler {
           "%s has no field '%s', so its value would be dropped; use @JsonAlias or @JsonIgnoreProperties"
               .formatted(type, field));
     }
-    if (logged.size() < MOST && logged.add(type + " " + field)) {
+    if (logged.size() < MOST
+        && logged.add(type + " " + field)
+        && !isComputed(context, owner, name)) {
       log.warn(
           "{} has no field '{}', so its value is dropped. If the field was renamed, give it"
               + " @JsonAlias; if it is obsolete, name it in @JsonIgnoreProperties. This is logged once",
@@ -66,5 +68,11 @@ public final class DroppedFields extends DeserializationProblemHandler {
           field);
     }
     return false;
+  }
+
+  /** Returns whether a getter without a field has written the value, as an entity's isNew does. */
+  private static boolean isComputed(DeserializationContext context, Class<?> owner, String name) {
+    return context.introspectBeanDescription(context.constructType(owner)).findProperties().stream()
+        .anyMatch(one -> one.getName().equals(name) && one.hasGetter() && !one.hasField());
   }
 }

@@ -38,6 +38,7 @@ import tools.jackson.databind.module.SimpleModule;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.ser.ValueSerializerModifier;
+import tools.jackson.databind.util.ClassUtil;
 
 /**
  * Writes and reads bodies as JSON, within limits on their size, their depth and the length of
@@ -135,6 +136,7 @@ public final class Json {
 
   /**
    * Refuses lambdas. They have no properties, but Jackson treats them as intentionally empty beans.
+   * Also refuses the part of a Hibernate proxy that loads its entity.
    */
   private static final class CodeIsNoData extends ValueSerializerModifier {
     private static final long serialVersionUID = 1L;
@@ -142,9 +144,22 @@ public final class Json {
     @Override
     public ValueSerializer<?> modifySerializer(
         SerializationConfig config, BeanDescription.Supplier bean, ValueSerializer<?> serializer) {
+      if (bean.getBeanClass().getName().startsWith("org.hibernate.proxy.")) {
+        return new RefusingProxy();
+      }
       return bean.getBeanClass().isHidden() || bean.getBeanClass().isSynthetic()
           ? new Refusing()
           : serializer;
+    }
+  }
+
+  private static final class RefusingProxy extends ValueSerializer<Object> {
+    @Override
+    public void serialize(Object loader, JsonGenerator json, SerializationContext context) {
+      context.reportBadDefinition(
+          loader.getClass(),
+          ClassUtil.classNameOf(json.currentValue())
+              + " is a lazy proxy of an entity; pass its id, and load it in the task");
     }
   }
 

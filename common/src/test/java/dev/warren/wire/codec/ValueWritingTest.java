@@ -125,4 +125,20 @@ class ValueWritingTest {
 
     assertThat(read).containsExactly("c", "a", "b");
   }
+
+  static class Pet {
+    public long id;
+
+    public boolean isNew() {
+      return id == 0;
+    }
+  }
+
+  @Test
+  @ExtendWith(OutputCaptureExtension.class)
+  void aComputedPropertyIsNoDroppedField(CapturedOutput output) {
+    mapper.readValue("{\"id\":1,\"new\":false,\"old\":true}", Pet.class);
+
+    assertThat(output.getAll()).contains("Pet has no field 'old'").doesNotContain("'new'");
+  }
 }

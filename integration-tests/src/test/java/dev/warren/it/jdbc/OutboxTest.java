@@ -22,6 +22,7 @@ import dev.warren.it.kit.TestPostgres;
 import dev.warren.it.kit.WorkerProcess;
 import dev.warren.jdbc.JdbcSettings;
 import dev.warren.jdbc.Outbox;
+import jakarta.persistence.EntityManagerFactory;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
@@ -88,6 +89,20 @@ class OutboxTest {
   static void startEngine() {
     site = new LedgerSite();
     site.engine();
+  }
+
+  @Test
+  void aProxyOfHibernateIsRefusedWithItsRemedy() {
+    LedgerContext app = site.on(UserDatabase.H2);
+    app.transaction()
+        .executeWithoutResult(open -> app.jdbc().update("insert into booking values (?)", entry));
+    try (var entities = app.beans.getBean(EntityManagerFactory.class).createEntityManager()) {
+      Object proxy = entities.getReference(LedgerContext.Booking.class, entry);
+
+      assertThatThrownBy(() -> app.tasks().enqueue(Ledger.NOTE.with(proxy)))
+          .hasMessageContainingAll("Booking", "pass its id")
+          .hasMessageNotContaining("ByteBuddy");
+    }
   }
 
   @ParameterizedTest
