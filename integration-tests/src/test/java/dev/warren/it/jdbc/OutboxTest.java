@@ -22,10 +22,13 @@ import dev.warren.it.kit.TestPostgres;
 import dev.warren.it.kit.WorkerProcess;
 import dev.warren.jdbc.JdbcSettings;
 import dev.warren.jdbc.Outbox;
+import io.micrometer.observation.Observation;
+import io.micrometer.observation.ObservationRegistry;
 import jakarta.persistence.EntityManagerFactory;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
+import java.sql.SQLException;
 import java.sql.Savepoint;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -61,12 +64,14 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.beans.factory.support.RootBeanDefinition;
+import org.springframework.boot.micrometer.observation.autoconfigure.ObservationAutoConfiguration;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.core.io.DefaultResourceLoader;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
 import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 import org.springframework.transaction.PlatformTransactionManager;
@@ -794,6 +799,39 @@ class OutboxTest {
       app.result(app.tasks().enqueue(first));
 
       assertThat(List.of(app.effects(entry), app.effects(-entry))).containsExactly(1, 0);
+    }
+  }
+
+  @Test
+  void anObservedDataSourceReportsTheApplicationButNotThePollsOfTheOutbox() throws Exception {
+    List<Thread> users = new CopyOnWriteArrayList<>();
+    Set<Thread> observed = ConcurrentHashMap.newKeySet();
+    CompletableFuture<ObservationRegistry> started = new CompletableFuture<>();
+    try (LedgerContext app = site.own(UserDatabase.H2.newPool()).withTables()) {
+      DataSource source =
+          new DelegatingDataSource(app.pool) {
+            @Override
+            public Connection getConnection() throws SQLException {
+              if (started.isDone()) {
+                Observation.start("jdbc.connection", started.join()).stop();
+                users.add(Thread.currentThread());
+              }
+              return super.getConnection();
+            }
+          };
+      app.beans.registerBean("observed", DataSource.class, () -> source);
+      app.beans.register(ObservationAutoConfiguration.class);
+      app.set("warren.jdbc.data-source", "observed").set("warren.worker.enabled", false).start();
+      ObservationRegistry registry = app.beans.getBean(ObservationRegistry.class);
+      registry
+          .observationConfig()
+          .observationHandler(context -> observed.add(Thread.currentThread()));
+      started.complete(registry);
+
+      Deadline.await("two polls", Deadline.TASK, () -> users.size() >= 2);
+      source.getConnection().close();
+
+      assertThat(observed).containsExactly(Thread.currentThread());
     }
   }
 }

@@ -8,9 +8,6 @@ import dev.warren.engine.db.IdleState;
 import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.TestPostgres;
-import dev.warren.rabbit.connection.Threads;
-import io.micrometer.observation.Observation;
-import io.micrometer.observation.ObservationPredicate;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -18,7 +15,6 @@ import java.time.Duration;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AfterAll;
@@ -35,6 +31,9 @@ class IdleTest {
 
   /** This application has no console, which adds these to half a minute. */
   private static final int CONSOLE_STATEMENTS = 3;
+
+  /** JUnit starts the threads of its pool at any time. Warren has no such pool. */
+  private static final String OF_THE_TESTS = "(ForkJoinPool-|junit-|awaitility).*";
 
   private final String url = TestPostgres.shared().newDatabase();
   private final Set<Thread> threadsBefore = Thread.getAllStackTraces().keySet();
@@ -73,6 +72,8 @@ class IdleTest {
         () -> {
           assertThat(Thread.getAllStackTraces().keySet())
               .filteredOn(thread -> !threadsBefore.contains(thread))
+              .map(Thread::getName)
+              .filteredOn(name -> !name.matches(OF_THE_TESTS))
               .hasSizeLessThanOrEqualTo(20);
           assertThat(
                   app.jdbc.queryForObject(
@@ -109,14 +110,5 @@ class IdleTest {
           .atMost(Deadline.TASK)
           .until(() -> !store.isIdle());
     }
-  }
-
-  @Test
-  void onlyTheStatementsOfTheOutboxAreNotObserved() throws Exception {
-    ObservationPredicate predicate = app.beans.getBean(ObservationPredicate.class);
-    Callable<Boolean> isObserved = () -> predicate.test("jdbc.query", new Observation.Context());
-
-    assertThat(isObserved.call()).isTrue();
-    assertThat(Threads.scheduler("warren-outbox-sender").submit(isObserved).get()).isFalse();
   }
 }
