@@ -629,6 +629,17 @@ public abstract class StepStoreContract {
   }
 
   @Test
+  protected void aPageOfAStreamKeepsItsBytesButHasOneChunkAtLeast() {
+    claim(0, 0);
+    append(1, 0, Collections.nCopies(5, '"' + "x".repeat(3_000) + '"'));
+    Outputs outputs = new Outputs(tasks.database);
+    Outputs.State state = outputs.state(task).orElseThrow();
+
+    assertThat(outputs.stream(state, "s", 0, 8_000).entries()).hasSize(2);
+    assertThat(outputs.stream(state, "s", 0, 1_000).entries()).hasSize(1);
+  }
+
+  @Test
   protected void aLongStreamIsRetractedInSlices() {
     appendManyChunks();
     long chunks = countChunks();

@@ -60,6 +60,28 @@ class H2FileTest {
     }
   }
 
+  @Test
+  void aTransactionThatIsInterruptedBeforeItsCommitKeepsAllItsRows(@TempDir Path folder) {
+    try (LogLines log = new LogLines("dev.warren.jdbc");
+        Instance one =
+            new Instance("jdbc:h2:file:" + folder + "/app;WRITE_DELAY=0").startWithoutEngine()) {
+      one.jdbc.execute("create table line (n int primary key)");
+      try {
+        one.transaction.executeWithoutResult(
+            open -> {
+              one.jdbc.update("insert into line select x from system_range(1, 5000)");
+              Thread.currentThread().interrupt();
+            });
+      } finally {
+        Thread.interrupted();
+      }
+
+      assertThat(one.jdbc.queryForObject("select count(*) from line", Integer.class))
+          .isEqualTo(5000);
+      assertThat(log.all.toString()).contains("Begin its URL with jdbc:h2:async:");
+    }
+  }
+
   /** H2 calls its function in the task's thread. */
   public static class Queries {
     static final BlockingQueue<Boolean> SEEN = new LinkedBlockingQueue<>();
