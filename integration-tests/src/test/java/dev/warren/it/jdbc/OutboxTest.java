@@ -1,6 +1,7 @@
 package dev.warren.it.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
@@ -395,7 +396,13 @@ class OutboxTest {
         Connection connection = pool.getConnection()) {
       stuck.on(connection).enqueue(Ledger.NOTE.with(entry).onQueue(queue));
       assertThat(hangs.await(1, TimeUnit.MINUTES)).isTrue();
-      new JdbcTemplate(pool).queryForList("select nonce from warren_outbox for update nowait");
+      String lock = "select nonce from warren_outbox for update nowait";
+      Deadline.awaitAsserted(
+          "no lock between two sweeps",
+          Deadline.TASK,
+          () ->
+              assertThatCode(() -> new JdbcTemplate(pool).queryForList(lock))
+                  .doesNotThrowAnyException());
 
       Outbox healthy = Outbox.start(other.tasks(), pool);
       try (healthy) {
