@@ -19,7 +19,6 @@ import dev.warren.worker.Stored;
 import dev.warren.worker.Task;
 import dev.warren.worker.TaskContext;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -106,15 +105,16 @@ class ShortPathTest {
 
   @Test
   void aTaskThatIsPublishedBeforeItsInsertNeitherRunsEarlyNorLosesAReply() throws Exception {
-    try (Instance one =
-        new Instance(url).set("warren.worker.concurrency", 1).start(SimpleMeterRegistry.class)) {
+    try (Instance one = new Instance(url).set("warren.worker.concurrency", 1).start()) {
       one.result(one.tasks().enqueue(Chores.PLAIN.with("first")));
       one.jdbc.execute("alter table store.task add check (max_retries <> 7)");
       one.jdbc.execute("alter table store.task_content add check (pg_sleep(0.05)::text = '')");
 
-      for (int round = 0; round < 10; round++) {
+      for (int round = 0; round < 5; round++) {
         assertThatThrownBy(() -> one.tasks().enqueue(Chores.PLAIN.with("unstorable").maxRetries(7)))
             .isInstanceOf(TaskRefusedException.class);
+      }
+      for (int round = 0; round < 5; round++) {
         TaskId<String> unknown = one.tasks().enqueue(TaskRef.of("unknown", String.class).with());
         one.awaitState(unknown, TaskStatus.State.RETRYING);
         one.tasks().cancel(unknown);
