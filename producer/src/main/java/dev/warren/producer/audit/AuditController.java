@@ -2,16 +2,15 @@ package dev.warren.producer.audit;
 
 import dev.warren.engine.api.HistoryApi;
 import dev.warren.producer.web.Parameters;
+import dev.warren.producer.web.QueryParam;
 import dev.warren.producer.web.ReadLimiter;
 import io.swagger.v3.oas.annotations.Operation;
-import io.swagger.v3.oas.annotations.Parameter;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.MediaType;
 import org.springframework.web.bind.annotation.GetMapping;
-import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 /** Shows who has changed what. Blocks for the database. */
@@ -22,21 +21,11 @@ public record AuditController(HistoryApi history, ReadLimiter readLimiter) {
   @GetMapping(path = "/api/v1/audit", produces = MediaType.APPLICATION_JSON_VALUE)
   @Operation(summary = "List what callers have changed, the newest first")
   HistoryApi.ChangeListView list(
-      @Parameter(description = "the name of the caller's key or token")
-          @RequestParam(required = false)
-          @Nullable String caller,
-      @Parameter(description = "an action, such as queue.pause") @RequestParam(required = false)
-          @Nullable String action,
-      @Parameter(description = "a timestamp with an offset: only changes from then on")
-          @RequestParam(required = false)
-          @Nullable String since,
-      @Parameter(description = "how many at most. Default: 100")
-          @RequestParam(required = false)
-          @Min(1)
-          @Max(Parameters.LARGEST_PAGE)
-          @Nullable Integer limit,
-      @Parameter(description = "'next' of the page before") @RequestParam(required = false)
-          @Nullable String cursor) {
+      @QueryParam("the name of the caller's key or token") @Nullable String caller,
+      @QueryParam("an action, such as queue.pause") @Nullable String action,
+      @QueryParam("a timestamp with an offset: only changes from then on") @Nullable String since,
+      @QueryParam(QueryParam.LIMIT) @Min(1) @Max(Parameters.LARGEST_PAGE) @Nullable Integer limit,
+      @QueryParam(QueryParam.CURSOR) @Nullable String cursor) {
 
     String by = Parameters.name("caller", caller);
     String done = Parameters.name("action", action);

@@ -12,10 +12,10 @@ import dev.warren.producer.security.Scope;
 import dev.warren.producer.web.BasePath;
 import dev.warren.producer.web.ObjectBody;
 import dev.warren.producer.web.Parameters;
+import dev.warren.producer.web.QueryParam;
 import dev.warren.producer.web.ReadLimiter;
 import dev.warren.producer.web.RequiredScope;
 import io.swagger.v3.oas.annotations.Operation;
-import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.parameters.RequestBody;
@@ -32,7 +32,6 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
-import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 /** Starts, lists and stops bulk operations. Blocks for the database. */
@@ -86,13 +85,8 @@ public record BulkController(BulkApi bulk, ReadLimiter readLimiter, ObjectBody b
   @GetMapping
   @Operation(summary = "List bulk operations, the newest first")
   BulkListView list(
-      @Parameter(description = "how many at most. Default: 100")
-          @RequestParam(required = false)
-          @Min(1)
-          @Max(Parameters.LARGEST_PAGE)
-          @Nullable Integer limit,
-      @Parameter(description = "'next' of the page before") @RequestParam(required = false)
-          @Nullable String cursor) {
+      @QueryParam(QueryParam.LIMIT) @Min(1) @Max(Parameters.LARGEST_PAGE) @Nullable Integer limit,
+      @QueryParam(QueryParam.CURSOR) @Nullable String cursor) {
     return readLimiter.call(() -> bulk.list(cursor, Parameters.pageSize(limit)));
   }
 

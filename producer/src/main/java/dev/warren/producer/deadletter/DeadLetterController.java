@@ -18,6 +18,7 @@ import dev.warren.producer.web.Parameters;
 import dev.warren.producer.web.Problem;
 import dev.warren.producer.web.ProblemAdvice;
 import dev.warren.producer.web.ProblemException;
+import dev.warren.producer.web.QueryParam;
 import dev.warren.producer.web.RequiredScope;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.deadletter.DeadLetter;
@@ -25,7 +26,6 @@ import dev.warren.rabbit.deadletter.DeadLetters;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.codec.WireMessage;
 import io.swagger.v3.oas.annotations.Operation;
-import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.parameters.RequestBody;
@@ -47,7 +47,6 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
-import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 import tools.jackson.databind.JsonNode;
 
@@ -106,15 +105,10 @@ public final class DeadLetterController {
   @GetMapping
   @Operation(summary = "List dead letters of all queues")
   FoundLettersView all(
-      @Parameter(description = "only those of this queue") @RequestParam(required = false)
-          @Nullable String queue,
-      @Parameter(description = REASON) @RequestParam(required = false) @Nullable String reason,
-      @Parameter(description = TASK) @RequestParam(required = false) @Nullable String task,
-      @Parameter(description = "how many at most. Default: 100")
-          @RequestParam(required = false)
-          @Min(1)
-          @Max(Parameters.LARGEST_PAGE)
-          @Nullable Integer limit,
+      @QueryParam("only those of this queue") @Nullable String queue,
+      @QueryParam(REASON) @Nullable String reason,
+      @QueryParam(TASK) @Nullable String task,
+      @QueryParam(QueryParam.LIMIT) @Min(1) @Max(Parameters.LARGEST_PAGE) @Nullable Integer limit,
       Principal caller) {
     requireBroker();
     return search(
@@ -151,11 +145,7 @@ public final class DeadLetterController {
   @Operation(summary = "List dead letters")
   ResponseEntity<DeadLetterListView> list(
       @PathVariable String queue,
-      @Parameter(description = "how many at most. Default: 100")
-          @RequestParam(required = false)
-          @Min(1)
-          @Max(Parameters.LARGEST_PAGE)
-          @Nullable Integer limit,
+      @QueryParam(QueryParam.LIMIT) @Min(1) @Max(Parameters.LARGEST_PAGE) @Nullable Integer limit,
       Principal caller) {
     int most = limit == null ? Parameters.PAGE : limit;
     List<DeadLetter> letters = at(queue, () -> deadLetters.list(queue, most, BRIEF));
@@ -249,12 +239,9 @@ public final class DeadLetterController {
   @Operation(summary = "Requeue the oldest dead letters")
   ResponseEntity<DoneView> requeueAll(
       @PathVariable String queue,
-      @Parameter(description = REASON) @RequestParam(required = false) @Nullable String reason,
-      @Parameter(description = TASK) @RequestParam(required = false) @Nullable String task,
-      @Parameter(description = "how many at most. Default: 1000")
-          @RequestParam(required = false)
-          @Min(1)
-          @Max(Parameters.LARGEST_PAGE)
+      @QueryParam(REASON) @Nullable String reason,
+      @QueryParam(TASK) @Nullable String task,
+      @QueryParam("how many at most. Default: 1000") @Min(1) @Max(Parameters.LARGEST_PAGE)
           @Nullable Integer limit,
       HttpServletRequest request) {
     int most = limit == null ? MANY : limit;
@@ -286,12 +273,9 @@ public final class DeadLetterController {
   @Operation(summary = "Drop the oldest dead letters")
   ResponseEntity<DoneView> dropAll(
       @PathVariable String queue,
-      @Parameter(description = REASON) @RequestParam(required = false) @Nullable String reason,
-      @Parameter(description = TASK) @RequestParam(required = false) @Nullable String task,
-      @Parameter(description = "how many at most. Default: 1000")
-          @RequestParam(required = false)
-          @Min(1)
-          @Max(Parameters.LARGEST_PAGE)
+      @QueryParam(REASON) @Nullable String reason,
+      @QueryParam(TASK) @Nullable String task,
+      @QueryParam("how many at most. Default: 1000") @Min(1) @Max(Parameters.LARGEST_PAGE)
           @Nullable Integer limit,
       HttpServletRequest request) {
     int most = limit == null ? MANY : limit;

@@ -7,8 +7,8 @@ import dev.warren.producer.web.Parameters;
 import dev.warren.producer.web.Problem;
 import dev.warren.producer.web.ProblemAdvice;
 import dev.warren.producer.web.ProblemException;
+import dev.warren.producer.web.QueryParam;
 import io.swagger.v3.oas.annotations.Operation;
-import io.swagger.v3.oas.annotations.Parameter;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
@@ -22,7 +22,6 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
-import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 import tools.jackson.databind.node.JsonNodeFactory;
 
@@ -45,11 +44,7 @@ final class QuarantineController {
   @Operation(summary = "List dead letters", description = INSTEAD, deprecated = true)
   ResponseEntity<DeadLetterListView> list(
       @PathVariable String name,
-      @Parameter(description = "how many at most. Default: 100")
-          @RequestParam(required = false)
-          @Min(1)
-          @Max(Parameters.LARGEST_PAGE)
-          @Nullable Integer limit,
+      @QueryParam(QueryParam.LIMIT) @Min(1) @Max(Parameters.LARGEST_PAGE) @Nullable Integer limit,
       Principal caller) {
     return answer(() -> letters.list(name, limit, caller));
   }
@@ -84,10 +79,7 @@ final class QuarantineController {
   @Operation(summary = "Requeue the oldest dead letters", description = INSTEAD, deprecated = true)
   ResponseEntity<DoneView> requeueAll(
       @PathVariable String name,
-      @Parameter(description = "how many at most. Default: 1000")
-          @RequestParam(required = false)
-          @Min(1)
-          @Max(Parameters.LARGEST_PAGE)
+      @QueryParam("how many at most. Default: 1000") @Min(1) @Max(Parameters.LARGEST_PAGE)
           @Nullable Integer limit,
       HttpServletRequest request) {
     return answer(() -> letters.requeueAll(name, null, null, limit, request));
@@ -98,10 +90,7 @@ final class QuarantineController {
   @Operation(summary = "Drop the oldest dead letters", description = INSTEAD, deprecated = true)
   ResponseEntity<DoneView> dropAll(
       @PathVariable String name,
-      @Parameter(description = "how many at most. Default: 1000")
-          @RequestParam(required = false)
-          @Min(1)
-          @Max(Parameters.LARGEST_PAGE)
+      @QueryParam("how many at most. Default: 1000") @Min(1) @Max(Parameters.LARGEST_PAGE)
           @Nullable Integer limit,
       HttpServletRequest request) {
     return answer(() -> letters.dropAll(name, null, null, limit, request));

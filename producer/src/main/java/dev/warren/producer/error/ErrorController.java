@@ -10,9 +10,9 @@ import dev.warren.producer.audit.Audited;
 import dev.warren.producer.audit.RestCaller;
 import dev.warren.producer.web.ObjectBody;
 import dev.warren.producer.web.Parameters;
+import dev.warren.producer.web.QueryParam;
 import dev.warren.producer.web.ReadLimiter;
 import io.swagger.v3.oas.annotations.Operation;
-import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.parameters.RequestBody;
@@ -31,7 +31,6 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
-import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 /** Shows groups of equal failures, and records what operators decide about them. */
@@ -55,21 +54,11 @@ public record ErrorController(
   @GetMapping
   @Operation(summary = "List groups of equal failures, those that were seen last first")
   ErrorListView list(
-      @Parameter(description = "one or more, with commas between them")
-          @RequestParam(required = false)
-          @Nullable String status,
-      @Parameter(description = "the name of a task that has failed") @RequestParam(required = false)
-          @Nullable String task,
-      @Parameter(description = "the queue of a task that has failed")
-          @RequestParam(required = false)
-          @Nullable String queue,
-      @Parameter(description = "the id of a failed task: only its group")
-          @RequestParam(required = false)
-          @Nullable String of,
-      @Parameter(description = "how many at most. Default: 50")
-          @RequestParam(required = false)
-          @Min(1)
-          @Max(LARGEST_PAGE)
+      @QueryParam("one or more, with commas between them") @Nullable String status,
+      @QueryParam("the name of a task that has failed") @Nullable String task,
+      @QueryParam("the queue of a task that has failed") @Nullable String queue,
+      @QueryParam("the id of a failed task: only its group") @Nullable String of,
+      @QueryParam("how many at most. Default: 50") @Min(1) @Max(LARGEST_PAGE)
           @Nullable Integer limit) {
 
     String name = Parameters.name("task", task);

@@ -11,9 +11,9 @@ import dev.warren.producer.web.LongPolls;
 import dev.warren.producer.web.Parameters;
 import dev.warren.producer.web.Problem;
 import dev.warren.producer.web.ProblemException;
+import dev.warren.producer.web.QueryParam;
 import dev.warren.producer.web.ReadLimiter;
 import io.swagger.v3.oas.annotations.Operation;
-import io.swagger.v3.oas.annotations.Parameter;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
@@ -29,7 +29,6 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
-import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 /** Answers with the state of groups, and cancels them. */
@@ -71,13 +70,8 @@ public final class GroupController {
   @GetMapping
   @Operation(summary = "List groups, the newest first")
   ResponseEntity<GroupListView> list(
-      @Parameter(description = "how many at most. Default: 100")
-          @RequestParam(required = false)
-          @Min(1)
-          @Max(Parameters.LARGEST_PAGE)
-          @Nullable Integer limit,
-      @Parameter(description = "'next' of the page before") @RequestParam(required = false)
-          @Nullable String cursor) {
+      @QueryParam(QueryParam.LIMIT) @Min(1) @Max(Parameters.LARGEST_PAGE) @Nullable Integer limit,
+      @QueryParam(QueryParam.CURSOR) @Nullable String cursor) {
     GroupsApi.Page page = readLimiter.call(() -> api.list(cursor, Parameters.pageSize(limit)));
     return ResponseEntity.ok(
         new GroupListView(page.groups().stream().map(GroupView::of).toList(), page.next()));
@@ -89,9 +83,7 @@ public final class GroupController {
   @Nullable GroupView get(
       HttpServletRequest request,
       @PathVariable String id,
-      @Parameter(description = "how long to wait for its end: as 10, 10s or 500ms")
-          @RequestParam(required = false)
-          @Nullable String wait) {
+      @QueryParam("how long to wait for its end: as 10, 10s or 500ms") @Nullable String wait) {
     return polls.get(request, Parameters.id(id), Parameters.wait(wait, maxWait));
   }
 

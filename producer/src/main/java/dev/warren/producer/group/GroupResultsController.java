@@ -5,9 +5,9 @@ import dev.warren.engine.api.GroupsApi;
 import dev.warren.engine.task.TaskGroup;
 import dev.warren.producer.web.EventStreams;
 import dev.warren.producer.web.Parameters;
+import dev.warren.producer.web.QueryParam;
 import dev.warren.producer.web.SchemaNames;
 import io.swagger.v3.oas.annotations.Operation;
-import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.media.ArraySchema;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -30,7 +30,6 @@ import org.springframework.util.MimeTypeUtils;
 import org.springframework.web.HttpRequestMethodNotSupportedException;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
-import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.servlet.mvc.method.annotation.SseEmitter;
 
@@ -68,18 +67,11 @@ record GroupResultsController(
   @DescribesItems
   @Nullable ResponseEntity<String> results(
       @PathVariable String id,
-      @Parameter(description = "the index of the first item. Default: 0")
-          @RequestParam(required = false)
-          @Min(0)
-          @Max(999_999_999)
+      @QueryParam("the index of the first item. Default: 0") @Min(0) @Max(999_999_999)
           @Nullable Integer from,
-      @Parameter(description = "JSON only: how many at most. Default: 100")
-          @RequestParam(required = false)
-          @Min(1)
-          @Max(Parameters.LARGEST_PAGE)
+      @QueryParam("JSON only: how many at most. Default: 100") @Min(1) @Max(Parameters.LARGEST_PAGE)
           @Nullable Integer limit,
-      @Parameter(description = "NDJSON only: how long to wait for the next result, as 10s")
-          @RequestParam(required = false)
+      @QueryParam("NDJSON only: how long to wait for the next result, as 10s")
           @Nullable String wait,
       HttpServletRequest request,
       HttpServletResponse response)

@@ -10,6 +10,7 @@ import dev.warren.producer.web.ObjectBody;
 import dev.warren.producer.web.Parameters;
 import dev.warren.producer.web.Problem;
 import dev.warren.producer.web.ProblemException;
+import dev.warren.producer.web.QueryParam;
 import dev.warren.producer.web.ReadLimiter;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
@@ -41,9 +42,7 @@ record KeyLimitController(LimitsApi limits, ObjectBody body, ReadLimiter readLim
   @GetMapping
   @Operation(summary = "List the keys that have their own numbers under a limit")
   KeyLimitsView listKeyLimits(
-      @PathVariable String name,
-      @Parameter(description = "'next' of the page before") @RequestParam(required = false)
-          @Nullable String cursor) {
+      @PathVariable String name, @QueryParam(QueryParam.CURSOR) @Nullable String cursor) {
     return readLimiter.call(() -> limits.listKeys(name, cursor, Parameters.PAGE));
   }
 

@@ -10,6 +10,7 @@ import dev.warren.producer.web.ObjectBody;
 import dev.warren.producer.web.Parameters;
 import dev.warren.producer.web.Problem;
 import dev.warren.producer.web.ProblemException;
+import dev.warren.producer.web.QueryParam;
 import dev.warren.producer.web.ReadLimiter;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
@@ -91,9 +92,7 @@ record LimitController(LimitsApi limits, ObjectBody body, ReadLimiter readLimite
   @GetMapping("/keys")
   @Operation(summary = "List the keys with the most waiting tasks")
   KeysView listKeys(
-      @Parameter(description = "only keys under the limit of this name")
-          @RequestParam(required = false)
-          @Nullable String under,
+      @QueryParam("only keys under the limit of this name") @Nullable String under,
       @Parameter(
               description = "true: only keys that a failed task has stopped",
               schema = @Schema(type = "boolean"))

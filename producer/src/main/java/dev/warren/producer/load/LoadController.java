@@ -4,9 +4,9 @@ import dev.warren.engine.api.QueuesApi;
 import dev.warren.engine.load.QueueLoad;
 import dev.warren.producer.queue.QueueController;
 import dev.warren.producer.web.Parameters;
+import dev.warren.producer.web.QueryParam;
 import dev.warren.rabbit.Broker;
 import io.swagger.v3.oas.annotations.Operation;
-import io.swagger.v3.oas.annotations.Parameter;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import java.time.Duration;
@@ -15,7 +15,6 @@ import org.springframework.http.MediaType;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestMapping;
-import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 /** Answers how many slots a queue needs, for autoscalers. */
@@ -32,13 +31,9 @@ record LoadController(Broker broker, QueuesApi queues) {
   @Operation(summary = "Ask for the load of a queue, and the slots that it needs")
   QueueLoad load(
       @PathVariable String name,
-      @Parameter(description = "how soon waiting tasks should begin, 1s to 1h. Default: 60s")
-          @RequestParam(required = false)
+      @QueryParam("how soon waiting tasks should begin, 1s to 1h. Default: 60s")
           @Nullable String target,
-      @Parameter(description = "the largest number of wanted slots. Default: 1000")
-          @RequestParam(required = false)
-          @Min(1)
-          @Max(HIGHEST_MAX)
+      @QueryParam("the largest number of wanted slots. Default: 1000") @Min(1) @Max(HIGHEST_MAX)
           @Nullable Integer max) {
     QueueController.requireKnown(broker, name);
     return queues.load(

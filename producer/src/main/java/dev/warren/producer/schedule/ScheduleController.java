@@ -13,6 +13,7 @@ import dev.warren.producer.web.BasePath;
 import dev.warren.producer.web.InflightBytes;
 import dev.warren.producer.web.ObjectBody;
 import dev.warren.producer.web.Parameters;
+import dev.warren.producer.web.QueryParam;
 import dev.warren.producer.web.ReadLimiter;
 import dev.warren.producer.web.RequestBody;
 import dev.warren.producer.web.SchemaNames;
@@ -83,9 +84,7 @@ public record ScheduleController(
   @GetMapping
   @Operation(summary = "List schedules")
   ScheduleListView list(
-      @Parameter(description = "a part of the schedule's id or of the task's name")
-          @RequestParam(required = false)
-          @Nullable String q,
+      @QueryParam("a part of the schedule's id or of the task's name") @Nullable String q,
       @Parameter(
               schema =
                   @Schema(
@@ -93,13 +92,8 @@ public record ScheduleController(
                       allowableValues = {"ACTIVE", "PAUSED", "DONE"}))
           @RequestParam(required = false)
           @Nullable String status,
-      @Parameter(description = "how many at most. Default: 100")
-          @RequestParam(required = false)
-          @Min(1)
-          @Max(Parameters.LARGEST_PAGE)
-          @Nullable Integer limit,
-      @Parameter(description = "'next' of the page before") @RequestParam(required = false)
-          @Nullable String cursor) {
+      @QueryParam(QueryParam.LIMIT) @Min(1) @Max(Parameters.LARGEST_PAGE) @Nullable Integer limit,
+      @QueryParam(QueryParam.CURSOR) @Nullable String cursor) {
     String text = Parameters.name("q", q);
     SchedulesApi.Page page =
         readLimiter.call(

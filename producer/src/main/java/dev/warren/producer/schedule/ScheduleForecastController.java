@@ -6,11 +6,11 @@ import dev.warren.engine.schedule.ScheduleForecast.CalendarView;
 import dev.warren.engine.schedule.ScheduleForecast.PreviewView;
 import dev.warren.producer.web.InflightBytes;
 import dev.warren.producer.web.Parameters;
+import dev.warren.producer.web.QueryParam;
 import dev.warren.producer.web.ReadLimiter;
 import dev.warren.producer.web.RequestBody;
 import dev.warren.wire.StrictJson;
 import io.swagger.v3.oas.annotations.Operation;
-import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
 import jakarta.servlet.http.HttpServletRequest;
@@ -22,7 +22,6 @@ import org.springframework.http.MediaType;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
-import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -76,12 +75,8 @@ record ScheduleForecastController(
   @GetMapping("/calendar")
   @Operation(summary = "List the ticks of all schedules in a time range")
   CalendarView calendar(
-      @Parameter(description = "a timestamp with an offset. Default: now")
-          @RequestParam(required = false)
-          @Nullable String from,
-      @Parameter(description = "at most 31 days later. Default: 7 days later")
-          @RequestParam(required = false)
-          @Nullable String to) {
+      @QueryParam("a timestamp with an offset. Default: now") @Nullable String from,
+      @QueryParam("at most 31 days later. Default: 7 days later") @Nullable String to) {
     Instant first = from == null ? clock.instant() : Parameters.timestamp("from", from);
     Instant last = to == null ? first.plus(WEEK) : Parameters.timestamp("to", to);
     if (last.isBefore(first) || last.isAfter(first.plus(LONGEST))) {

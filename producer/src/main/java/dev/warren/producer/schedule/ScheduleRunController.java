@@ -13,10 +13,10 @@ import dev.warren.producer.web.BasePath;
 import dev.warren.producer.web.IdempotencyKey;
 import dev.warren.producer.web.ObjectBody;
 import dev.warren.producer.web.Parameters;
+import dev.warren.producer.web.QueryParam;
 import dev.warren.producer.web.ReadLimiter;
 import dev.warren.producer.web.SubmitsWork;
 import io.swagger.v3.oas.annotations.Operation;
-import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.parameters.RequestBody;
@@ -31,7 +31,6 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
-import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 /** Lists the runs of a schedule, and runs it on demand. Blocks for the database. */
@@ -47,13 +46,8 @@ public record ScheduleRunController(
   @Operation(summary = "List the runs of a schedule, the newest first")
   RunListView runs(
       @PathVariable String id,
-      @Parameter(description = "how many at most. Default: 100")
-          @RequestParam(required = false)
-          @Min(1)
-          @Max(Parameters.LARGEST_PAGE)
-          @Nullable Integer limit,
-      @Parameter(description = "'next' of the page before") @RequestParam(required = false)
-          @Nullable String cursor) {
+      @QueryParam(QueryParam.LIMIT) @Min(1) @Max(Parameters.LARGEST_PAGE) @Nullable Integer limit,
+      @QueryParam(QueryParam.CURSOR) @Nullable String cursor) {
     return readLimiter.call(() -> schedules.runs(id, cursor, Parameters.pageSize(limit)));
   }
 

@@ -3,9 +3,9 @@ package dev.warren.producer.series;
 import dev.warren.engine.api.HistoryApi;
 import dev.warren.engine.api.SeriesView;
 import dev.warren.producer.web.Parameters;
+import dev.warren.producer.web.QueryParam;
 import dev.warren.producer.web.ReadLimiter;
 import io.swagger.v3.oas.annotations.Operation;
-import io.swagger.v3.oas.annotations.Parameter;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import java.time.Clock;
@@ -15,7 +15,6 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.http.MediaType;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
-import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 /** Answers how many tasks there were over time, and how long they ran and waited. */
@@ -26,28 +25,16 @@ public record SeriesController(HistoryApi history, ReadLimiter readLimiter, Cloc
   @GetMapping
   @Operation(summary = "Ask how many tasks there were over time, or how long they ran or waited")
   SeriesView series(
-      @Parameter(description = "throughput, run or wait. Default: throughput")
-          @RequestParam(required = false)
-          @Nullable String metric,
-      @Parameter(description = "queue, task, worker or outcome. Default: outcome")
-          @RequestParam(required = false)
-          @Nullable String by,
-      @Parameter(description = "5s, 30s, 1m, 5m or 1h. Default: the shortest possible one")
-          @RequestParam(required = false)
+      @QueryParam("throughput, run or wait. Default: throughput") @Nullable String metric,
+      @QueryParam("queue, task, worker or outcome. Default: outcome") @Nullable String by,
+      @QueryParam("5s, 30s, 1m, 5m or 1h. Default: the shortest possible one")
           @Nullable String step,
-      @Parameter(
-              description =
-                  "a timestamp with an offset, or an age such as 15m. Default: 100 steps before 'to'")
-          @RequestParam(required = false)
+      @QueryParam(
+              "a timestamp with an offset, or an age such as 15m. Default: 100 steps before 'to'")
           @Nullable String from,
-      @Parameter(description = "a timestamp with an offset. Default: now")
-          @RequestParam(required = false)
-          @Nullable String to,
-      @Parameter(description = "a search with the fields queue, task, worker and state")
-          @RequestParam(required = false)
-          @Nullable String q,
-      @Parameter(description = "how many series at most; the rest is 'others'. Default: 7")
-          @RequestParam(required = false)
+      @QueryParam("a timestamp with an offset. Default: now") @Nullable String to,
+      @QueryParam("a search with the fields queue, task, worker and state") @Nullable String q,
+      @QueryParam("how many series at most; the rest is 'others'. Default: 7")
           @Min(1)
           @Max(Parameters.LARGEST_PAGE)
           @Nullable Integer limit) {

@@ -10,6 +10,7 @@ import dev.warren.producer.web.EventStreams;
 import dev.warren.producer.web.Parameters;
 import dev.warren.producer.web.Problem;
 import dev.warren.producer.web.ProblemException;
+import dev.warren.producer.web.QueryParam;
 import dev.warren.producer.web.ReadLimiter;
 import dev.warren.wire.codec.Secrets;
 import dev.warren.wire.step.OutputPage;
@@ -36,7 +37,6 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestHeader;
 import org.springframework.web.bind.annotation.RequestMapping;
-import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.servlet.mvc.method.annotation.ResponseBodyEmitter;
 import org.springframework.web.servlet.mvc.method.annotation.SseEmitter;
@@ -119,7 +119,7 @@ public record OutputController(
   StreamPageView page(
       @PathVariable String id,
       @PathVariable String name,
-      @Parameter(description = AFTER) @RequestParam(required = false) @Nullable String after) {
+      @QueryParam(AFTER) @Nullable String after) {
     requireName(name);
     long from = offset("after", after);
     OutputPage page = read(state(tasks.own(Parameters.id(id))), name, from, Writing.MOST_BYTES);
@@ -141,7 +141,7 @@ public record OutputController(
   ResponseEntity<SseEmitter> events(
       @PathVariable String id,
       @PathVariable String name,
-      @Parameter(description = AFTER) @RequestParam(required = false) @Nullable String after,
+      @QueryParam(AFTER) @Nullable String after,
       @Parameter(
               description =
                   "the offset of the last event that has arrived; counts in place of after")

@@ -9,9 +9,9 @@ import dev.warren.producer.audit.RestCaller;
 import dev.warren.producer.web.Parameters;
 import dev.warren.producer.web.Problem;
 import dev.warren.producer.web.ProblemException;
+import dev.warren.producer.web.QueryParam;
 import dev.warren.producer.web.ReadLimiter;
 import io.swagger.v3.oas.annotations.Operation;
-import io.swagger.v3.oas.annotations.Parameter;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
@@ -19,7 +19,6 @@ import org.springframework.http.MediaType;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
-import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 /** Resumes and fails held tasks, and skips those that stop a key. Blocks for the database. */
@@ -39,9 +38,7 @@ record RepairController(TasksApi api, TaskLookup tasks, ReadLimiter readLimiter)
   @Operation(summary = "End a held task as failed")
   TaskView failTask(
       @PathVariable String id,
-      @Parameter(description = "false: leave its undo calls out. Default: true")
-          @RequestParam(required = false)
-          @Nullable String undo,
+      @QueryParam("false: leave its undo calls out. Default: true") @Nullable String undo,
       HttpServletRequest request) {
     boolean undoes = Parameters.flag("undo", undo, true);
     return change(id, request, (by, task) -> api.fail(by, task, undoes));

@@ -10,12 +10,12 @@ import dev.warren.producer.web.ObjectBody;
 import dev.warren.producer.web.Parameters;
 import dev.warren.producer.web.Problem;
 import dev.warren.producer.web.ProblemException;
+import dev.warren.producer.web.QueryParam;
 import dev.warren.producer.web.ReadLimiter;
 import dev.warren.producer.web.RequestBody;
 import dev.warren.producer.web.SubmitsWork;
 import dev.warren.wire.StrictJson;
 import io.swagger.v3.oas.annotations.Operation;
-import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
 import jakarta.servlet.http.HttpServletRequest;
@@ -27,7 +27,6 @@ import org.springframework.http.MediaType;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
-import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.NullNode;
@@ -53,10 +52,7 @@ record RetryController(
   @SubmitsWork
   @Nullable TaskView retry(
       @PathVariable String id,
-      @Parameter(
-              description =
-                  "true: refuse a task that has run again already, alone or with its parent")
-          @RequestParam(required = false)
+      @QueryParam("true: refuse a task that has run again already, alone or with its parent")
           @Nullable String unlessRetried,
       HttpServletRequest request,
       HttpServletResponse response) {

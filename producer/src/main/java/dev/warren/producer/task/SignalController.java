@@ -9,6 +9,7 @@ import dev.warren.producer.web.BasePath;
 import dev.warren.producer.web.IdempotencyKey;
 import dev.warren.producer.web.InflightBytes;
 import dev.warren.producer.web.Parameters;
+import dev.warren.producer.web.QueryParam;
 import dev.warren.producer.web.ReadLimiter;
 import dev.warren.producer.web.RequestBody;
 import dev.warren.producer.web.SubmitsWork;
@@ -82,14 +83,9 @@ record SignalController(
   ResponseEntity<SignalView> addressSignal(
       @Parameter(description = "the signal's name", required = true) @RequestParam(required = false)
           @Nullable String name,
-      @Parameter(description = "the id of the receiver") @RequestParam(required = false)
-          @Nullable String to,
-      @Parameter(description = "the task name of the receiver, with unique")
-          @RequestParam(required = false)
-          @Nullable String task,
-      @Parameter(description = "the unique key of the receiver, with task")
-          @RequestParam(required = false)
-          @Nullable String unique,
+      @QueryParam("the id of the receiver") @Nullable String to,
+      @QueryParam("the task name of the receiver, with unique") @Nullable String task,
+      @QueryParam("the unique key of the receiver, with task") @Nullable String unique,
       HttpServletRequest request) {
     if (name == null) {
       throw Parameters.invalid("name", "is required");

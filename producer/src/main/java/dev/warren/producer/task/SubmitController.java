@@ -7,11 +7,11 @@ import dev.warren.engine.api.TasksApi;
 import dev.warren.engine.task.Idempotency;
 import dev.warren.producer.web.IdempotencyKey;
 import dev.warren.producer.web.Parameters;
+import dev.warren.producer.web.QueryParam;
 import dev.warren.producer.web.RequestBody;
 import dev.warren.producer.web.SubmitsWork;
 import dev.warren.wire.StrictJson;
 import io.swagger.v3.oas.annotations.Operation;
-import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
@@ -23,7 +23,6 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.http.MediaType;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
-import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 /** Accepts tasks. {@link SubmitAnswers} decides how a call waits for database and broker. */
@@ -50,10 +49,8 @@ record SubmitController(
       description = "It has finished within the wait",
       useReturnTypeSchema = true)
   @Nullable TaskView submit(
-      @Parameter(
-              description =
-                  "how long to wait for the task's end: as 10, 10s or 500ms; or send Prefer: wait=10")
-          @RequestParam(required = false)
+      @QueryParam(
+              "how long to wait for the task's end: as 10, 10s or 500ms; or send Prefer: wait=10")
           @Nullable String wait,
       HttpServletRequest request,
       HttpServletResponse response) {

@@ -2,10 +2,10 @@ package dev.warren.producer.task;
 
 import dev.warren.engine.api.QueriesApi;
 import dev.warren.producer.web.Parameters;
+import dev.warren.producer.web.QueryParam;
 import dev.warren.producer.web.ReadLimiter;
 import dev.warren.producer.web.SharedRead;
 import io.swagger.v3.oas.annotations.Operation;
-import io.swagger.v3.oas.annotations.Parameter;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -15,7 +15,6 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.MediaType;
 import org.springframework.web.bind.annotation.GetMapping;
-import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 /** Suggests values for a search. It reads the database at most once a minute. */
@@ -40,11 +39,9 @@ public final class SuggestController {
   @GetMapping(path = "/api/v1/suggest", produces = MediaType.APPLICATION_JSON_VALUE)
   @Operation(summary = "Suggest values for a search")
   SuggestView suggest(
-      @Parameter(description = "a field of a search, such as task, label or label.customer")
-          @RequestParam(required = false)
+      @QueryParam("a field of a search, such as task, label or label.customer")
           @Nullable String field,
-      @Parameter(description = "how the values begin, in any case") @RequestParam(required = false)
-          @Nullable String prefix) {
+      @QueryParam("how the values begin, in any case") @Nullable String prefix) {
     if (field == null || !FIELD.matcher(field).matches()) {
       throw Parameters.invalid(
           "field", "must be task, queue, worker, error, schedule, label or label.<name>");

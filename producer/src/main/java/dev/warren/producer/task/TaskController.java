@@ -11,9 +11,9 @@ import dev.warren.engine.task.StoredTask;
 import dev.warren.producer.web.LongPolls;
 import dev.warren.producer.web.Parameters;
 import dev.warren.producer.web.ProblemException;
+import dev.warren.producer.web.QueryParam;
 import dev.warren.producer.web.ReadLimiter;
 import io.swagger.v3.oas.annotations.Operation;
-import io.swagger.v3.oas.annotations.Parameter;
 import jakarta.servlet.http.HttpServletRequest;
 import java.time.Duration;
 import java.util.UUID;
@@ -23,7 +23,6 @@ import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestMapping;
-import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 /** Answers with the state of tasks. */
@@ -61,9 +60,7 @@ final class TaskController {
   @Nullable TaskView get(
       HttpServletRequest request,
       @PathVariable String id,
-      @Parameter(description = "how long to wait for its end: as 10, 10s or 500ms")
-          @RequestParam(required = false)
-          @Nullable String wait) {
+      @QueryParam("how long to wait for its end: as 10, 10s or 500ms") @Nullable String wait) {
     UUID task = tasks.anyId(id);
     Duration limit = Parameters.wait(wait, maxWait);
     try {
@@ -105,10 +102,8 @@ final class TaskController {
   @Operation(summary = "List the steps of a durable task")
   StepsView steps(
       @PathVariable String id,
-      @Parameter(description = "the member next of the page before") @RequestParam(required = false)
-          @Nullable String cursor,
-      @Parameter(description = "false: leave the values out") @RequestParam(required = false)
-          @Nullable String values) {
+      @QueryParam("the member next of the page before") @Nullable String cursor,
+      @QueryParam("false: leave the values out") @Nullable String values) {
     UUID known = Parameters.id(id);
     if (cursor != null && !cursor.matches("[0-9]{1,9}")) {
       throw Parameters.invalid("cursor", "must be the member next of the page before");

@@ -4,10 +4,10 @@ import dev.warren.engine.api.QueriesApi;
 import dev.warren.engine.api.QueriesApi.CountView;
 import dev.warren.engine.task.TaskState;
 import dev.warren.producer.web.Parameters;
+import dev.warren.producer.web.QueryParam;
 import dev.warren.producer.web.ReadLimiter;
 import dev.warren.producer.web.SharedRead;
 import io.swagger.v3.oas.annotations.Operation;
-import io.swagger.v3.oas.annotations.Parameter;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -17,7 +17,6 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.http.MediaType;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
-import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 /** Counts the tasks in each state. An answer is used again for 2 s. */
@@ -39,9 +38,7 @@ public final class TaskCountsController {
 
   @GetMapping("/counts")
   @Operation(summary = "Count the tasks in each state; above 10,000 an estimate")
-  Map<TaskState, CountView> counts(
-      @Parameter(description = TaskListController.SOURCE) @RequestParam(required = false)
-          @Nullable String source) {
+  Map<TaskState, CountView> counts(@QueryParam(TaskListController.SOURCE) @Nullable String source) {
     return Optional.ofNullable(latest.get(source == null ? "rest" : source))
         .orElseThrow(() -> Parameters.invalid("source", "must be rest, observed or all"))
         .get();

@@ -5,6 +5,7 @@ import dev.warren.engine.api.QueriesApi.Listing;
 import dev.warren.engine.api.QueriesApi.TaskListView;
 import dev.warren.producer.audit.RestCaller;
 import dev.warren.producer.web.Parameters;
+import dev.warren.producer.web.QueryParam;
 import dev.warren.producer.web.ReadLimiter;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
@@ -58,14 +59,9 @@ public record TaskListController(QueriesApi queries, ReadLimiter readLimiter) {
   @Operation(summary = "List tasks, the newest first, without their results")
   TaskListView list(
       @ParameterObject Filters filters,
-      @Parameter(description = "how many at most. Default: 100")
-          @RequestParam(required = false)
-          @Min(1)
-          @Max(Parameters.LARGEST_PAGE)
-          @Nullable Integer limit,
-      @Parameter(description = "'next' of the page before") @RequestParam(required = false)
-          @Nullable String cursor,
-      @Parameter(description = SOURCE) @RequestParam(required = false) @Nullable String source,
+      @QueryParam(QueryParam.LIMIT) @Min(1) @Max(Parameters.LARGEST_PAGE) @Nullable Integer limit,
+      @QueryParam(QueryParam.CURSOR) @Nullable String cursor,
+      @QueryParam(SOURCE) @Nullable String source,
       @Parameter(description = ARGS, schema = @Schema(type = "boolean"))
           @RequestParam(required = false)
           @Nullable String args,

@@ -19,8 +19,8 @@ import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
 /**
  * Refuses what Spring would ignore or tolerate in a query: parameters that the operation does not
- * declare with {@link RequestParam} or in a record, repeated ones, and numbers in other forms than
- * plain digits.
+ * declare with {@link QueryParam}, {@link RequestParam} or in a record, repeated ones, and numbers
+ * in other forms than plain digits.
  */
 @Configuration(proxyBeanMethods = false)
 class KnownParameters implements WebMvcConfigurer, HandlerInterceptor {
@@ -57,7 +57,8 @@ class KnownParameters implements WebMvcConfigurer, HandlerInterceptor {
   private static Map<String, Class<?>> declared(HandlerMethod method) {
     Map<String, Class<?>> declared = new LinkedHashMap<>();
     for (Parameter parameter : method.getMethod().getParameters()) {
-      if (parameter.isAnnotationPresent(RequestParam.class)) {
+      if (parameter.isAnnotationPresent(QueryParam.class)
+          || parameter.isAnnotationPresent(RequestParam.class)) {
         declared.put(parameter.getName(), parameter.getType());
       } else if (parameter.getType().isRecord()) {
         Arrays.stream(parameter.getType().getRecordComponents())

@@ -8,10 +8,10 @@ import dev.warren.producer.task.TaskLookup;
 import dev.warren.producer.web.Parameters;
 import dev.warren.producer.web.Problem;
 import dev.warren.producer.web.ProblemException;
+import dev.warren.producer.web.QueryParam;
 import dev.warren.producer.web.ReadLimiter;
 import dev.warren.wire.LogLine;
 import io.swagger.v3.oas.annotations.Operation;
-import io.swagger.v3.oas.annotations.Parameter;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import java.time.Instant;
@@ -22,7 +22,6 @@ import org.springframework.http.MediaType;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestMapping;
-import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 /** Shows what a task logs: from its worker while it runs, and from the store afterwards. */
@@ -77,15 +76,9 @@ public record LogController(
   @Operation(summary = "Ask what a task has logged")
   LogView log(
       @PathVariable String id,
-      @Parameter(description = "the number of the attempt. Default: the latest")
-          @RequestParam(required = false)
-          @Min(1)
-          @Max(Integer.MAX_VALUE)
+      @QueryParam("the number of the attempt. Default: the latest") @Min(1) @Max(Integer.MAX_VALUE)
           @Nullable Integer attempt,
-      @Parameter(description = "only lines with a higher number. Default: 0")
-          @RequestParam(required = false)
-          @Min(0)
-          @Max(Integer.MAX_VALUE)
+      @QueryParam("only lines with a higher number. Default: 0") @Min(0) @Max(Integer.MAX_VALUE)
           @Nullable Integer after) {
     StoredTask task = tasks.find(Parameters.id(id));
     int number = attempt == null ? task.attempts() : attempt;

@@ -3,6 +3,7 @@ package dev.warren.producer.web.openapi;
 import dev.warren.WarrenSettings;
 import dev.warren.engine.Standalone;
 import dev.warren.producer.security.SessionFilter;
+import dev.warren.producer.web.QueryParam;
 import io.swagger.v3.core.converter.ModelConverter;
 import io.swagger.v3.core.util.Json31;
 import io.swagger.v3.oas.models.Components;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.springdoc.core.customizers.OpenApiCustomizer;
+import org.springdoc.core.customizers.ParameterCustomizer;
 import org.springdoc.core.customizers.ServerBaseUrlCustomizer;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.context.annotation.Bean;
@@ -90,6 +92,14 @@ class OpenApiConfiguration {
     return (type, context, chain) -> {
       Class<?> other = plain.get(Json31.mapper().constructType(type.getType()).getRawClass());
       return chain.next().resolve(other == null ? type : type.type(other), context, chain);
+    };
+  }
+
+  @Bean
+  ParameterCustomizer queryDescriptions() {
+    return (parameter, declared) -> {
+      QueryParam query = declared.getParameterAnnotation(QueryParam.class);
+      return query == null ? parameter : parameter.description(query.value());
     };
   }
 
