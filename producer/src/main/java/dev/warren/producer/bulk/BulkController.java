@@ -10,6 +10,7 @@ import dev.warren.producer.audit.Audited;
 import dev.warren.producer.audit.RestCaller;
 import dev.warren.producer.security.Scope;
 import dev.warren.producer.web.BasePath;
+import dev.warren.producer.web.JsonBody;
 import dev.warren.producer.web.ObjectBody;
 import dev.warren.producer.web.Parameters;
 import dev.warren.producer.web.QueryParam;
@@ -18,7 +19,6 @@ import dev.warren.producer.web.RequiredScope;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
-import io.swagger.v3.oas.annotations.parameters.RequestBody;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.validation.constraints.Max;
@@ -47,12 +47,7 @@ public record BulkController(BulkApi bulk, ReadLimiter readLimiter, ObjectBody b
   @Operation(
       summary =
           "Cancel, retry, delete, erase, resume or fail all tasks that match, after a dry run")
-  @RequestBody(
-      required = true,
-      content =
-          @Content(
-              mediaType = MediaType.APPLICATION_JSON_VALUE,
-              schema = @Schema(implementation = BulkBody.class)))
+  @JsonBody(BulkBody.class)
   @ApiResponse(
       responseCode = "200",
       description = "The dry run",

@@ -6,15 +6,14 @@ import dev.warren.producer.security.RefusedException;
 import dev.warren.producer.security.SessionFilter;
 import dev.warren.producer.security.Sessions;
 import dev.warren.producer.web.BasePath;
+import dev.warren.producer.web.JsonBody;
 import dev.warren.producer.web.ObjectBody;
 import dev.warren.producer.web.Parameters;
 import dev.warren.producer.web.Problem;
 import dev.warren.producer.web.ProblemException;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.headers.Header;
-import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
-import io.swagger.v3.oas.annotations.parameters.RequestBody;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.Cookie;
@@ -73,11 +72,7 @@ public final class SessionController {
   /** Answers with a cookie that authenticates this browser for up to 12 hours. */
   @PostMapping(consumes = MediaType.APPLICATION_JSON_VALUE)
   @Operation(summary = "Sign in a browser")
-  @RequestBody(
-      content =
-          @Content(
-              mediaType = MediaType.APPLICATION_JSON_VALUE,
-              schema = @Schema(implementation = CredentialsBody.class)))
+  @JsonBody(value = CredentialsBody.class, required = false)
   @ApiResponse(
       responseCode = "204",
       description = "The browser is signed in",

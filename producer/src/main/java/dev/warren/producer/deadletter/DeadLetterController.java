@@ -13,6 +13,7 @@ import dev.warren.producer.audit.Audited;
 import dev.warren.producer.deadletter.FoundLettersView.FoundLetterView;
 import dev.warren.producer.queue.QueueController;
 import dev.warren.producer.security.Scope;
+import dev.warren.producer.web.JsonBody;
 import dev.warren.producer.web.ObjectBody;
 import dev.warren.producer.web.Parameters;
 import dev.warren.producer.web.Problem;
@@ -26,9 +27,6 @@ import dev.warren.rabbit.deadletter.DeadLetters;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.codec.WireMessage;
 import io.swagger.v3.oas.annotations.Operation;
-import io.swagger.v3.oas.annotations.media.Content;
-import io.swagger.v3.oas.annotations.media.Schema;
-import io.swagger.v3.oas.annotations.parameters.RequestBody;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
@@ -184,11 +182,7 @@ public final class DeadLetterController {
   @PostMapping("/{queue}/{key}/requeue")
   @Audited("dead-letter.requeue")
   @Operation(summary = "Requeue a dead letter")
-  @RequestBody(
-      content =
-          @Content(
-              mediaType = MediaType.APPLICATION_JSON_VALUE,
-              schema = @Schema(implementation = CallBody.class)))
+  @JsonBody(value = CallBody.class, required = false)
   ResponseEntity<DoneView> requeue(
       @PathVariable String queue, @PathVariable String key, HttpServletRequest request) {
     return requeueWith(body.read(request, CallBody.class), queue, key, request);

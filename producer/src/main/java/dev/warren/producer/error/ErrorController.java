@@ -8,14 +8,13 @@ import dev.warren.engine.api.HistoryApi.ErrorGroupView;
 import dev.warren.engine.request.ErrorDetail;
 import dev.warren.producer.audit.Audited;
 import dev.warren.producer.audit.RestCaller;
+import dev.warren.producer.web.JsonBody;
 import dev.warren.producer.web.ObjectBody;
 import dev.warren.producer.web.Parameters;
 import dev.warren.producer.web.QueryParam;
 import dev.warren.producer.web.ReadLimiter;
 import io.swagger.v3.oas.annotations.Operation;
-import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
-import io.swagger.v3.oas.annotations.parameters.RequestBody;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
@@ -79,11 +78,7 @@ public record ErrorController(
   @PostMapping("/{fingerprint}/ignore")
   @Audited("error.ignore")
   @Operation(summary = "Ignore an error, for a time or for good")
-  @RequestBody(
-      content =
-          @Content(
-              mediaType = MediaType.APPLICATION_JSON_VALUE,
-              schema = @Schema(implementation = IgnoreBody.class)))
+  @JsonBody(value = IgnoreBody.class, required = false)
   ErrorGroupView ignore(@PathVariable String fingerprint, HttpServletRequest request) {
     Instant until = Parameters.until(body.bind(request, IgnoreBody.class).until(), clock.instant());
     return decide(request, by -> history.ignore(by, fingerprint, until));

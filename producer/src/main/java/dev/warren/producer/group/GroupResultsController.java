@@ -7,6 +7,7 @@ import dev.warren.producer.web.EventStreams;
 import dev.warren.producer.web.Parameters;
 import dev.warren.producer.web.QueryParam;
 import dev.warren.producer.web.SchemaNames;
+import dev.warren.producer.web.StreamsEvents;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.ArraySchema;
 import io.swagger.v3.oas.annotations.media.Content;
@@ -101,13 +102,7 @@ record GroupResultsController(
       path = GroupController.PATH + "/{id}/events",
       produces = MediaType.TEXT_EVENT_STREAM_VALUE)
   @Operation(summary = "Follow a group: an event 'group' for its progress")
-  @ApiResponse(
-      responseCode = "200",
-      description = "OK",
-      content =
-          @Content(
-              mediaType = MediaType.TEXT_EVENT_STREAM_VALUE,
-              schema = @Schema(type = "string")))
+  @StreamsEvents
   ResponseEntity<SseEmitter> events(@PathVariable String id, HttpServletRequest request)
       throws HttpRequestMethodNotSupportedException {
     Parameters.requireGet(request);

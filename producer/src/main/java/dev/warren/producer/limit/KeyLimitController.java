@@ -6,6 +6,7 @@ import dev.warren.engine.api.LimitsApi.KeyLimitsView;
 import dev.warren.engine.flow.LimitBody;
 import dev.warren.producer.audit.Audited;
 import dev.warren.producer.audit.RestCaller;
+import dev.warren.producer.web.JsonBody;
 import dev.warren.producer.web.ObjectBody;
 import dev.warren.producer.web.Parameters;
 import dev.warren.producer.web.Problem;
@@ -14,9 +15,6 @@ import dev.warren.producer.web.QueryParam;
 import dev.warren.producer.web.ReadLimiter;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
-import io.swagger.v3.oas.annotations.media.Content;
-import io.swagger.v3.oas.annotations.media.Schema;
-import io.swagger.v3.oas.annotations.parameters.RequestBody;
 import jakarta.servlet.http.HttpServletRequest;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
@@ -49,12 +47,7 @@ record KeyLimitController(LimitsApi limits, ObjectBody body, ReadLimiter readLim
   @PutMapping(consumes = MediaType.APPLICATION_JSON_VALUE)
   @Audited("limit.put")
   @Operation(summary = "Give one key its own numbers under a limit")
-  @RequestBody(
-      required = true,
-      content =
-          @Content(
-              mediaType = MediaType.APPLICATION_JSON_VALUE,
-              schema = @Schema(implementation = LimitBody.PerKeyBody.class)))
+  @JsonBody(LimitBody.PerKeyBody.class)
   KeyLimitView putKeyLimit(
       @PathVariable String name,
       @Parameter(description = "the key", required = true) @RequestParam(required = false)

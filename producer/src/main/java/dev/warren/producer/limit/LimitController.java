@@ -6,6 +6,7 @@ import dev.warren.engine.api.LimitsApi.LimitView;
 import dev.warren.engine.flow.LimitBody;
 import dev.warren.producer.audit.Audited;
 import dev.warren.producer.audit.RestCaller;
+import dev.warren.producer.web.JsonBody;
 import dev.warren.producer.web.ObjectBody;
 import dev.warren.producer.web.Parameters;
 import dev.warren.producer.web.Problem;
@@ -14,9 +15,7 @@ import dev.warren.producer.web.QueryParam;
 import dev.warren.producer.web.ReadLimiter;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
-import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
-import io.swagger.v3.oas.annotations.parameters.RequestBody;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.List;
@@ -60,12 +59,7 @@ record LimitController(LimitsApi limits, ObjectBody body, ReadLimiter readLimite
   @PutMapping(path = "/limits/{name}", consumes = MediaType.APPLICATION_JSON_VALUE)
   @Audited("limit.put")
   @Operation(summary = "Create or replace a limit, while its tasks flow")
-  @RequestBody(
-      required = true,
-      content =
-          @Content(
-              mediaType = MediaType.APPLICATION_JSON_VALUE,
-              schema = @Schema(implementation = LimitBody.class)))
+  @JsonBody(LimitBody.class)
   @ApiResponse(responseCode = "200", description = "It is replaced", useReturnTypeSchema = true)
   @ApiResponse(responseCode = "201", description = "It is new", useReturnTypeSchema = true)
   ResponseEntity<LimitView> putLimit(@PathVariable String name, HttpServletRequest request) {

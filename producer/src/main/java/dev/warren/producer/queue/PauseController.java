@@ -7,12 +7,11 @@ import dev.warren.engine.api.QueuesApi.PauseView;
 import dev.warren.engine.request.ErrorDetail;
 import dev.warren.producer.audit.Audited;
 import dev.warren.producer.audit.RestCaller;
+import dev.warren.producer.web.JsonBody;
 import dev.warren.producer.web.ObjectBody;
 import dev.warren.producer.web.Parameters;
 import io.swagger.v3.oas.annotations.Operation;
-import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
-import io.swagger.v3.oas.annotations.parameters.RequestBody;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.validation.constraints.Size;
 import java.time.Clock;
@@ -46,11 +45,7 @@ record PauseController(QueuesApi queues, ObjectBody body, Clock clock) {
   @PostMapping("/pause")
   @Audited("queue.pause")
   @Operation(summary = "Pause a queue: no more of its tasks begin")
-  @RequestBody(
-      content =
-          @Content(
-              mediaType = MediaType.APPLICATION_JSON_VALUE,
-              schema = @Schema(implementation = PauseBody.class)))
+  @JsonBody(value = PauseBody.class, required = false)
   ResponseEntity<PauseView> pause(@PathVariable String name, HttpServletRequest request) {
     PauseBody pause = body.bind(request, PauseBody.class);
     Instant until = Parameters.until(pause.until(), clock.instant());

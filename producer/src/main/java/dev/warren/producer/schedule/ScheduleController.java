@@ -11,6 +11,7 @@ import dev.warren.producer.audit.RestCaller;
 import dev.warren.producer.security.Scope;
 import dev.warren.producer.web.BasePath;
 import dev.warren.producer.web.InflightBytes;
+import dev.warren.producer.web.JsonBody;
 import dev.warren.producer.web.ObjectBody;
 import dev.warren.producer.web.Parameters;
 import dev.warren.producer.web.QueryParam;
@@ -114,12 +115,7 @@ public record ScheduleController(
   @PutMapping(path = "/{id}", consumes = MediaType.APPLICATION_JSON_VALUE)
   @Audited("schedule.put")
   @Operation(summary = "Create or replace a schedule")
-  @io.swagger.v3.oas.annotations.parameters.RequestBody(
-      required = true,
-      content =
-          @Content(
-              mediaType = MediaType.APPLICATION_JSON_VALUE,
-              schema = @Schema(implementation = ScheduleBody.class)))
+  @JsonBody(ScheduleBody.class)
   @DescribesSchedule
   @ApiResponse(
       responseCode = "201",
@@ -152,11 +148,7 @@ public record ScheduleController(
   @PostMapping("/{id}/pause")
   @Audited("schedule.pause")
   @Operation(summary = "Pause a schedule")
-  @io.swagger.v3.oas.annotations.parameters.RequestBody(
-      content =
-          @Content(
-              mediaType = MediaType.APPLICATION_JSON_VALUE,
-              schema = @Schema(implementation = NoteBody.class)))
+  @JsonBody(value = NoteBody.class, required = false)
   @DescribesSchedule
   ResponseEntity<JsonNode> pause(@PathVariable String id, HttpServletRequest request) {
     String note = objectBody.bind(request, NoteBody.class).note();
@@ -167,11 +159,7 @@ public record ScheduleController(
   @PostMapping("/{id}/resume")
   @Audited("schedule.resume")
   @Operation(summary = "Resume a paused schedule")
-  @io.swagger.v3.oas.annotations.parameters.RequestBody(
-      content =
-          @Content(
-              mediaType = MediaType.APPLICATION_JSON_VALUE,
-              schema = @Schema(implementation = ResumeBody.class)))
+  @JsonBody(value = ResumeBody.class, required = false)
   @DescribesSchedule
   ResponseEntity<JsonNode> resume(@PathVariable String id, HttpServletRequest request) {
     boolean catchUp = objectBody.bind(request, ResumeBody.class).catchUp();

@@ -5,14 +5,13 @@ import dev.warren.engine.api.SchedulesApi.ScheduleBody;
 import dev.warren.engine.schedule.ScheduleForecast.CalendarView;
 import dev.warren.engine.schedule.ScheduleForecast.PreviewView;
 import dev.warren.producer.web.InflightBytes;
+import dev.warren.producer.web.JsonBody;
 import dev.warren.producer.web.Parameters;
 import dev.warren.producer.web.QueryParam;
 import dev.warren.producer.web.ReadLimiter;
 import dev.warren.producer.web.RequestBody;
 import dev.warren.wire.StrictJson;
 import io.swagger.v3.oas.annotations.Operation;
-import io.swagger.v3.oas.annotations.media.Content;
-import io.swagger.v3.oas.annotations.media.Schema;
 import jakarta.servlet.http.HttpServletRequest;
 import java.time.Clock;
 import java.time.Duration;
@@ -46,12 +45,7 @@ record ScheduleForecastController(
    */
   @PostMapping(path = "/preview", consumes = MediaType.APPLICATION_JSON_VALUE)
   @Operation(summary = "Show the next ticks of a definition, without storing it")
-  @io.swagger.v3.oas.annotations.parameters.RequestBody(
-      required = true,
-      content =
-          @Content(
-              mediaType = MediaType.APPLICATION_JSON_VALUE,
-              schema = @Schema(implementation = ScheduleBody.class)))
+  @JsonBody(ScheduleBody.class)
   PreviewView preview(HttpServletRequest request) {
     JsonNode definition;
     try (InflightBytes.Share memory = inflight.open()) {

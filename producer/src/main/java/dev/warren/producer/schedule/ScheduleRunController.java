@@ -11,15 +11,13 @@ import dev.warren.producer.audit.Audited;
 import dev.warren.producer.audit.RestCaller;
 import dev.warren.producer.web.BasePath;
 import dev.warren.producer.web.IdempotencyKey;
+import dev.warren.producer.web.JsonBody;
 import dev.warren.producer.web.ObjectBody;
 import dev.warren.producer.web.Parameters;
 import dev.warren.producer.web.QueryParam;
 import dev.warren.producer.web.ReadLimiter;
 import dev.warren.producer.web.SubmitsWork;
 import io.swagger.v3.oas.annotations.Operation;
-import io.swagger.v3.oas.annotations.media.Content;
-import io.swagger.v3.oas.annotations.media.Schema;
-import io.swagger.v3.oas.annotations.parameters.RequestBody;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
@@ -73,12 +71,7 @@ public record ScheduleRunController(
   @PostMapping("/backfill")
   @Audited("schedule.backfill")
   @Operation(summary = "Run the past ticks of a schedule")
-  @RequestBody(
-      required = true,
-      content =
-          @Content(
-              mediaType = MediaType.APPLICATION_JSON_VALUE,
-              schema = @Schema(implementation = BackfillBody.class)))
+  @JsonBody(BackfillBody.class)
   BackfillView backfill(@PathVariable String id, HttpServletRequest request) {
     BackfillBody range = body.bind(request, BackfillBody.class);
     return readLimiter.call(

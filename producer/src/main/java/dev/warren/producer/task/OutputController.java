@@ -12,14 +12,13 @@ import dev.warren.producer.web.Problem;
 import dev.warren.producer.web.ProblemException;
 import dev.warren.producer.web.QueryParam;
 import dev.warren.producer.web.ReadLimiter;
+import dev.warren.producer.web.StreamsEvents;
 import dev.warren.wire.codec.Secrets;
 import dev.warren.wire.step.OutputPage;
 import dev.warren.wire.step.Writing;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
-import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
-import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
 import java.util.LinkedHashSet;
@@ -131,13 +130,7 @@ public record OutputController(
   @Operation(
       summary =
           "Follow a task's stream: events 'chunk' and 'retraction', and 'end' when the task has finished")
-  @ApiResponse(
-      responseCode = "200",
-      description = "OK",
-      content =
-          @Content(
-              mediaType = MediaType.TEXT_EVENT_STREAM_VALUE,
-              schema = @Schema(type = "string")))
+  @StreamsEvents
   ResponseEntity<SseEmitter> events(
       @PathVariable String id,
       @PathVariable String name,

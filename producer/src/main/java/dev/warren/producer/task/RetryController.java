@@ -6,6 +6,7 @@ import dev.warren.engine.task.Idempotency;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.producer.audit.RestCaller;
 import dev.warren.producer.web.IdempotencyKey;
+import dev.warren.producer.web.JsonBody;
 import dev.warren.producer.web.ObjectBody;
 import dev.warren.producer.web.Parameters;
 import dev.warren.producer.web.Problem;
@@ -16,8 +17,6 @@ import dev.warren.producer.web.RequestBody;
 import dev.warren.producer.web.SubmitsWork;
 import dev.warren.wire.StrictJson;
 import io.swagger.v3.oas.annotations.Operation;
-import io.swagger.v3.oas.annotations.media.Content;
-import io.swagger.v3.oas.annotations.media.Schema;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.time.Duration;
@@ -44,11 +43,7 @@ record RetryController(
   /** Answers like the submission of a task. */
   @PostMapping("/{id}/retry")
   @Operation(summary = "Submit a finished task once more, as a new one")
-  @io.swagger.v3.oas.annotations.parameters.RequestBody(
-      content =
-          @Content(
-              mediaType = MediaType.APPLICATION_JSON_VALUE,
-              schema = @Schema(implementation = TasksApi.ChangedTaskBody.class)))
+  @JsonBody(value = TasksApi.ChangedTaskBody.class, required = false)
   @SubmitsWork
   @Nullable TaskView retry(
       @PathVariable String id,

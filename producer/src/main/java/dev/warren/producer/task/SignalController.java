@@ -8,6 +8,7 @@ import dev.warren.producer.audit.RestCaller;
 import dev.warren.producer.web.BasePath;
 import dev.warren.producer.web.IdempotencyKey;
 import dev.warren.producer.web.InflightBytes;
+import dev.warren.producer.web.JsonBody;
 import dev.warren.producer.web.Parameters;
 import dev.warren.producer.web.QueryParam;
 import dev.warren.producer.web.ReadLimiter;
@@ -18,8 +19,6 @@ import dev.warren.wire.StrictJson;
 import dev.warren.wire.codec.Json;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
-import io.swagger.v3.oas.annotations.media.Content;
-import io.swagger.v3.oas.annotations.media.Schema;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.net.URI;
@@ -54,13 +53,7 @@ record SignalController(
       path = TaskController.PATH + "/{id}/signals/{name}",
       consumes = MediaType.APPLICATION_JSON_VALUE)
   @Operation(summary = "Give a signal to a durable task")
-  @io.swagger.v3.oas.annotations.parameters.RequestBody(
-      required = true,
-      description = "the signal's value: any JSON but null",
-      content =
-          @Content(
-              mediaType = MediaType.APPLICATION_JSON_VALUE,
-              schema = @Schema(implementation = Object.class)))
+  @JsonBody(value = String.class, description = "the signal's value: any JSON but null")
   @SubmitsWork
   @Audited("task.signal")
   ResponseEntity<SignalView> signal(
@@ -71,13 +64,7 @@ record SignalController(
   /** As above, with any name, and also to the task that holds a unique key. */
   @PostMapping(path = "/api/v1/signals", consumes = MediaType.APPLICATION_JSON_VALUE)
   @Operation(summary = "Give a signal to a durable task, by its id or its unique key")
-  @io.swagger.v3.oas.annotations.parameters.RequestBody(
-      required = true,
-      description = "the signal's value: any JSON but null",
-      content =
-          @Content(
-              mediaType = MediaType.APPLICATION_JSON_VALUE,
-              schema = @Schema(implementation = Object.class)))
+  @JsonBody(value = String.class, description = "the signal's value: any JSON but null")
   @SubmitsWork
   @Audited("task.signal")
   ResponseEntity<SignalView> addressSignal(
@@ -104,12 +91,7 @@ record SignalController(
   /** Answers with the task that carries the signal, as the submission of any task does. */
   @PostMapping(path = "/api/v1/signals/start", consumes = MediaType.APPLICATION_JSON_VALUE)
   @Operation(summary = "Give a signal to the holder of a unique key, and start it if there is none")
-  @io.swagger.v3.oas.annotations.parameters.RequestBody(
-      required = true,
-      content =
-          @Content(
-              mediaType = MediaType.APPLICATION_JSON_VALUE,
-              schema = @Schema(implementation = TasksApi.SignalOrStartBody.class)))
+  @JsonBody(TasksApi.SignalOrStartBody.class)
   @SubmitsWork
   @Nullable TaskView signalOrStart(HttpServletRequest request, HttpServletResponse response) {
     return answers.to(

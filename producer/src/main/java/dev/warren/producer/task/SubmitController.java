@@ -6,14 +6,13 @@ import dev.warren.engine.api.TaskView;
 import dev.warren.engine.api.TasksApi;
 import dev.warren.engine.task.Idempotency;
 import dev.warren.producer.web.IdempotencyKey;
+import dev.warren.producer.web.JsonBody;
 import dev.warren.producer.web.Parameters;
 import dev.warren.producer.web.QueryParam;
 import dev.warren.producer.web.RequestBody;
 import dev.warren.producer.web.SubmitsWork;
 import dev.warren.wire.StrictJson;
 import io.swagger.v3.oas.annotations.Operation;
-import io.swagger.v3.oas.annotations.media.Content;
-import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
@@ -37,12 +36,7 @@ record SubmitController(
    */
   @PostMapping(consumes = MediaType.APPLICATION_JSON_VALUE)
   @Operation(summary = "Submit a task")
-  @io.swagger.v3.oas.annotations.parameters.RequestBody(
-      required = true,
-      content =
-          @Content(
-              mediaType = MediaType.APPLICATION_JSON_VALUE,
-              schema = @Schema(implementation = NewTaskBody.class)))
+  @JsonBody(NewTaskBody.class)
   @SubmitsWork
   @ApiResponse(
       responseCode = "200",

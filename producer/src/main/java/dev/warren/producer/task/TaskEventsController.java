@@ -5,10 +5,8 @@ import dev.warren.engine.result.Watch;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.producer.web.EventStreams;
 import dev.warren.producer.web.Parameters;
+import dev.warren.producer.web.StreamsEvents;
 import io.swagger.v3.oas.annotations.Operation;
-import io.swagger.v3.oas.annotations.media.Content;
-import io.swagger.v3.oas.annotations.media.Schema;
-import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import jakarta.servlet.http.HttpServletRequest;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
@@ -27,13 +25,7 @@ record TaskEventsController(TaskLookup tasks, Watch<StoredTask> taskWatch, Event
       path = TaskController.PATH + "/{id}/events",
       produces = MediaType.TEXT_EVENT_STREAM_VALUE)
   @Operation(summary = "Follow a task: an event 'task' for each change")
-  @ApiResponse(
-      responseCode = "200",
-      description = "OK",
-      content =
-          @Content(
-              mediaType = MediaType.TEXT_EVENT_STREAM_VALUE,
-              schema = @Schema(type = "string")))
+  @StreamsEvents
   ResponseEntity<SseEmitter> events(@PathVariable String id, HttpServletRequest request)
       throws HttpRequestMethodNotSupportedException {
     Parameters.requireGet(request);

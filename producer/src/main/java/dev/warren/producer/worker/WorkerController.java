@@ -6,15 +6,13 @@ import dev.warren.engine.api.WorkersApi;
 import dev.warren.producer.audit.AuditNote;
 import dev.warren.producer.audit.Audited;
 import dev.warren.producer.security.Scope;
+import dev.warren.producer.web.JsonBody;
 import dev.warren.producer.web.ObjectBody;
 import dev.warren.producer.web.Problem;
 import dev.warren.producer.web.ProblemException;
 import dev.warren.rabbit.Broker;
 import dev.warren.wire.codec.OneLine;
 import io.swagger.v3.oas.annotations.Operation;
-import io.swagger.v3.oas.annotations.media.Content;
-import io.swagger.v3.oas.annotations.media.Schema;
-import io.swagger.v3.oas.annotations.parameters.RequestBody;
 import jakarta.servlet.http.HttpServletRequest;
 import java.time.Duration;
 import java.util.List;
@@ -89,12 +87,7 @@ public record WorkerController(
   @PostMapping("/{name}/commands")
   @Audited("worker.command")
   @Operation(summary = "Send a command to a worker")
-  @RequestBody(
-      required = true,
-      content =
-          @Content(
-              mediaType = MediaType.APPLICATION_JSON_VALUE,
-              schema = @Schema(implementation = WorkerCommandBody.class)))
+  @JsonBody(WorkerCommandBody.class)
   CommandView command(@PathVariable String name, HttpServletRequest request) {
     WorkerCommandBody order = body.bind(request, WorkerCommandBody.class);
     WorkersApi.Worker worker = find(name);

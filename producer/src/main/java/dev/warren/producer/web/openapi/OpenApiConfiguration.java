@@ -21,6 +21,7 @@ import org.springdoc.core.customizers.ServerBaseUrlCustomizer;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerMapping;
 import tools.jackson.databind.JsonNode;
 
@@ -31,6 +32,7 @@ import tools.jackson.databind.JsonNode;
  */
 @Standalone
 @Configuration(proxyBeanMethods = false)
+@Import(OpenApiBodies.class)
 class OpenApiConfiguration {
 
   private static final String BEARER = "bearer";
