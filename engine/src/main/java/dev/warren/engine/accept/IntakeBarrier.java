@@ -69,13 +69,10 @@ public final class IntakeBarrier implements AutoCloseable {
       LockSupport.parkNanos(POLL.toNanos());
       if (sent.getNow(null) == PublishOutcome.UNROUTABLE
           || database
-              .read(
-                  () ->
-                      database
-                          .sql("select id from intake_mark where id = ?")
-                          .param(mark)
-                          .query(UUID.class)
-                          .optional())
+              .standalone("select id from intake_mark where id = ?")
+              .param(mark)
+              .query(UUID.class)
+              .optional()
               .isPresent()) {
         return true;
       }

@@ -160,13 +160,11 @@ public final class BulkOperations {
 
   /** The operation as it is now; empty if it is unknown. */
   public Optional<BulkOperation> find(UUID id) {
-    return database.read(
-        () ->
-            database
-                .sql("select * from bulk_operation where id = :id")
-                .param("id", id)
-                .query(BulkOperations::row)
-                .optional());
+    return database
+        .standalone("select * from bulk_operation where id = :id")
+        .param("id", id)
+        .query(BulkOperations::row)
+        .optional();
   }
 
   /**
@@ -175,17 +173,15 @@ public final class BulkOperations {
    * @param before only older ones than this one, or null
    */
   public List<BulkOperation> list(@Nullable UUID before, int limit) {
-    return database.read(
-        () ->
-            database
-                .sql(
-                    "select * from bulk_operation"
-                        + (before == null ? "" : " where id < :before")
-                        + " order by id desc limit :limit")
-                .param("before", before)
-                .param("limit", limit)
-                .query(BulkOperations::row)
-                .list());
+    return database
+        .standalone(
+            "select * from bulk_operation"
+                + (before == null ? "" : " where id < :before")
+                + " order by id desc limit :limit")
+        .param("before", before)
+        .param("limit", limit)
+        .query(BulkOperations::row)
+        .list();
   }
 
   /**
@@ -208,18 +204,15 @@ public final class BulkOperations {
 
   /** Ends an operation after its current batch, unless it has ended before. */
   public void end(UUID id, State state, @Nullable String error, Instant now) {
-    database.write(
-        () -> {
-          database
-              .sql(
-                  "update bulk_operation set state = :state, error = :error, ended_at = :now"
-                      + " where id = :id and state = 'RUNNING'")
-              .param("state", state.name())
-              .param("error", error)
-              .param("now", SqlValues.time(now))
-              .param("id", id)
-              .update();
-        });
+    database
+        .standalone(
+            "update bulk_operation set state = :state, error = :error, ended_at = :now"
+                + " where id = :id and state = 'RUNNING'")
+        .param("state", state.name())
+        .param("error", error)
+        .param("now", SqlValues.time(now))
+        .param("id", id)
+        .update();
   }
 
   /**

@@ -73,8 +73,7 @@ record Mentions(Set<String> values) {
         "error_message",
         "error_trace");
     for (String key : values) {
-      database.write(
-          () -> database.sql("delete from gate where gate_key = ?").param("=" + key).update());
+      database.standalone("delete from gate where gate_key = ?").param("=" + key).update();
     }
   }
 
@@ -84,12 +83,10 @@ record Mentions(Set<String> values) {
       rows(database, table, id, condition, column)
           .forEach(
               (row, text) ->
-                  database.write(
-                      () ->
-                          database
-                              .sql("update %s set %s = ? where %s = ?".formatted(table, column, id))
-                              .params(masked(text), row)
-                              .update()));
+                  database
+                      .standalone("update %s set %s = ? where %s = ?".formatted(table, column, id))
+                      .params(masked(text), row)
+                      .update());
     }
   }
 
@@ -106,13 +103,10 @@ record Mentions(Set<String> values) {
             .formatted(id, column, table, condition);
     for (String value : values) {
       database
-          .read(
-              () ->
-                  database
-                      .sql(sql)
-                      .param(value)
-                      .query((row, index) -> Map.entry(row.getObject(1), row.getString(2)))
-                      .list())
+          .standalone(sql)
+          .param(value)
+          .query((row, index) -> Map.entry(row.getObject(1), row.getString(2)))
+          .list()
           .stream()
           .filter(row -> areIn(row.getValue()))
           .forEach(row -> rows.put(row.getKey(), row.getValue()));

@@ -189,15 +189,13 @@ record WorkerCopies(Database database) {
 
   /** The orders of any erasure that workers have not carried out. */
   List<StoredTask> open() {
-    return database.read(
-        () ->
-            database
-                .sql(
-                    "select "
-                        + TaskRows.BRIEF
-                        + " from task where id in (select task_id from task_label where name = ?) and state <> 'SUCCEEDED' and retried_as is null")
-                .param(LABEL)
-                .query(TaskRows::task)
-                .list());
+    return database
+        .standalone(
+            "select "
+                + TaskRows.BRIEF
+                + " from task where id in (select task_id from task_label where name = ?) and state <> 'SUCCEEDED' and retried_as is null")
+        .param(LABEL)
+        .query(TaskRows::task)
+        .list();
   }
 }

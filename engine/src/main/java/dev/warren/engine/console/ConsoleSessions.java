@@ -22,50 +22,39 @@ public final class ConsoleSessions implements SessionStore, OldRows {
 
   @Override
   public void add(SessionStore.Entry session) {
-    database.write(
-        () -> {
-          database
-              .sql(
-                  "insert into console_session (id, caller, key_hash, scopes, expires_at)"
-                      + " values (:id, :caller, :keyHash, :scopes, :expiresAt)")
-              .param("id", session.id())
-              .param("caller", session.caller())
-              .param("keyHash", session.keyHash())
-              .param("scopes", String.join(",", session.scopes()))
-              .param("expiresAt", SqlValues.time(session.expiresAt()))
-              .update();
-        });
+    database
+        .standalone(
+            "insert into console_session (id, caller, key_hash, scopes, expires_at)"
+                + " values (:id, :caller, :keyHash, :scopes, :expiresAt)")
+        .param("id", session.id())
+        .param("caller", session.caller())
+        .param("keyHash", session.keyHash())
+        .param("scopes", String.join(",", session.scopes()))
+        .param("expiresAt", SqlValues.time(session.expiresAt()))
+        .update();
   }
 
   @Override
   public Optional<SessionStore.Entry> find(String id) {
-    return database.read(
-        () ->
-            database
-                .sql("select * from console_session where id = :id")
-                .param("id", id)
-                .query(ConsoleSessions::session)
-                .optional());
+    return database
+        .standalone("select * from console_session where id = :id")
+        .param("id", id)
+        .query(ConsoleSessions::session)
+        .optional();
   }
 
   @Override
   public void delete(String id) {
-    database.write(
-        () -> {
-          database.sql("delete from console_session where id = :id").param("id", id).update();
-        });
+    database.standalone("delete from console_session where id = :id").param("id", id).update();
   }
 
   /** Deletes all sessions that have expired. People sign in, so there are few. */
   @Override
   public boolean prune(Instant now) {
-    database.write(
-        () -> {
-          database
-              .sql("delete from console_session where expires_at <= :now")
-              .param("now", SqlValues.time(now))
-              .update();
-        });
+    database
+        .standalone("delete from console_session where expires_at <= :now")
+        .param("now", SqlValues.time(now))
+        .update();
     return false;
   }
 

@@ -43,15 +43,13 @@ public final class ProducerInstances {
   public List<ProducerInstance> report(ProducerInstance producer, Instant now) {
     List<ProducerInstance> renewed =
         database.isPostgres()
-            ? database.read(
-                () ->
-                    database
-                        .sql(RENEW)
-                        .param("now", SqlValues.time(now))
-                        .param("id", producer.id())
-                        .param("before", SqlValues.time(now.minus(KEPT)))
-                        .query(ProducerInstances::row)
-                        .list())
+            ? database
+                .standalone(RENEW)
+                .param("now", SqlValues.time(now))
+                .param("id", producer.id())
+                .param("before", SqlValues.time(now.minus(KEPT)))
+                .query(ProducerInstances::row)
+                .list()
             : List.of();
     if (!renewed.isEmpty()) {
       latest = renewed;

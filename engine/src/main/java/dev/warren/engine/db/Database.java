@@ -31,6 +31,7 @@ import org.springframework.jdbc.core.BatchPreparedStatementSetter;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.core.PreparedStatementCreator;
 import org.springframework.jdbc.core.PreparedStatementSetter;
+import org.springframework.jdbc.core.ResultSetExtractor;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.CannotCreateTransactionException;
@@ -82,6 +83,7 @@ public final class Database {
   private final FailingJobs jobs = new FailingJobs(System::nanoTime);
   private final JdbcTemplate jdbc;
   private final JdbcClient client;
+  private final JdbcClient standalone;
   private final TransactionTemplate transactions;
   private final IdleState idle;
 
@@ -90,28 +92,9 @@ public final class Database {
     this.postgres =
         pool != null && pool.getDataSource() instanceof PostgresConnections its ? its : null;
     this.turns = new WriteTurns(pool);
-    this.jdbc =
-        new JdbcTemplate(source) {
-          /** Outside a transaction, a statement is one of its own. */
-          @Override
-          protected int update(
-              PreparedStatementCreator statement, @Nullable PreparedStatementSetter values) {
-            int rows = turns.take(() -> super.update(statement, values));
-            if (rows != 0) {
-              noteChange();
-            }
-            return rows;
-          }
-
-          @Override
-          public int[] batchUpdate(String sql, BatchPreparedStatementSetter values) {
-            int[] rows = super.batchUpdate(sql, values);
-            noteChange();
-            return rows;
-          }
-        };
-    jdbc.setQueryTimeout(STATEMENT_SECONDS);
+    this.jdbc = new StoreTemplate(source);
     this.client = JdbcClient.create(jdbc);
+    this.standalone = JdbcClient.create(new StandaloneTemplate(source));
     this.idle = new IdleState(client, postgres);
     this.transactions = new TransactionTemplate(new JdbcTransactionManager(source));
   }
@@ -403,6 +386,62 @@ public final class Database {
   public JdbcClient.StatementSpec sql(String sql, Collection<UUID> ids) {
     return sql(isPostgres() ? sql.replace("any(:ids)", "any((select :ids)::uuid[])") : sql)
         .param("ids", SqlValues.ids(ids));
+  }
+
+  /**
+   * Begins a statement that is a whole {@link #read} if it queries, or a {@link #write} if it
+   * updates.
+   */
+  public JdbcClient.StatementSpec standalone(String sql) {
+    abortOptimisticWrite();
+    return standalone.sql(sql);
+  }
+
+  /** Limits the time of statements, and notes their changes. */
+  private class StoreTemplate extends JdbcTemplate {
+    StoreTemplate(DataSource source) {
+      super(source);
+      setQueryTimeout(STATEMENT_SECONDS);
+    }
+
+    /** Outside a transaction, a statement is one of its own. */
+    @Override
+    protected int update(
+        PreparedStatementCreator statement, @Nullable PreparedStatementSetter values) {
+      int rows = turns.take(() -> super.update(statement, values));
+      if (rows != 0) {
+        noteChange();
+      }
+      return rows;
+    }
+
+    @Override
+    public int[] batchUpdate(String sql, BatchPreparedStatementSetter values) {
+      int[] rows = super.batchUpdate(sql, values);
+      noteChange();
+      return rows;
+    }
+  }
+
+  /** A {@link JdbcClient} runs its queries and updates through these two methods. */
+  private final class StandaloneTemplate extends StoreTemplate {
+    StandaloneTemplate(DataSource source) {
+      super(source);
+    }
+
+    @Override
+    public <T extends @Nullable Object> T query(
+        PreparedStatementCreator statement,
+        @Nullable PreparedStatementSetter values,
+        ResultSetExtractor<T> rows) {
+      return read(() -> super.query(statement, values, rows));
+    }
+
+    @Override
+    protected int update(
+        PreparedStatementCreator statement, @Nullable PreparedStatementSetter values) {
+      return write(() -> super.update(statement, values));
+    }
   }
 
   /**

@@ -265,15 +265,13 @@ public final class OutboxClaims {
     if (database.idle().isDrained()) {
       return List.of();
     }
-    return database.read(
-        () ->
-            database
-                .sql(SILENT)
-                .param("queue", queue)
-                .param("before", SqlValues.time(before))
-                .param("limit", limit)
-                .query(OutboxClaims::silent)
-                .list());
+    return database
+        .standalone(SILENT)
+        .param("queue", queue)
+        .param("before", SqlValues.time(before))
+        .param("limit", limit)
+        .query(OutboxClaims::silent)
+        .list();
   }
 
   private static Silent silent(ResultSet row, int index) throws SQLException {

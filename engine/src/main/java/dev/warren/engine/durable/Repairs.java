@@ -242,50 +242,46 @@ public final class Repairs {
     if (database.idle().isDrained()) {
       return List.of();
     }
-    return database.read(
-        () ->
-            database
-                .sql(
-                    "select "
-                        + TaskRows.BRIEF
-                        + ", repair_since from task where repair_since >= :since and (repair_since > :since or id > :id) and "
-                        + TaskRows.HELD
-                        + " order by repair_since, id limit "
-                        + limit)
-                .param("since", SqlValues.time(since))
-                .param("id", id)
-                .query(
-                    (row, index) ->
-                        new HeldTask(
-                            TaskRows.task(row, index),
-                            TaskRows.present(TaskRows.timestamp(row, "repair_since"))))
-                .list());
+    return database
+        .standalone(
+            "select "
+                + TaskRows.BRIEF
+                + ", repair_since from task where repair_since >= :since and (repair_since > :since or id > :id) and "
+                + TaskRows.HELD
+                + " order by repair_since, id limit "
+                + limit)
+        .param("since", SqlValues.time(since))
+        .param("id", id)
+        .query(
+            (row, index) ->
+                new HeldTask(
+                    TaskRows.task(row, index),
+                    TaskRows.present(TaskRows.timestamp(row, "repair_since"))))
+        .list();
   }
 
   /** All that needs an operator now, the oldest first. */
   public List<Needed> needed(Instant now) {
-    return database.read(
-        () ->
-            database
-                .sql(
-                    "select task, "
-                        + STATE
-                        + " as shown, count(*) as tasks, min(repair_since) as since"
-                        + NEEDS_REPAIR
-                        + "("
-                        + TaskRows.HELD
-                        + " or ("
-                        + OF_UNDO
-                        + ")) group by task, shown order by since")
-                .param("before", SqlValues.time(Instant.EPOCH))
-                .param("now", SqlValues.time(now))
-                .query(
-                    (row, index) ->
-                        new Needed(
-                            TaskRows.text(row, "task"),
-                            TaskRows.text(row, "shown"),
-                            row.getLong("tasks"),
-                            TaskRows.present(TaskRows.timestamp(row, "since"))))
-                .list());
+    return database
+        .standalone(
+            "select task, "
+                + STATE
+                + " as shown, count(*) as tasks, min(repair_since) as since"
+                + NEEDS_REPAIR
+                + "("
+                + TaskRows.HELD
+                + " or ("
+                + OF_UNDO
+                + ")) group by task, shown order by since")
+        .param("before", SqlValues.time(Instant.EPOCH))
+        .param("now", SqlValues.time(now))
+        .query(
+            (row, index) ->
+                new Needed(
+                    TaskRows.text(row, "task"),
+                    TaskRows.text(row, "shown"),
+                    row.getLong("tasks"),
+                    TaskRows.present(TaskRows.timestamp(row, "since"))))
+        .list();
   }
 }

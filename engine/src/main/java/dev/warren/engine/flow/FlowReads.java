@@ -170,32 +170,30 @@ public final class FlowReads {
     String condition =
         (limit == null ? "true" : "position(:name in ',' || limits || ',') > 0")
             + (onlyStopped ? " and " + IS_STOPPED : "");
-    return database.read(
-        () ->
-            database
-                .sql(
-                    """
+    return database
+        .standalone(
+            """
                     select l.*, %s as stopped_at
                     from (select * from lane where %s order by waiting desc, id limit :most) l
                     order by waiting desc, id
                     """
-                        .formatted(STOPPED_AT, condition))
-                .param("name", "," + limit + ",")
-                .param("most", most)
-                .query(
-                    (row, index) -> {
-                      Lane lane = LaneRows.lane(row, index);
-                      Instant stoppedAt = TaskRows.timestamp(row, "stopped_at");
-                      return new KeyBacklog(
-                          lane.queue,
-                          lane.key,
-                          lane.limits,
-                          lane.isOrdered,
-                          lane.waiting,
-                          stoppedAt == null ? null : lane.holder,
-                          stoppedAt);
-                    })
-                .list());
+                .formatted(STOPPED_AT, condition))
+        .param("name", "," + limit + ",")
+        .param("most", most)
+        .query(
+            (row, index) -> {
+              Lane lane = LaneRows.lane(row, index);
+              Instant stoppedAt = TaskRows.timestamp(row, "stopped_at");
+              return new KeyBacklog(
+                  lane.queue,
+                  lane.key,
+                  lane.limits,
+                  lane.isOrdered,
+                  lane.waiting,
+                  stoppedAt == null ? null : lane.holder,
+                  stoppedAt);
+            })
+        .list();
   }
 
   /** The limits of 0 that tasks wait behind, and up to so many such keys. */
@@ -247,11 +245,9 @@ public final class FlowReads {
 
   /** How many keys a failed task has stopped. Reads all lanes. */
   public long stoppedKeys() {
-    return database.read(
-        () ->
-            database
-                .sql("select count(*) from lane where " + IS_STOPPED)
-                .query(Long.class)
-                .single());
+    return database
+        .standalone("select count(*) from lane where " + IS_STOPPED)
+        .query(Long.class)
+        .single();
   }
 }

@@ -93,15 +93,13 @@ public record KeyLimits(Database database, AfterCommit after) {
 
   /** The keys behind one, in their order. */
   public List<OfKey> list(String name, String behind, int most) {
-    return database.read(
-        () ->
-            database
-                .sql(
-                    "select * from key_limit where limit_name = ? and limit_key > ? order by limit_name, limit_key limit "
-                        + most)
-                .params(name, behind)
-                .query((row, index) -> new OfKey(TaskRows.text(row, "limit_key"), rule(row)))
-                .list());
+    return database
+        .standalone(
+            "select * from key_limit where limit_name = ? and limit_key > ? order by limit_name, limit_key limit "
+                + most)
+        .params(name, behind)
+        .query((row, index) -> new OfKey(TaskRows.text(row, "limit_key"), rule(row)))
+        .list();
   }
 
   /** The numbers that some of these gates have. */

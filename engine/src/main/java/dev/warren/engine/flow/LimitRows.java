@@ -196,12 +196,10 @@ public final class LimitRows implements OldRows {
   /** Deletes full buckets. A round that has read one of them writes it anew. */
   @Override
   public boolean prune(Instant now) {
-    database.write(
-        () ->
-            database
-                .sql("delete from gate where full_at < :now and unstarted = 0")
-                .param("now", SqlValues.time(now))
-                .update());
+    database
+        .standalone("delete from gate where full_at < :now and unstarted = 0")
+        .param("now", SqlValues.time(now))
+        .update();
     return false;
   }
 }

@@ -75,18 +75,16 @@ public final class GroupLifecycle {
 
   /** Opens a group. Its parts are added with {@link #add}, and wait until the group is sealed. */
   public void open(UUID id, String task, String queue, int chunkSize, Instant now) {
-    database.write(
-        () ->
-            database
-                .sql(
-                    "insert into task_group (id, task, queue, stage, items, chunk_size, submitted_at)"
-                        + " values (:id, :task, :queue, 'OPEN', 0, :chunkSize, :now) on conflict do nothing")
-                .param("id", id)
-                .param("task", task)
-                .param("queue", queue)
-                .param("chunkSize", chunkSize)
-                .param("now", SqlValues.time(now))
-                .update());
+    database
+        .standalone(
+            "insert into task_group (id, task, queue, stage, items, chunk_size, submitted_at)"
+                + " values (:id, :task, :queue, 'OPEN', 0, :chunkSize, :now) on conflict do nothing")
+        .param("id", id)
+        .param("task", task)
+        .param("queue", queue)
+        .param("chunkSize", chunkSize)
+        .param("now", SqlValues.time(now))
+        .update();
   }
 
   /**
@@ -198,16 +196,13 @@ public final class GroupLifecycle {
   /** The group that has a key. Throws {@link NotAcceptedException} if that has other items. */
   public Optional<UUID> holder(Idempotency key) {
     Optional<Map.Entry<UUID, String>> found =
-        database.read(
-            () ->
-                database
-                    .sql("select task_id, fingerprint from idempotency where request_key = ?")
-                    .param(key.key())
-                    .query(
-                        (row, index) ->
-                            Map.entry(
-                                TaskRows.uuid(row, "task_id"), TaskRows.text(row, "fingerprint")))
-                    .optional());
+        database
+            .standalone("select task_id, fingerprint from idempotency where request_key = ?")
+            .param(key.key())
+            .query(
+                (row, index) ->
+                    Map.entry(TaskRows.uuid(row, "task_id"), TaskRows.text(row, "fingerprint")))
+            .optional();
     if (found.isPresent() && key.hasOtherItems(found.get().getValue())) {
       throw new NotAcceptedException(
           NotAcceptedException.Reason.IDEMPOTENCY_MISMATCH,
@@ -228,15 +223,12 @@ public final class GroupLifecycle {
       return;
     }
     List<UUID> sealed =
-        database.read(
-            () ->
-                database
-                    .sql(
-                        "select id from task_group where stage = 'SEALED'"
-                            + " and submitted_at < :before")
-                    .param("before", SqlValues.time(now.minus(SEALER_IS_DEAD)))
-                    .query(UUID.class)
-                    .list());
+        database
+            .standalone(
+                "select id from task_group where stage = 'SEALED'" + " and submitted_at < :before")
+            .param("before", SqlValues.time(now.minus(SEALER_IS_DEAD)))
+            .query(UUID.class)
+            .list();
     sealed.forEach(id -> release(id, now));
   }
 
@@ -245,16 +237,14 @@ public final class GroupLifecycle {
       int from = next;
       next = database.write(() -> releaseSome(group, from, now));
     }
-    database.write(
-        () ->
-            database
-                .sql(
-                    "update task_group set stage = 'RELEASED' where id = :group"
-                        + " and stage = 'SEALED' and not exists (select 1 from task where "
-                        + UNRELEASED
-                        + ")")
-                .param("group", group)
-                .update());
+    database
+        .standalone(
+            "update task_group set stage = 'RELEASED' where id = :group"
+                + " and stage = 'SEALED' and not exists (select 1 from task where "
+                + UNRELEASED
+                + ")")
+        .param("group", group)
+        .update();
   }
 
   /** Releases the next parts from an item on. Returns where to go on, or -1 if none was left. */
@@ -299,14 +289,11 @@ public final class GroupLifecycle {
   /** Removes an open group. Pruning removes what remains. */
   public void drop(UUID group) {
     int dropped =
-        database.write(
-            () ->
-                database
-                    .sql(
-                        "update task_group set stage = 'DROPPED'"
-                            + " where id = :id and stage = 'OPEN'")
-                    .param("id", group)
-                    .update());
+        database
+            .standalone(
+                "update task_group set stage = 'DROPPED'" + " where id = :id and stage = 'OPEN'")
+            .param("id", group)
+            .update();
     if (dropped > 0) {
       retention.removeGroup(group);
     }

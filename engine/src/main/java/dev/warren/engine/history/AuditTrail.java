@@ -70,23 +70,21 @@ public final class AuditTrail implements OldRows {
       @Nullable Instant since,
       @Nullable UUID before,
       int limit) {
-    return database.read(
-        () ->
-            database
-                .sql(
-                    "select * from audit where true"
-                        + (caller == null ? "" : " and caller = :caller")
-                        + (action == null ? "" : " and action = :action")
-                        + (since == null ? "" : " and id > :since")
-                        + (before == null ? "" : " and id < :before")
-                        + " order by id desc limit :limit")
-                .param("caller", caller)
-                .param("action", action)
-                .param("since", since == null ? null : firstAt(since))
-                .param("before", before)
-                .param("limit", limit)
-                .query(AuditTrail::entry)
-                .list());
+    return database
+        .standalone(
+            "select * from audit where true"
+                + (caller == null ? "" : " and caller = :caller")
+                + (action == null ? "" : " and action = :action")
+                + (since == null ? "" : " and id > :since")
+                + (before == null ? "" : " and id < :before")
+                + " order by id desc limit :limit")
+        .param("caller", caller)
+        .param("action", action)
+        .param("since", since == null ? null : firstAt(since))
+        .param("before", before)
+        .param("limit", limit)
+        .query(AuditTrail::entry)
+        .list();
   }
 
   /** Deletes the oldest entries that are older than 90 days. */

@@ -190,51 +190,45 @@ public final class ErrorGroups {
   public List<ErrorGroup> list(
       Set<Status> statuses, @Nullable String task, @Nullable String queue, int limit, Instant now) {
     String failed = " and exists (select 1 from task t where t.error_fingerprint = g.fingerprint";
-    return database.read(
-        () ->
-            database
-                .sql(
-                    SELECT
-                        + STATUS
-                        + " = any(:statuses)"
-                        + (task == null ? "" : failed + " and t.task = :task)")
-                        + (queue == null ? "" : failed + " and t.queue = :queue)")
-                        + " order by last_seen desc, fingerprint desc limit :limit")
-                .param("now", SqlValues.time(now))
-                .param(
-                    "statuses",
-                    SqlValues.texts(
-                        (statuses.isEmpty() ? Set.of(Status.values()) : statuses)
-                            .stream().map(Status::name).toList()))
-                .param("task", task)
-                .param("queue", queue)
-                .param("limit", limit)
-                .query(ErrorGroups::group)
-                .list());
+    return database
+        .standalone(
+            SELECT
+                + STATUS
+                + " = any(:statuses)"
+                + (task == null ? "" : failed + " and t.task = :task)")
+                + (queue == null ? "" : failed + " and t.queue = :queue)")
+                + " order by last_seen desc, fingerprint desc limit :limit")
+        .param("now", SqlValues.time(now))
+        .param(
+            "statuses",
+            SqlValues.texts(
+                (statuses.isEmpty() ? Set.of(Status.values()) : statuses)
+                    .stream().map(Status::name).toList()))
+        .param("task", task)
+        .param("queue", queue)
+        .param("limit", limit)
+        .query(ErrorGroups::group)
+        .list();
   }
 
   /** The group with a fingerprint. */
   public Optional<ErrorGroup> find(String fingerprint, Instant now) {
-    return database.read(
-        () ->
-            database
-                .sql(SELECT + "fingerprint = :fingerprint")
-                .param("now", SqlValues.time(now))
-                .param("fingerprint", fingerprint)
-                .query(ErrorGroups::group)
-                .optional());
+    return database
+        .standalone(SELECT + "fingerprint = :fingerprint")
+        .param("now", SqlValues.time(now))
+        .param("fingerprint", fingerprint)
+        .query(ErrorGroups::group)
+        .optional();
   }
 
   /** The group of a failed task; empty if the task has not failed. */
   public Optional<ErrorGroup> ofTask(UUID task, Instant now) {
-    return database.read(
-        () ->
-            database
-                .sql(SELECT + "fingerprint = (select error_fingerprint from task where id = :task)")
-                .param("now", SqlValues.time(now))
-                .param("task", task)
-                .query(ErrorGroups::group)
-                .optional());
+    return database
+        .standalone(SELECT + "fingerprint = (select error_fingerprint from task where id = :task)")
+        .param("now", SqlValues.time(now))
+        .param("task", task)
+        .query(ErrorGroups::group)
+        .optional();
   }
 
   private static ErrorGroup group(ResultSet row, int index) throws SQLException {

@@ -127,16 +127,13 @@ public final class TaskSeries implements OldRows {
                     times(query.metric()),
                     rows,
                     chosen));
-    return database.read(
-        () ->
-            database
-                .sql(sql)
-                .param(
-                    "outcomes",
-                    SqlValues.texts(query.outcomes().stream().map(TaskOutcome::name).toList()))
-                .params(conditions.parameters())
-                .query(TaskSeries::point)
-                .list());
+    return database
+        .standalone(sql)
+        .param(
+            "outcomes", SqlValues.texts(query.outcomes().stream().map(TaskOutcome::name).toList()))
+        .params(conditions.parameters())
+        .query(TaskSeries::point)
+        .list();
   }
 
   /** Unites a query for each range of the index that I2 names. One statement sees one snapshot. */
@@ -182,9 +179,7 @@ public final class TaskSeries implements OldRows {
             since.getEpochSecond(),
             Long.MAX_VALUE,
             rows -> "select sum(tasks) from task_series" + rows + " and outcome = 'FAILED'");
-    return database
-        .read(() -> database.sql(sql).query((row, index) -> row.getLong(1)).list())
-        .stream()
+    return database.standalone(sql).query((row, index) -> row.getLong(1)).list().stream()
         .mapToLong(Long::longValue)
         .sum();
   }
@@ -206,17 +201,13 @@ public final class TaskSeries implements OldRows {
                     since.getEpochSecond(),
                     Long.MAX_VALUE,
                     rows -> "select task, outcome, tasks from task_series" + rows));
-    return database.read(
-        () ->
-            database
-                .sql(sql)
-                .query(
-                    (row, index) ->
-                        new Ends(
-                            TaskRows.text(row, "task"),
-                            row.getLong("failed"),
-                            row.getLong("succeeded")))
-                .list());
+    return database
+        .standalone(sql)
+        .query(
+            (row, index) ->
+                new Ends(
+                    TaskRows.text(row, "task"), row.getLong("failed"), row.getLong("succeeded")))
+        .list();
   }
 
   // --- retention ---------------------------------------------------------------------------------
@@ -265,7 +256,7 @@ public final class TaskSeries implements OldRows {
     if (from != null) {
       String rows =
           buckets(step, isSummed, from, Math.min(before, from + step * BUCKETS_FORGOTTEN_AT_ONCE));
-      database.write(() -> database.sql("delete from task_series" + rows).update());
+      database.standalone("delete from task_series" + rows).update();
     }
     return from != null;
   }
@@ -281,7 +272,7 @@ public final class TaskSeries implements OldRows {
 
   private @Nullable Long oldest(String rows) {
     String sql = "select bucket from task_series" + rows + " order by step, summed, bucket limit 1";
-    return database.read(() -> database.sql(sql).query(Long.class).optional().orElse(null));
+    return database.standalone(sql).query(Long.class).optional().orElse(null);
   }
 
   /** If another producer sums up the same rows, one of both marks fewer, and repeats. */

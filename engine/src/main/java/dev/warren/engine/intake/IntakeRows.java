@@ -198,7 +198,6 @@ public final class IntakeRows {
 
   /** Whether the store has no task at all. */
   public boolean isEmpty() {
-    return database.read(
-        () -> database.sql("select id from task limit 1").query(UUID.class).list().isEmpty());
+    return database.standalone("select id from task limit 1").query(UUID.class).list().isEmpty();
   }
 }

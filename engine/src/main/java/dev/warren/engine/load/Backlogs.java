@@ -152,15 +152,13 @@ public final class Backlogs {
 
   /** Where an unfinished task waits; empty if it has finished. */
   public Optional<TaskPlace> place(UUID task, String queue) {
-    return database.read(
-        () ->
-            database
-                .sql(
-                    "select publish_at, heard_at from task where id = :id"
-                        + " and (publish_at is not null or heard_at is not null)")
-                .param("id", task)
-                .query((row, index) -> place(row, queue))
-                .optional());
+    return database
+        .standalone(
+            "select publish_at, heard_at from task where id = :id"
+                + " and (publish_at is not null or heard_at is not null)")
+        .param("id", task)
+        .query((row, index) -> place(row, queue))
+        .optional();
   }
 
   private TaskPlace place(ResultSet row, String queue) throws SQLException {

@@ -159,48 +159,40 @@ public final class ObservedTasks implements OldRows {
 
   /** The task as it is now; empty if it is unknown or has been deleted. */
   public Optional<StoredTask> find(UUID id) {
-    return database.read(
-        () ->
-            database
-                .sql("select * from observed_task where id = :id")
-                .param("id", id)
-                .query(ObservedRows::asStored)
-                .optional());
+    return database
+        .standalone("select * from observed_task where id = :id")
+        .param("id", id)
+        .query(ObservedRows::asStored)
+        .optional();
   }
 
   /** The ids that callers chose for these tasks, where they are not the texts of the UUIDs. */
   public Map<UUID, String> messageIds(List<UUID> ids) {
     Map<UUID, String> found = new HashMap<>();
     if (!ids.isEmpty()) {
-      database.read(
-          () -> {
-            database
-                .sql(
-                    "select id, message_id from observed_task where id = any(:ids) and message_id is not null")
-                .param("ids", SqlValues.ids(ids))
-                .query(
-                    row -> {
-                      found.put(TaskRows.uuid(row, "id"), TaskRows.text(row, "message_id"));
-                    });
-            return null;
-          });
+      database
+          .standalone(
+              "select id, message_id from observed_task where id = any(:ids) and message_id is not null")
+          .param("ids", SqlValues.ids(ids))
+          .query(
+              row -> {
+                found.put(TaskRows.uuid(row, "id"), TaskRows.text(row, "message_id"));
+              });
     }
     return found;
   }
 
   /** The arguments of a task as Python writes them; each is empty if it is unknown. */
   public Optional<Content> arguments(UUID id) {
-    return database.read(
-        () ->
-            database
-                .sql("select args, kwargs from observed_task where id = :id")
-                .param("id", id)
-                .query(
-                    (row, index) ->
-                        new Content(
-                            Objects.requireNonNullElse(row.getString("args"), ""),
-                            Objects.requireNonNullElse(row.getString("kwargs"), "")))
-                .optional());
+    return database
+        .standalone("select args, kwargs from observed_task where id = :id")
+        .param("id", id)
+        .query(
+            (row, index) ->
+                new Content(
+                    Objects.requireNonNullElse(row.getString("args"), ""),
+                    Objects.requireNonNullElse(row.getString("kwargs"), "")))
+        .optional();
   }
 
   /**
@@ -256,16 +248,12 @@ public final class ObservedTasks implements OldRows {
   public boolean prune(Instant now) {
     forgetBefore(now.minus(KEPT));
     database
-        .read(
-            () ->
-                database
-                    .sql(
-                        "select submitted_at from observed_task order by submitted_at desc"
-                            + " offset :most rows fetch first 1 rows only")
-                    .param("most", MOST)
-                    .query(
-                        (row, index) -> TaskRows.present(TaskRows.timestamp(row, "submitted_at")))
-                    .optional())
+        .standalone(
+            "select submitted_at from observed_task order by submitted_at desc"
+                + " offset :most rows fetch first 1 rows only")
+        .param("most", MOST)
+        .query((row, index) -> TaskRows.present(TaskRows.timestamp(row, "submitted_at")))
+        .optional()
         .ifPresent(last -> forgetBefore(last.plusNanos(1_000)));
     return false;
   }
@@ -274,13 +262,11 @@ public final class ObservedTasks implements OldRows {
     int deleted;
     do {
       deleted =
-          database.write(
-              () ->
-                  database
-                      .sql(FORGET)
-                      .param("before", SqlValues.time(before))
-                      .param("limit", PRUNE_AT_ONCE)
-                      .update());
+          database
+              .standalone(FORGET)
+              .param("before", SqlValues.time(before))
+              .param("limit", PRUNE_AT_ONCE)
+              .update();
     } while (deleted == PRUNE_AT_ONCE);
   }
 }

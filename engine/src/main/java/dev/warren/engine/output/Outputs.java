@@ -88,26 +88,23 @@ public final class Outputs {
     SortedMap<String, String> values = new TreeMap<>();
     SortedMap<String, Long> streams = new TreeMap<>();
     List<Boolean> removed =
-        database.read(
-            () ->
-                database
-                    .sql(
-                        "select is_stream, name, output_value, last_offset, bytes from task_output where task_id = ?")
-                    .param(task)
-                    .query(
-                        (row, index) -> {
-                          if (row.getLong("bytes") == 0) {
-                            return true;
-                          }
-                          if (row.getBoolean("is_stream")) {
-                            streams.put(TaskRows.text(row, "name"), row.getLong("last_offset"));
-                          } else {
-                            values.put(
-                                TaskRows.text(row, "name"), TaskRows.text(row, "output_value"));
-                          }
-                          return false;
-                        })
-                    .list());
+        database
+            .standalone(
+                "select is_stream, name, output_value, last_offset, bytes from task_output where task_id = ?")
+            .param(task)
+            .query(
+                (row, index) -> {
+                  if (row.getLong("bytes") == 0) {
+                    return true;
+                  }
+                  if (row.getBoolean("is_stream")) {
+                    streams.put(TaskRows.text(row, "name"), row.getLong("last_offset"));
+                  } else {
+                    values.put(TaskRows.text(row, "name"), TaskRows.text(row, "output_value"));
+                  }
+                  return false;
+                })
+            .list();
     return new Outline(values, streams, removed.contains(true));
   }
 
@@ -119,16 +116,12 @@ public final class Outputs {
    */
   public OutputPage value(State state, String name) {
     List<OutputPage.Entry> found =
-        database.read(
-            () ->
-                database
-                    .sql(
-                        "select last_offset, output_value from task_output where task_id = ? and is_stream = false and name = ?")
-                    .params(state.task, name)
-                    .query(
-                        (row, index) ->
-                            new OutputPage.Entry(row.getLong(1), row.getString(2), 0, 0))
-                    .list());
+        database
+            .standalone(
+                "select last_offset, output_value from task_output where task_id = ? and is_stream = false and name = ?")
+            .params(state.task, name)
+            .query((row, index) -> new OutputPage.Entry(row.getLong(1), row.getString(2), 0, 0))
+            .list();
     if (found.stream().anyMatch(entry -> entry.json() == null)) {
       throw new RemovedException();
     }

@@ -73,15 +73,12 @@ final class CensusWalk {
   @Nullable Census step() {
     Instant end = database.read(this::endOfPage);
     database
-        .read(
-            () ->
-                database
-                    .sql(PAGE)
-                    .param("from", SqlValues.time(reached))
-                    .param("to", SqlValues.time(end))
-                    .param("now", SqlValues.time(now))
-                    .query((row, index) -> Map.entry(kind(row), count(row)))
-                    .list())
+        .standalone(PAGE)
+        .param("from", SqlValues.time(reached))
+        .param("to", SqlValues.time(end))
+        .param("now", SqlValues.time(now))
+        .query((row, index) -> Map.entry(kind(row), count(row)))
+        .list()
         .forEach(row -> counts.merge(bounded(row.getKey()), row.getValue(), Count::plus));
     reached = end;
     return end.isBefore(now) ? null : new Census(now, Map.copyOf(counts));

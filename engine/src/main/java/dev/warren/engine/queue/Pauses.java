@@ -102,20 +102,17 @@ public final class Pauses {
 
   /** Ends a pause whose time has come, unless an operator has changed it meanwhile. */
   public void expire(QueuePause pause, String by, Instant now) {
-    database.write(
-        () -> {
-          database
-              .sql(
-                  "update queue_pause set paused = false, reason = null, caller = :by,"
-                      + " since = :now, until_at = null, version = :next"
-                      + " where queue = :queue and version = :version")
-              .param("by", by)
-              .param("now", SqlValues.time(now))
-              .param("next", Math.max(pause.version() + 1, now.toEpochMilli()))
-              .param("queue", pause.queue())
-              .param("version", pause.version())
-              .update();
-        });
+    database
+        .standalone(
+            "update queue_pause set paused = false, reason = null, caller = :by,"
+                + " since = :now, until_at = null, version = :next"
+                + " where queue = :queue and version = :version")
+        .param("by", by)
+        .param("now", SqlValues.time(now))
+        .param("next", Math.max(pause.version() + 1, now.toEpochMilli()))
+        .param("queue", pause.queue())
+        .param("version", pause.version())
+        .update();
   }
 
   private QueuePause change(
@@ -174,15 +171,13 @@ public final class Pauses {
 
   /** The Celery workers that no longer listen on a paused queue. */
   public List<String> celeryWorkers(String queue) {
-    return database.read(
-        () ->
-            database
-                .sql("select celery_workers from queue_pause where queue = :queue")
-                .param("queue", queue)
-                .query(String.class)
-                .optional()
-                .map(names -> names.lines().toList())
-                .orElse(List.of()));
+    return database
+        .standalone("select celery_workers from queue_pause where queue = :queue")
+        .param("queue", queue)
+        .query(String.class)
+        .optional()
+        .map(names -> names.lines().toList())
+        .orElse(List.of());
   }
 
   /** Records Celery workers that are about to stop listening on a paused queue. */
@@ -202,27 +197,21 @@ public final class Pauses {
   }
 
   private void writeCeleryWorkers(String queue, Set<String> names) {
-    database.write(
-        () -> {
-          database
-              .sql("update queue_pause set celery_workers = :names where queue = :queue")
-              .param("names", String.join("\n", names))
-              .param("queue", queue)
-              .update();
-        });
+    database
+        .standalone("update queue_pause set celery_workers = :names where queue = :queue")
+        .param("names", String.join("\n", names))
+        .param("queue", queue)
+        .update();
   }
 
   /** Records that the broker has a change. */
   public void announced(QueuePause pause) {
-    database.write(
-        () -> {
-          database
-              .sql(
-                  "update queue_pause set announced_version = :version"
-                      + " where queue = :queue and version = :version")
-              .param("version", pause.version())
-              .param("queue", pause.queue())
-              .update();
-        });
+    database
+        .standalone(
+            "update queue_pause set announced_version = :version"
+                + " where queue = :queue and version = :version")
+        .param("version", pause.version())
+        .param("queue", pause.queue())
+        .update();
   }
 }

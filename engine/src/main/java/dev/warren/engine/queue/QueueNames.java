@@ -49,13 +49,11 @@ public final class QueueNames {
    * Forgets the queues that no worker has consumed since a timestamp, unless a task waits for them.
    */
   public void forget(Instant heardBefore) {
-    database.write(
-        () ->
-            database
-                .sql(
-                    "delete from known_queue where heard_at < :before and not exists (select 1 from task where queue = known_queue.name and state in %s)"
-                        .formatted(TaskRows.UNFINISHED))
-                .param("before", SqlValues.time(heardBefore))
-                .update());
+    database
+        .standalone(
+            "delete from known_queue where heard_at < :before and not exists (select 1 from task where queue = known_queue.name and state in %s)"
+                .formatted(TaskRows.UNFINISHED))
+        .param("before", SqlValues.time(heardBefore))
+        .update();
   }
 }

@@ -50,15 +50,12 @@ public final class CancelStatements {
   /** Uses one transaction per batch, because a group may have many parts. */
   public List<Cancelled> cancelGroup(UUID group, Instant now) {
     List<UUID> parts =
-        database.read(
-            () ->
-                database
-                    .sql(
-                        "select id from task where group_id = :group and state in "
-                            + TaskRows.UNFINISHED)
-                    .param("group", group)
-                    .query(UUID.class)
-                    .list());
+        database
+            .standalone(
+                "select id from task where group_id = :group and state in " + TaskRows.UNFINISHED)
+            .param("group", group)
+            .query(UUID.class)
+            .list();
     List<Cancelled> cancelled = new ArrayList<>(parts.size());
     for (int from = 0; from < parts.size(); from += BATCH) {
       cancelled.addAll(cancel(parts.subList(from, Math.min(parts.size(), from + BATCH)), now));

@@ -117,16 +117,14 @@ public final class TaskRetention {
     Instant from = cursors.getOrDefault(time, Instant.EPOCH);
     Instant end = now.minus(time);
     Optional<Instant> sliceEnd =
-        database.read(
-            () ->
-                database
-                    .sql(
-                        "select finished_at from task where finished_at > ? and finished_at < ? order by finished_at limit 1 offset "
-                            + SLICE)
-                    .params(SqlValues.time(from), SqlValues.time(end))
-                    .query(OffsetDateTime.class)
-                    .optional()
-                    .map(OffsetDateTime::toInstant));
+        database
+            .standalone(
+                "select finished_at from task where finished_at > ? and finished_at < ? order by finished_at limit 1 offset "
+                    + SLICE)
+            .params(SqlValues.time(from), SqlValues.time(end))
+            .query(OffsetDateTime.class)
+            .optional()
+            .map(OffsetDateTime::toInstant);
     Instant to = sliceEnd.orElse(end);
     if (database.write(() -> store.removeSlice(lockOld(time, from, to, limit), limit)) == limit) {
       return true;

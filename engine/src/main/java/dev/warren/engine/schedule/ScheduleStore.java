@@ -54,13 +54,11 @@ public final class ScheduleStore {
 
   /** The schedule as it is now; empty if it is unknown. */
   public Optional<StoredSchedule> find(String id) {
-    return database.read(
-        () ->
-            database
-                .sql("select * from schedule where id = :id")
-                .param("id", id)
-                .query(ScheduleRows::schedule)
-                .optional());
+    return database
+        .standalone("select * from schedule where id = :id")
+        .param("id", id)
+        .query(ScheduleRows::schedule)
+        .optional();
   }
 
   /**
@@ -72,57 +70,49 @@ public final class ScheduleStore {
    */
   public List<StoredSchedule> list(
       @Nullable String text, @Nullable Status status, @Nullable String after, int limit) {
-    return database.read(
-        () ->
-            database
-                .sql(
-                    "select * from schedule where true"
-                        + (text == null
-                            ? ""
-                            : " and (position(:text in id) > 0 or position(:text in task) > 0)")
-                        + (status == null ? "" : " and status = :status")
-                        + (after == null ? "" : " and id > :after")
-                        + " order by id limit :limit")
-                .param("text", text)
-                .param("status", status == null ? null : status.name())
-                .param("after", after)
-                .param("limit", limit)
-                .query(ScheduleRows::schedule)
-                .list());
+    return database
+        .standalone(
+            "select * from schedule where true"
+                + (text == null
+                    ? ""
+                    : " and (position(:text in id) > 0 or position(:text in task) > 0)")
+                + (status == null ? "" : " and status = :status")
+                + (after == null ? "" : " and id > :after")
+                + " order by id limit :limit")
+        .param("text", text)
+        .param("status", status == null ? null : status.name())
+        .param("after", after)
+        .param("limit", limit)
+        .query(ScheduleRows::schedule)
+        .list();
   }
 
   /** Active schedules whose next tick was due before a timestamp, the latest last. */
   public List<StoredSchedule> late(Instant before, int limit) {
-    return database.read(
-        () ->
-            database
-                .sql(
-                    "select * from schedule where next_at %s and next_at < :before and status = 'ACTIVE' order by next_at limit :limit"
-                        .formatted(SqlValues.IS_SET))
-                .param("before", SqlValues.time(before))
-                .param("limit", limit)
-                .query(ScheduleRows::schedule)
-                .list());
+    return database
+        .standalone(
+            "select * from schedule where next_at %s and next_at < :before and status = 'ACTIVE' order by next_at limit :limit"
+                .formatted(SqlValues.IS_SET))
+        .param("before", SqlValues.time(before))
+        .param("limit", limit)
+        .query(ScheduleRows::schedule)
+        .list();
   }
 
   /** Paused schedules, and then the active ones that are orphaned at a timestamp. */
   public List<StoredSchedule> pausedOrOrphaned(Instant now, int limit) {
-    return database.read(
-        () ->
-            database
-                .sql(
-                    "select * from schedule where status = 'PAUSED' or (status = 'ACTIVE' and declared_at < :before) order by status desc, id limit :limit")
-                .param(
-                    "before", SqlValues.time(now.minus(StoredSchedule.Declaration.ORPHANED_AFTER)))
-                .param("limit", limit)
-                .query(ScheduleRows::schedule)
-                .list());
+    return database
+        .standalone(
+            "select * from schedule where status = 'PAUSED' or (status = 'ACTIVE' and declared_at < :before) order by status desc, id limit :limit")
+        .param("before", SqlValues.time(now.minus(StoredSchedule.Declaration.ORPHANED_AFTER)))
+        .param("limit", limit)
+        .query(ScheduleRows::schedule)
+        .list();
   }
 
   /** How many schedules there are. */
   public int count() {
-    return database.read(
-        () -> database.sql("select count(*) from schedule").query(Integer.class).single());
+    return database.standalone("select count(*) from schedule").query(Integer.class).single();
   }
 
   /**
@@ -131,41 +121,35 @@ public final class ScheduleStore {
    * @param before only those behind this one in the list, or null
    */
   public List<RunOfTask> runs(String id, @Nullable RunKey before, int limit) {
-    return database.read(
-        () ->
-            database
-                .sql(
-                    RUNS
-                        + "r.schedule_id = :id"
-                        + (before == null
-                            ? ""
-                            : " and r.tick <= :tick and (r.tick < :tick or r.kind < :kind)")
-                        + " order by r.tick desc, r.kind desc limit :limit")
-                .param("id", id)
-                .param("tick", before == null ? null : SqlValues.time(before.tick()))
-                .param("kind", before == null ? null : before.kind().name())
-                .param("limit", limit)
-                .query(ScheduleRows::run)
-                .list());
+    return database
+        .standalone(
+            RUNS
+                + "r.schedule_id = :id"
+                + (before == null
+                    ? ""
+                    : " and r.tick <= :tick and (r.tick < :tick or r.kind < :kind)")
+                + " order by r.tick desc, r.kind desc limit :limit")
+        .param("id", id)
+        .param("tick", before == null ? null : SqlValues.time(before.tick()))
+        .param("kind", before == null ? null : before.kind().name())
+        .param("limit", limit)
+        .query(ScheduleRows::run)
+        .list();
   }
 
   /** The latest run of each schedule that has one. */
   public Map<String, RunOfTask> latestRuns(Collection<String> ids) {
     Map<String, RunOfTask> latest = new HashMap<>();
-    database.read(
-        () -> {
-          database
-              .sql(
-                  RUNS
-                      + "(r.schedule_id, r.tick) in (select schedule_id, max(tick)"
-                      + " from schedule_run where schedule_id = any(:ids) group by schedule_id)")
-              .param("ids", SqlValues.texts(ids))
-              .query(
-                  row -> {
-                    latest.put(TaskRows.text(row, "schedule_id"), ScheduleRows.run(row, 0));
-                  });
-          return null;
-        });
+    database
+        .standalone(
+            RUNS
+                + "(r.schedule_id, r.tick) in (select schedule_id, max(tick)"
+                + " from schedule_run where schedule_id = any(:ids) group by schedule_id)")
+        .param("ids", SqlValues.texts(ids))
+        .query(
+            row -> {
+              latest.put(TaskRows.text(row, "schedule_id"), ScheduleRows.run(row, 0));
+            });
     return latest;
   }
 
@@ -250,15 +234,12 @@ public final class ScheduleStore {
   /** When a task of a schedule has ended last; null if the store has no such task. */
   @Nullable Instant lastEnd(String schedule) {
     return database
-        .read(
-            () ->
-                database
-                    .sql(
-                        "select finished_at from task where schedule_id = :schedule"
-                            + " and finished_at is not null order by finished_at desc limit 1")
-                    .param("schedule", schedule)
-                    .query((row, index) -> TaskRows.present(TaskRows.timestamp(row, "finished_at")))
-                    .optional())
+        .standalone(
+            "select finished_at from task where schedule_id = :schedule"
+                + " and finished_at is not null order by finished_at desc limit 1")
+        .param("schedule", schedule)
+        .query((row, index) -> TaskRows.present(TaskRows.timestamp(row, "finished_at")))
+        .optional()
         .orElse(null);
   }
 
@@ -272,22 +253,19 @@ public final class ScheduleStore {
    */
   public @Nullable UUID lastOfFailures(String schedule, int failures, Instant since) {
     List<Ended> last =
-        database.read(
-            () ->
-                database
-                    .sql(
-                        "select id, state from task where schedule_id = :schedule"
-                            + " and finished_at is not null and state in ('SUCCEEDED', 'FAILED')"
-                            + " and submitted_at > :since order by finished_at desc limit :limit")
-                    .param("schedule", schedule)
-                    .param("since", SqlValues.time(since))
-                    .param("limit", failures)
-                    .query(
-                        (row, index) ->
-                            new Ended(
-                                TaskRows.uuid(row, "id"),
-                                TaskState.valueOf(TaskRows.text(row, "state"))))
-                    .list());
+        database
+            .standalone(
+                "select id, state from task where schedule_id = :schedule"
+                    + " and finished_at is not null and state in ('SUCCEEDED', 'FAILED')"
+                    + " and submitted_at > :since order by finished_at desc limit :limit")
+            .param("schedule", schedule)
+            .param("since", SqlValues.time(since))
+            .param("limit", failures)
+            .query(
+                (row, index) ->
+                    new Ended(
+                        TaskRows.uuid(row, "id"), TaskState.valueOf(TaskRows.text(row, "state"))))
+            .list();
     return last.size() == failures
             && last.stream().allMatch(task -> task.state() == TaskState.FAILED)
         ? last.get(0).id()
@@ -329,16 +307,13 @@ public final class ScheduleStore {
 
   /** Schedules whose next tick was computed with older time-zone data. */
   public List<StoredSchedule> outdated(String timeZoneData, int limit) {
-    return database.read(
-        () ->
-            database
-                .sql(
-                    "select * from schedule where time_zone_data < :version order by id"
-                        + " limit :limit")
-                .param("version", timeZoneData)
-                .param("limit", limit)
-                .query(ScheduleRows::schedule)
-                .list());
+    return database
+        .standalone(
+            "select * from schedule where time_zone_data < :version order by id" + " limit :limit")
+        .param("version", timeZoneData)
+        .param("limit", limit)
+        .query(ScheduleRows::schedule)
+        .list();
   }
 
   /**
@@ -347,39 +322,33 @@ public final class ScheduleStore {
    */
   public Map<String, Instant> missed(Instant since, int limit) {
     Map<String, Instant> missed = new TreeMap<>();
-    database.read(
-        () -> {
-          database
-              .sql(
-                  "select schedule_id, min(fired_at) as noticed_at from schedule_run"
-                      + " where fired_at >= :since and outcome = 'MISSED'"
-                      + " and (reason is null or reason <> 'paused')"
-                      + " group by schedule_id order by schedule_id limit :limit")
-              .param("since", SqlValues.time(since))
-              .param("limit", limit)
-              .query(
-                  row -> {
-                    missed.put(
-                        TaskRows.text(row, "schedule_id"),
-                        TaskRows.present(TaskRows.timestamp(row, "noticed_at")));
-                  });
-          return null;
-        });
+    database
+        .standalone(
+            "select schedule_id, min(fired_at) as noticed_at from schedule_run"
+                + " where fired_at >= :since and outcome = 'MISSED'"
+                + " and (reason is null or reason <> 'paused')"
+                + " group by schedule_id order by schedule_id limit :limit")
+        .param("since", SqlValues.time(since))
+        .param("limit", limit)
+        .query(
+            row -> {
+              missed.put(
+                  TaskRows.text(row, "schedule_id"),
+                  TaskRows.present(TaskRows.timestamp(row, "noticed_at")));
+            });
     return missed;
   }
 
   /** Deletes old runs; returns how many. */
   public int pruneRuns(Instant before, int limit) {
-    return database.write(
-        () ->
-            database
-                .sql(
-                    "delete from schedule_run where (schedule_id, tick, kind) in (select"
-                        + " schedule_id, tick, kind from schedule_run where fired_at < :before"
-                        + " and outcome <> 'BUFFERED' order by fired_at limit :limit)")
-                .param("before", SqlValues.time(before))
-                .param("limit", limit)
-                .update());
+    return database
+        .standalone(
+            "delete from schedule_run where (schedule_id, tick, kind) in (select"
+                + " schedule_id, tick, kind from schedule_run where fired_at < :before"
+                + " and outcome <> 'BUFFERED' order by fired_at limit :limit)")
+        .param("before", SqlValues.time(before))
+        .param("limit", limit)
+        .update();
   }
 
   /**

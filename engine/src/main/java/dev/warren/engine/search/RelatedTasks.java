@@ -55,21 +55,18 @@ public final class RelatedTasks {
   /** The tasks that belong to a task; empty if the task is unknown. */
   public Optional<Related> of(UUID id) {
     UUID task = database.read(() -> new Identity(database).own(id));
-    return database.read(
-        () ->
-            database
-                .sql(
-                    "select retry_of, group_id, schedule_id, trace_parent from task where id = :id")
-                .param("id", task)
-                .query(
-                    (row, index) ->
-                        new Links(
-                            row.getObject("retry_of", UUID.class),
-                            row.getObject("group_id", UUID.class),
-                            row.getString("schedule_id"),
-                            row.getString("trace_parent")))
-                .optional()
-                .map(links -> related(task, links)));
+    return database
+        .standalone("select retry_of, group_id, schedule_id, trace_parent from task where id = :id")
+        .param("id", task)
+        .query(
+            (row, index) ->
+                new Links(
+                    row.getObject("retry_of", UUID.class),
+                    row.getObject("group_id", UUID.class),
+                    row.getString("schedule_id"),
+                    row.getString("trace_parent")))
+        .optional()
+        .map(links -> database.read(() -> related(task, links)));
   }
 
   private Related related(UUID task, Links links) {
