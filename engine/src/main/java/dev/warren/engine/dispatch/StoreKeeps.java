@@ -14,4 +14,9 @@ public record StoreKeeps(Broker broker, PausedQueues paused, EngineLease lease) 
   public boolean tasksOf(String queue) {
     return paused.isPaused(queue) || !lease.serves() || broker.isCrowded(queue);
   }
+
+  /** Returns whether tasks can go to a queue now. */
+  public boolean isOpen(String queue) {
+    return brokerState() == Broker.State.UP && !paused.isPaused(queue);
+  }
 }

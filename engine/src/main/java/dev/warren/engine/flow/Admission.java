@@ -3,10 +3,13 @@ package dev.warren.engine.flow;
 import dev.warren.engine.FailPoint;
 import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.engine.dispatch.OutboxRelay;
+import dev.warren.engine.dispatch.StoreKeeps;
+import dev.warren.engine.task.AfterCommit;
 import dev.warren.engine.worker.KnownWorker;
 import dev.warren.engine.worker.WorkerRegistry;
 import dev.warren.rabbit.connection.BackgroundLoop;
 import dev.warren.rabbit.connection.Deadline;
+import jakarta.annotation.PostConstruct;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -15,7 +18,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,7 +43,7 @@ public final class Admission implements AdmissionRound.Queues, AutoCloseable {
   private final AdmissionRound rounds;
   private final Limits limits;
   private final OutboxRelay relay;
-  private final Predicate<String> isOpen;
+  private final StoreKeeps keeps;
   private final WorkerRegistry workers;
   private final Clock clock;
   private final Semaphore wake = new Semaphore(0);
@@ -56,26 +58,24 @@ public final class Admission implements AdmissionRound.Queues, AutoCloseable {
   private Deadline slotsKnown = Deadline.in(Duration.ZERO);
   private Instant next = Instant.EPOCH;
 
-  /**
-   * Creates an admission that is not started.
-   *
-   * @param isOpen whether tasks can go to a queue now
-   */
   Admission(
       AdmissionRound rounds,
       Limits limits,
       OutboxRelay relay,
-      Predicate<String> isOpen,
+      StoreKeeps keeps,
       WorkerRegistry workers,
+      AfterCommit after,
       Clock clock) {
     this.rounds = rounds;
     this.limits = limits;
     this.relay = relay;
-    this.isOpen = isOpen;
+    this.keeps = keeps;
     this.workers = workers;
     this.clock = clock;
+    after.onTurns(this::wake);
   }
 
+  @PostConstruct
   void start() {
     loop.start();
   }
@@ -122,7 +122,7 @@ public final class Admission implements AdmissionRound.Queues, AutoCloseable {
         new AdmissionRound.Queues() {
           @Override
           public int window(String queue) {
-            return isOpen.test(queue) ? window : 0;
+            return keeps.isOpen(queue) ? window : 0;
           }
 
           @Override
@@ -165,7 +165,7 @@ public final class Admission implements AdmissionRound.Queues, AutoCloseable {
         worker.event().queues().keySet().forEach(name -> slots.merge(name, its, Integer::sum));
       }
     }
-    return isOpen.test(queue)
+    return keeps.isOpen(queue)
         ? 2 * Math.max(FEWEST_SLOTS, slots.getOrDefault(queue, 0))
             + recent.getOrDefault(queue, 0.0).intValue()
         : 0;

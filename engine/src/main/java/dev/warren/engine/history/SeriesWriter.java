@@ -4,6 +4,7 @@ import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.engine.history.TaskCounts.Count;
 import dev.warren.rabbit.connection.BackgroundLoop;
 import dev.warren.rabbit.connection.OncePerMinute;
+import jakarta.annotation.PostConstruct;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -11,11 +12,13 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.stereotype.Component;
 
 /**
  * Writes what this producer has counted, every {@value TaskSeries#STEP} s and at its end. Counts
  * that the database does not accept are lost: without a database, no task is accepted or recorded.
  */
+@Component
 final class SeriesWriter implements AutoCloseable {
 
   private static final Duration CLOSE_LIMIT = Duration.ofSeconds(3);
@@ -37,6 +40,7 @@ final class SeriesWriter implements AutoCloseable {
     this.begin = clock.instant();
   }
 
+  @PostConstruct
   void start() {
     loop.start();
   }

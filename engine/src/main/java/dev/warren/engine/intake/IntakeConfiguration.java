@@ -1,19 +1,12 @@
 package dev.warren.engine.intake;
 
 import dev.warren.engine.ClientPermissions;
-import dev.warren.engine.ProducerProperties;
 import dev.warren.engine.accept.IntakeBarrier;
-import dev.warren.engine.accept.TaskReader;
 import dev.warren.engine.db.StoreHealth;
 import dev.warren.engine.result.ResultConsumer;
-import dev.warren.engine.result.ResultQueue;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.CeleryCommandListener;
-import dev.warren.rabbit.connection.IntakeTopology;
-import dev.warren.rabbit.reply.IntakeQueues;
 import dev.warren.wire.WireFormat;
-import java.time.Clock;
-import java.util.List;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -43,7 +36,10 @@ import org.springframework.context.annotation.Import;
   ScheduleActions.class,
   StatusReports.class,
   TaskActions.class,
-  IntakeBarrier.class
+  IntakeBarrier.class,
+  OfferRules.class,
+  IntakeConsumers.class,
+  ReplyForwarder.class
 })
 @EnableConfigurationProperties(ClientPermissions.class)
 public class IntakeConfiguration {
@@ -64,39 +60,6 @@ public class IntakeConfiguration {
     return listener;
   }
 
-  @Bean
-  OfferRules offerRules(TaskReader reader, Broker broker, WireFormat wire) {
-    return new OfferRules(reader, broker, wire.mapper());
-  }
-
-  @Bean(initMethod = "start", destroyMethod = "close")
-  IntakeConsumers intakeConsumers(
-      Broker broker,
-      WireFormat wire,
-      ProducerProperties properties,
-      ResultQueue results,
-      IntakeBarrier barrier,
-      IntakeRows rows,
-      IntakeWriter writer,
-      ClientRequests requests) {
-    String intake = broker.settings().intake();
-    IntakeQueues queues =
-        new IntakeQueues(
-            broker, properties.resultQueueTypeBeside(broker.settings().queues().values()));
-    return new IntakeConsumers(
-        intake,
-        queues,
-        results,
-        barrier,
-        broker.ownEngine(),
-        rows::isEmpty,
-        store ->
-            List.of(
-                queues.<Offer>consumer(intake, store, new OfferReader(wire)::read, writer::write),
-                queues.<ClientRequests.Request>consumer(
-                    IntakeTopology.requests(intake), store, requests::read, requests::answer)));
-  }
-
   /** The test kit has no classes of health. */
   @Configuration(proxyBeanMethods = false)
   @ConditionalOnClass(name = "org.springframework.boot.health.contributor.HealthIndicator")
@@ -106,10 +69,5 @@ public class IntakeConfiguration {
         StoreHealth store, ResultConsumer results, IntakeConsumers intake, Broker broker) {
       return new GivingWay(store::isAway, results, intake, broker.ownEngine());
     }
-  }
-
-  @Bean(initMethod = "start", destroyMethod = "close")
-  ReplyForwarder replyForwarder(Recipients recipients, Answers answers, Clock clock) {
-    return new ReplyForwarder(recipients, answers, clock);
   }
 }

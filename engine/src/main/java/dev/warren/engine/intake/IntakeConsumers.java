@@ -4,6 +4,7 @@ import dev.warren.WarrenException;
 import dev.warren.WarrenException.AccessRefusedException;
 import dev.warren.WarrenException.BrokerUnavailableException;
 import dev.warren.WarrenException.TopologyMismatchException;
+import dev.warren.engine.ProducerProperties;
 import dev.warren.engine.accept.IntakeBarrier;
 import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.engine.result.ResultQueue;
@@ -11,16 +12,18 @@ import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.OwnEngine;
 import dev.warren.rabbit.connection.ChannelErrors;
 import dev.warren.rabbit.connection.ErrorText;
+import dev.warren.rabbit.connection.IntakeTopology;
 import dev.warren.rabbit.connection.Threads;
 import dev.warren.rabbit.reply.BatchConsumer;
 import dev.warren.rabbit.reply.IntakeQueues;
+import dev.warren.wire.WireFormat;
+import jakarta.annotation.PostConstruct;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -42,7 +45,7 @@ public final class IntakeConsumers implements AutoCloseable {
   private final ResultQueue results;
   private final IntakeBarrier barrier;
   private final OwnEngine own;
-  private final BooleanSupplier isNewStore;
+  private final IntakeRows rows;
   private final Function<String, List<BatchConsumer<?>>> consumers;
   private final ScheduledExecutorService starter = Threads.scheduler("warren-intake-start");
   private List<BatchConsumer<?>> running = List.of(); // guarded by this, as are the next two
@@ -50,28 +53,33 @@ public final class IntakeConsumers implements AutoCloseable {
   private boolean isClosed;
   private volatile @Nullable String owner; // set once, when the consumers have started
 
-  /**
-   * @param isNewStore whether the store has no task, so that it may replace one that is gone
-   * @param consumers creates the consumers for the name of a store
-   */
   IntakeConsumers(
-      String intake,
-      IntakeQueues queues,
+      Broker broker,
+      WireFormat wire,
+      ProducerProperties properties,
       ResultQueue results,
       IntakeBarrier barrier,
-      OwnEngine own,
-      BooleanSupplier isNewStore,
-      Function<String, List<BatchConsumer<?>>> consumers) {
-    this.intake = intake;
-    this.queues = queues;
+      IntakeRows rows,
+      IntakeWriter writer,
+      ClientRequests requests) {
+    this.intake = broker.settings().intake();
+    this.queues =
+        new IntakeQueues(
+            broker, properties.resultQueueTypeBeside(broker.settings().queues().values()));
     this.results = results;
     this.barrier = barrier;
-    this.own = own;
-    this.isNewStore = isNewStore;
-    this.consumers = consumers;
+    this.own = broker.ownEngine();
+    this.rows = rows;
+    this.consumers =
+        store ->
+            List.of(
+                queues.consumer(intake, store, new OfferReader(wire)::read, writer::write),
+                queues.consumer(
+                    IntakeTopology.requests(intake), store, requests::read, requests::answer));
   }
 
   /** Starts consuming, or tries again in the background. */
+  @PostConstruct
   synchronized void start() {
     if (isClosed) {
       return;
@@ -103,7 +111,8 @@ public final class IntakeConsumers implements AutoCloseable {
 
   private void claim(String store) {
     try {
-      queues.claim(store, refusal == null && isNewStore.getAsBoolean());
+      // A store without tasks may replace one that is gone.
+      queues.claim(store, refusal == null && rows.isEmpty());
       own.isIntakeForeign(false);
     } catch (TopologyMismatchException e) {
       own.isIntakeForeign(true);

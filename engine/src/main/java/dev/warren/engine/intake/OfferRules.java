@@ -23,6 +23,7 @@ import dev.warren.wire.ArrivalCipher;
 import dev.warren.wire.RefusalException;
 import dev.warren.wire.RefusalException.Refusal;
 import dev.warren.wire.StrictJson;
+import dev.warren.wire.WireFormat;
 import dev.warren.wire.codec.Envelope;
 import dev.warren.wire.codec.Json;
 import dev.warren.wire.codec.OneLine;
@@ -55,10 +56,10 @@ final class OfferRules implements StepMachine.CallRules {
   private final Broker broker;
   private final JsonMapper json;
 
-  OfferRules(TaskReader reader, Broker broker, JsonMapper json) {
+  OfferRules(TaskReader reader, Broker broker, WireFormat wire) {
     this.reader = reader;
     this.broker = broker;
-    this.json = json;
+    this.json = wire.mapper();
   }
 
   /**

@@ -12,6 +12,7 @@ import dev.warren.wire.TaskError;
 import dev.warren.wire.TaskStatus;
 import dev.warren.wire.codec.Json;
 import dev.warren.wire.codec.Secrets;
+import jakarta.annotation.PostConstruct;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -57,6 +58,7 @@ public final class ReplyForwarder implements AutoCloseable {
     this.clock = clock;
   }
 
+  @PostConstruct
   void start() {
     loop.start();
   }

@@ -8,6 +8,7 @@ import dev.warren.rabbit.connection.Threads;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
+import jakarta.annotation.PostConstruct;
 import java.time.Clock;
 import java.util.HashMap;
 import java.util.Map;
@@ -63,6 +64,7 @@ final class FlowMeters implements AutoCloseable {
   }
 
   /** Begins to read. */
+  @PostConstruct
   void start() {
     var unused = thread.scheduleWithFixedDelay(this::refresh, 0, PERIOD_SECONDS, TimeUnit.SECONDS);
   }

@@ -1,12 +1,14 @@
 package dev.warren.engine.load;
 
 import dev.warren.QueueStatus;
+import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.KnownQueues;
 import dev.warren.rabbit.connection.QueueInspection;
 import dev.warren.rabbit.connection.Threads;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
+import jakarta.annotation.PostConstruct;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -37,11 +39,11 @@ final class LoadMeters implements AutoCloseable {
   private final Set<String> registered = ConcurrentHashMap.newKeySet();
   private final ScheduledExecutorService thread = Threads.scheduler("warren-load-meters");
 
-  LoadMeters(MeterRegistry registry, QueueLoads loads, Set<String> queues, Clock clock) {
+  LoadMeters(MeterRegistry registry, QueueLoads loads, Broker broker, Clock clock) {
     this.registry = registry;
     this.loads = loads;
     this.clock = clock;
-    this.queues = queues;
+    this.queues = broker.knownQueues().names();
     registerNew();
     Tags tags = Tags.of("component", "producer");
     gauge("warren.outbox.size", "due tasks that are not published", tags, "", this::outboxSize);
@@ -60,6 +62,7 @@ final class LoadMeters implements AutoCloseable {
   }
 
   /** Begins to read. */
+  @PostConstruct
   void start() {
     thread.scheduleWithFixedDelay(
         () -> {

@@ -1,11 +1,7 @@
 package dev.warren.engine.problem;
 
-import dev.warren.engine.db.Database;
 import dev.warren.engine.db.StoreHealth;
-import dev.warren.engine.schedule.WorkerDeclarations;
 import dev.warren.engine.worker.WorkerTasks;
-import java.time.Clock;
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -13,27 +9,14 @@ import org.springframework.context.annotation.Import;
 
 /** Assembles the list of problems. */
 @Configuration(proxyBeanMethods = false)
-@Import({ProblemMeters.class, SituationReader.class, StoredProblems.class, WorkerTasks.class})
+@Import({
+  ProblemMeters.class,
+  SituationReader.class,
+  StoredProblems.class,
+  WorkerTasks.class,
+  ProblemList.class
+})
 class ProblemConfiguration {
-
-  @Bean(initMethod = "start", destroyMethod = "close")
-  ProblemList problemList(
-      SituationReader situations,
-      StoredProblems store,
-      WorkerDeclarations declarations,
-      ObjectProvider<ProblemList.WriteCheck> writes,
-      ProblemMeters meters,
-      Database database,
-      Clock clock) {
-    return new ProblemList(
-        situations,
-        store,
-        declarations,
-        writes.getIfAvailable(() -> new ProblemList.WriteCheck(() -> null)),
-        meters,
-        database,
-        clock);
-  }
 
   /** The test kit has no classes of health. */
   @Configuration(proxyBeanMethods = false)

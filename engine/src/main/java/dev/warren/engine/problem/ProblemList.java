@@ -7,6 +7,7 @@ import dev.warren.engine.schedule.WorkerDeclarations;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.connection.Deadline;
 import dev.warren.rabbit.connection.Pace;
+import jakarta.annotation.PostConstruct;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -14,6 +15,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -68,19 +70,20 @@ public final class ProblemList implements AutoCloseable {
       SituationReader situations,
       StoredProblems store,
       WorkerDeclarations declarations,
-      WriteCheck writes,
+      Optional<WriteCheck> writes,
       ProblemMeters meters,
       Database database,
       Clock clock) {
     this.situations = situations;
     this.store = store;
     this.declarations = declarations;
-    this.writes = writes;
+    this.writes = writes.orElse(new WriteCheck(() -> null));
     this.meters = meters;
     this.database = database;
     this.clock = clock;
   }
 
+  @PostConstruct
   void start() {
     thread.now(this::refresh).every(Pace.of(PERIOD), this::turn);
   }

@@ -1,13 +1,10 @@
 package dev.warren.engine.queue;
 
-import dev.warren.control.ControlSender;
 import dev.warren.control.PauseLog;
-import dev.warren.control.RemoteControl;
 import dev.warren.engine.ReviewProperties;
 import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.engine.worker.WorkerRegistry;
 import dev.warren.rabbit.Broker;
-import dev.warren.wire.WireFormat;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Set;
@@ -18,10 +15,12 @@ import org.springframework.beans.factory.InitializingBean;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 
 /** Assembles what pauses queues. */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(ReviewProperties.class)
+@Import({PauseLog.class, QueuePauses.class})
 class PauseConfiguration {
 
   private static final Logger log = LoggerFactory.getLogger(PauseConfiguration.class);
@@ -55,20 +54,6 @@ class PauseConfiguration {
       log.debug("Database unavailable; reading paused queues later", e);
     }
     return paused;
-  }
-
-  @Bean(initMethod = "start", destroyMethod = "close")
-  QueuePauses queuePauses(
-      Broker broker,
-      WireFormat wire,
-      Pauses store,
-      PausedQueues paused,
-      WorkerRegistry workers,
-      RemoteControl commands,
-      ControlSender control,
-      Clock clock) {
-    return new QueuePauses(
-        store, paused, new PauseLog(broker, wire), workers, commands, control, clock);
   }
 
   /**

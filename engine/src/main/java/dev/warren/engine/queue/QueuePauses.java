@@ -9,6 +9,7 @@ import dev.warren.engine.worker.KnownWorker;
 import dev.warren.engine.worker.WorkerRegistry;
 import dev.warren.rabbit.connection.Threads;
 import dev.warren.wire.celery.ControlRequest;
+import jakarta.annotation.PostConstruct;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -77,6 +78,7 @@ public final class QueuePauses implements AutoCloseable {
   }
 
   /** Reads the pauses once a second, and announces them until the broker has them. */
+  @PostConstruct
   void start() {
     repeat(REFRESH, this::refresh);
     repeat(UPKEEP, this::announceMissing);

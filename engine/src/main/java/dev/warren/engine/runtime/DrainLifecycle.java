@@ -1,15 +1,16 @@
 package dev.warren.engine.runtime;
 
+import dev.warren.engine.accept.StoredSubmissions;
 import org.springframework.context.SmartLifecycle;
 
 /** Refuses new tasks at shutdown, before the web server waits for open requests. */
 final class DrainLifecycle implements SmartLifecycle {
 
-  private final Runnable drain;
+  private final StoredSubmissions submissions;
   private volatile boolean running;
 
-  DrainLifecycle(Runnable drain) {
-    this.drain = drain;
+  DrainLifecycle(StoredSubmissions submissions) {
+    this.submissions = submissions;
   }
 
   @Override
@@ -20,7 +21,7 @@ final class DrainLifecycle implements SmartLifecycle {
   @Override
   public void stop() {
     running = false;
-    drain.run();
+    submissions.drain();
   }
 
   @Override

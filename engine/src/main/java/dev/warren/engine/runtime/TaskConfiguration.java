@@ -99,7 +99,9 @@ import org.springframework.context.annotation.Import;
   OtherEngines.class,
   StoredCancellations.class,
   HandedOutTasks.class,
-  StoreKeeps.class
+  StoreKeeps.class,
+  ControlSender.class,
+  DrainLifecycle.class
 })
 class TaskConfiguration {
 
@@ -294,11 +296,6 @@ class TaskConfiguration {
   }
 
   @Bean
-  DrainLifecycle drain(StoredSubmissions submissions) {
-    return new DrainLifecycle(submissions::drain);
-  }
-
-  @Bean
   TaskTerminator taskEnds(ResultUpdates store, Clock clock) {
     return new TaskTerminator(end -> store.apply(List.of(end), clock.instant()), clock);
   }
@@ -328,11 +325,6 @@ class TaskConfiguration {
     after.onDue(relay::wake);
     relay.start();
     return relay;
-  }
-
-  @Bean(destroyMethod = "close")
-  ControlSender controlSender(Broker broker, WireFormat wire) {
-    return new ControlSender(broker, wire);
   }
 
   @Bean

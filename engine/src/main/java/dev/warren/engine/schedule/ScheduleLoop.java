@@ -4,6 +4,7 @@ import dev.warren.engine.SchedulesProperties;
 import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.rabbit.connection.BackgroundLoop;
 import dev.warren.rabbit.connection.OncePerMinute;
+import jakarta.annotation.PostConstruct;
 import java.time.Clock;
 import java.time.Duration;
 import org.slf4j.Logger;
@@ -35,6 +36,7 @@ public final class ScheduleLoop implements AutoCloseable {
   }
 
   /** Starts the thread, unless {@code warren.producer.schedules.enabled} is false. */
+  @PostConstruct
   public void start() {
     if (properties.enabled()) {
       loop.start();

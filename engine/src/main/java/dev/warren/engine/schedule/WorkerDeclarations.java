@@ -12,6 +12,7 @@ import dev.warren.schedule.DurationText;
 import dev.warren.wire.RefusalException;
 import dev.warren.wire.RefusalException.Refusal;
 import dev.warren.wire.codec.OneLine;
+import jakarta.annotation.PostConstruct;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -82,6 +83,7 @@ public final class WorkerDeclarations implements AutoCloseable {
   }
 
   /** Starts the thread, unless {@code warren.producer.schedules.from-code} is false. */
+  @PostConstruct
   public void start() {
     if (isEnabled) {
       thread.scheduleWithFixedDelay(

@@ -26,15 +26,10 @@ import tools.jackson.databind.json.JsonMapper;
 /** Listens to workers, and lets other parts of the producer send commands to them. */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(ObserveProperties.class)
-@Import(CeleryWorkers.class)
+@Import({CeleryWorkers.class, RemoteControl.class})
 class WorkersConfiguration {
 
   private static final Logger log = LoggerFactory.getLogger(WorkersConfiguration.class);
-
-  @Bean(destroyMethod = "close")
-  RemoteControl workerCommands(Broker broker, WireFormat wire, ControlSender control) {
-    return new RemoteControl(broker, wire, control);
-  }
 
   @Bean
   Throughput throughput(Broker broker) {
