@@ -6,10 +6,8 @@ import dev.warren.wire.WireFormat;
 import dev.warren.wire.codec.PlainValues;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JavaType;
@@ -32,19 +30,12 @@ public final class ResultReader implements AutoCloseable {
   private final Payloads payloads;
   private final AtomicInteger jobs = new AtomicInteger();
   private final ThreadPoolExecutor threads =
-      new ThreadPoolExecutor(
-          THREADS,
-          THREADS,
-          IDLE.toSeconds(),
-          TimeUnit.SECONDS,
-          new LinkedBlockingQueue<>(),
-          Threads.named("warren-payloads"));
+      Threads.pool("warren-payloads", THREADS, Integer.MAX_VALUE, IDLE);
 
   public ResultReader(WireFormat wire) {
     this.mapper = wire.mapper();
     this.plain = wire.plainValues();
     this.payloads = wire.payloads();
-    threads.allowCoreThreadTimeOut(true);
   }
 
   Payloads payloads() {

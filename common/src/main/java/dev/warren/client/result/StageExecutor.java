@@ -1,9 +1,9 @@
 package dev.warren.client.result;
 
 import dev.warren.rabbit.connection.Threads;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -16,23 +16,13 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class StageExecutor implements Executor {
   private static final int MAX_THREADS = 1024;
-  private static final long IDLE_SECONDS = 5;
+  private static final Duration IDLE = Duration.ofSeconds(5);
   private static final Executor NEXT_CHECK =
       CompletableFuture.delayedExecutor(100, TimeUnit.MILLISECONDS, Runnable::run);
 
   private final ThreadPoolExecutor threads =
-      new ThreadPoolExecutor(
-          1,
-          1,
-          IDLE_SECONDS,
-          TimeUnit.SECONDS,
-          new LinkedBlockingQueue<>(),
-          Threads.named("warren-stages"));
+      Threads.pool("warren-stages", 1, Integer.MAX_VALUE, IDLE);
   private final AtomicBoolean isWatched = new AtomicBoolean();
-
-  public StageExecutor() {
-    threads.allowCoreThreadTimeOut(true);
-  }
 
   @Override
   public void execute(Runnable completion) {

@@ -13,6 +13,7 @@ import dev.warren.client.submit.ClientContext;
 import dev.warren.client.submit.SendGuard;
 import dev.warren.rabbit.connection.Backoff;
 import dev.warren.rabbit.connection.Deadline;
+import dev.warren.rabbit.connection.Threads;
 import dev.warren.schedule.Hash;
 import dev.warren.wire.IntakeFormat.Operation;
 import dev.warren.wire.MapVerb;
@@ -186,20 +187,10 @@ record ClientMaps(ClientContext warren, EngineLine line, EntryWriter entries) {
       try {
         return EngineLine.answer(line.ask(Operation.MAP, all));
       } catch (EngineUnavailableException | WarrenException.BrokerUnavailableException e) {
-        if (patience.hasPassed() || !pause(BETWEEN_LOOKS.after(tries))) {
+        if (patience.hasPassed() || !Threads.sleep(BETWEEN_LOOKS.after(tries))) {
           throw new EngineUnavailableException(String.valueOf(e.getMessage()));
         }
       }
-    }
-  }
-
-  private static boolean pause(Duration time) {
-    try {
-      TimeUnit.NANOSECONDS.sleep(time.toNanos());
-      return true;
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return false;
     }
   }
 

@@ -5,6 +5,7 @@ import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.connection.Backoff;
 import dev.warren.rabbit.connection.Deadline;
 import dev.warren.rabbit.connection.Pace;
+import dev.warren.rabbit.connection.Threads;
 import dev.warren.wire.IntakeFormat.Operation;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.step.RehearsalSource;
@@ -86,7 +87,7 @@ public final class StepClient implements RehearsalSource {
               "the engine refuses them; upgrade all engines of the store");
         }
         its.avoidOwnEngine();
-        if (end.hasPassed() || !pause(pauses.next())) {
+        if (end.hasPassed() || !Threads.sleep(pauses.next())) {
           return silent(Objects.requireNonNullElse(e.getCause(), e));
         }
       } catch (WarrenException | JacksonException e) {
@@ -131,7 +132,7 @@ public final class StepClient implements RehearsalSource {
                 line.ask(Operation.REHEARSE, Map.of("queues", queues, "cursor", cursor)).join(),
                 Unfinished.class);
       } catch (CompletionException e) {
-        if (end.hasPassed() || !pause(pauses.next())) {
+        if (end.hasPassed() || !Threads.sleep(pauses.next())) {
           throw e.getCause() instanceof WarrenException known ? known : e;
         }
       }
@@ -157,16 +158,6 @@ public final class StepClient implements RehearsalSource {
 
   private static StepAnswer silent(Throwable why) {
     return StepAnswer.of(StepAnswer.Verdict.SILENT, String.valueOf(why.getMessage()));
-  }
-
-  private static boolean pause(Duration time) {
-    try {
-      Thread.sleep(time.toMillis());
-      return true;
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return false;
-    }
   }
 
   @Override

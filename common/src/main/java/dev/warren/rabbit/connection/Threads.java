@@ -2,10 +2,13 @@ package dev.warren.rabbit.connection;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -47,6 +50,27 @@ public final class Threads {
    */
   public static ScheduledExecutorService scheduler(String name) {
     return new SerialScheduler(name);
+  }
+
+  /** Creates a pool whose threads end when idle. It rejects jobs beyond {@code maxQueued}. */
+  public static ThreadPoolExecutor pool(String name, int threads, int maxQueued, Duration idle) {
+    BlockingQueue<Runnable> jobs = new LinkedBlockingQueue<>(maxQueued);
+    ThreadPoolExecutor pool =
+        new ThreadPoolExecutor(
+            threads, threads, idle.toMillis(), TimeUnit.MILLISECONDS, jobs, named(name));
+    pool.allowCoreThreadTimeOut(true);
+    return pool;
+  }
+
+  /** Sleeps. Returns false if the thread is interrupted, which it then stays. */
+  public static boolean sleep(Duration time) {
+    try {
+      Thread.sleep(time.toMillis());
+      return true;
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return false;
+    }
   }
 
   /** Runs a job after some milliseconds, unless the timer is shut down. Never blocks. */

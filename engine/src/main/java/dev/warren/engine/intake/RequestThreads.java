@@ -2,10 +2,9 @@ package dev.warren.engine.intake;
 
 import dev.warren.engine.ProducerProperties;
 import dev.warren.rabbit.connection.Threads;
-import java.util.concurrent.LinkedBlockingQueue;
+import java.time.Duration;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Runs the requests that may take long, so that they delay neither steps nor each other much.
@@ -19,16 +18,8 @@ final class RequestThreads implements AutoCloseable {
 
   RequestThreads(ProducerProperties properties, Answers answers) {
     this.answers = answers;
-    int most = properties.maxReads();
     this.threads =
-        new ThreadPoolExecutor(
-            most,
-            most,
-            30,
-            TimeUnit.SECONDS,
-            new LinkedBlockingQueue<>(MOST_WAITING),
-            Threads.named("warren-request"));
-    threads.allowCoreThreadTimeOut(true);
+        Threads.pool("warren-request", properties.maxReads(), MOST_WAITING, Duration.ofSeconds(30));
   }
 
   /** Never blocks. */

@@ -62,13 +62,11 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.BaseUnits;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -269,16 +267,7 @@ class TaskConfiguration {
   /** Runs blocking calls to the database for threads that must not block. */
   @Bean(destroyMethod = "shutdown")
   ExecutorService blockingExecutor() {
-    ThreadPoolExecutor executor =
-        new ThreadPoolExecutor(
-            BLOCKING_THREADS,
-            BLOCKING_THREADS,
-            30,
-            TimeUnit.SECONDS,
-            new LinkedBlockingQueue<>(MOST_BLOCKING),
-            Threads.named("warren-blocking"));
-    executor.allowCoreThreadTimeOut(true);
-    return executor;
+    return Threads.pool("warren-blocking", BLOCKING_THREADS, MOST_BLOCKING, Duration.ofSeconds(30));
   }
 
   /** A read-only producer leaves held tasks to others. */

@@ -10,6 +10,7 @@ import dev.warren.WarrenException.EncodingException;
 import dev.warren.client.result.PendingResult;
 import dev.warren.client.stored.EntryWriter;
 import dev.warren.client.stored.ReportedStatus;
+import dev.warren.rabbit.connection.Threads;
 import dev.warren.schedule.DurationText;
 import dev.warren.telemetry.WarrenTelemetry;
 import dev.warren.wire.Payloads;
@@ -351,7 +352,7 @@ final class RunningSteps implements Steps {
       if (wait != null && wait.compareTo(IN_THE_SLOT) >= 0) {
         throw journal.backOff(name, new FailedStep(tries, marker, null), error, thrown, wait);
       }
-      if (wait == null || !paused(wait)) {
+      if (wait == null || !Threads.sleep(wait)) {
         journal.failed(
             step, new FailedStep(tries, marker, described(name, thrown)), error, startedAt, thrown);
         throw unchecked(thrown);
@@ -378,16 +379,6 @@ final class RunningSteps implements Steps {
     } catch (OnceDeferredException e) {
       e.endSuperseded(StepLine.current());
       throw Snooze.of(ONCE_PAUSE);
-    }
-  }
-
-  private static boolean paused(Duration time) {
-    try {
-      Thread.sleep(time.toMillis());
-      return true;
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return false;
     }
   }
 
