@@ -17,7 +17,7 @@ public record Hash(long number) {
   private static final UUID TICKS = UUID.fromString("4508d06b-41e6-4cef-b0be-f284fc6511ee");
 
   public static Hash of(String text) {
-    return new Hash(ByteBuffer.wrap(digest("SHA-256").digest(bytes(text))).getLong());
+    return new Hash(ByteBuffer.wrap(sha256().digest(bytes(text))).getLong());
   }
 
   /** The number as 16 hexadecimal digits. */
@@ -52,6 +52,11 @@ public record Hash(long number) {
 
   private static byte[] bytes(String text) {
     return text.getBytes(StandardCharsets.UTF_8);
+  }
+
+  /** Returns a new SHA-256 digest. */
+  public static MessageDigest sha256() {
+    return digest("SHA-256");
   }
 
   private static MessageDigest digest(String algorithm) {

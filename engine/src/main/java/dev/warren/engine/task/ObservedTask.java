@@ -2,6 +2,7 @@ package dev.warren.engine.task;
 
 import dev.warren.schedule.Hash;
 import dev.warren.wire.TaskError;
+import dev.warren.wire.TaskIds;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -27,15 +28,8 @@ public record ObservedTask(
 
   /** The UUID of a task whose caller chose its id, which may be any text. */
   public static UUID idOf(String messageId) {
-    try {
-      UUID id = UUID.fromString(messageId);
-      if (id.toString().equalsIgnoreCase(messageId)) {
-        return id;
-      }
-    } catch (IllegalArgumentException e) {
-      // another text
-    }
-    return Hash.uuid(MESSAGE_IDS, messageId);
+    UUID id = TaskIds.parse(messageId);
+    return id == null ? Hash.uuid(MESSAGE_IDS, messageId) : id;
   }
 
   /**

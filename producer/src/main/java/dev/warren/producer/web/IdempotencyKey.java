@@ -1,10 +1,10 @@
 package dev.warren.producer.web;
 
 import dev.warren.engine.task.Idempotency;
+import dev.warren.schedule.Hash;
 import jakarta.servlet.http.HttpServletRequest;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.Principal;
 import java.util.Collections;
 import java.util.HexFormat;
@@ -53,7 +53,8 @@ public record IdempotencyKey(String key) {
           .with("parameter", HEADER);
     }
     Principal caller = request.getUserPrincipal();
-    return new IdempotencyKey(hex(sha256(), caller == null ? "" : caller.getName()) + " " + key);
+    return new IdempotencyKey(
+        hex(Hash.sha256(), caller == null ? "" : caller.getName()) + " " + key);
   }
 
   /** The key and fingerprint of a request whose body has been read. */
@@ -64,7 +65,7 @@ public record IdempotencyKey(String key) {
 
   /** A digest of method and path, to which the caller adds the body. */
   public static MessageDigest digest(HttpServletRequest request) {
-    MessageDigest digest = sha256();
+    MessageDigest digest = Hash.sha256();
     String path = request.getRequestURI().substring(BasePath.of(request).length());
     String line = request.getMethod() + " " + path + "\n"; // without the prefix of a proxy
     digest.update(line.getBytes(StandardCharsets.UTF_8));
@@ -107,13 +108,5 @@ public record IdempotencyKey(String key) {
   /** Hashes a name, which may have any length and any characters. */
   private static String hex(MessageDigest digest, String text) {
     return HexFormat.of().formatHex(digest.digest(text.getBytes(StandardCharsets.UTF_8)));
-  }
-
-  private static MessageDigest sha256() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java has SHA-256", e);
-    }
   }
 }

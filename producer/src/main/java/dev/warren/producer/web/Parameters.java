@@ -4,6 +4,7 @@ import dev.warren.engine.request.RequestBinder;
 import dev.warren.engine.task.TaskState;
 import dev.warren.schedule.DurationText;
 import dev.warren.wire.RefusalException;
+import dev.warren.wire.TaskIds;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
@@ -69,15 +70,11 @@ public final class Parameters {
    * @throws ProblemException {@code invalid-parameter} if it is not a UUID
    */
   public static UUID id(String parameter, String text) {
-    try {
-      UUID id = UUID.fromString(text);
-      if (id.toString().equalsIgnoreCase(text)) { // fromString also accepts "1-1-1-1-1"
-        return id;
-      }
-    } catch (IllegalArgumentException e) {
-      // refused below, as any other text
+    UUID id = TaskIds.parse(text);
+    if (id == null) {
+      throw invalid("an id is a UUID").with("parameter", parameter);
     }
-    throw invalid("an id is a UUID").with("parameter", parameter);
+    return id;
   }
 
   /** Reads {@code true} or {@code false}, and refuses any other text. */

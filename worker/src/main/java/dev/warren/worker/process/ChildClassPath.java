@@ -1,13 +1,12 @@
 package dev.warren.worker.process;
 
 import dev.warren.process.JvmCommand;
+import dev.warren.schedule.Hash;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
@@ -76,13 +75,8 @@ record ChildClassPath(String classPath, @Nullable Path archive) {
   /** The name of the folder for a jar, which differs for another jar of the same name. */
   private static String name(Path jar) throws IOException {
     String what = jar + " " + Files.size(jar) + " " + Files.getLastModifiedTime(jar);
-    try {
-      byte[] hash =
-          MessageDigest.getInstance("SHA-256").digest(what.getBytes(StandardCharsets.UTF_8));
-      return HexFormat.of().formatHex(hash, 0, NAME_BYTES);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException(e);
-    }
+    byte[] hash = Hash.sha256().digest(what.getBytes(StandardCharsets.UTF_8));
+    return HexFormat.of().formatHex(hash, 0, NAME_BYTES);
   }
 
   /** Unpacks a jar. Several workers may do so at a time; the folder of the first one stays. */
