@@ -141,6 +141,13 @@ public final class Broker implements AutoCloseable {
     return publishing.blockedReason() == null ? State.UP : State.BLOCKED;
   }
 
+  /** Throws {@link BrokerUnavailableException} if the state is DOWN. Never blocks. */
+  public void requireConnected() {
+    if (state() == State.DOWN) {
+      throw new BrokerUnavailableException("the broker is not connected", (Throwable) null);
+    }
+  }
+
   /** The broker, if it is in this process; null if it is RabbitMQ. */
   public @Nullable InProcessBroker inProcess() {
     return inProcess;

@@ -1,6 +1,7 @@
 package dev.warren.wire;
 
 import dev.warren.WarrenException;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -61,6 +62,17 @@ public final class RefusalException extends WarrenException {
   public static RefusalException invalid(String parameter, String rule) {
     return new RefusalException(Refusal.INVALID_PARAMETER, parameter + " " + rule)
         .with("parameter", parameter);
+  }
+
+  /** Returns the constant with this name, or refuses the parameter with a list of all. */
+  public static <E extends Enum<E>> E requireOneOf(E[] values, String parameter, String name) {
+    for (E value : values) {
+      if (value.name().equals(name)) {
+        return value;
+      }
+    }
+    String rule = "a %s is one of %s".formatted(parameter, Arrays.toString(values));
+    throw new RefusalException(Refusal.INVALID_PARAMETER, rule).with("parameter", parameter);
   }
 
   /** Adds a fact for programs, such as the line of an error. */

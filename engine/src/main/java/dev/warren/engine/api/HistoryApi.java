@@ -216,16 +216,7 @@ public record HistoryApi(
   private static Set<Status> statuses(@Nullable String text) {
     Set<Status> statuses = EnumSet.noneOf(Status.class);
     for (String name : text == null ? new String[0] : text.split(",", -1)) {
-      statuses.add(
-          Arrays.stream(Status.values())
-              .filter(status -> status.name().equals(name))
-              .findFirst()
-              .orElseThrow(
-                  () ->
-                      new RefusalException(
-                              Refusal.INVALID_PARAMETER,
-                              "a status is one of " + Arrays.toString(Status.values()))
-                          .with("parameter", "status")));
+      statuses.add(RefusalException.requireOneOf(Status.values(), "status", name));
     }
     return statuses;
   }

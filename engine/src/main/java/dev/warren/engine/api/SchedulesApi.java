@@ -23,7 +23,6 @@ import dev.warren.engine.schedule.TicksBody;
 import dev.warren.engine.schedule.WorkerDeclarations;
 import dev.warren.engine.task.Idempotency;
 import dev.warren.wire.RefusalException;
-import dev.warren.wire.RefusalException.Refusal;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.media.Schema.AdditionalPropertiesValue;
 import jakarta.validation.constraints.Max;
@@ -32,7 +31,6 @@ import jakarta.validation.constraints.NotNull;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.OffsetDateTime;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -97,17 +95,7 @@ public record SchedulesApi(
 
   /** The status in a filter; null without one. */
   private static @Nullable Status status(@Nullable String text) {
-    for (Status status : Status.values()) {
-      if (status.name().equals(text)) {
-        return status;
-      }
-    }
-    if (text != null) {
-      throw new RefusalException(
-              Refusal.INVALID_PARAMETER, "a status is one of " + Arrays.toString(Status.values()))
-          .with("parameter", "status");
-    }
-    return null;
+    return text == null ? null : RefusalException.requireOneOf(Status.values(), "status", text);
   }
 
   /** Returns empty for an id without a schedule. */

@@ -3,8 +3,6 @@ package dev.warren.engine.intake;
 import dev.warren.engine.api.ApiCaller;
 import dev.warren.engine.api.QueuesApi;
 import dev.warren.wire.ClientAction;
-import dev.warren.wire.codec.OneLine;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,16 +27,7 @@ record ClientActions(
    *     refused
    */
   Optional<?> answer(Recipient from, JsonNode request) {
-    String name = request.path("action").asString("");
-    ClientAction action =
-        Arrays.stream(ClientAction.values())
-            .filter(known -> known.name().equals(name))
-            .findFirst()
-            .orElseThrow(
-                () ->
-                    new IllegalArgumentException(
-                        "this engine does not know the request '%s'; upgrade it"
-                            .formatted(OneLine.of(name))));
+    ClientAction action = ClientRequests.known(ClientAction.class, request.path("action"));
     audit.require(from, action.permission());
     ApiCaller by = audit.caller(from);
     return Optional.ofNullable(

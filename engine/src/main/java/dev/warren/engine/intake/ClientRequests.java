@@ -22,7 +22,6 @@ import dev.warren.wire.step.StepRequestReader;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -156,16 +155,7 @@ record ClientRequests(
 
   private boolean answer(Request request, boolean isBehindIntake) {
     Recipient to = request.from;
-    String name = request.body.path("operation").asString("");
-    Operation operation =
-        Arrays.stream(Operation.values())
-            .filter(known -> known.name().equals(name))
-            .findFirst()
-            .orElseThrow(
-                () ->
-                    new IllegalArgumentException(
-                        "this engine does not know the request '%s'; upgrade it"
-                            .formatted(OneLine.of(name))));
+    Operation operation = known(Operation.class, request.body.path("operation"));
     if (operation == Operation.WATCH) {
       helpers.watches.watch(
           to,
@@ -253,5 +243,16 @@ record ClientRequests(
       throw new IllegalArgumentException("an id is a UUID");
     }
     return id;
+  }
+
+  /** Returns the constant that a request names. A later release may have more. */
+  static <E extends Enum<E>> E known(Class<E> type, JsonNode name) {
+    try {
+      return Enum.valueOf(type, name.asString(""));
+    } catch (IllegalArgumentException e) {
+      String shown = OneLine.of(name.asString(""));
+      throw new IllegalArgumentException(
+          "this engine does not know the request '%s'; upgrade it".formatted(shown), e);
+    }
   }
 }

@@ -88,9 +88,7 @@ public final class QueueLoads implements AutoCloseable {
    * @throws BrokerUnavailableException if the broker does not answer
    */
   public QueueLoad of(String queue, Duration target, int max) {
-    if (broker.state() == Broker.State.DOWN) {
-      throw new BrokerUnavailableException("the broker is not connected", (Throwable) null);
-    }
+    broker.requireConnected();
     stored.refresh();
     QueueStatus status = queues.get().get(queue);
     return QueueLoad.of(

@@ -2,7 +2,6 @@ package dev.warren.producer.deadletter;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
-import dev.warren.WarrenException.BrokerUnavailableException;
 import dev.warren.WarrenException.NoSuchQueueException;
 import dev.warren.engine.api.DeadLettersApi;
 import dev.warren.engine.api.DeadLettersApi.CallBody;
@@ -108,7 +107,7 @@ public final class DeadLetterController {
       @QueryParam(TASK) @Nullable String task,
       @QueryParam(QueryParam.LIMIT) @Min(1) @Max(Parameters.LARGEST_PAGE) @Nullable Integer limit,
       Principal caller) {
-    requireBroker();
+    broker.requireConnected();
     return search(
         queue, new LetterFilter(reason, task), limit == null ? Parameters.PAGE : limit, caller);
   }
@@ -286,18 +285,12 @@ public final class DeadLetterController {
 
   private <T extends @Nullable Object> T at(String queue, Supplier<T> call) {
     QueueController.requireKnown(broker, queue);
-    requireBroker();
+    broker.requireConnected();
     try {
       return call.get();
     } catch (DeadLetters.BusyException e) {
       throw new ProblemException(Problem.DEAD_LETTERS_BUSY, String.valueOf(e.getMessage()))
           .retryAfter(ProblemAdvice.SOON);
-    }
-  }
-
-  private void requireBroker() {
-    if (broker.state() == Broker.State.DOWN) {
-      throw new BrokerUnavailableException("the broker is not connected", (Throwable) null);
     }
   }
 

@@ -1,6 +1,5 @@
 package dev.warren.producer.queue;
 
-import dev.warren.WarrenException.BrokerUnavailableException;
 import dev.warren.WarrenException.ConfigurationException;
 import dev.warren.WarrenException.NoSuchQueueException;
 import dev.warren.engine.api.QueuesApi;
@@ -97,9 +96,7 @@ public final class QueueController {
   }
 
   private <T> T ask(Supplier<T> question) {
-    if (broker.state() == Broker.State.DOWN) {
-      throw new BrokerUnavailableException("the broker is not connected", (Throwable) null);
-    }
+    broker.requireConnected();
     if (!questions.tryAcquire()) {
       throw new ProblemException(
               Problem.OVERLOADED,

@@ -41,9 +41,7 @@ final class TaskNamesController {
   @GetMapping
   @Operation(summary = "List the tasks that the workers know")
   synchronized TaskNamesView all() {
-    if (broker.state() == Broker.State.DOWN) {
-      throw new BrokerUnavailableException("the broker is not connected", (Throwable) null);
-    }
+    broker.requireConnected();
     TaskNamesView view = latest;
     if (view == null || stale.hasPassed()) {
       view = TaskNamesView.of(ask());

@@ -31,9 +31,7 @@ record TaskParametersController(Broker broker, RemoteControl commands, WorkersAp
     if (!Json.isName(task)) {
       throw Parameters.invalid("task", "must be a name of 1 to 255 bytes");
     }
-    if (broker.state() == Broker.State.DOWN) {
-      throw new BrokerUnavailableException("the broker is not connected", (Throwable) null);
-    }
+    broker.requireConnected();
     List<WorkersApi.Worker> asked = workers.newestOfEachKind();
     Map<String, JsonNode> answers = asked.isEmpty() ? Map.of() : ask(asked, task);
     for (WorkersApi.Worker worker : asked) {

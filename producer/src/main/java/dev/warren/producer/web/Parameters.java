@@ -13,7 +13,6 @@ import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoUnit;
-import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
@@ -107,14 +106,7 @@ public final class Parameters {
     Set<TaskState> states = EnumSet.noneOf(TaskState.class);
     for (String text : texts == null ? new String[0] : texts) {
       for (String name : text.split(",", -1)) {
-        states.add(
-            Arrays.stream(TaskState.values())
-                .filter(state -> state.name().equals(name))
-                .findFirst()
-                .orElseThrow(
-                    () ->
-                        invalid("a state is one of " + Arrays.toString(TaskState.values()))
-                            .with("parameter", "state")));
+        states.add(RefusalException.requireOneOf(TaskState.values(), "state", name));
       }
     }
     return states;

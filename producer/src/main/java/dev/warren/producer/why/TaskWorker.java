@@ -43,9 +43,7 @@ final class TaskWorker {
    * @throws ProblemException {@code worker-silent}, or {@code command-refused}
    */
   JsonNode ask(StoredTask task, String command, Map<String, ?> arguments) {
-    if (broker.state() == Broker.State.DOWN) {
-      throw new BrokerUnavailableException("the broker is not connected", (Throwable) null);
-    }
+    broker.requireConnected();
     String worker = Objects.requireNonNull(task.worker());
     Map<String, Object> all = new HashMap<>(arguments);
     all.put("id", task.idInMessage().toString());

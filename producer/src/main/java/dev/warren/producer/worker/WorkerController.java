@@ -1,6 +1,5 @@
 package dev.warren.producer.worker;
 
-import dev.warren.WarrenException.BrokerUnavailableException;
 import dev.warren.control.RemoteControl;
 import dev.warren.engine.api.WorkersApi;
 import dev.warren.producer.audit.AuditNote;
@@ -91,9 +90,7 @@ public record WorkerController(
   CommandView command(@PathVariable String name, HttpServletRequest request) {
     WorkerCommandBody order = body.bind(request, WorkerCommandBody.class);
     WorkersApi.Worker worker = find(name);
-    if (broker.state() == Broker.State.DOWN) {
-      throw new BrokerUnavailableException("the broker is not connected", (Throwable) null);
-    }
+    broker.requireConnected();
     AuditNote.add(request, order.command() + " " + order.arguments());
     return new CommandView(name, order.command(), execute(worker, order));
   }
