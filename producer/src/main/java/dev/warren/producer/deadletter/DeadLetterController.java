@@ -38,7 +38,6 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.MediaType;
-import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -108,12 +107,8 @@ public final class DeadLetterController {
       @QueryParam(QueryParam.LIMIT) @Min(1) @Max(Parameters.LARGEST_PAGE) @Nullable Integer limit,
       Principal caller) {
     broker.requireConnected();
-    return search(
-        queue, new LetterFilter(reason, task), limit == null ? Parameters.PAGE : limit, caller);
-  }
-
-  private FoundLettersView search(
-      @Nullable String queue, LetterFilter filter, int most, Principal caller) {
+    LetterFilter filter = new LetterFilter(reason, task);
+    int most = Parameters.pageSize(limit);
     List<FoundLetterView> found = new ArrayList<>();
     List<String> busy = new ArrayList<>();
     for (String name : broker.knownQueues().names()) {
@@ -140,27 +135,24 @@ public final class DeadLetterController {
   /** The oldest messages, in their order, without removing them. */
   @GetMapping("/{queue}")
   @Operation(summary = "List dead letters")
-  ResponseEntity<DeadLetterListView> list(
+  DeadLetterListView list(
       @PathVariable String queue,
       @QueryParam(QueryParam.LIMIT) @Min(1) @Max(Parameters.LARGEST_PAGE) @Nullable Integer limit,
       Principal caller) {
-    int most = limit == null ? Parameters.PAGE : limit;
+    int most = Parameters.pageSize(limit);
     List<DeadLetter> letters = at(queue, () -> deadLetters.list(queue, most, BRIEF));
-    return ResponseEntity.ok(
-        new DeadLetterListView(
-            queue,
-            letters.stream()
-                .map(one -> DeadLetterView.brief(one, stored.secrets()).shownTo(caller))
-                .toList()));
+    return new DeadLetterListView(
+        queue,
+        letters.stream()
+            .map(one -> DeadLetterView.brief(one, stored.secrets()).shownTo(caller))
+            .toList());
   }
 
   /** One message, with its headers and its body. */
   @GetMapping("/{queue}/{key}")
   @Operation(summary = "Get a dead letter")
-  ResponseEntity<DeadLetterView> one(
-      @PathVariable String queue, @PathVariable String key, Principal caller) {
-    return ResponseEntity.ok(
-        DeadLetterView.whole(find(queue, key, WHOLE), stored.secrets()).shownTo(caller));
+  DeadLetterView one(@PathVariable String queue, @PathVariable String key, Principal caller) {
+    return DeadLetterView.whole(find(queue, key, WHOLE), stored.secrets()).shownTo(caller);
   }
 
   private DeadLetter find(String queue, String key, int bodyBytes) {
@@ -182,13 +174,12 @@ public final class DeadLetterController {
   @Audited("dead-letter.requeue")
   @Operation(summary = "Requeue a dead letter")
   @JsonBody(value = CallBody.class, required = false)
-  ResponseEntity<DoneView> requeue(
+  DoneView requeue(
       @PathVariable String queue, @PathVariable String key, HttpServletRequest request) {
     return requeueWith(body.read(request, CallBody.class), queue, key, request);
   }
 
-  ResponseEntity<DoneView> requeueWith(
-      JsonNode change, String queue, String key, HttpServletRequest request) {
+  DoneView requeueWith(JsonNode change, String queue, String key, HttpServletRequest request) {
     if (!change.isEmpty() && !Scope.ADMIN.isGranted()) {
       RequiredScope.require(Scope.SUBMIT); // another call is another task
     }
@@ -210,27 +201,25 @@ public final class DeadLetterController {
     if (changed != null) {
       AuditNote.add(request, "with other " + String.join(", ", change.propertyNames()));
     }
-    return ResponseEntity.ok(
-        verdict.fate() == Fate.OUTDATED ? new DoneView(0, 1, null) : new DoneView(1, null, null));
+    return verdict.fate() == Fate.OUTDATED ? new DoneView(0, 1, null) : new DoneView(1, null, null);
   }
 
   /** Removes a message for good. */
   @DeleteMapping("/{queue}/{key}")
   @Audited("dead-letter.drop")
   @Operation(summary = "Drop a dead letter")
-  ResponseEntity<DoneView> drop(
-      @PathVariable String queue, @PathVariable String key, HttpServletRequest request) {
+  DoneView drop(@PathVariable String queue, @PathVariable String key, HttpServletRequest request) {
     if (!isKey(key) || !change(request, queue, () -> deadLetters.drop(queue, key))) {
       throw missing(key);
     }
-    return ResponseEntity.ok(new DoneView(null, 1, null));
+    return new DoneView(null, 1, null);
   }
 
   /** Requeues the oldest of the present messages that match. */
   @PostMapping("/{queue}/requeue")
   @Audited("dead-letter.requeue")
   @Operation(summary = "Requeue the oldest dead letters")
-  ResponseEntity<DoneView> requeueAll(
+  DoneView requeueAll(
       @PathVariable String queue,
       @QueryParam(REASON) @Nullable String reason,
       @QueryParam(TASK) @Nullable String task,
@@ -252,19 +241,18 @@ public final class DeadLetterController {
           .with("requeued", requeued)
           .with("left", moved.left());
     }
-    return ResponseEntity.ok(
-        new DoneView(
-            requeued,
-            many.outdated() == 0 ? null : many.outdated(),
-            moved.left(),
-            many.skipped().isEmpty() ? null : many.skipped()));
+    return new DoneView(
+        requeued,
+        many.outdated() == 0 ? null : many.outdated(),
+        moved.left(),
+        many.skipped().isEmpty() ? null : many.skipped());
   }
 
   /** Removes the oldest messages that match for good. */
   @DeleteMapping("/{queue}")
   @Audited("dead-letter.drop")
   @Operation(summary = "Drop the oldest dead letters")
-  ResponseEntity<DoneView> dropAll(
+  DoneView dropAll(
       @PathVariable String queue,
       @QueryParam(REASON) @Nullable String reason,
       @QueryParam(TASK) @Nullable String task,
@@ -276,7 +264,7 @@ public final class DeadLetterController {
     DeadLetters.Moved moved =
         change(request, queue, () -> deadLetters.dropAll(queue, most, filter));
     AuditNote.add(request, filter.toString(), moved.messages());
-    return ResponseEntity.ok(new DoneView(null, moved.messages(), moved.left()));
+    return new DoneView(null, moved.messages(), moved.left());
   }
 
   private <T> T change(HttpServletRequest request, String queue, Supplier<T> call) {

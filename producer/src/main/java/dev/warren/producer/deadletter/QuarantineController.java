@@ -16,7 +16,6 @@ import java.security.Principal;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.MediaType;
-import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -42,7 +41,7 @@ final class QuarantineController {
 
   @GetMapping
   @Operation(summary = "List dead letters", description = INSTEAD, deprecated = true)
-  ResponseEntity<DeadLetterListView> list(
+  DeadLetterListView list(
       @PathVariable String name,
       @QueryParam(QueryParam.LIMIT) @Min(1) @Max(Parameters.LARGEST_PAGE) @Nullable Integer limit,
       Principal caller) {
@@ -51,8 +50,7 @@ final class QuarantineController {
 
   @GetMapping("/{key}")
   @Operation(summary = "Get a dead letter", description = INSTEAD, deprecated = true)
-  ResponseEntity<DeadLetterView> one(
-      @PathVariable String name, @PathVariable String key, Principal caller) {
+  DeadLetterView one(@PathVariable String name, @PathVariable String key, Principal caller) {
     return answer(() -> letters.one(name, key, caller));
   }
 
@@ -60,7 +58,7 @@ final class QuarantineController {
   @PostMapping("/{key}/requeue")
   @Audited("dead-letter.requeue")
   @Operation(summary = "Requeue a dead letter", description = INSTEAD, deprecated = true)
-  ResponseEntity<DoneView> requeue(
+  DoneView requeue(
       @PathVariable String name, @PathVariable String key, HttpServletRequest request) {
     return answer(
         () -> letters.requeueWith(JsonNodeFactory.instance.objectNode(), name, key, request));
@@ -69,15 +67,14 @@ final class QuarantineController {
   @DeleteMapping("/{key}")
   @Audited("dead-letter.drop")
   @Operation(summary = "Drop a dead letter", description = INSTEAD, deprecated = true)
-  ResponseEntity<DoneView> drop(
-      @PathVariable String name, @PathVariable String key, HttpServletRequest request) {
+  DoneView drop(@PathVariable String name, @PathVariable String key, HttpServletRequest request) {
     return answer(() -> letters.drop(name, key, request));
   }
 
   @PostMapping("/requeue")
   @Audited("dead-letter.requeue")
   @Operation(summary = "Requeue the oldest dead letters", description = INSTEAD, deprecated = true)
-  ResponseEntity<DoneView> requeueAll(
+  DoneView requeueAll(
       @PathVariable String name,
       @QueryParam("how many at most. Default: 1000") @Min(1) @Max(Parameters.LARGEST_PAGE)
           @Nullable Integer limit,
@@ -88,7 +85,7 @@ final class QuarantineController {
   @DeleteMapping
   @Audited("dead-letter.drop")
   @Operation(summary = "Drop the oldest dead letters", description = INSTEAD, deprecated = true)
-  ResponseEntity<DoneView> dropAll(
+  DoneView dropAll(
       @PathVariable String name,
       @QueryParam("how many at most. Default: 1000") @Min(1) @Max(Parameters.LARGEST_PAGE)
           @Nullable Integer limit,

@@ -69,12 +69,11 @@ public final class GroupController {
   /** Groups, newest first. */
   @GetMapping
   @Operation(summary = "List groups, the newest first")
-  ResponseEntity<GroupListView> list(
+  GroupListView list(
       @QueryParam(QueryParam.LIMIT) @Min(1) @Max(Parameters.LARGEST_PAGE) @Nullable Integer limit,
       @QueryParam(QueryParam.CURSOR) @Nullable String cursor) {
     GroupsApi.Page page = readLimiter.call(() -> api.list(cursor, Parameters.pageSize(limit)));
-    return ResponseEntity.ok(
-        new GroupListView(page.groups().stream().map(GroupView::of).toList(), page.next()));
+    return new GroupListView(page.groups().stream().map(GroupView::of).toList(), page.next());
   }
 
   /** The group as it is; with {@code wait}, as soon as it has finished or the time is over. */

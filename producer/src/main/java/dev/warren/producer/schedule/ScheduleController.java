@@ -10,15 +10,12 @@ import dev.warren.producer.audit.Audited;
 import dev.warren.producer.audit.RestCaller;
 import dev.warren.producer.security.Scope;
 import dev.warren.producer.web.BasePath;
-import dev.warren.producer.web.InflightBytes;
 import dev.warren.producer.web.JsonBody;
 import dev.warren.producer.web.ObjectBody;
 import dev.warren.producer.web.Parameters;
 import dev.warren.producer.web.QueryParam;
 import dev.warren.producer.web.ReadLimiter;
-import dev.warren.producer.web.RequestBody;
 import dev.warren.producer.web.SchemaNames;
-import dev.warren.wire.StrictJson;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.media.ArraySchema;
@@ -51,12 +48,7 @@ import tools.jackson.databind.JsonNode;
 /** Lists, creates, changes and deletes schedules. Blocks for the database. */
 @RestController
 @RequestMapping(path = ScheduleController.PATH, produces = MediaType.APPLICATION_JSON_VALUE)
-public record ScheduleController(
-    SchedulesApi schedules,
-    ReadLimiter readLimiter,
-    RequestBody body,
-    ObjectBody objectBody,
-    InflightBytes inflight) {
+public record ScheduleController(SchedulesApi schedules, ReadLimiter readLimiter, ObjectBody body) {
 
   static final String PATH = "/api/v1/schedules";
 
@@ -122,10 +114,7 @@ public record ScheduleController(
       description = "It is created",
       content = @Content(schema = @Schema(ref = SchemaNames.SCHEDULE)))
   ResponseEntity<JsonNode> put(@PathVariable String id, HttpServletRequest request) {
-    JsonNode definition;
-    try (InflightBytes.Share memory = inflight.open()) {
-      definition = StrictJson.read(body.read(request, memory));
-    }
+    JsonNode definition = body.readAny(request);
     String match = request.getHeader(HttpHeaders.IF_MATCH);
     SchedulesApi.Put put = change(request, by -> schedules.put(by, id, definition, match));
     SchedulesApi.Shown shown = schedules.show(put.schedule(), Scope.READ_ARGS.isGranted());
@@ -151,7 +140,7 @@ public record ScheduleController(
   @JsonBody(value = NoteBody.class, required = false)
   @DescribesSchedule
   ResponseEntity<JsonNode> pause(@PathVariable String id, HttpServletRequest request) {
-    String note = objectBody.bind(request, NoteBody.class).note();
+    String note = body.bind(request, NoteBody.class).note();
     return answer(
         request, by -> schedules.show(schedules.pause(by, id, note), Scope.READ_ARGS.isGranted()));
   }
@@ -162,7 +151,7 @@ public record ScheduleController(
   @JsonBody(value = ResumeBody.class, required = false)
   @DescribesSchedule
   ResponseEntity<JsonNode> resume(@PathVariable String id, HttpServletRequest request) {
-    boolean catchUp = objectBody.bind(request, ResumeBody.class).catchUp();
+    boolean catchUp = body.bind(request, ResumeBody.class).catchUp();
     return answer(
         request,
         by -> schedules.show(schedules.resume(by, id, catchUp), Scope.READ_ARGS.isGranted()));

@@ -4,13 +4,11 @@ import dev.warren.engine.api.SchedulesApi;
 import dev.warren.engine.api.SchedulesApi.ScheduleBody;
 import dev.warren.engine.schedule.ScheduleForecast.CalendarView;
 import dev.warren.engine.schedule.ScheduleForecast.PreviewView;
-import dev.warren.producer.web.InflightBytes;
 import dev.warren.producer.web.JsonBody;
+import dev.warren.producer.web.ObjectBody;
 import dev.warren.producer.web.Parameters;
 import dev.warren.producer.web.QueryParam;
 import dev.warren.producer.web.ReadLimiter;
-import dev.warren.producer.web.RequestBody;
-import dev.warren.wire.StrictJson;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.servlet.http.HttpServletRequest;
 import java.time.Clock;
@@ -29,11 +27,7 @@ import tools.jackson.databind.node.ObjectNode;
 @RestController
 @RequestMapping(path = ScheduleController.PATH, produces = MediaType.APPLICATION_JSON_VALUE)
 record ScheduleForecastController(
-    SchedulesApi schedules,
-    ReadLimiter readLimiter,
-    RequestBody body,
-    InflightBytes inflight,
-    Clock clock) {
+    SchedulesApi schedules, ReadLimiter readLimiter, ObjectBody body, Clock clock) {
 
   private static final Duration WEEK = Duration.ofDays(7);
   private static final Duration LONGEST = Duration.ofDays(31);
@@ -47,10 +41,7 @@ record ScheduleForecastController(
   @Operation(summary = "Show the next ticks of a definition, without storing it")
   @JsonBody(ScheduleBody.class)
   PreviewView preview(HttpServletRequest request) {
-    JsonNode definition;
-    try (InflightBytes.Share memory = inflight.open()) {
-      definition = StrictJson.read(body.read(request, memory));
-    }
+    JsonNode definition = body.readAny(request);
     JsonNode n = definition.path("n");
     int ticks =
         n.isMissingNode() ? TICKS : n.isIntegralNumber() && n.canConvertToInt() ? n.asInt() : 0;

@@ -19,7 +19,6 @@ import java.time.Duration;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.MediaType;
-import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestMapping;
@@ -92,9 +91,9 @@ final class TaskController {
   /** The executions of a task, oldest first. */
   @GetMapping("/{id}/attempts")
   @Operation(summary = "List a task's executions")
-  ResponseEntity<AttemptsView> attempts(@PathVariable String id) {
+  AttemptsView attempts(@PathVariable String id) {
     StoredTask task = tasks.find(Parameters.id(id));
-    return ResponseEntity.ok(AttemptsView.of(readLimiter.call(() -> queries.attempts(task))));
+    return AttemptsView.of(readLimiter.call(() -> queries.attempts(task)));
   }
 
   /** A task that is not durable has none. A page ends early if its values are large. */

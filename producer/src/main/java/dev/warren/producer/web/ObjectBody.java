@@ -59,10 +59,7 @@ public final class ObjectBody {
     if (isEmpty(request)) {
       return JsonNodeFactory.instance.objectNode();
     }
-    JsonNode object;
-    try (InflightBytes.Share memory = inflight.open()) {
-      object = StrictJson.read(body.read(request, memory));
-    }
+    JsonNode object = readAny(request);
     if (!object.isObject()) {
       throw Parameters.invalid("the body must be a JSON object");
     }
@@ -75,5 +72,12 @@ public final class ObjectBody {
       }
     }
     return object;
+  }
+
+  /** Reads a body that may be any JSON value. */
+  public JsonNode readAny(HttpServletRequest request) {
+    try (InflightBytes.Share memory = inflight.open()) {
+      return StrictJson.read(body.read(request, memory));
+    }
   }
 }
