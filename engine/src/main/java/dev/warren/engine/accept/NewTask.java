@@ -44,4 +44,8 @@ public record NewTask(
         queue,
         options);
   }
+
+  NewTask withOptions(TaskOptions others) {
+    return new NewTask(task, args, kwargs, queue, others);
+  }
 }

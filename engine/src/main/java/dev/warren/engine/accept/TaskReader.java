@@ -196,10 +196,7 @@ public final class TaskReader implements Destinations {
 
   /** Returns a task with the options of another call. */
   public NewTask withOptions(NewTask task, TaskOptions options) {
-    return compared(
-        new NewTask(task.task(), task.args(), task.kwargs(), task.queue(), options),
-        task,
-        ownCipher());
+    return compared(task.withOptions(options), task, ownCipher());
   }
 
   /**
@@ -217,12 +214,7 @@ public final class TaskReader implements Destinations {
     errors.raise();
     return trace == null
         ? task
-        : new NewTask(
-            task.task(),
-            task.args(),
-            task.kwargs(),
-            task.queue(),
-            task.options().tracedBy(TraceHeaders.valid(trace.asString(""))));
+        : task.withOptions(task.options().tracedBy(TraceHeaders.valid(trace.asString(""))));
   }
 
   /** A task that has expired on its way was in order when it was sent. It ends as expired. */
@@ -289,12 +281,7 @@ public final class TaskReader implements Destinations {
                 new Content(
                     Json.forTrees().writeValueAsString(clear.args()),
                     Json.forTrees().writeValueAsString(clear.kwargs())));
-    return new NewTask(
-        task.task(),
-        task.args(),
-        task.kwargs(),
-        task.queue(),
-        task.options().withFlow(flow.comparedBy(digest)));
+    return task.withOptions(task.options().withFlow(flow.comparedBy(digest)));
   }
 
   private NewTask followed(NewTask task, JsonNode body, ArrivalCipher cipher, FieldErrors errors) {
@@ -332,12 +319,7 @@ public final class TaskReader implements Destinations {
             options.headers(),
             options.flow(),
             options.more());
-    return new NewTask(
-        task.task(),
-        task.args(),
-        task.kwargs(),
-        task.queue(),
-        task.options().with(draft -> draft.onFailure = followUp));
+    return task.withOptions(task.options().with(draft -> draft.onFailure = followUp));
   }
 
   /** The name of a group's task. The task runs in chunks, so it cannot be a chunk itself. */

@@ -3,12 +3,10 @@ package dev.warren.engine.bulk;
 import dev.warren.engine.bulk.BulkBatches.Effect;
 import dev.warren.engine.db.Database;
 import dev.warren.engine.db.DatabaseTime;
-import dev.warren.engine.task.Flow;
 import dev.warren.engine.task.NewRow;
 import dev.warren.engine.task.StoreIds;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskOptions;
-import dev.warren.engine.task.TaskOrigin;
 import dev.warren.engine.task.TaskRows;
 import dev.warren.wire.TaskIds;
 import dev.warren.wire.codec.BlobName;
@@ -162,19 +160,8 @@ record WorkerCopies(Database database) {
    */
   private static NewRow order(String queue, Instant now, Object... args) {
     TaskOptions options =
-        new TaskOptions(
-            null,
-            null,
-            null,
-            null,
-            null,
-            RETRIES,
-            new TreeMap<>(Map.of(LABEL, "true")),
-            null,
-            null,
-            Flow.NONE,
-            TaskOptions.More.NONE,
-            TaskOrigin.CALL);
+        new TaskOptions(null, null, null, null, null, RETRIES)
+            .with(draft -> draft.labels = new TreeMap<>(Map.of(LABEL, "true")));
     return NewRow.due(
         StoredTask.submitted(
             StoreIds.next(now.toEpochMilli()),

@@ -6,7 +6,6 @@ import dev.warren.engine.task.DurableState;
 import dev.warren.engine.task.ExactJson;
 import dev.warren.engine.task.StepState;
 import dev.warren.engine.task.StoredTask;
-import dev.warren.engine.task.TaskBuilder;
 import dev.warren.engine.task.TaskGroup;
 import dev.warren.engine.task.TaskReads.Locked;
 import dev.warren.engine.task.TaskState;
@@ -160,9 +159,7 @@ public final class PlanMachine {
   }
 
   private TaskUpdate hold(StoredTask undo, TaskError error, List<String> builds) {
-    TaskBuilder draft = new TaskBuilder(undo);
-    draft.steps = undo.steps().with(undo.steps().durable().alsoHeldBy(builds));
-    tables.noted(draft.done());
+    tables.noted(undo.with(undo.steps().durable().alsoHeldBy(builds)));
     return end(undo, TaskStatus.FAILURE, EndNote.HELD.beside(null).toString(), error);
   }
 
@@ -174,9 +171,7 @@ public final class PlanMachine {
       words.add((stages.size() - STAGES_NAMED) + " more");
     }
     DurableState durable = task.steps().durable();
-    TaskBuilder draft = new TaskBuilder(task);
-    draft.steps = task.steps().with(durable.with(durable.story().planned(words)));
-    return draft.done();
+    return task.with(durable.with(durable.story().planned(words)));
   }
 
   /**
@@ -473,17 +468,7 @@ public final class PlanMachine {
 
   private TaskUpdate end(
       StoredTask task, TaskStatus status, @Nullable String result, @Nullable TaskError error) {
-    return new TaskUpdate(
-        task.id(),
-        0,
-        status,
-        result,
-        error,
-        null,
-        task.attempts() + 1,
-        null,
-        now,
-        new TaskUpdate.Extras(null, null, true));
+    return TaskUpdate.decided(task.id(), status, result, error, task.attempts() + 1, now);
   }
 
   private static List<Stage> stages(JsonNode plan) {

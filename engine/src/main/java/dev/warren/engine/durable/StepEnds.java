@@ -193,14 +193,8 @@ public final class StepEnds {
     } else if (ended >= wait.open()) {
       tables.released(StepMachine.woken(parent, now));
     } else {
-      TaskBuilder draft = new TaskBuilder(parent);
-      draft.steps =
-          parent
-              .steps()
-              .with(
-                  new Run(
-                      -1, null, 0, 0, new Wait(null, null, wait.children(), wait.open() - ended)));
-      tables.noted(draft.done());
+      Wait rest = new Wait(null, null, wait.children(), wait.open() - ended);
+      tables.noted(parent.with(parent.steps().with(new Run(-1, null, 0, 0, rest))));
     }
   }
 
@@ -377,9 +371,7 @@ public final class StepEnds {
       // The retry fills the gap before it asks for the steps behind it.
       tables.loosen(
           id, outline.stream().dropWhile(StepEnds::isKept).map(StepRecord::name).toList());
-      TaskBuilder draft = new TaskBuilder(retry.task());
-      draft.steps = retry.task().steps().with(Run.NONE);
-      tables.noted(draft.done());
+      tables.noted(retry.task().with(retry.task().steps().with(Run.NONE)));
     }
   }
 

@@ -154,10 +154,9 @@ public final class StepMachine {
     if (steps.equals(task.steps())) {
       return task;
     }
-    TaskBuilder draft = new TaskBuilder(task);
-    draft.steps = steps;
-    tables.noted(keep.apply(draft.done()));
-    return draft.done();
+    StoredTask changed = task.with(steps);
+    tables.noted(keep.apply(changed));
+    return changed;
   }
 
   private void loosen(StoredTask task, StepRequest request) {
@@ -216,9 +215,8 @@ public final class StepMachine {
     } catch (IllegalArgumentException e) {
       return StepAnswer.of(Verdict.GO_ON, "the call of continueAs is refused: " + e.getMessage());
     }
-    TaskBuilder draft = new TaskBuilder(task);
-    draft.steps = task.steps().next(null).with(task.steps().durable().continued(task.retries()));
-    tables.released(keep.apply(woken(draft.done(), now)));
+    StepState next = task.steps().next(null).with(task.steps().durable().continued(task.retries()));
+    tables.released(keep.apply(woken(task.with(next), now)));
     return StepAnswer.of(Verdict.RELEASED);
   }
 

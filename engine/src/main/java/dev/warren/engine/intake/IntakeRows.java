@@ -183,17 +183,7 @@ public final class IntakeRows {
 
   private static TaskUpdate refusal(Arrival arrival, Instant now) {
     TaskError why = new TaskError(IntakeFormat.REFUSED, String.valueOf(arrival.refusal), null);
-    return new TaskUpdate(
-        arrival.id(),
-        0,
-        TaskStatus.FAILURE,
-        null,
-        why,
-        null,
-        1,
-        null,
-        now,
-        new TaskUpdate.Extras(null, null, true));
+    return TaskUpdate.decided(arrival.id(), TaskStatus.FAILURE, null, why, 1, now);
   }
 
   /** Whether the store has no task at all. */

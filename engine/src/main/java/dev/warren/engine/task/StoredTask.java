@@ -155,25 +155,19 @@ public record StoredTask(
 
   /** Returns this task with other options. */
   public StoredTask with(TaskOptions others) {
-    return new StoredTask(
-        id,
-        task,
-        queue,
-        others,
-        state,
-        attempts,
-        retries,
-        dueAt,
-        worker,
-        submittedAt,
-        startedAt,
-        finishedAt,
-        progress,
-        result,
-        error,
-        part,
-        steps,
-        life);
+    TaskBuilder draft = new TaskBuilder(this);
+    draft.options = others;
+    return draft.done();
+  }
+
+  public StoredTask with(StepState others) {
+    TaskBuilder draft = new TaskBuilder(this);
+    draft.steps = others;
+    return draft.done();
+  }
+
+  public StoredTask with(DurableState other) {
+    return with(steps.with(other));
   }
 
   /** A new task: SCHEDULED if its eta is in the future, QUEUED otherwise. */

@@ -10,6 +10,7 @@ public final class TaskBuilder {
 
   private final StoredTask before;
 
+  TaskOptions options;
   public TaskState state;
   public int attempts;
   public int retries;
@@ -26,6 +27,7 @@ public final class TaskBuilder {
 
   public TaskBuilder(StoredTask before) {
     this.before = before;
+    this.options = before.options();
     this.state = before.state();
     this.attempts = before.attempts();
     this.retries = before.retries();
@@ -48,7 +50,7 @@ public final class TaskBuilder {
             before.id(),
             before.task(),
             before.queue(),
-            before.options(),
+            options,
             state,
             attempts,
             retries,

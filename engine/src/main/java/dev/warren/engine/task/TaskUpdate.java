@@ -57,4 +57,16 @@ public record TaskUpdate(
 
     public static final Extras NONE = new Extras(null, null, false);
   }
+
+  /** Creates an end that the engine has decided, and that no automatic retry follows. */
+  public static TaskUpdate decided(
+      UUID id,
+      TaskStatus status,
+      @Nullable String result,
+      @Nullable TaskError error,
+      int attempt,
+      @Nullable Instant doneAt) {
+    return new TaskUpdate(
+        id, 0, status, result, error, null, attempt, null, doneAt, new Extras(null, null, true));
+  }
 }
