@@ -220,20 +220,11 @@ public final class CodeDeclarations {
       @Nullable ScheduleDefinition schedule,
       Declaration declaration) {
     Instant now = declaration.seenAt();
-    StoredSchedule declared =
-        new StoredSchedule(
-            before.id(),
-            before.definition(),
-            before.status(),
-            before.note(),
-            before.progress(),
-            declaration,
-            before.revision());
+    StoredSchedule declared = before.with(declaration);
     boolean hasChanged = known == null || !known.json().equals(declaration.json());
     if (schedule == null) {
       return hasChanged && before.status() == Status.ACTIVE
-          ? StoredSchedules.revised(
-              StoredSchedules.with(declared, Status.PAUSED, OFF_NOTE, before.progress()), now)
+          ? declared.paused(OFF_NOTE).revised(now)
           : declared;
     }
     boolean wasOff = known != null && known.json().equals(OFF);
@@ -249,7 +240,7 @@ public final class CodeDeclarations {
 
   private static StoredSchedule switchedOn(
       StoredSchedule schedule, ScheduleDefinition definition, Instant now) {
-    Progress next = StoredSchedules.after(now, definition, schedule.progress());
-    return StoredSchedules.revised(StoredSchedules.at(schedule, next), now);
+    Progress next = schedule.progress().after(now, definition);
+    return schedule.at(next).revised(now);
   }
 }

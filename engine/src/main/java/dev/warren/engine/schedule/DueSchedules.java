@@ -156,7 +156,7 @@ public final class DueSchedules {
         handled.add(new Handled(schedule, decision));
         ScheduleChange change =
             new ScheduleChange(
-                StoredSchedules.at(before, decision.progress()),
+                before.at(decision.progress()),
                 decision.unbuffered().stream().map(tick -> new RunKey(tick, Kind.TICK)).toList(),
                 decision.runs(),
                 rows,
@@ -235,23 +235,12 @@ public final class DueSchedules {
       Progress is = before.progress();
       return is.heldSince() != null
           ? null
-          : ScheduleChange.to(
-              StoredSchedules.at(
-                  before,
-                  new Progress(
-                      is.nextTick(),
-                      is.nextAt(),
-                      is.lastTick(),
-                      is.fired(),
-                      is.buffered(),
-                      is.activeSince(),
-                      now)));
+          : ScheduleChange.to(before.at(is.since(is.activeSince(), now)));
     }
 
     private ScheduleChange paused(StoredSchedule before, String note) {
       log.warn("Schedule {} is paused: {}", before.id(), note);
-      return ScheduleChange.to(
-          StoredSchedules.with(before, Status.PAUSED, note, before.progress()));
+      return ScheduleChange.to(before.paused(note));
     }
   }
 }

@@ -118,11 +118,11 @@ public final class Schedules {
           Reason.STORE_FULL, "there are %d schedules, which is the limit".formatted(MOST));
     }
     Progress none = new Progress(null, null, null, 0, 0, now, null);
-    Progress progress = StoredSchedules.after(now, schedule, none);
+    Progress progress = none.after(now, schedule);
     return new StoredSchedule(
         schedule.id(),
         definition(schedule),
-        StoredSchedules.status(progress),
+        progress.status(),
         null,
         progress,
         declaration,
@@ -143,22 +143,11 @@ public final class Schedules {
         before.progress().nextTick() != null
             && RequestBinder.names(TicksBody.class).stream()
                 .allMatch(name -> old.path(name).equals(schedule.fields().path(name)));
-    Progress next =
-        StoredSchedules.after(
-            hasSameTicks ? Objects.requireNonNull(before.progress().nextTick()).minusNanos(1) : now,
-            schedule,
-            before.progress());
-    boolean isPaused = before.status() == Status.PAUSED;
-    return StoredSchedules.revised(
-        new StoredSchedule(
-            before.id(),
-            definition,
-            isPaused ? Status.PAUSED : StoredSchedules.status(next),
-            before.note(),
-            next,
-            before.declaration(),
-            before.revision()),
-        now);
+    Instant from =
+        hasSameTicks ? Objects.requireNonNull(before.progress().nextTick()).minusNanos(1) : now;
+    Progress next = before.progress().after(from, schedule);
+    Status status = before.status() == Status.PAUSED ? Status.PAUSED : next.status();
+    return before.with(definition).with(status, before.note(), next).revised(now);
   }
 
   private static Definition definition(ScheduleDefinition schedule) {
@@ -181,12 +170,7 @@ public final class Schedules {
 
   /** Stops a schedule from firing. A repeated call only replaces the note. */
   public StoredSchedule pause(String id, @Nullable String note) {
-    return change(
-        id,
-        before ->
-            before.status() == Status.DONE
-                ? before
-                : StoredSchedules.with(before, Status.PAUSED, note, before.progress()));
+    return change(id, before -> before.status() == Status.DONE ? before : before.paused(note));
   }
 
   /**
@@ -206,22 +190,12 @@ public final class Schedules {
             return null;
           }
           ScheduleDefinition schedule = reader.stored(before);
-          Progress since = before.progress();
-          Progress active =
-              new Progress(
-                  since.nextTick(),
-                  since.nextAt(),
-                  since.lastTick(),
-                  since.fired(),
-                  since.buffered(),
-                  now,
-                  null);
+          Progress active = before.progress().since(now, null);
           Firing.Decision decision =
               catchesUp
                   ? Firing.Decision.none(active)
                   : Firing.skipPause(schedule.ticks(), schedule.policy(), active, now);
-          resumed[0] =
-              StoredSchedules.revised(StoredSchedules.at(before, decision.progress()), now);
+          resumed[0] = before.at(decision.progress()).revised(now);
           return new ScheduleChange(resumed[0], List.of(), decision.runs(), List.of(), false);
         });
     return resumed[0];
@@ -253,7 +227,7 @@ public final class Schedules {
           changed[0] =
               after.equals(before) || !after.revision().equals(before.revision())
                   ? after
-                  : StoredSchedules.revised(after, now());
+                  : after.revised(now());
           return after.equals(before) ? null : ScheduleChange.to(changed[0]);
         });
     return changed[0];

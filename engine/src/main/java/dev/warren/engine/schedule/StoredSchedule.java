@@ -21,6 +21,34 @@ public record StoredSchedule(
     @Nullable Declaration declaration,
     Revision revision) {
 
+  StoredSchedule with(Status next, @Nullable String why, Progress reached) {
+    return new StoredSchedule(id, definition, next, why, reached, declaration, revision);
+  }
+
+  StoredSchedule with(Definition other) {
+    return new StoredSchedule(id, other, status, note, progress, declaration, revision);
+  }
+
+  StoredSchedule with(Declaration other) {
+    return new StoredSchedule(id, definition, status, note, progress, other, revision);
+  }
+
+  StoredSchedule paused(@Nullable String why) {
+    return with(Status.PAUSED, why, progress);
+  }
+
+  /** Returns the schedule at this progress: active, or done. */
+  StoredSchedule at(Progress reached) {
+    return with(reached.status(), null, reached);
+  }
+
+  /** Returns the schedule with a revision number that no earlier schedule of this id had. */
+  StoredSchedule revised(Instant now) {
+    long number = Math.max(revision.number + 1, now.toEpochMilli());
+    Revision next = new Revision(number, revision.createdAt, now);
+    return new StoredSchedule(id, definition, status, note, progress, declaration, next);
+  }
+
   /** Whether a schedule fires. */
   public enum Status {
     ACTIVE,
@@ -56,7 +84,25 @@ public record StoredSchedule(
       int fired,
       int buffered,
       Instant activeSince,
-      @Nullable Instant heldSince) {}
+      @Nullable Instant heldSince) {
+
+    Status status() {
+      return nextTick == null && buffered == 0 ? Status.DONE : Status.ACTIVE;
+    }
+
+    /** Moves on to the first tick after a timestamp, unless the schedule's limit is reached. */
+    Progress after(Instant timestamp, ScheduleDefinition schedule) {
+      Integer limit = schedule.policy().limit();
+      boolean isExhausted = limit != null && fired + buffered >= limit;
+      Instant next = isExhausted ? null : schedule.ticks().next(timestamp);
+      Instant at = next == null ? null : schedule.ticks().fireTime(next);
+      return new Progress(next, at, lastTick, fired, buffered, activeSince, null);
+    }
+
+    Progress since(Instant active, @Nullable Instant held) {
+      return new Progress(nextTick, nextAt, lastTick, fired, buffered, active, held);
+    }
+  }
 
   /**
    * How the code of workers declares a schedule.

@@ -2,6 +2,7 @@ package dev.warren.engine.schedule;
 
 import dev.warren.engine.schedule.ScheduleStore.ScheduleChange;
 import dev.warren.engine.schedule.StoredSchedule.Definition;
+import dev.warren.engine.schedule.StoredSchedule.Progress;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.zone.ZoneRulesProvider;
@@ -58,16 +59,12 @@ public final class TimeZoneData {
     boolean mayDiffer =
         !definition.timeZoneData().equals(ZONES)
             || RULED.matcher(Schedules.json(definition.json()).path("when").toString()).find();
+    Progress progress =
+        isAhead && mayDiffer
+            ? schedule.progress().after(now, reader.stored(schedule))
+            : schedule.progress();
+    Definition current = new Definition(definition.task(), definition.json(), VERSION);
     return ScheduleChange.to(
-        new StoredSchedule(
-            schedule.id(),
-            new Definition(definition.task(), definition.json(), VERSION),
-            schedule.status(),
-            schedule.note(),
-            isAhead && mayDiffer
-                ? StoredSchedules.after(now, reader.stored(schedule), schedule.progress())
-                : schedule.progress(),
-            schedule.declaration(),
-            schedule.revision()));
+        schedule.with(current).with(schedule.status(), schedule.note(), progress));
   }
 }
