@@ -2,10 +2,12 @@ package dev.warren.cli.api;
 
 import dev.warren.cli.exit.CliException;
 import dev.warren.cli.exit.ExitCode;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
@@ -74,6 +76,25 @@ public final class JsonText {
   /** Returns a text as a JSON string. */
   public static String quoted(String text) {
     return MAPPER.writeValueAsString(text);
+  }
+
+  /** Adds a string to the fields of an object, unless it is null. */
+  public static void put(Map<String, String> fields, String name, @Nullable String text) {
+    if (text != null) {
+      fields.put(name, quoted(text));
+    }
+  }
+
+  /** Adds a number, unless it is null. */
+  public static void put(Map<String, String> fields, String name, @Nullable Number number) {
+    if (number != null) {
+      fields.put(name, number.toString());
+    }
+  }
+
+  /** Adds a duration as seconds, unless it is null. */
+  public static void put(Map<String, String> fields, String name, @Nullable Duration time) {
+    put(fields, name, time == null ? null : time.toMillis() / 1000.0);
   }
 
   /** Returns what the user meant: the text itself if it is JSON, else the text as a JSON string. */

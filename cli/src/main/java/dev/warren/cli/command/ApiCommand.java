@@ -4,13 +4,16 @@ import dev.warren.cli.api.Answer;
 import dev.warren.cli.api.Api;
 import dev.warren.cli.api.ApiSettings;
 import dev.warren.cli.exit.CliException;
+import dev.warren.cli.exit.ExitCode;
 import dev.warren.cli.installation.Installation;
+import dev.warren.cli.output.Column;
 import dev.warren.cli.output.Format;
 import dev.warren.cli.output.Output;
 import dev.warren.cli.output.SafeText;
 import dev.warren.cli.output.StatusLine;
 import dev.warren.cli.output.Terminal;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +21,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
+import tools.jackson.databind.JsonNode;
 
 /** A command that calls a producer: its common options. */
 @Command(mixinStandardHelpOptions = true, sortOptions = false)
@@ -107,6 +111,19 @@ abstract class ApiCommand implements Callable<Integer> {
    */
   final void write(Answer object, String id) {
     output().object(object.json(), object.text(), id);
+  }
+
+  /** Writes an object as the command's whole outcome, and returns the exit code. */
+  final int show(Answer object, String id) {
+    write(object, id);
+    return ExitCode.DONE;
+  }
+
+  /** As {@link #show}, for the list in a member of an answer. The first column is the id. */
+  final int showList(Answer answer, String member, List<Column> columns) {
+    List<JsonNode> rows = List.copyOf(answer.json().path(member).values());
+    output().list(rows, answer.text(), columns, columns.get(0).title());
+    return ExitCode.DONE;
   }
 
   /** Returns the failure of a request that another thread sent. */

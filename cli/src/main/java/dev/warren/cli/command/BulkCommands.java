@@ -73,17 +73,12 @@ public final class BulkCommands {
 
     @Override
     public Integer call() {
-      if (all != search.isBlank()) {
-        throw new CliException(ExitCode.USAGE, "give either --search or --all");
-      }
-      if (dryRun && wait != null) {
-        throw new CliException(ExitCode.USAGE, "give either --dry-run or --wait");
-      }
+      CliException.refuseIf(all != search.isBlank(), "give either --search or --all");
+      CliException.refuseIf(dryRun && wait != null, "give either --dry-run or --wait");
       search = ShortId.inSearch(api(), search);
       Answer trial = send("dryRun", "true");
       if (dryRun) {
-        write(trial, "token");
-        return ExitCode.DONE;
+        return show(trial, "token");
       }
       JsonNode matches = trial.json().path("matches");
       String forecast = trial.json().at("/forecast/text").asString("");
@@ -100,8 +95,7 @@ public final class BulkCommands {
       if (wait != null) {
         return await(this, operation.json().path("id").asString(), wait);
       }
-      write(operation, "id");
-      return ExitCode.DONE;
+      return show(operation, "id");
     }
 
     private Answer send(String field, String value) {
@@ -109,9 +103,7 @@ public final class BulkCommands {
       request.put("action", JsonText.quoted(spec.name()));
       request.put("filter", JsonText.quoted(search));
       request.put("all", String.valueOf(all));
-      if (rate != null) {
-        request.put("rate", rate.toString());
-      }
+      JsonText.put(request, "rate", rate);
       request.put(field, value);
       return api().send("POST", "bulk", Body.json(JsonText.object(request)));
     }
@@ -159,8 +151,7 @@ public final class BulkCommands {
 
     @Override
     public Integer call() {
-      write(api().get("bulk/" + Api.encoded(id)), "id");
-      return ExitCode.DONE;
+      return show(api().get("bulk/" + Api.encoded(id)), "id");
     }
   }
 
@@ -184,8 +175,7 @@ public final class BulkCommands {
 
     @Override
     public Integer call() {
-      write(api().send("POST", "bulk/" + Api.encoded(id) + "/stop"), "id");
-      return ExitCode.DONE;
+      return show(api().send("POST", "bulk/" + Api.encoded(id) + "/stop"), "id");
     }
   }
 

@@ -105,9 +105,7 @@ public final class DeadLetterCommands {
 
     @Override
     public Integer call() {
-      Answer letter = api().get(path(queue, key));
-      write(letter, "key");
-      return ExitCode.DONE;
+      return show(api().get(path(queue, key)), "key");
     }
   }
 
@@ -129,16 +127,12 @@ public final class DeadLetterCommands {
 
     /** Calls the API for the message or the messages. */
     Integer change(String method, String action) {
-      if ((key == null) == (oldest == null)) {
-        throw new CliException(ExitCode.USAGE, "give the key of a message, or --oldest N");
-      }
-      if (key != null && !filter.isEmpty()) {
-        throw new CliException(ExitCode.USAGE, "--reason and --task go with --oldest N");
-      }
+      CliException.refuseIf(
+          (key == null) == (oldest == null), "give the key of a message, or --oldest N");
+      CliException.refuseIf(
+          key != null && !filter.isEmpty(), "--reason and --task go with --oldest N");
       String limit = oldest == null ? "" : "?limit=" + oldest + filter.parameters();
-      Answer answer = api().send(method, path(queue, key) + action + limit);
-      write(answer, "key");
-      return ExitCode.DONE;
+      return show(api().send(method, path(queue, key) + action + limit), "key");
     }
   }
 

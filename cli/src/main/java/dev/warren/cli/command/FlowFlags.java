@@ -2,7 +2,6 @@ package dev.warren.cli.command;
 
 import dev.warren.cli.api.JsonText;
 import dev.warren.cli.exit.CliException;
-import dev.warren.cli.exit.ExitCode;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -85,19 +84,19 @@ final class FlowFlags {
   /** Returns the members of {@code options}; the values are JSON texts. */
   Map<String, String> options() {
     boolean isUnique = unique != null || uniqueArguments;
-    refuse(unique != null && uniqueArguments, "give --unique or --unique-args, not both");
-    refuse(
+    CliException.refuseIf(
+        unique != null && uniqueArguments, "give --unique or --unique-args, not both");
+    CliException.refuseIf(
         !isUnique && (until != null || within != null),
         "--unique-until and --unique-within need --unique or --unique-args");
-    refuse(
+    CliException.refuseIf(
         debounce == null && (quiet != null || longest != null),
         "--debounce-quiet and --debounce-longest need --debounce");
-    refuse(debounce != null && quiet == null, "--debounce needs --debounce-quiet, such as 2s");
+    CliException.refuseIf(
+        debounce != null && quiet == null, "--debounce needs --debounce-quiet, such as 2s");
     Map<String, String> options = new LinkedHashMap<>();
-    put(options, "key", key);
-    if (weight != null) {
-      options.put("weight", weight.toString());
-    }
+    JsonText.put(options, "key", key);
+    JsonText.put(options, "weight", weight);
     if (inOrder || strictlyInOrder) {
       options.put("inOrder", strictlyInOrder ? JsonText.quoted("strict") : "true");
     }
@@ -106,16 +105,16 @@ final class FlowFlags {
     }
     if (isUnique) {
       Map<String, String> members = new LinkedHashMap<>();
-      put(members, "key", unique);
-      put(members, "until", until);
-      put(members, "within", within);
+      JsonText.put(members, "key", unique);
+      JsonText.put(members, "until", until);
+      JsonText.put(members, "within", within);
       options.put("unique", JsonText.object(members));
     }
     if (debounce != null) {
       Map<String, String> members = new LinkedHashMap<>();
-      put(members, "key", debounce);
-      put(members, "quiet", quiet);
-      put(members, "longest", longest);
+      JsonText.put(members, "key", debounce);
+      JsonText.put(members, "quiet", quiet);
+      JsonText.put(members, "longest", longest);
       options.put("debounce", JsonText.object(members));
     }
     return options;
@@ -125,23 +124,5 @@ final class FlowFlags {
   Map<String, String> fields() {
     Map<String, String> options = options();
     return options.isEmpty() ? Map.of() : Map.of("options", JsonText.object(options));
-  }
-
-  private static void put(Map<String, String> object, String name, @Nullable String text) {
-    if (text != null) {
-      object.put(name, JsonText.quoted(text));
-    }
-  }
-
-  private static void put(Map<String, String> object, String name, @Nullable Duration time) {
-    if (time != null) {
-      object.put(name, String.valueOf(time.toMillis() / 1000.0));
-    }
-  }
-
-  private static void refuse(boolean isWrong, String message) {
-    if (isWrong) {
-      throw new CliException(ExitCode.USAGE, message);
-    }
   }
 }

@@ -83,8 +83,7 @@ public final class GroupCommands {
       if (wait != null) {
         return await(this, group.json().path("id").asString(), wait);
       }
-      write(group, "id");
-      return ExitCode.DONE;
+      return show(group, "id");
     }
   }
 
@@ -101,9 +100,7 @@ public final class GroupCommands {
 
     @Override
     public Integer call() {
-      Answer group = api().get("groups/" + Api.encoded(id));
-      write(group, "id");
-      return ExitCode.DONE;
+      return show(api().get("groups/" + Api.encoded(id)), "id");
     }
   }
 
@@ -198,9 +195,7 @@ public final class GroupCommands {
 
     @Override
     public Integer call() {
-      Answer group = api().send("POST", "groups/" + Api.encoded(id) + "/cancel");
-      write(group, "id");
-      return ExitCode.DONE;
+      return show(api().send("POST", "groups/" + Api.encoded(id) + "/cancel"), "id");
     }
   }
 }

@@ -46,9 +46,9 @@ final class KeyLimitCommand extends ApiCommand {
   @Override
   public Integer call() {
     String path = "limits/" + Api.encoded(name) + "/keys";
-    if (delete ? key == null || numbers.areGiven() : key == null && numbers.areGiven()) {
-      throw new CliException(ExitCode.USAGE, "give a KEY, and either its numbers or --delete");
-    }
+    CliException.refuseIf(
+        delete ? key == null || numbers.areGiven() : key == null && numbers.areGiven(),
+        "give a KEY, and either its numbers or --delete");
     if (key == null) {
       output().list(all(path), null, Column.of("key", "concurrent", "rate", "burst"), "key");
       return ExitCode.DONE;

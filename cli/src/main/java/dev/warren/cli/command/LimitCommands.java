@@ -50,8 +50,7 @@ public final class LimitCommands {
     final Integer allow(Answer limit, @Nullable String concurrent) {
       Map<String, String> fields = definition(limit);
       fields.compute("concurrent", (field, before) -> concurrent);
-      write(api().send("PUT", path(), Body.json(JsonText.object(fields))), "name");
-      return ExitCode.DONE;
+      return show(api().send("PUT", path(), Body.json(JsonText.object(fields))), "name");
     }
 
     /** Returns a limit without its use. */
@@ -113,13 +112,10 @@ public final class LimitCommands {
     @Override
     public Integer call() {
       Answer answer = api().get("limits");
-      output()
-          .list(
-              List.copyOf(answer.json().path("limits").values()),
-              answer.text(),
-              Column.of("name", "admitted", "waiting", "concurrent", "rate", "burst", "perKey"),
-              "name");
-      return ExitCode.DONE;
+      return showList(
+          answer,
+          "limits",
+          Column.of("name", "admitted", "waiting", "concurrent", "rate", "burst", "perKey"));
     }
   }
 
@@ -127,8 +123,7 @@ public final class LimitCommands {
   static final class Get extends OfOne {
     @Override
     public Integer call() {
-      write(api().get(path()), "name");
-      return ExitCode.DONE;
+      return show(api().get(path()), "name");
     }
   }
 
@@ -165,8 +160,7 @@ public final class LimitCommands {
       if (present == null) {
         noteCreation();
       }
-      write(answer, "name");
-      return ExitCode.DONE;
+      return show(answer, "name");
     }
 
     /** A mistyped name must not look like a change of the limit that was meant. */
@@ -255,13 +249,10 @@ public final class LimitCommands {
                   "keys?stopped="
                       + stopped
                       + (limit == null ? "" : "&under=" + Api.encoded(limit)));
-      output()
-          .list(
-              List.copyOf(answer.json().path("keys").values()),
-              answer.text(),
-              Column.of("key", "queue", "waiting", "limits", "inOrder", "stoppedBy", "stoppedAt"),
-              "key");
-      return ExitCode.DONE;
+      return showList(
+          answer,
+          "keys",
+          Column.of("key", "queue", "waiting", "limits", "inOrder", "stoppedBy", "stoppedAt"));
     }
   }
 }

@@ -3,7 +3,6 @@ package dev.warren.cli.command;
 import dev.warren.cli.api.Answer;
 import dev.warren.cli.api.Api;
 import dev.warren.cli.exit.CliException;
-import dev.warren.cli.exit.ExitCode;
 import dev.warren.cli.output.Column;
 import dev.warren.cli.output.Output;
 import java.util.ArrayList;
@@ -35,9 +34,7 @@ final class Pages {
    */
   void write(
       Api api, Output output, String path, List<String> query, String field, List<Column> columns) {
-    if (all && most != null) {
-      throw new CliException(ExitCode.USAGE, "give either --all or --limit");
-    }
+    CliException.refuseIf(all && most != null, "give either --all or --limit");
     int limit = most == null ? 50 : most;
     List<JsonNode> rows = new ArrayList<>();
     String cursor = "";

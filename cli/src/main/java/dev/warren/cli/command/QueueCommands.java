@@ -55,9 +55,7 @@ public final class QueueCommands {
 
     @Override
     public Integer call() {
-      Answer queue = api().get("queues/" + Api.encoded(name));
-      write(queue, "name");
-      return ExitCode.DONE;
+      return show(api().get("queues/" + Api.encoded(name)), "name");
     }
   }
 
@@ -68,9 +66,7 @@ public final class QueueCommands {
 
     @Override
     public Integer call() {
-      Answer load = api().get("queues/" + Api.encoded(name) + "/load");
-      write(load, "queue");
-      return ExitCode.DONE;
+      return show(api().get("queues/" + Api.encoded(name) + "/load"), "queue");
     }
   }
 
@@ -91,9 +87,7 @@ public final class QueueCommands {
     @Override
     public Integer call() {
       Map<String, String> fields = new LinkedHashMap<>();
-      if (reason != null) {
-        fields.put("reason", JsonText.quoted(reason));
-      }
+      JsonText.put(fields, "reason", reason);
       if (time != null) {
         fields.put("until", JsonText.quoted(Instant.now().plus(time).toString()));
       }
@@ -125,7 +119,6 @@ public final class QueueCommands {
               + " workers do not obey: add pause_queue and resume_queue to their setting"
               + " warren.worker.control.allow");
     }
-    command.write(answer, "queue");
-    return ExitCode.DONE;
+    return command.show(answer, "queue");
   }
 }

@@ -95,8 +95,7 @@ public final class ScheduleCommands {
 
     /** Sends a change, and writes the schedule. */
     final Integer change(String action, Map<String, String> fields) {
-      write(api().send("POST", path(action), Body.json(JsonText.object(fields))), "id");
-      return ExitCode.DONE;
+      return show(api().send("POST", path(action), Body.json(JsonText.object(fields))), "id");
     }
   }
 
@@ -128,8 +127,7 @@ public final class ScheduleCommands {
   static final class Get extends OfOne {
     @Override
     public Integer call() {
-      write(api().get(path("")), "id");
-      return ExitCode.DONE;
+      return show(api().get(path("")), "id");
     }
   }
 
@@ -170,8 +168,7 @@ public final class ScheduleCommands {
         note("the schedule is " + status + ": only pause and resume change its status");
       }
       schedule.json().path("warnings").forEach(warning -> note(warning.asString()));
-      write(schedule, "id");
-      return ExitCode.DONE;
+      return show(schedule, "id");
     }
 
     /** Returns the definition in what {@code schedule get} has printed. */
@@ -225,8 +222,7 @@ public final class ScheduleCommands {
   static final class Reset extends OfOne {
     @Override
     public Integer call() {
-      write(api().send("POST", path("/reset")), "id");
-      return ExitCode.DONE;
+      return show(api().send("POST", path("/reset")), "id");
     }
   }
 
@@ -297,21 +293,11 @@ public final class ScheduleCommands {
       fields.put("when", JsonText.array(List.of(object("cron", cron))));
       fields.put("task", JsonText.quoted("preview"));
       fields.put("n", String.valueOf(ticks));
-      if (zone != null) {
-        fields.put("zone", JsonText.quoted(zone));
-      }
-      if (dialect != null) {
-        fields.put("dialect", JsonText.quoted(dialect));
-      }
+      JsonText.put(fields, "zone", zone);
+      JsonText.put(fields, "dialect", dialect);
       Answer preview = api().send("POST", "schedules/preview", Body.json(JsonText.object(fields)));
       preview.json().path("warnings").forEach(warning -> note(warning.asString()));
-      output()
-          .list(
-              List.copyOf(preview.json().path("ticks").values()),
-              preview.text(),
-              Column.of("tick", "local"),
-              "tick");
-      return ExitCode.DONE;
+      return showList(preview, "ticks", Column.of("tick", "local"));
     }
 
     private static String object(String name, String text) {

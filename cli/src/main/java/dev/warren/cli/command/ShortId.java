@@ -22,9 +22,8 @@ final class ShortId {
    * Returns the id that ends so, or that a Celery client has named so. Other text stays as it is.
    */
   static String resolve(Api api, String given) {
-    if (given.matches("[0-9a-fA-F]{6,11}")) {
-      throw new CliException(ExitCode.USAGE, "give a task's whole id, or its last 12 digits");
-    }
+    CliException.refuseIf(
+        given.matches("[0-9a-fA-F]{6,11}"), "give a task's whole id, or its last 12 digits");
     if (!SHAPE.matcher(given).matches()) {
       return given;
     }

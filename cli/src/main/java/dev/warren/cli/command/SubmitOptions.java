@@ -61,16 +61,14 @@ final class SubmitOptions {
 
   /** Adds the fields of the request; the values are JSON texts. */
   void addTo(Map<String, String> request) {
-    if (queue != null) {
-      request.put("queue", JsonText.quoted(queue));
-    }
+    JsonText.put(request, "queue", queue);
     Map<String, String> options = new LinkedHashMap<>();
-    put(options, "countdown", seconds(in));
-    put(options, "eta", at == null ? null : JsonText.quoted(at));
-    put(options, "expires", seconds(expires));
-    put(options, "maxRetries", maxRetries);
-    put(options, "timeLimit", seconds(timeLimit));
-    put(options, "priority", priority);
+    JsonText.put(options, "countdown", in);
+    JsonText.put(options, "eta", at);
+    JsonText.put(options, "expires", expires);
+    JsonText.put(options, "maxRetries", maxRetries);
+    JsonText.put(options, "timeLimit", timeLimit);
+    JsonText.put(options, "priority", priority);
     if (!labels.isEmpty()) {
       options.put("labels", JsonText.object(NamedValues.of("--label", labels, JsonText::quoted)));
     }
@@ -78,15 +76,5 @@ final class SubmitOptions {
     if (!options.isEmpty()) {
       request.put("options", JsonText.object(options));
     }
-  }
-
-  private static void put(Map<String, String> options, String name, @Nullable Object value) {
-    if (value != null) {
-      options.put(name, value.toString());
-    }
-  }
-
-  private static @Nullable Double seconds(@Nullable Duration duration) {
-    return duration == null ? null : duration.toMillis() / 1000.0;
   }
 }

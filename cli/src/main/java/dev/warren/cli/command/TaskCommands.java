@@ -124,13 +124,7 @@ public final class TaskCommands {
     @Override
     public Integer call() {
       Answer answer = api().get("task-names");
-      output()
-          .list(
-              List.copyOf(answer.json().path("tasks").values()),
-              answer.text(),
-              Column.of("name", "workers"),
-              "name");
-      return ExitCode.DONE;
+      return showList(answer, "tasks", Column.of("name", "workers"));
     }
   }
 
@@ -142,13 +136,8 @@ public final class TaskCommands {
     @Override
     public Integer call() {
       Answer answer = api().get(ShortId.path(api(), id) + "/attempts");
-      output()
-          .list(
-              List.copyOf(answer.json().path("attempts").values()),
-              answer.text(),
-              Column.of("number", "worker", "startedAt", "endedAt", "error"),
-              "number");
-      return ExitCode.DONE;
+      return showList(
+          answer, "attempts", Column.of("number", "worker", "startedAt", "endedAt", "error"));
     }
   }
 
@@ -160,13 +149,7 @@ public final class TaskCommands {
     @Override
     public Integer call() {
       Answer answer = api().get(ShortId.path(api(), id) + "/why");
-      output()
-          .list(
-              List.copyOf(answer.json().path("reasons").values()),
-              answer.text(),
-              Column.of("code", "detail"),
-              "code");
-      return ExitCode.DONE;
+      return showList(answer, "reasons", Column.of("code", "detail"));
     }
   }
 
@@ -310,9 +293,7 @@ public final class TaskCommands {
 
     @Override
     public Integer call() {
-      if (from != null && queue != null) {
-        throw new CliException(ExitCode.USAGE, "give either --from or --queue");
-      }
+      CliException.refuseIf(from != null && queue != null, "give either --from or --queue");
       ObjectNode change = JsonNodeFactory.instance.objectNode();
       Optional.ofNullable(from).ifPresent(step -> change.put("from", step));
       Optional.ofNullable(queue).ifPresent(name -> change.put("queue", name));

@@ -5,7 +5,6 @@ import dev.warren.cli.api.Api;
 import dev.warren.cli.api.Body;
 import dev.warren.cli.api.JsonText;
 import dev.warren.cli.exit.CliException;
-import dev.warren.cli.exit.ExitCode;
 import dev.warren.cli.input.TextInput;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -76,8 +75,10 @@ final class TaskSubmit extends ApiCommand {
   @Override
   public Integer call() {
     boolean readsLines = name.equals("-");
-    refuse(readsLines && !arguments.isEmpty(), "with -, each line has its own args: give no ARG");
-    refuse(!readsLines && encoding.isGiven(), "--encoding is for lines that - reads");
+    CliException.refuseIf(
+        readsLines && !arguments.isEmpty(), "with -, each line has its own args: give no ARG");
+    CliException.refuseIf(
+        !readsLines && encoding.isGiven(), "--encoding is for lines that - reads");
 
     Map<String, String> request = new LinkedHashMap<>();
     if (!readsLines) {
@@ -98,12 +99,6 @@ final class TaskSubmit extends ApiCommand {
       try (TextInput lines = encoding.open(Path.of("-"))) {
         return new LineSubmission(this, request, submit).submit(lines, wait.limit);
       }
-    }
-  }
-
-  private static void refuse(boolean isWrong, String message) {
-    if (isWrong) {
-      throw new CliException(ExitCode.USAGE, message);
     }
   }
 

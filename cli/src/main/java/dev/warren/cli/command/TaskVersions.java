@@ -3,7 +3,6 @@ package dev.warren.cli.command;
 import dev.warren.cli.api.Answer;
 import dev.warren.cli.exit.ExitCode;
 import dev.warren.cli.output.Column;
-import java.util.List;
 import picocli.CommandLine.Command;
 
 /** {@code warren task versions}: which code the unfinished tasks still need. */
@@ -15,13 +14,11 @@ final class TaskVersions extends ApiCommand {
   @Override
   public Integer call() {
     Answer answer = api().get("task-names/versions");
-    output()
-        .list(
-            List.copyOf(answer.json().path("tasks").values()),
-            answer.text(),
-            Column.of(
-                "task", "queue", "application", "version", "unfinished", "oldestAt", "runnableBy"),
-            "task");
+    showList(
+        answer,
+        "tasks",
+        Column.of(
+            "task", "queue", "application", "version", "unfinished", "oldestAt", "runnableBy"));
     note("counted at " + answer.json().path("countedAt").asString(""));
     return ExitCode.DONE;
   }

@@ -1,7 +1,6 @@
 package dev.warren.cli.command;
 
 import dev.warren.cli.api.Answer;
-import dev.warren.cli.exit.ExitCode;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -21,8 +20,7 @@ final class WaitOption {
   /** Prints the submitted task or, as the user wishes, its result. Returns the exit code. */
   int finish(ApiCommand command, Answer task) {
     if (limit == null) {
-      command.write(task, "id");
-      return ExitCode.DONE;
+      return command.show(task, "id");
     }
     return new TaskResult(command, List.of(task.json().path("id").asString())).await(limit);
   }

@@ -55,9 +55,7 @@ public final class WorkerCommands {
 
     @Override
     public Integer call() {
-      Answer worker = api().get(path(name));
-      write(worker, "name");
-      return ExitCode.DONE;
+      return show(api().get(path(name)), "name");
     }
   }
 
@@ -71,9 +69,7 @@ public final class WorkerCommands {
       String body =
           JsonText.object(
               Map.of("command", JsonText.quoted(command), "arguments", JsonText.object(arguments)));
-      Answer answer = api().send("POST", path(name) + "/commands", Body.json(body));
-      write(answer, "worker");
-      return ExitCode.DONE;
+      return show(api().send("POST", path(name) + "/commands", Body.json(body)), "worker");
     }
   }
 
@@ -101,9 +97,8 @@ public final class WorkerCommands {
     @Override
     public Integer call() {
       String change = String.join(" ", words);
-      if (!change.matches("[+-][1-9][0-9]{0,2}")) {
-        throw new CliException(ExitCode.USAGE, "give a number with its sign, as +2 or -1");
-      }
+      CliException.refuseIf(
+          !change.matches("[+-][1-9][0-9]{0,2}"), "give a number with its sign, as +2 or -1");
       return send(
           change.startsWith("+") ? "pool_grow" : "pool_shrink", Map.of("n", change.substring(1)));
     }

@@ -34,4 +34,11 @@ public final class CliException extends RuntimeException {
   public int exitCode() {
     return exitCode;
   }
+
+  /** Ends the command with a usage error if its arguments are wrong. */
+  public static void refuseIf(boolean isWrong, String message) {
+    if (isWrong) {
+      throw new CliException(ExitCode.USAGE, message);
+    }
+  }
 }
