@@ -77,7 +77,7 @@ final class BulkBatches {
       Repairs repairs) {
     this.repairs = repairs;
     this.database = database;
-    this.walk = new TaskWalk(database, "task", TaskRows.BRIEF, Set.of(), TaskRows::task);
+    this.walk = new TaskWalk(database);
     this.reads = new TaskReads(database);
     this.inserts = inserts;
     this.cancels = cancels;

@@ -258,20 +258,18 @@ public final class BulkOperations {
         new Order(
             Action.valueOf(TaskRows.text(row, "action")),
             TaskRows.text(row, "task_filter"),
-            TaskRows.present(TaskRows.timestamp(row, "as_of")),
+            TaskRows.instant(row, "as_of"),
             row.getInt("rate"),
             TaskRows.text(row, "caller")),
         new Matches(row.getLong("matches"), row.getBoolean("is_exact")),
         State.valueOf(TaskRows.text(row, "state")),
         new Progress(
-            new Place(
-                TaskRows.present(TaskRows.timestamp(row, "next_submitted_at")),
-                TaskRows.uuid(row, "next_id")),
-            TaskRows.present(TaskRows.timestamp(row, "due_at")),
+            new Place(TaskRows.instant(row, "next_submitted_at"), TaskRows.uuid(row, "next_id")),
+            TaskRows.instant(row, "due_at"),
             row.getLong("done"),
             skipped(TaskRows.text(row, "skipped"))),
         row.getString("error"),
-        TaskRows.present(TaskRows.timestamp(row, "started_at")),
+        TaskRows.instant(row, "started_at"),
         TaskRows.timestamp(row, "ended_at"));
   }
 

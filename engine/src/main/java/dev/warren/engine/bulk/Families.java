@@ -177,7 +177,7 @@ final class Families {
                     false,
                     List.of(
                         new TaskFilter.Time(true, parent.submittedAt().minus(CLOCKS_DIFFER))))));
-    TaskWalk walk = new TaskWalk(database, "task", TaskRows.BRIEF, Set.of(), TaskRows::task);
+    TaskWalk walk = new TaskWalk(database);
     for (Place next = end == null ? null : Place.upTo(end.plus(CLOCKS_DIFFER)); next != null; ) {
       FoundTasks found =
           walk.step(since.states(), since, " and parent_id = '" + parent.id() + "'", next, AT_ONCE);

@@ -65,6 +65,6 @@ public final class ConsoleSessions implements SessionStore, OldRows {
         TaskRows.text(row, "caller"),
         row.getString("key_hash"),
         scopes.isEmpty() ? List.of() : List.of(scopes.split(",")),
-        TaskRows.present(TaskRows.timestamp(row, "expires_at")));
+        TaskRows.instant(row, "expires_at"));
   }
 }

@@ -97,6 +97,6 @@ public final class ProducerInstances {
         TaskRows.uuid(row, "id"),
         TaskRows.text(row, "version"),
         TaskRows.text(row, "host"),
-        TaskRows.present(TaskRows.timestamp(row, "started_at")));
+        TaskRows.instant(row, "started_at"));
   }
 }

@@ -151,9 +151,7 @@ public final class OutboxClaims {
 
   private static Due due(ResultSet row, int index) throws SQLException {
     return new Due(
-        TaskRows.uuid(row, "id"),
-        TaskRows.present(TaskRows.timestamp(row, "publish_at")),
-        row.getLong("bytes"));
+        TaskRows.uuid(row, "id"), TaskRows.instant(row, "publish_at"), row.getLong("bytes"));
   }
 
   /** The first tasks whose arguments fit into memory; at least one. */
@@ -214,9 +212,7 @@ public final class OutboxClaims {
                 leases.stream().map(Lease::id).toList())
             .query(
                 (row, index) ->
-                    new Lease(
-                        TaskRows.uuid(row, "id"),
-                        TaskRows.present(TaskRows.timestamp(row, "publish_at"))))
+                    new Lease(TaskRows.uuid(row, "id"), TaskRows.instant(row, "publish_at")))
             .list()
             .stream()
             .filter(leases::contains)
@@ -280,7 +276,7 @@ public final class OutboxClaims {
         id,
         StoreIds.inMessage(id, row.getInt("generation")),
         TaskRows.text(row, "queue"),
-        TaskRows.present(TaskRows.timestamp(row, "heard_at")),
+        TaskRows.instant(row, "heard_at"),
         TaskRows.text(row, "state").equals("RETRYING"));
   }
 

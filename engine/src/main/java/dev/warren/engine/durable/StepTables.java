@@ -514,7 +514,7 @@ public final class StepTables {
         error == null ? null : new TaskError(error, TaskRows.text(row, "error_message"), null),
         // See StepRecord.withOnceMarker.
         kind == StepRecord.Kind.STEP ? null : row.getObject("child_id", UUID.class),
-        TaskRows.present(TaskRows.timestamp(row, "started_at")),
+        TaskRows.instant(row, "started_at"),
         TaskRows.timestamp(row, "ended_at"));
   }
 

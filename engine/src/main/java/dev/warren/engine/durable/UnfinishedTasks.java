@@ -80,11 +80,7 @@ public final class UnfinishedTasks {
                     false,
                     queues.stream().<TaskFilter.Value>map(TaskFilter.Exact::new).toList())));
     Place before = cursor.isEmpty() ? Place.upTo(clock.instant()) : place(cursor);
-    return database.read(
-        () ->
-            page(
-                new TaskWalk(database, "task", TaskRows.BRIEF, Set.of(), TaskRows::task)
-                    .step(STATES, filter, "", before, PAGE)));
+    return database.read(() -> page(new TaskWalk(database).step(STATES, filter, "", before, PAGE)));
   }
 
   private static Place place(String cursor) {

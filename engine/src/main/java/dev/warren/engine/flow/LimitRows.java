@@ -162,9 +162,7 @@ public final class LimitRows implements OldRows {
                   new Gate.Id(
                       TaskRows.text(row, "limit_name"),
                       key.equals(TOTAL) ? null : key.substring(1)),
-                  new Gate.Bucket(
-                      TaskRows.present(TaskRows.timestamp(row, "open_at")),
-                      row.getInt("unstarted")));
+                  new Gate.Bucket(TaskRows.instant(row, "open_at"), row.getInt("unstarted")));
             });
     return buckets;
   }

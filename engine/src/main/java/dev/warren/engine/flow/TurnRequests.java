@@ -105,7 +105,7 @@ public final class TurnRequests {
                     row.getLong("seq"),
                     TaskRows.uuid(row, "task_id"),
                     Kind.valueOf(TaskRows.text(row, "kind")),
-                    TaskRows.present(TaskRows.timestamp(row, "due_at")),
+                    TaskRows.instant(row, "due_at"),
                     row.getString("closing")))
         .list();
   }

@@ -111,7 +111,7 @@ public final class AuditTrail implements OldRows {
   private static AuditEntry entry(ResultSet row, int index) throws SQLException {
     return new AuditEntry(
         TaskRows.uuid(row, "id"),
-        TaskRows.present(TaskRows.timestamp(row, "changed_at")),
+        TaskRows.instant(row, "changed_at"),
         TaskRows.text(row, "caller"),
         TaskRows.text(row, "action"),
         TaskRows.text(row, "subject"),

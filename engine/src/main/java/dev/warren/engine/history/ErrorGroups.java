@@ -241,8 +241,8 @@ public final class ErrorGroups {
             TaskRows.text(row, "frames").lines().toList()),
         status,
         status == Status.IGNORED ? TaskRows.timestamp(row, "ignored_until") : null,
-        TaskRows.present(TaskRows.timestamp(row, "first_seen")),
-        TaskRows.present(TaskRows.timestamp(row, "last_seen")));
+        TaskRows.instant(row, "first_seen"),
+        TaskRows.instant(row, "last_seen"));
   }
 
   /**

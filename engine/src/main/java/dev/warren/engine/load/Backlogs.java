@@ -141,7 +141,7 @@ public final class Backlogs {
             database
                 .sql(OLDEST)
                 .param("queue", queue)
-                .query((row, index) -> TaskRows.present(TaskRows.timestamp(row, "due")))
+                .query((row, index) -> TaskRows.instant(row, "due"))
                 .optional());
   }
 
@@ -166,7 +166,7 @@ public final class Backlogs {
     if (next != null) {
       return new TaskPlace(false, next, count(EARLIER, queue, next), 0);
     }
-    Instant heard = TaskRows.present(TaskRows.timestamp(row, "heard_at"));
+    Instant heard = TaskRows.instant(row, "heard_at");
     return new TaskPlace(true, heard, 0, count(LATER, queue, heard));
   }
 

@@ -81,13 +81,13 @@ final class ObservedRows {
             row.getString("message_id")),
         new Step(
             TaskState.valueOf(TaskRows.text(row, "state")),
-            TaskRows.present(TaskRows.timestamp(row, "state_at")),
+            TaskRows.instant(row, "state_at"),
             row.getLong("state_clock"),
             row.getString("worker"),
             row.getString("result"),
             TaskRows.error(row)),
         row.getInt("retries"),
-        TaskRows.present(TaskRows.timestamp(row, "submitted_at")),
+        TaskRows.instant(row, "submitted_at"),
         TaskRows.timestamp(row, "started_at"));
   }
 
@@ -107,7 +107,7 @@ final class ObservedRows {
         row.getInt("retries"),
         isLater ? TaskRows.timestamp(row, "due_at") : null,
         row.getString("worker"),
-        TaskRows.present(TaskRows.timestamp(row, "submitted_at")),
+        TaskRows.instant(row, "submitted_at"),
         startedAt(row, finishedAt),
         finishedAt,
         null,

@@ -252,7 +252,7 @@ public final class ObservedTasks implements OldRows {
             "select submitted_at from observed_task order by submitted_at desc"
                 + " offset :most rows fetch first 1 rows only")
         .param("most", MOST)
-        .query((row, index) -> TaskRows.present(TaskRows.timestamp(row, "submitted_at")))
+        .query((row, index) -> TaskRows.instant(row, "submitted_at"))
         .optional()
         .ifPresent(last -> forgetBefore(last.plusNanos(1_000)));
     return false;

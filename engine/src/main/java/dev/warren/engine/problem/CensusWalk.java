@@ -89,7 +89,7 @@ final class CensusWalk {
         .sql(END_OF_PAGE)
         .param("from", SqlValues.time(reached))
         .param("page", page)
-        .query((row, index) -> TaskRows.present(TaskRows.timestamp(row, "submitted_at")))
+        .query((row, index) -> TaskRows.instant(row, "submitted_at"))
         .list()
         .stream()
         .filter(now::isAfter)
@@ -117,7 +117,7 @@ final class CensusWalk {
     return new Count(
         tasks,
         TaskRows.text(row, "state").equals("STARTED") ? 0 : tasks,
-        TaskRows.present(TaskRows.timestamp(row, "oldest")),
+        TaskRows.instant(row, "oldest"),
         new Census.Turns(row.getLong("turns"), TaskRows.timestamp(row, "oldest_turn")));
   }
 }

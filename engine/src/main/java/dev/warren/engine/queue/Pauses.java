@@ -41,7 +41,7 @@ public final class Pauses {
         row.getBoolean("paused"),
         row.getString("reason"),
         row.getString("caller"),
-        TaskRows.present(TaskRows.timestamp(row, "since")),
+        TaskRows.instant(row, "since"),
         TaskRows.timestamp(row, "until_at"),
         row.getLong("version"),
         row.getLong("announced_version") >= row.getLong("version"));

@@ -276,9 +276,7 @@ public final class Retention {
             .query(
                 (row, index) ->
                     new OldGroup(
-                        new Place(
-                            TaskRows.present(TaskRows.timestamp(row, "submitted_at")),
-                            TaskRows.uuid(row, "id")),
+                        new Place(TaskRows.instant(row, "submitted_at"), TaskRows.uuid(row, "id")),
                         row.getInt("parts")))
             .list();
     if (next.isEmpty()) {

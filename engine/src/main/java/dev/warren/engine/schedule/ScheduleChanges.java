@@ -224,7 +224,7 @@ final class ScheduleChanges {
                   new RunKeyOf(
                       TaskRows.text(row, "schedule_id"),
                       new RunKey(
-                          TaskRows.present(TaskRows.timestamp(row, "tick")),
+                          TaskRows.instant(row, "tick"),
                           Kind.valueOf(TaskRows.text(row, "kind")))));
             });
     List<RunOf> added =

@@ -124,13 +124,13 @@ final class ScheduleRows {
             TaskRows.timestamp(row, "last_tick"),
             row.getInt("fired"),
             row.getInt("buffered"),
-            TaskRows.present(TaskRows.timestamp(row, "active_since")),
+            TaskRows.instant(row, "active_since"),
             TaskRows.timestamp(row, "held_since")),
         declaration(row),
         new Revision(
             row.getLong("version"),
-            TaskRows.present(TaskRows.timestamp(row, "created_at")),
-            TaskRows.present(TaskRows.timestamp(row, "updated_at"))));
+            TaskRows.instant(row, "created_at"),
+            TaskRows.instant(row, "updated_at")));
   }
 
   private static @Nullable Declaration declaration(ResultSet row) throws SQLException {
@@ -139,8 +139,8 @@ final class ScheduleRows {
         ? null
         : new Declaration(
             declared,
-            TaskRows.present(TaskRows.timestamp(row, "build")),
-            TaskRows.present(TaskRows.timestamp(row, "declared_at")),
+            TaskRows.instant(row, "build"),
+            TaskRows.instant(row, "declared_at"),
             row.getBoolean("binding"));
   }
 
@@ -148,14 +148,14 @@ final class ScheduleRows {
     String state = row.getString("state");
     return new RunOfTask(
         new ScheduleRun(
-            TaskRows.present(TaskRows.timestamp(row, "tick")),
+            TaskRows.instant(row, "tick"),
             Kind.valueOf(TaskRows.text(row, "kind")),
-            TaskRows.present(TaskRows.timestamp(row, "fired_at")),
+            TaskRows.instant(row, "fired_at"),
             Outcome.valueOf(TaskRows.text(row, "outcome")),
             row.getString("reason"),
             row.getObject("task_id", UUID.class),
             row.getObject("ticks", Integer.class),
-            TaskRows.present(TaskRows.timestamp(row, "last_tick"))),
+            TaskRows.instant(row, "last_tick")),
         state == null ? null : TaskState.valueOf(state));
   }
 }

@@ -75,7 +75,7 @@ final class ScheduleSituations {
             row -> {
               buffered
                   .computeIfAbsent(TaskRows.text(row, "schedule_id"), id -> new ArrayList<>())
-                  .add(TaskRows.present(TaskRows.timestamp(row, "tick")));
+                  .add(TaskRows.instant(row, "tick"));
             });
     return buffered;
   }

@@ -192,7 +192,7 @@ public final class ScheduleStore {
                             TaskRows.uuid(row, "id"),
                             TaskState.valueOf(TaskRows.text(row, "state")),
                             TaskRows.text(row, "queue"),
-                            TaskRows.present(TaskRows.timestamp(row, "submitted_at")),
+                            TaskRows.instant(row, "submitted_at"),
                             row.getString("error_type")));
                   });
           return null;
@@ -224,7 +224,7 @@ public final class ScheduleStore {
               .param("last", SqlValues.time(Collections.max(ticks.values())))
               .query(
                   row -> {
-                    handled.add(TaskRows.present(TaskRows.timestamp(row, "tick")));
+                    handled.add(TaskRows.instant(row, "tick"));
                   });
           return null;
         });
@@ -238,7 +238,7 @@ public final class ScheduleStore {
             "select finished_at from task where schedule_id = :schedule"
                 + " and finished_at is not null order by finished_at desc limit 1")
         .param("schedule", schedule)
-        .query((row, index) -> TaskRows.present(TaskRows.timestamp(row, "finished_at")))
+        .query((row, index) -> TaskRows.instant(row, "finished_at"))
         .optional()
         .orElse(null);
   }
@@ -332,9 +332,7 @@ public final class ScheduleStore {
         .param("limit", limit)
         .query(
             row -> {
-              missed.put(
-                  TaskRows.text(row, "schedule_id"),
-                  TaskRows.present(TaskRows.timestamp(row, "noticed_at")));
+              missed.put(TaskRows.text(row, "schedule_id"), TaskRows.instant(row, "noticed_at"));
             });
     return missed;
   }

@@ -53,6 +53,11 @@ public final class TaskWalk {
     this.mapper = mapper;
   }
 
+  /** Creates a walk over the stored tasks, without their results and traces. */
+  public TaskWalk(Database database) {
+    this(database, "task", TaskRows.BRIEF, Set.of(), TaskRows::task);
+  }
+
   /**
    * Finds the next tasks.
    *
@@ -92,9 +97,7 @@ public final class TaskWalk {
     return bound(ofAll(states, "submitted_at, id", search, "", last, 1), search, before)
         .query(
             (row, index) ->
-                new Place(
-                    TaskRows.present(TaskRows.timestamp(row, "submitted_at")),
-                    TaskRows.uuid(row, "id")))
+                new Place(TaskRows.instant(row, "submitted_at"), TaskRows.uuid(row, "id")))
         .optional()
         .orElse(null);
   }

@@ -64,7 +64,7 @@ public final class GroupRows {
         0,
         0,
         Map.of(),
-        TaskRows.present(TaskRows.timestamp(row, "submitted_at")),
+        TaskRows.instant(row, "submitted_at"),
         null);
   }
 

@@ -284,6 +284,11 @@ public final class TaskRows {
     return timestamp == null ? null : timestamp.toInstant();
   }
 
+  /** Reads a timestamp that is never null. */
+  public static Instant instant(ResultSet row, String column) throws SQLException {
+    return present(timestamp(row, column));
+  }
+
   public static <T> T present(@Nullable T value) throws SQLException {
     if (value == null) {
       throw new SQLException("a column that is never null is null");
