@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.springframework.boot.health.contributor.Status;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -44,23 +43,13 @@ record ClientLimits(Management engine) implements Limits {
 
   @Override
   public List<Status> list() {
-    return Management.page(
-            engine.ask(ClientAction.FIND_LIMITS, Map.of()),
-            json ->
-                new Status(
-                    json.path("name").asString(""),
-                    limit(json.path("total")),
-                    limit(json.path("perKey")),
-                    json.path("admitted").asInt(0),
-                    json.path("waiting").asLong(0)))
-        .items();
+    return Management.page(engine.ask(ClientAction.FIND_LIMITS, Map.of()), Status.class).items();
   }
 
   @Override
   public Optional<Limit> find(String name, String key) {
     return Management.page(
-            engine.ask(ClientAction.FIND_LIMITS, Map.of("name", name, "key", key)),
-            ClientLimits::limit)
+            engine.ask(ClientAction.FIND_LIMITS, Map.of("name", name, "key", key)), Limit.class)
         .items()
         .stream()
         .findAny();
@@ -68,9 +57,5 @@ record ClientLimits(Management engine) implements Limits {
 
   private static ObjectNode json(Limit limit) {
     return JsonMapper.shared().<ObjectNode>valueToTree(limit).removeNulls();
-  }
-
-  private static Limit limit(JsonNode json) {
-    return JsonMapper.shared().treeToValue(json, Limit.class);
   }
 }

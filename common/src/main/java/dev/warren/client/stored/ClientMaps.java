@@ -36,6 +36,7 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.util.RawValue;
 
 /** Stores maps page by page, and asks about them. Thread-safe; blocks for an engine. */
@@ -198,11 +199,7 @@ record ClientMaps(ClientContext warren, EngineLine line, EntryWriter entries) {
     @Override
     public Status status() {
       JsonNode json = maps.ask(MapVerb.STATUS, id, Map.of());
-      return new Status(
-          json.path("items").asLong(),
-          json.path("done").asLong(),
-          json.path("failed").asLong(),
-          json.path("isFinished").asBoolean());
+      return JsonMapper.shared().treeToValue(json, Status.class);
     }
 
     @Override

@@ -77,15 +77,6 @@ record ClientSchedules(StoredTasks tasks, Management engine) implements Schedule
 
   private Page<Status> ask(Map<String, String> which) {
     ForwardingTasks.catchUpAll(tasks, false);
-    return Management.page(
-        engine.ask(ClientAction.FIND_SCHEDULES, which),
-        json ->
-            new Status(
-                json.path("id").asString(""),
-                json.path("task").asString(""),
-                json.path("times").asString(""),
-                json.path("paused").asBoolean(false),
-                Management.time(json.path("nextAt")),
-                Management.time(json.path("lastTick"))));
+    return Management.page(engine.ask(ClientAction.FIND_SCHEDULES, which), Status.class);
   }
 }

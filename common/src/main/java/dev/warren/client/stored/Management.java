@@ -31,6 +31,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Asks an engine for searches and changes. Thread-safe; blocks for its answers. */
 final class Management {
@@ -71,7 +72,12 @@ final class Management {
         answer.path("next").stringValue(null));
   }
 
-  static @Nullable Instant time(JsonNode text) {
+  /** Reads a page of the records that the engine has written. */
+  static <T> Page<T> page(JsonNode answer, Class<T> type) {
+    return page(answer, item -> JsonMapper.shared().treeToValue(item, type));
+  }
+
+  private static @Nullable Instant time(JsonNode text) {
     return text.isString() ? Instant.parse(text.asString()) : null;
   }
 
@@ -96,7 +102,7 @@ final class Management {
 
   TaskCount count(TaskQuery query) {
     JsonNode count = ask(ClientAction.COUNT, Map.of("filter", query.toString()));
-    return new TaskCount(count.path("value").asLong(0), count.path("exact").asBoolean(false));
+    return JsonMapper.shared().treeToValue(count, TaskCount.class);
   }
 
   List<TaskStep> steps(TaskId<?> id) {

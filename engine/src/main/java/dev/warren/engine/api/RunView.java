@@ -7,8 +7,6 @@ import dev.warren.engine.task.TaskState;
 import java.time.Instant;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.node.JsonNodeFactory;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A run of a schedule as callers see it.
@@ -41,18 +39,5 @@ public record RunView(
         entry.state(),
         run.count(),
         run.until());
-  }
-
-  ObjectNode json() {
-    return JsonNodeFactory.instance
-        .objectNode()
-        .put("tick", tick.toString())
-        .put("firedAt", firedAt.toString())
-        .put("outcome", outcome.name())
-        .put("reason", reason)
-        .put("task", task == null ? null : task.toString())
-        .put("state", state == null ? null : state.name())
-        .put("count", count)
-        .put("until", until.toString());
   }
 }

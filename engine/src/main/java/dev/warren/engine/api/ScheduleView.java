@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -74,7 +75,9 @@ final class ScheduleView {
     ScheduleWarnings.of(schedule.id(), fields, now).forEach(view.putArray("warnings")::add);
     view.put("nextTick", text(progress.nextTick())).put("nextAt", text(progress.nextAt()));
     view.put("lastTick", text(progress.lastTick())).put("fired", progress.fired());
-    view.set("lastRun", last == null ? view.nullNode() : RunView.of(last).json());
+    view.set(
+        "lastRun",
+        last == null ? view.nullNode() : JsonMapper.shared().valueToTree(RunView.of(last)));
     Declaration declaration = schedule.declaration();
     view.put("origin", declaration == null ? "rest" : "code");
     view.set("differs", declaration == null ? view.arrayNode() : differs(fields, declaration));
