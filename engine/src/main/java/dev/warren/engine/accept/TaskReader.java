@@ -36,7 +36,6 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -59,10 +58,10 @@ public final class TaskReader implements Destinations {
   private final RequestBinder binder;
   private final Clock clock;
   private final FlowRules flows;
-  private final Payloads payloads;
+  private final WireFormat wire;
+  private final TaskProperties properties;
   private final ContextLabels labels;
 
-  @Autowired
   TaskReader(
       WarrenSettings settings,
       KnownQueues queues,
@@ -71,26 +70,9 @@ public final class TaskReader implements Destinations {
       FlowRules flows,
       WireFormat wire,
       TaskProperties properties) {
-    this(
-        settings,
-        queues,
-        binder,
-        clock,
-        flows,
-        wire.payloads(),
-        new ContextLabels(properties.contextLabels()));
-  }
-
-  TaskReader(
-      WarrenSettings settings,
-      KnownQueues queues,
-      RequestBinder binder,
-      Clock clock,
-      FlowRules flows,
-      Payloads payloads,
-      ContextLabels labels) {
-    this.labels = labels;
-    this.payloads = payloads;
+    this.wire = wire;
+    this.properties = properties;
+    this.labels = new ContextLabels(properties.contextLabels());
     this.flows = flows;
     this.settings = settings;
     this.queues = queues;
@@ -105,7 +87,7 @@ public final class TaskReader implements Destinations {
   public TaskOptions validOptions(ObjectNode entry, Instant now) {
     TaskReader lenient =
         new TaskReader(
-            settings, queues, binder, clock, FlowRules.declaredIn(flows), payloads, labels);
+            settings, queues, binder, clock, FlowRules.declaredIn(flows), wire, properties);
     ObjectNode body = entry.deepCopy();
     while (true) {
       FieldErrors errors = new FieldErrors();
@@ -144,7 +126,7 @@ public final class TaskReader implements Destinations {
 
   /** As {@link Payloads#cipher}. */
   public ArrivalCipher cipher(String owner) {
-    return payloads.cipher(owner);
+    return wire.payloads().cipher(owner);
   }
 
   /** For a call without an id, which is never compared by its envelopes. */

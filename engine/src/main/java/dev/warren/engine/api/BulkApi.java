@@ -28,6 +28,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -167,27 +168,26 @@ public record BulkApi(BulkOperations operations, BulkLoop loop, Broker broker, C
    * far it is.
    */
   public BulkOperation startAtOnce(ApiCaller by, UUID id, Action action, String text) {
-    return operations
-        .find(id)
-        .orElseGet(
-            () -> {
-              Instant now = now();
-              TaskFilter filter = TaskLists.filter(by, new TaskFilterReader("filter", now), text);
-              if (action.lacksState(filter)) {
-                throw new RefusalException(
-                    Refusal.INVALID_PARAMETER,
-                    "the query must name a state, such as failed(), or tasks that have succeeded would match");
-              }
-              int rate =
-                  broker.isStepped()
-                      ? Integer.MAX_VALUE
-                      : BulkOperation.HIGHEST_RATE; // a test's time stands still
-              return begin(
-                  by,
-                  id,
-                  new Order(action, text, now, rate, by.name()),
-                  new BulkSearch(operations).search(action, filter, now).matches());
-            });
+    Optional<BulkOperation> begun = operations.find(id);
+    if (begun.isPresent()) {
+      return begun.get();
+    }
+    Instant now = now();
+    TaskFilter filter = TaskLists.filter(by, new TaskFilterReader("filter", now), text);
+    if (action.lacksState(filter)) {
+      throw new RefusalException(
+          Refusal.INVALID_PARAMETER,
+          "the query must name a state, such as failed(), or tasks that have succeeded would match");
+    }
+    int rate =
+        broker.isStepped()
+            ? Integer.MAX_VALUE
+            : BulkOperation.HIGHEST_RATE; // a test's time stands still
+    return begin(
+        by,
+        id,
+        new Order(action, text, now, rate, by.name()),
+        new BulkSearch(operations).search(action, filter, now).matches());
   }
 
   private BulkOperation begin(ApiCaller by, UUID id, Order order, Matches matches) {

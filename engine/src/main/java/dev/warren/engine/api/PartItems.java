@@ -4,12 +4,10 @@ import dev.warren.engine.api.GroupsApi.Item;
 import dev.warren.engine.task.GroupPart;
 import dev.warren.engine.task.ItemOutcomes;
 import dev.warren.engine.task.StoredTask;
-import dev.warren.wire.TaskError;
 import dev.warren.wire.codec.Secrets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Reads the items of a group from one of its parts. */
@@ -53,14 +51,11 @@ final class PartItems {
     if (!part.state().isFinished()) {
       return "{\"index\":%d,\"state\":\"PENDING\"}".formatted(index);
     }
-    String error = error(part.error());
+    TaskView.ErrorView error = TaskView.ErrorView.brief(part.error());
     return "{\"index\":%d,\"state\":\"%s\"%s}"
-        .formatted(index, part.state(), error == null ? "" : ",\"error\":" + error);
-  }
-
-  private static @Nullable String error(@Nullable TaskError error) {
-    return error == null
-        ? null
-        : JSON.writeValueAsString(new TaskView.ErrorView(error.type(), error.message(), null));
+        .formatted(
+            index,
+            part.state(),
+            error == null ? "" : ",\"error\":" + JSON.writeValueAsString(error));
   }
 }

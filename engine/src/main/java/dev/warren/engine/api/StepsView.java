@@ -96,7 +96,9 @@ public record StepsView(
       return tries == null
           ? null
           : new TriesView(
-              tries.count(), tries.since(), Objects.requireNonNull(brief(tries.error())));
+              tries.count(),
+              tries.since(),
+              Objects.requireNonNull(TaskView.ErrorView.brief(tries.error())));
     }
   }
 
@@ -156,14 +158,10 @@ public record StepsView(
             : step.kind().name().toLowerCase(Locale.ROOT),
         timeline.state(task, step),
         value == null || value.isEmpty() ? null : Secrets.hideIfThere(value),
-        brief(error),
+        TaskView.ErrorView.brief(error),
         step.child() == null ? null : child(step.child(), timeline.children().get(step.child())),
         TriesView.of(task.steps().durable().story().of(step.name())),
         new SpanView(step.startedAt(), step.endedAt()));
-  }
-
-  private static TaskView.@Nullable ErrorView brief(@Nullable TaskError error) {
-    return error == null ? null : new TaskView.ErrorView(error.type(), error.message(), null);
   }
 
   private static ChildView child(UUID id, @Nullable StoredTask child) {
@@ -177,6 +175,6 @@ public record StepsView(
             child.steps().isDurable(),
             child.attempts(),
             TaskView.WaitView.of(child.waitsFor()),
-            child.state().isFinished() ? null : brief(child.error()));
+            child.state().isFinished() ? null : TaskView.ErrorView.brief(child.error()));
   }
 }

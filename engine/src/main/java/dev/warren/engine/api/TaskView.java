@@ -175,7 +175,13 @@ public record TaskView(
 
   /** Why there is no result. */
   public record ErrorView(
-      String type, String message, @JsonInclude(Include.NON_NULL) @Nullable String trace) {}
+      String type, String message, @JsonInclude(Include.NON_NULL) @Nullable String trace) {
+
+    /** Shows an error without its trace. */
+    static @Nullable ErrorView brief(@Nullable TaskError error) {
+      return error == null ? null : new ErrorView(error.type(), error.message(), null);
+    }
+  }
 
   /**
    * The options of a task. A countdown is shown as the eta that it leads to.

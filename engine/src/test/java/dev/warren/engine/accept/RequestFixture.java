@@ -1,13 +1,13 @@
 package dev.warren.engine.accept;
 
 import dev.warren.WarrenSettings;
+import dev.warren.engine.TaskProperties;
 import dev.warren.engine.flow.FlowRules;
 import dev.warren.engine.request.RequestBinder;
 import dev.warren.rabbit.KnownQueues;
-import dev.warren.wire.Payloads;
+import dev.warren.wire.WireFormat;
 import jakarta.validation.Validation;
 import java.time.Clock;
-import java.util.List;
 
 /** Binds request bodies without Spring. */
 public final class RequestFixture {
@@ -24,7 +24,7 @@ public final class RequestFixture {
         BINDER,
         clock,
         FlowRules.ANY,
-        Payloads.none(),
-        new ContextLabels(List.of()));
+        new WireFormat(settings.maxMessageBytes()),
+        new TaskProperties(null, null));
   }
 }

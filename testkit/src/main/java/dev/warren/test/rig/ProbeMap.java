@@ -54,16 +54,12 @@ final class ProbeMap<R> implements StoredMap<R> {
 
   @Override
   public boolean cancel() {
-    boolean wasUnfinished = map.cancel();
-    rig.submitted();
-    return wasUnfinished;
+    return rig.changed(map.cancel());
   }
 
   @Override
   public StoredMap<R> retryFailed() {
-    StoredMap<R> again = new ProbeMap<>(map.retryFailed(), rig);
-    rig.submitted();
-    return again;
+    return rig.changed(new ProbeMap<>(map.retryFailed(), rig));
   }
 
   @Override

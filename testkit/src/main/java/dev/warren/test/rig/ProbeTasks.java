@@ -215,30 +215,22 @@ final class ProbeTasks extends ForwardingTasks implements Intake {
   }
 
   private BulkResult changing(Supplier<BulkResult> change) {
-    BulkResult result = settled(change);
-    rig.submitted();
-    return result;
+    return rig.changed(settled(change));
   }
 
   @Override
   public boolean cancel(TaskId<?> id) {
-    boolean wasUnfinished = super.cancel(id);
-    rig.submitted();
-    return wasUnfinished;
+    return rig.changed(super.cancel(id));
   }
 
   @Override
   public <R> TaskId<R> retry(TaskId<R> id) {
-    TaskId<R> next = super.retry(id);
-    rig.submitted();
-    return next;
+    return rig.changed(super.retry(id));
   }
 
   @Override
   public <R> Optional<TaskId<R>> retryUnlessRetried(TaskId<R> id) {
-    Optional<TaskId<R>> next = super.retryUnlessRetried(id);
-    rig.submitted();
-    return next;
+    return rig.changed(super.retryUnlessRetried(id));
   }
 
   @Override
@@ -263,16 +255,12 @@ final class ProbeTasks extends ForwardingTasks implements Intake {
 
   @Override
   public boolean resume(TaskId<?> id) {
-    boolean wasHeld = super.resume(id);
-    rig.submitted();
-    return wasHeld;
+    return rig.changed(super.resume(id));
   }
 
   @Override
   public boolean fail(TaskId<?> id, boolean undo) {
-    boolean wasHeld = super.fail(id, undo);
-    rig.submitted();
-    return wasHeld;
+    return rig.changed(super.fail(id, undo));
   }
 
   /** A reader that waits runs what is due, because nothing else would. */

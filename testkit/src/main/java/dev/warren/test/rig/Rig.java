@@ -240,6 +240,12 @@ public final class Rig implements AutoCloseable {
     }
   }
 
+  /** As {@link #submitted()}, after a change with this outcome. */
+  <T> T changed(T outcome) {
+    submitted();
+    return outcome;
+  }
+
   /** As {@link #submitted}, for the thread of an outbox, which a drain waits for. */
   void submittedInTheBackground() {
     if (isInline) {
