@@ -2,7 +2,6 @@ package dev.warren.autoconfigure;
 
 import dev.warren.AsyncResult;
 import dev.warren.Schedules;
-import dev.warren.Signal;
 import dev.warren.StoredMap;
 import dev.warren.StoredTasks;
 import dev.warren.StreamPage;
@@ -10,14 +9,12 @@ import dev.warren.TaskCall;
 import dev.warren.TaskId;
 import dev.warren.TaskStatus;
 import dev.warren.TaskStream;
-import dev.warren.TaskValue;
 import dev.warren.client.stored.ForwardingTasks;
 import dev.warren.client.stored.Intake;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -180,43 +177,13 @@ public final class TransactionalTasks extends ForwardingTasks {
   }
 
   @Override
-  public boolean cancel(TaskId<?> id) {
-    return super.cancel(committed(id));
-  }
-
-  @Override
-  public <R> TaskId<R> retry(TaskId<R> id) {
-    return super.retry(committed(id));
-  }
-
-  @Override
-  public <R> Optional<TaskId<R>> retryUnlessRetried(TaskId<R> id) {
-    return super.retryUnlessRetried(committed(id));
-  }
-
-  @Override
-  public <T> void signal(TaskId<?> id, Signal<T> signal, T value) {
-    super.signal(committed(id), signal, value);
-  }
-
-  @Override
-  public <T> Optional<T> value(TaskId<?> id, TaskValue<T> value, Duration wait) {
-    return super.value(committed(id), value, wait);
+  protected void requireStored(TaskId<?> id) {
+    committed(id);
   }
 
   @Override
   public <T> StreamPage<T> read(TaskId<?> id, TaskStream<T> stream, long after, Duration wait) {
     return super.read(committed(id), stream, after, wait);
-  }
-
-  @Override
-  public boolean resume(TaskId<?> id) {
-    return super.resume(committed(id));
-  }
-
-  @Override
-  public boolean fail(TaskId<?> id, boolean undo) {
-    return super.fail(committed(id), undo);
   }
 
   @Override

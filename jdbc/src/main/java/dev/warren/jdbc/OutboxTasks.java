@@ -1,7 +1,6 @@
 package dev.warren.jdbc;
 
 import dev.warren.AsyncResult;
-import dev.warren.Signal;
 import dev.warren.StoredTasks;
 import dev.warren.StreamPage;
 import dev.warren.TaskCall;
@@ -9,7 +8,6 @@ import dev.warren.TaskId;
 import dev.warren.TaskStatus;
 import dev.warren.TaskStep;
 import dev.warren.TaskStream;
-import dev.warren.TaskValue;
 import dev.warren.WarrenException;
 import dev.warren.WarrenException.BrokerUnavailableException;
 import dev.warren.WarrenException.EngineUnavailableException;
@@ -171,53 +169,16 @@ final class OutboxTasks extends ForwardingTasks {
   }
 
   @Override
-  public boolean cancel(TaskId<?> id) {
+  protected void requireStored(TaskId<?> id) {
     outbox.deliver(committedRows(id));
-    return super.cancel(id);
-  }
-
-  @Override
-  public <R> TaskId<R> retry(TaskId<R> id) {
-    outbox.deliver(committedRows(id));
-    return super.retry(id);
-  }
-
-  @Override
-  public <R> Optional<TaskId<R>> retryUnlessRetried(TaskId<R> id) {
-    outbox.deliver(committedRows(id));
-    return super.retryUnlessRetried(id);
-  }
-
-  @Override
-  public <T> void signal(TaskId<?> id, Signal<T> signal, T value) {
-    outbox.deliver(committedRows(id));
-    super.signal(id, signal, value);
-  }
-
-  @Override
-  public <T> Optional<T> value(TaskId<?> id, TaskValue<T> value, Duration wait) {
-    outbox.deliver(committedRows(id));
-    return super.value(id, value, wait);
   }
 
   @Override
   public <T> StreamPage<T> read(TaskId<?> id, TaskStream<T> stream, long after, Duration wait) {
     if (after == 0) {
-      outbox.deliver(committedRows(id));
+      requireStored(id);
     }
     return super.read(id, stream, after, wait);
-  }
-
-  @Override
-  public boolean resume(TaskId<?> id) {
-    outbox.deliver(committedRows(id));
-    return super.resume(id);
-  }
-
-  @Override
-  public boolean fail(TaskId<?> id, boolean undo) {
-    outbox.deliver(committedRows(id));
-    return super.fail(id, undo);
   }
 
   private List<RowKey> committedRows(TaskId<?> id) {

@@ -34,6 +34,17 @@ public abstract class ForwardingTasks implements StoredTasks {
   /** Lets the engine get what this thread has committed, before a call that names no task. */
   protected void catchUp(boolean isForChange) {}
 
+  /** Lets the engine get a task, or throws, before a call that changes it or reads its value. */
+  protected void requireStored(TaskId<?> id) {}
+
+  /** Follows each change that may let tasks run. */
+  protected void afterChange() {}
+
+  private <T> T changed(T outcome) {
+    afterChange();
+    return outcome;
+  }
+
   @Override
   public final <R> TaskId<R> enqueue(TaskCall<R> call) {
     return enqueueAll(List.of(call)).get(0);
@@ -115,6 +126,7 @@ public abstract class ForwardingTasks implements StoredTasks {
   @Override
   public void resumeQueue(String queue) {
     others().resumeQueue(queue);
+    afterChange();
   }
 
   @Override
@@ -135,26 +147,32 @@ public abstract class ForwardingTasks implements StoredTasks {
 
   @Override
   public boolean cancel(TaskId<?> id) {
-    return others().cancel(id);
+    requireStored(id);
+    return changed(others().cancel(id));
   }
 
   @Override
   public <R> TaskId<R> retry(TaskId<R> id) {
-    return others().retry(id);
+    requireStored(id);
+    return changed(others().retry(id));
   }
 
   @Override
   public <R> Optional<TaskId<R>> retryUnlessRetried(TaskId<R> id) {
-    return others().retryUnlessRetried(id);
+    requireStored(id);
+    return changed(others().retryUnlessRetried(id));
   }
 
   @Override
   public <T> void signal(TaskId<?> id, Signal<T> signal, T value) {
+    requireStored(id);
     others().signal(id, signal, value);
+    afterChange();
   }
 
   @Override
   public <T> Optional<T> value(TaskId<?> id, TaskValue<T> value, Duration wait) {
+    requireStored(id);
     return others().value(id, value, wait);
   }
 
@@ -165,12 +183,14 @@ public abstract class ForwardingTasks implements StoredTasks {
 
   @Override
   public boolean resume(TaskId<?> id) {
-    return others().resume(id);
+    requireStored(id);
+    return changed(others().resume(id));
   }
 
   @Override
   public boolean fail(TaskId<?> id, boolean undo) {
-    return others().fail(id, undo);
+    requireStored(id);
+    return changed(others().fail(id, undo));
   }
 
   @Override

@@ -4,7 +4,6 @@ import dev.warren.AsyncResult;
 import dev.warren.BulkResult;
 import dev.warren.Page;
 import dev.warren.Schedules;
-import dev.warren.Signal;
 import dev.warren.StoredMap;
 import dev.warren.StoredTasks;
 import dev.warren.StreamPage;
@@ -200,12 +199,6 @@ final class ProbeTasks extends ForwardingTasks implements Intake {
     return changing(() -> super.resumeAll(query));
   }
 
-  @Override
-  public void resumeQueue(String queue) {
-    super.resumeQueue(queue);
-    rig.submitted();
-  }
-
   /** A test sees what its transactions have committed, so that it does not depend on chance. */
   private <T> T settled(Supplier<T> question) {
     if (!rig.drain.isInside()) {
@@ -219,23 +212,7 @@ final class ProbeTasks extends ForwardingTasks implements Intake {
   }
 
   @Override
-  public boolean cancel(TaskId<?> id) {
-    return rig.changed(super.cancel(id));
-  }
-
-  @Override
-  public <R> TaskId<R> retry(TaskId<R> id) {
-    return rig.changed(super.retry(id));
-  }
-
-  @Override
-  public <R> Optional<TaskId<R>> retryUnlessRetried(TaskId<R> id) {
-    return rig.changed(super.retryUnlessRetried(id));
-  }
-
-  @Override
-  public <T> void signal(TaskId<?> id, Signal<T> signal, T value) {
-    super.signal(id, signal, value);
+  protected void afterChange() {
     rig.submitted();
   }
 
@@ -251,16 +228,6 @@ final class ProbeTasks extends ForwardingTasks implements Intake {
         wait,
         () -> super.read(id, stream, after, Duration.ZERO),
         page -> page.isLast() || !page.events().isEmpty());
-  }
-
-  @Override
-  public boolean resume(TaskId<?> id) {
-    return rig.changed(super.resume(id));
-  }
-
-  @Override
-  public boolean fail(TaskId<?> id, boolean undo) {
-    return rig.changed(super.fail(id, undo));
   }
 
   /** A reader that waits runs what is due, because nothing else would. */
