@@ -3,7 +3,6 @@ package dev.warren.rabbit;
 import com.rabbitmq.client.AMQP.BasicProperties;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
-import com.rabbitmq.client.Envelope;
 import dev.warren.rabbit.connection.AmqpMessages;
 import dev.warren.rabbit.connection.ChannelErrors;
 import dev.warren.rabbit.connection.Channels;
@@ -54,10 +53,8 @@ public final class CeleryCommandListener implements AutoCloseable {
       return Channels.open(
           connection,
           fresh ->
-              fresh.basicConsume(
-                  WorkerTopology.declareOverheardCommands(fresh),
-                  true,
-                  new CommandConsumer(fresh)));
+              lifecycle.listen(
+                  fresh, WorkerTopology.declareOverheardCommands(fresh), this::handle));
     } catch (IOException e) {
       if (!ChannelErrors.isRefused(e)) {
         throw e;
@@ -75,23 +72,15 @@ public final class CeleryCommandListener implements AutoCloseable {
     lifecycle.close();
   }
 
-  private final class CommandConsumer extends ConsumerLifecycle.Consumer {
-    CommandConsumer(Channel channel) {
-      super(lifecycle, channel);
-    }
-
-    /** Celery counts its logical clock from 1, and Warren always sends 0. */
-    @Override
-    public void handleDelivery(
-        String consumerTag, Envelope envelope, BasicProperties properties, byte[] body) {
-      try {
-        WireMessage message = AmqpMessages.read(properties, body);
-        if (message.headers().get("clock") instanceof Number clock && clock.longValue() > 0) {
-          Optional.ofNullable(wire.readControl(message).value()).ifPresent(commands);
-        }
-      } catch (RuntimeException e) {
-        log.error("Failed to handle a command of Celery", e);
+  /** Celery counts its logical clock from 1, and Warren always sends 0. */
+  private void handle(BasicProperties properties, byte[] body) {
+    try {
+      WireMessage message = AmqpMessages.read(properties, body);
+      if (message.headers().get("clock") instanceof Number clock && clock.longValue() > 0) {
+        Optional.ofNullable(wire.readControl(message).value()).ifPresent(commands);
       }
+    } catch (RuntimeException e) {
+      log.error("Failed to handle a command of Celery", e);
     }
   }
 }

@@ -3,7 +3,6 @@ package dev.warren.rabbit;
 import com.rabbitmq.client.AMQP.BasicProperties;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
-import com.rabbitmq.client.Envelope;
 import dev.warren.rabbit.connection.ChannelErrors;
 import dev.warren.rabbit.connection.Channels;
 import dev.warren.rabbit.connection.Deadline;
@@ -107,7 +106,7 @@ public final class EngineNews implements AutoCloseable {
           connection,
           fresh -> {
             String own = WorkerTopology.declareEndsOfTasks(fresh, exchange);
-            fresh.basicConsume(own, true, new NewsConsumer(fresh));
+            lifecycle.listen(fresh, own, this::handle);
             asked = Deadline.in(Duration.ZERO);
             queue = own;
           });
@@ -128,19 +127,11 @@ public final class EngineNews implements AutoCloseable {
     toAll.close();
   }
 
-  private final class NewsConsumer extends ConsumerLifecycle.Consumer {
-    NewsConsumer(Channel channel) {
-      super(lifecycle, channel);
-    }
-
-    @Override
-    public void handleDelivery(
-        String consumerTag, Envelope envelope, BasicProperties properties, byte[] body) {
-      try {
-        heard(properties.getReplyTo(), body);
-      } catch (RuntimeException e) {
-        log.debug("Dropped a message that is not of an engine", e);
-      }
+  private void handle(BasicProperties properties, byte[] body) {
+    try {
+      heard(properties.getReplyTo(), body);
+    } catch (RuntimeException e) {
+      log.debug("Dropped a message that is not of an engine", e);
     }
   }
 }

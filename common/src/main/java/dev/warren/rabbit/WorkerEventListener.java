@@ -3,7 +3,6 @@ package dev.warren.rabbit;
 import com.rabbitmq.client.AMQP.BasicProperties;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
-import com.rabbitmq.client.Envelope;
 import dev.warren.rabbit.connection.Channels;
 import dev.warren.rabbit.connection.WorkerTopology;
 import dev.warren.rabbit.consume.ConsumerLifecycle;
@@ -46,10 +45,8 @@ public final class WorkerEventListener implements AutoCloseable {
     Channel channel =
         Channels.open(
             connection,
-            fresh -> {
-              String queue = WorkerTopology.declareWorkerEvents(fresh);
-              fresh.basicConsume(queue, true, new EventConsumer(fresh));
-            });
+            fresh ->
+                lifecycle.listen(fresh, WorkerTopology.declareWorkerEvents(fresh), this::handle));
     listening.run();
     return channel;
   }
@@ -60,20 +57,11 @@ public final class WorkerEventListener implements AutoCloseable {
     lifecycle.close();
   }
 
-  private final class EventConsumer extends ConsumerLifecycle.Consumer {
-
-    EventConsumer(Channel channel) {
-      super(lifecycle, channel);
-    }
-
-    @Override
-    public void handleDelivery(
-        String consumerTag, Envelope envelope, BasicProperties properties, byte[] body) {
-      try {
-        events.accept(body);
-      } catch (Throwable e) {
-        log.error("failed to handle the event of a worker", e);
-      }
+  private void handle(BasicProperties properties, byte[] body) {
+    try {
+      events.accept(body);
+    } catch (Throwable e) {
+      log.error("failed to handle the event of a worker", e);
     }
   }
 }

@@ -1,14 +1,17 @@
 package dev.warren.rabbit.consume;
 
+import com.rabbitmq.client.AMQP.BasicProperties;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.DefaultConsumer;
+import com.rabbitmq.client.Envelope;
 import com.rabbitmq.client.ShutdownSignalException;
 import dev.warren.rabbit.connection.BrokerLink;
 import dev.warren.rabbit.connection.Channels;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -96,6 +99,20 @@ public final class ConsumerLifecycle {
   /** The channel that was opened last; null before. */
   public @Nullable Channel channel() {
     return channel;
+  }
+
+  /** Consumes a queue whose messages need no acknowledgement. The handler must not throw. */
+  public void listen(Channel on, String name, BiConsumer<BasicProperties, byte[]> handler)
+      throws IOException {
+    Consumer consumer =
+        new Consumer(this, on) {
+          @Override
+          public void handleDelivery(
+              String tag, Envelope envelope, BasicProperties properties, byte[] body) {
+            handler.accept(properties, body);
+          }
+        };
+    on.basicConsume(name, true, consumer);
   }
 
   private void open(Connection connection) throws IOException, TimeoutException {

@@ -3,7 +3,6 @@ package dev.warren.worker.control;
 import com.rabbitmq.client.AMQP.BasicProperties;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
-import com.rabbitmq.client.Envelope;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.connection.AmqpMessages;
 import dev.warren.rabbit.connection.BrokerLink;
@@ -88,10 +87,7 @@ public final class ControlConsumer {
   private Channel open(Connection connection) throws IOException, TimeoutException {
     return Channels.open(
         connection,
-        fresh -> {
-          String queue = Topology.declareControlQueue(fresh);
-          fresh.basicConsume(queue, true, new CommandConsumer(fresh));
-        });
+        fresh -> lifecycle.listen(fresh, Topology.declareControlQueue(fresh), this::handle));
   }
 
   private void handle(BasicProperties properties, byte[] body) {
@@ -118,18 +114,5 @@ public final class ControlConsumer {
     return expires != null
         && !REVOCATIONS.contains(command.method())
         && clock.instant().isAfter(expires.plus(CLOCKS_DIFFER));
-  }
-
-  private final class CommandConsumer extends ConsumerLifecycle.Consumer {
-
-    CommandConsumer(Channel channel) {
-      super(lifecycle, channel);
-    }
-
-    @Override
-    public void handleDelivery(
-        String consumerTag, Envelope envelope, BasicProperties properties, byte[] body) {
-      handle(properties, body);
-    }
   }
 }
