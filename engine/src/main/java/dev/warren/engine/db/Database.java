@@ -388,6 +388,11 @@ public final class Database {
         .param("ids", SqlValues.ids(ids));
   }
 
+  /** Returns whether a query with positional parameters finds a row. */
+  public boolean exists(String sql, Object... parameters) {
+    return !sql(sql).params(parameters).query((row, index) -> true).list().isEmpty();
+  }
+
   /**
    * Begins a statement that is a whole {@link #read} if it queries, or a {@link #write} if it
    * updates.

@@ -4,7 +4,7 @@ import dev.warren.engine.db.Database;
 import dev.warren.engine.task.Identity;
 import dev.warren.engine.task.StepState;
 import dev.warren.engine.task.StoredTask;
-import dev.warren.engine.task.TaskRows;
+import dev.warren.engine.task.TaskReads;
 import dev.warren.engine.task.TaskState;
 import dev.warren.wire.step.PlanFormat;
 import java.util.HashMap;
@@ -32,13 +32,7 @@ public final class Ancestors {
   private @Nullable StoredTask find(UUID task) {
     return known
         .computeIfAbsent(
-            task,
-            id ->
-                database
-                    .sql("select " + TaskRows.BRIEF + " from task where id = ?")
-                    .param(id)
-                    .query(TaskRows::task)
-                    .optional())
+            task, id -> new TaskReads(database).findBrief(List.of(id)).stream().findFirst())
         .orElse(null);
   }
 

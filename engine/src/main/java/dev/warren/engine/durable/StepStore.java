@@ -3,7 +3,6 @@ package dev.warren.engine.durable;
 import dev.warren.engine.FailPoint;
 import dev.warren.engine.accept.TaskInserts;
 import dev.warren.engine.db.Database;
-import dev.warren.engine.db.SqlValues;
 import dev.warren.engine.request.FieldErrors;
 import dev.warren.engine.task.AfterCommit;
 import dev.warren.engine.task.Identity;
@@ -204,15 +203,8 @@ public final class StepStore implements Relatives {
             steps = valued(rows, task, steps);
           }
           Map<UUID, StoredTask> children = new HashMap<>();
-          database
-              .sql("select " + TaskRows.BRIEF + " from task where id = any(:ids)")
-              .param(
-                  "ids",
-                  SqlValues.ids(
-                      steps.stream().map(StepRecord::child).filter(Objects::nonNull).toList()))
-              .query(TaskRows::task)
-              .list()
-              .forEach(child -> children.put(child.id(), child));
+          List<UUID> ids = steps.stream().map(StepRecord::child).filter(Objects::nonNull).toList();
+          new TaskReads(database).findBrief(ids).forEach(child -> children.put(child.id(), child));
           Map<String, StepRecord> undone = new HashMap<>();
           StepRecord undo =
               all.stream()

@@ -303,12 +303,7 @@ public final class StepTables {
   /** The tasks that exist of these, without a lock and without their results. */
   List<StoredTask> find(Collection<UUID> tasks) {
     flush();
-    return tasks.isEmpty()
-        ? List.of()
-        : database
-            .sql("select " + TaskRows.BRIEF + " from task where id = any(:ids)", tasks)
-            .query(TaskRows::task)
-            .list();
+    return reads.findBrief(tasks);
   }
 
   /** The id of the task that an id leads to. */

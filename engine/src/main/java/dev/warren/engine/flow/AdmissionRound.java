@@ -109,14 +109,10 @@ public final class AdmissionRound {
     }
     return database.read(
         () ->
-            database
-                    .sql(
-                        "select 1 from admission_lock where exists (select 1 from lane_set) or exists (select 1 from turn where admitted = true)")
-                    .query(Integer.class)
-                    .list()
-                    .isEmpty()
-                ? nextTimer(now)
-                : now);
+            database.exists(
+                    "select 1 from admission_lock where exists (select 1 from lane_set) or exists (select 1 from turn where admitted = true)")
+                ? now
+                : nextTimer(now));
   }
 
   private Instant nextTimer(Instant now) {

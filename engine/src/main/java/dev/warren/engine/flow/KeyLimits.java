@@ -29,12 +29,7 @@ public record KeyLimits(Database database, AfterCommit after) {
     return database.write(
         () -> {
           AdmissionRound.lock(database);
-          if (database
-              .sql("select 1 from flow_limit where name = ?")
-              .param(name)
-              .query(Integer.class)
-              .list()
-              .isEmpty()) {
+          if (!database.exists("select 1 from flow_limit where name = ?", name)) {
             return false;
           }
           Limit.Rule before = findNow(name, key).orElse(Limit.Rule.NONE);

@@ -166,12 +166,10 @@ final class TurnChanges {
   }
 
   private boolean isBeingUndone(UUID task) {
-    return database
-        .sql("select 1 from task_step where task_id = ? and name = ? and ended_at is null")
-        .params(task, PlanFormat.UNDO)
-        .query(Integer.class)
-        .optional()
-        .isPresent();
+    return database.exists(
+        "select 1 from task_step where task_id = ? and name = ? and ended_at is null",
+        task,
+        PlanFormat.UNDO);
   }
 
   /** A retry takes the place of its task, but not while that is undone. */

@@ -349,12 +349,8 @@ public final class UniqueKeys {
 
   /** The lock keeps the admission behind this call. */
   private boolean lockUnadmitted(StoredTask task) {
-    return database
-        .sql("select id from task where id = ? and " + UNADMITTED + " for update")
-        .param(task.id())
-        .query(UUID.class)
-        .optional()
-        .isPresent();
+    return database.exists(
+        "select id from task where id = ? and " + UNADMITTED + " for update", task.id());
   }
 
   /** Returns the group that makes one that is about to be sealed a duplicate, or null. */
@@ -369,13 +365,9 @@ public final class UniqueKeys {
     boolean isHeld =
         holder.until != null
             ? holder.until.isAfter(part.submittedAt())
-            : database
-                .sql(
-                    "select id from task where group_id = ? and finished_at is null and cancel_requested = false limit 1")
-                .param(holder.id)
-                .query(UUID.class)
-                .optional()
-                .isPresent();
+            : database.exists(
+                "select id from task where group_id = ? and finished_at is null and cancel_requested = false limit 1",
+                holder.id);
     if (!isHeld) {
       take(Map.of(key, holder(group, part)));
     }

@@ -90,16 +90,14 @@ public final class AuditTrail implements OldRows {
   /** Deletes the oldest entries that are older than 90 days. */
   @Override
   public boolean prune(Instant now) {
-    return database.write(
-        () ->
-            database
-                    .sql(
-                        "delete from audit where id in"
-                            + " (select id from audit where id < :before order by id limit :limit)")
-                    .param("before", firstAt(now.minus(KEPT)))
-                    .param("limit", PRUNE_AT_ONCE)
-                    .update()
-                == PRUNE_AT_ONCE);
+    return database
+            .standalone(
+                "delete from audit where id in"
+                    + " (select id from audit where id < :before order by id limit :limit)")
+            .param("before", firstAt(now.minus(KEPT)))
+            .param("limit", PRUNE_AT_ONCE)
+            .update()
+        == PRUNE_AT_ONCE;
   }
 
   /** An id before all that are made at this time or later. */

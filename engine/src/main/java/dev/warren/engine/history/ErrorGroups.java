@@ -262,16 +262,14 @@ public final class ErrorGroups {
    * @return false if there is no such group
    */
   public boolean decide(String fingerprint, Status status, @Nullable Instant until) {
-    return database.write(
-        () ->
-            database
-                    .sql(
-                        "update error_group set status = :status, ignored_until = :until"
-                            + " where fingerprint = :fingerprint")
-                    .param("status", status.name())
-                    .param("until", until == null ? null : SqlValues.time(until))
-                    .param("fingerprint", fingerprint)
-                    .update()
-                == 1);
+    return database
+            .standalone(
+                "update error_group set status = :status, ignored_until = :until"
+                    + " where fingerprint = :fingerprint")
+            .param("status", status.name())
+            .param("until", until == null ? null : SqlValues.time(until))
+            .param("fingerprint", fingerprint)
+            .update()
+        == 1;
   }
 }

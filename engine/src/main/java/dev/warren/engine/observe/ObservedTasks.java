@@ -7,12 +7,14 @@ import dev.warren.engine.search.FoundTasks;
 import dev.warren.engine.search.TaskFilter.Field;
 import dev.warren.engine.search.TaskListing;
 import dev.warren.engine.search.TaskQuery;
+import dev.warren.engine.search.TaskWalk;
 import dev.warren.engine.task.AfterCommit;
 import dev.warren.engine.task.Content;
 import dev.warren.engine.task.CountedTask;
 import dev.warren.engine.task.ObservedTask;
 import dev.warren.engine.task.StoreIds;
 import dev.warren.engine.task.StoredTask;
+import dev.warren.engine.task.TaskReads;
 import dev.warren.engine.task.TaskRows;
 import dev.warren.engine.task.TaskState;
 import java.time.Duration;
@@ -79,7 +81,12 @@ public final class ObservedTasks implements OldRows {
     this.after = after;
     this.listing =
         new TaskListing(
-            database, "observed_task", ObservedRows.BRIEF, UNKNOWN_FIELDS, ObservedRows::asStored);
+            new TaskWalk(
+                database,
+                "observed_task",
+                ObservedRows.BRIEF,
+                UNKNOWN_FIELDS,
+                ObservedRows::asStored));
   }
 
   // --- events ------------------------------------------------------------------------------------
@@ -134,14 +141,8 @@ public final class ObservedTasks implements OldRows {
   }
 
   private Set<UUID> submittedHere(List<ObservedTask> tasks) {
-    return new HashSet<>(
-        database
-            .sql("select id from task where id = any(:ids)")
-            .param(
-                "ids",
-                SqlValues.ids(tasks.stream().map(one -> StoreIds.inStore(one.id())).toList()))
-            .query(UUID.class)
-            .list());
+    List<UUID> ids = tasks.stream().map(one -> StoreIds.inStore(one.id())).toList();
+    return new HashSet<>(new TaskReads(database).existing(ids));
   }
 
   private Map<UUID, ObservedTask> known(List<ObservedTask> tasks) {

@@ -185,12 +185,9 @@ public final class Outputs {
   }
 
   private boolean isRemoved(UUID task, String stream) {
-    return !database
-        .sql(
-            "select name from task_output where task_id = ? and is_stream = true and name = ? and bytes = 0")
-        .params(task, stream)
-        .query(String.class)
-        .list()
-        .isEmpty();
+    return database.exists(
+        "select name from task_output where task_id = ? and is_stream = true and name = ? and bytes = 0",
+        task,
+        stream);
   }
 }

@@ -6,6 +6,7 @@ import dev.warren.engine.search.FoundTasks;
 import dev.warren.engine.search.QueryStore;
 import dev.warren.engine.search.TaskListing;
 import dev.warren.engine.search.TaskQuery;
+import dev.warren.engine.search.TaskWalk;
 import dev.warren.engine.task.Attempt;
 import dev.warren.engine.task.Content;
 import dev.warren.engine.task.GroupRows;
@@ -13,13 +14,11 @@ import dev.warren.engine.task.Identity;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskGroup;
 import dev.warren.engine.task.TaskReads;
-import dev.warren.engine.task.TaskRows;
 import dev.warren.engine.task.TaskState;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -36,7 +35,7 @@ public final class TaskQueries implements QueryStore {
     this.database = database;
     this.reads = new TaskReads(database);
     this.identity = new Identity(database);
-    this.listing = new TaskListing(database, "task", TaskRows.BRIEF, Set.of(), TaskRows::task);
+    this.listing = new TaskListing(new TaskWalk(database));
     this.logs = new AttemptLogs(database);
     this.groups = new GroupRows(database);
   }

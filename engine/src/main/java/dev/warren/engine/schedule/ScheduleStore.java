@@ -12,6 +12,7 @@ import dev.warren.engine.schedule.ScheduleStore.RunOfTask;
 import dev.warren.engine.schedule.ScheduleStore.ScheduleChange;
 import dev.warren.engine.schedule.StoredSchedule.Status;
 import dev.warren.engine.task.NewRow;
+import dev.warren.engine.task.TaskReads;
 import dev.warren.engine.task.TaskRows;
 import dev.warren.engine.task.TaskState;
 import java.time.Instant;
@@ -166,37 +167,33 @@ public final class ScheduleStore {
 
   private Map<String, TaskOfSchedule> oneOfEach(Collection<String> ids, String first) {
     Map<String, TaskOfSchedule> found = new HashMap<>();
-    database.read(
-        () -> {
-          List<UUID> tasks =
-              database
-                  .sql(
-                      "select (select id from task where schedule_id = s.id and "
-                          + first
-                          + " limit 1) from schedule s where s.id = any(:ids)")
-                  .param("ids", SqlValues.texts(ids))
-                  .query(UUID.class)
-                  .list()
-                  .stream()
-                  .filter(Objects::nonNull)
-                  .toList();
-          database
-              .sql(
-                  "select id, schedule_id, state, queue, submitted_at, error_type from task where id = any(:ids)")
-              .param("ids", SqlValues.ids(tasks))
-              .query(
-                  row -> {
-                    found.put(
-                        TaskRows.text(row, "schedule_id"),
-                        new TaskOfSchedule(
-                            TaskRows.uuid(row, "id"),
-                            TaskState.valueOf(TaskRows.text(row, "state")),
-                            TaskRows.text(row, "queue"),
-                            TaskRows.instant(row, "submitted_at"),
-                            row.getString("error_type")));
-                  });
-          return null;
-        });
+    List<UUID> tasks =
+        database
+            .standalone(
+                "select (select id from task where schedule_id = s.id and "
+                    + first
+                    + " limit 1) from schedule s where s.id = any(:ids)")
+            .param("ids", SqlValues.texts(ids))
+            .query(UUID.class)
+            .list()
+            .stream()
+            .filter(Objects::nonNull)
+            .toList();
+    database
+        .standalone(
+            "select id, schedule_id, state, queue, submitted_at, error_type from task where id = any(:ids)")
+        .param("ids", SqlValues.ids(tasks))
+        .query(
+            row -> {
+              found.put(
+                  TaskRows.text(row, "schedule_id"),
+                  new TaskOfSchedule(
+                      TaskRows.uuid(row, "id"),
+                      TaskState.valueOf(TaskRows.text(row, "state")),
+                      TaskRows.text(row, "queue"),
+                      TaskRows.instant(row, "submitted_at"),
+                      row.getString("error_type")));
+            });
     return found;
   }
 
@@ -207,27 +204,20 @@ public final class ScheduleStore {
    */
   public Set<Instant> handled(String schedule, Map<UUID, Instant> ticks) {
     Set<Instant> handled = new HashSet<>();
-    database.read(
-        () -> {
-          database
-              .sql("select id from task where id = any(:ids)")
-              .param("ids", SqlValues.ids(List.copyOf(ticks.keySet())))
-              .query(UUID.class)
-              .list()
-              .forEach(task -> handled.add(ticks.get(task)));
-          database
-              .sql(
-                  "select tick from schedule_run where schedule_id = :id and tick between :first and :last"
-                      + " and kind <> 'MANUAL' and outcome in ('FIRED', 'BUFFERED', 'DUPLICATE')")
-              .param("id", schedule)
-              .param("first", SqlValues.time(Collections.min(ticks.values())))
-              .param("last", SqlValues.time(Collections.max(ticks.values())))
-              .query(
-                  row -> {
-                    handled.add(TaskRows.instant(row, "tick"));
-                  });
-          return null;
-        });
+    database
+        .read(() -> new TaskReads(database).existing(ticks.keySet()))
+        .forEach(task -> handled.add(ticks.get(task)));
+    database
+        .standalone(
+            "select tick from schedule_run where schedule_id = :id and tick between :first and :last"
+                + " and kind <> 'MANUAL' and outcome in ('FIRED', 'BUFFERED', 'DUPLICATE')")
+        .param("id", schedule)
+        .param("first", SqlValues.time(Collections.min(ticks.values())))
+        .param("last", SqlValues.time(Collections.max(ticks.values())))
+        .query(
+            row -> {
+              handled.add(TaskRows.instant(row, "tick"));
+            });
     return handled;
   }
 

@@ -2,7 +2,6 @@ package dev.warren.engine.search;
 
 import dev.warren.engine.db.Database;
 import dev.warren.engine.db.SqlValues;
-import dev.warren.engine.search.TaskFilter.Field;
 import dev.warren.engine.search.TaskQuery.Place;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskState;
@@ -15,7 +14,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.springframework.jdbc.core.RowMapper;
 
 /** Lists and counts the tasks of a table, which has an index of state, timestamp and id. */
 public final class TaskListing {
@@ -29,25 +27,11 @@ public final class TaskListing {
   private static final Pattern PLANNED_ROWS = Pattern.compile("rows=([0-9]{1,9})");
 
   private final Database database;
-  private final String table;
-  private final String columns;
-  private final Set<Field> missing;
-  private final RowMapper<StoredTask> mapper;
   private final TaskWalk walk;
 
-  /** The parameters are those of {@link TaskWalk}. */
-  public TaskListing(
-      Database database,
-      String table,
-      String columns,
-      Set<Field> missing,
-      RowMapper<StoredTask> mapper) {
-    this.database = database;
-    this.table = table;
-    this.columns = columns;
-    this.missing = missing;
-    this.mapper = mapper;
-    this.walk = new TaskWalk(database, table, columns, missing, mapper);
+  public TaskListing(TaskWalk walk) {
+    this.database = walk.database();
+    this.walk = walk;
   }
 
   /** Lists tasks. If the search ends early, fewer tasks than the limit come with a next place. */
@@ -73,14 +57,15 @@ public final class TaskListing {
 
   /** A group has few parts beside all other tasks, and an index of its own. */
   private List<StoredTask> parts(TaskQuery query) {
-    TaskConditions search = new TaskConditions(query.search(), missing, database.isPostgres());
+    TaskConditions search =
+        new TaskConditions(query.search(), walk.missing(), database.isPostgres());
     Place before = query.before() == null ? Place.FIRST : query.before();
     return database
         .sql(
             "select "
-                + columns
+                + walk.columns()
                 + " from "
-                + table
+                + walk.table()
                 + " where state = any(:states)"
                 + " and submitted_at <= :time and (submitted_at < :time or id < :before)"
                 + search.indexed()
@@ -93,7 +78,7 @@ public final class TaskListing {
         .param("time", SqlValues.time(before.submittedAt()))
         .param("before", before.id())
         .param("limit", query.limit())
-        .query(mapper)
+        .query(walk.mapper())
         .list();
   }
 
@@ -106,7 +91,7 @@ public final class TaskListing {
           database
               .sql(
                   "select count(*) from (select 1 from "
-                      + table
+                      + walk.table()
                       + " where state = :state limit :limit) as counted")
               .param("state", state.name())
               .param("limit", limit)
@@ -122,7 +107,7 @@ public final class TaskListing {
     Matcher rows =
         PLANNED_ROWS.matcher(
             database
-                .sql("explain select 1 from %s where state = '%s'".formatted(table, state))
+                .sql("explain select 1 from %s where state = '%s'".formatted(walk.table(), state))
                 .query(String.class)
                 .list()
                 .toString());

@@ -19,8 +19,16 @@ import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
  * Walks over all tasks of a table that match a filter, from new to old, in steps that read a
  * bounded number of rows. The table has an index of state, timestamp and id. Each step reads the
  * tasks in one statement, so that no task escapes by changing its state.
+ *
+ * @param columns what the mapper reads
+ * @param missing fields of a search that the table does not have
  */
-public final class TaskWalk {
+public record TaskWalk(
+    Database database,
+    String table,
+    String columns,
+    Set<Field> missing,
+    RowMapper<StoredTask> mapper) {
 
   /** The most rows of one state that a step reads. */
   private static final int MOST_ROWS = 5000;
@@ -29,29 +37,6 @@ public final class TaskWalk {
   private static final int MOST_PARSED = 1000;
 
   private static final String NEWEST_FIRST = "submitted_at desc, id desc";
-
-  private final Database database;
-  private final String table;
-  private final String columns;
-  private final Set<Field> missing;
-  private final RowMapper<StoredTask> mapper;
-
-  /**
-   * @param columns what the mapper reads
-   * @param missing fields of a search that the table does not have
-   */
-  public TaskWalk(
-      Database database,
-      String table,
-      String columns,
-      Set<Field> missing,
-      RowMapper<StoredTask> mapper) {
-    this.database = database;
-    this.table = table;
-    this.columns = columns;
-    this.missing = missing;
-    this.mapper = mapper;
-  }
 
   /** Creates a walk over the stored tasks, without their results and traces. */
   public TaskWalk(Database database) {

@@ -51,6 +51,12 @@ public final class TaskReads {
     return found;
   }
 
+  /** Finds tasks without their results and traces. */
+  public List<StoredTask> findBrief(Collection<UUID> ids) {
+    String sql = "select " + TaskRows.BRIEF + " from task where id = any(:ids)";
+    return ids.isEmpty() ? List.of() : database.sql(sql, ids).query(TaskRows::task).list();
+  }
+
   public Optional<Content> content(UUID id) {
     return database
         .sql("select args, kwargs from task_content where task_id = :id")
