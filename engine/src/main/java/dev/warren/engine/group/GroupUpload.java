@@ -23,7 +23,6 @@ import dev.warren.engine.task.TaskGroup;
 import dev.warren.engine.task.TaskOptions;
 import dev.warren.engine.task.TaskState;
 import dev.warren.wire.Payloads;
-import dev.warren.wire.WireFormat;
 import dev.warren.wire.step.PlanFormat;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -71,28 +70,19 @@ public final class GroupUpload implements AutoCloseable {
   private int parts; // that are stored
   private boolean finished;
 
-  /** Where the items begin in their group, which is open. */
-  record Start(UUID id, int first, Instant now) {}
-
-  GroupUpload(
-      NewGroup group,
-      GroupLifecycle store,
-      QueryStore queries,
-      TaskCapacity capacity,
-      WireFormat wire,
-      int maxMessageBytes,
-      Start start) {
-    this.id = start.id;
-    this.first = start.first;
-    this.items = start.first;
+  /** Adds items to a group that is open, from the index {@code first} on. */
+  GroupUpload(Groups groups, NewGroup group, UUID id, int first, Instant now) {
+    this.id = id;
+    this.first = first;
+    this.items = first;
     this.group = group;
-    this.store = store;
-    this.queries = queries;
-    this.capacity = capacity;
-    this.json = wire.mapper();
-    this.payloads = wire.payloads();
-    this.now = start.now;
-    this.cutter = new Chunker(group, maxMessageBytes, wire, this::store);
+    this.store = groups.store();
+    this.queries = groups.queries();
+    this.capacity = groups.capacity();
+    this.json = groups.wire().mapper();
+    this.payloads = groups.wire().payloads();
+    this.now = now;
+    this.cutter = new Chunker(group, groups.maxMessageBytes(), groups.wire(), this::store);
   }
 
   /** How many items have arrived, which is the index of the next one. */

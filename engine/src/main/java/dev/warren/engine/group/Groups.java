@@ -14,39 +14,20 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/** Accepts groups. Thread-safe. */
-public final class Groups {
-
-  private final GroupLifecycle store;
-  private final QueryStore queries;
-  private final TaskCapacity capacity;
-  private final WireFormat wire;
-  private final int maxMessageBytes;
-
-  private final Clock clock;
-  private final Supplier<@Nullable String> trace;
-
-  /**
-   * @param maxMessageBytes the largest body of a message
-   * @param trace the trace of the calling thread, see {@link NewGroup#tracedBy}
-   */
-  public Groups(
-      GroupLifecycle store,
-      QueryStore queries,
-      TaskCapacity capacity,
-      WireFormat wire,
-      int maxMessageBytes,
-      Clock clock,
-      Supplier<@Nullable String> trace) {
-    this.store = store;
-    this.queries = queries;
-    this.capacity = capacity;
-    this.wire = wire;
-    this.maxMessageBytes = maxMessageBytes;
-
-    this.clock = clock;
-    this.trace = trace;
-  }
+/**
+ * Accepts groups. Thread-safe.
+ *
+ * @param maxMessageBytes the largest body of a message
+ * @param trace the trace of the calling thread, see {@link NewGroup#tracedBy}
+ */
+public record Groups(
+    GroupLifecycle store,
+    QueryStore queries,
+    TaskCapacity capacity,
+    WireFormat wire,
+    int maxMessageBytes,
+    Clock clock,
+    Supplier<@Nullable String> trace) {
 
   /**
    * Opens a group. Blocks for the database.
@@ -59,7 +40,7 @@ public final class Groups {
     Instant now = DatabaseTime.micros(clock.instant());
     UUID id = StoreIds.next(now.toEpochMilli());
     store.open(id, group.task(), group.queue(), group.chunkSize(), now);
-    return upload(group.tracedBy(trace.get()), new GroupUpload.Start(id, 0, now));
+    return new GroupUpload(this, group.tracedBy(trace.get()), id, 0, now);
   }
 
   /**
@@ -78,13 +59,9 @@ public final class Groups {
         items.size(),
         now,
         () -> {
-          GroupUpload page = upload(group, new GroupUpload.Start(id, first, now));
+          GroupUpload page = new GroupUpload(this, group, id, first, now);
           items.forEach(page::add);
           page.storeRest();
         });
-  }
-
-  private GroupUpload upload(NewGroup group, GroupUpload.Start start) {
-    return new GroupUpload(group, store, queries, capacity, wire, maxMessageBytes, start);
   }
 }
