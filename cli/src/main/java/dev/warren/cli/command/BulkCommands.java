@@ -15,7 +15,6 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -139,16 +138,12 @@ public final class BulkCommands {
 
     @Override
     public Integer call() {
-      pages.write(api(), output(), "bulk", List.of(), "operations", COLUMNS);
-      return ExitCode.DONE;
+      return pages.show(this, "bulk", List.of(), "operations", COLUMNS);
     }
   }
 
   @Command(name = "get", description = "Shows an operation.")
-  static final class Get extends ApiCommand {
-    @Parameters(paramLabel = "ID")
-    private String id;
-
+  static final class Get extends IdCommand {
     @Override
     public Integer call() {
       return show(api().get("bulk/" + Api.encoded(id)), "id");
@@ -156,10 +151,7 @@ public final class BulkCommands {
   }
 
   @Command(name = "wait", description = "Waits for an operation, and shows it.")
-  static final class Wait extends ApiCommand {
-    @Parameters(paramLabel = "ID")
-    private String id;
-
+  static final class Wait extends IdCommand {
     @Mixin private WaitLimit limit;
 
     @Override
@@ -169,10 +161,7 @@ public final class BulkCommands {
   }
 
   @Command(name = "stop", description = "Ends an operation after its current batch.")
-  static final class Stop extends ApiCommand {
-    @Parameters(paramLabel = "ID")
-    private String id;
-
+  static final class Stop extends IdCommand {
     @Override
     public Integer call() {
       return show(api().send("POST", "bulk/" + Api.encoded(id) + "/stop"), "id");

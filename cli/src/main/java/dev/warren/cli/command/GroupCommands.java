@@ -94,10 +94,7 @@ public final class GroupCommands {
   }
 
   @Command(name = "get", description = "Shows a group.")
-  static final class Get extends ApiCommand {
-    @Parameters(paramLabel = "ID")
-    private String id;
-
+  static final class Get extends IdCommand {
     @Override
     public Integer call() {
       return show(api().get("groups/" + Api.encoded(id)), "id");
@@ -105,10 +102,7 @@ public final class GroupCommands {
   }
 
   @Command(name = "wait", description = "Waits for a group, and shows it.")
-  static final class Wait extends ApiCommand {
-    @Parameters(paramLabel = "ID")
-    private String id;
-
+  static final class Wait extends IdCommand {
     @Mixin private WaitLimit limit;
 
     @Override
@@ -123,18 +117,14 @@ public final class GroupCommands {
 
     @Override
     public Integer call() {
-      pages.write(api(), output(), "groups", List.of(), "groups", COLUMNS);
-      return ExitCode.DONE;
+      return pages.show(this, "groups", List.of(), "groups", COLUMNS);
     }
   }
 
   @Command(
       name = "results",
       description = "Prints the results in order, one JSON object per line, as they arrive.")
-  static final class Results extends ApiCommand {
-    @Parameters(paramLabel = "ID")
-    private String id;
-
+  static final class Results extends IdCommand {
     @Option(
         names = "--from",
         paramLabel = "INDEX",
@@ -189,10 +179,7 @@ public final class GroupCommands {
   }
 
   @Command(name = "cancel", description = "Cancels a group.")
-  static final class Cancel extends ApiCommand {
-    @Parameters(paramLabel = "ID")
-    private String id;
-
+  static final class Cancel extends IdCommand {
     @Override
     public Integer call() {
       return show(api().send("POST", "groups/" + Api.encoded(id) + "/cancel"), "id");

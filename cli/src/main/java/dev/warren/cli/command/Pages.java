@@ -3,6 +3,7 @@ package dev.warren.cli.command;
 import dev.warren.cli.api.Answer;
 import dev.warren.cli.api.Api;
 import dev.warren.cli.exit.CliException;
+import dev.warren.cli.exit.ExitCode;
 import dev.warren.cli.output.Column;
 import dev.warren.cli.output.Output;
 import java.util.ArrayList;
@@ -32,8 +33,10 @@ final class Pages {
    * @param path the list's path; {@code query} holds its other parameters
    * @param field the field of the answer that has the items
    */
-  void write(
-      Api api, Output output, String path, List<String> query, String field, List<Column> columns) {
+  int show(
+      ApiCommand command, String path, List<String> query, String field, List<Column> columns) {
+    Api api = command.api();
+    Output output = command.output();
     CliException.refuseIf(all && most != null, "give either --all or --limit");
     int limit = most == null ? 50 : most;
     List<JsonNode> rows = new ArrayList<>();
@@ -52,5 +55,6 @@ final class Pages {
     } while (!cursor.isEmpty() && (all || rows.size() < limit));
     boolean onePage = page.json().path(field).size() == rows.size();
     output.list(rows, onePage ? page.text() : "{\"" + field + "\":" + rows + "}", columns, "id");
+    return ExitCode.DONE;
   }
 }

@@ -36,6 +36,11 @@ public final class QueueCommands {
 
   private QueueCommands() {}
 
+  abstract static class OfOne extends ApiCommand {
+    @Parameters(paramLabel = "QUEUE")
+    String name;
+  }
+
   @Command(name = "list", description = "Lists the producer's queues.")
   static final class ListQueues extends ApiCommand {
     @Override
@@ -49,10 +54,7 @@ public final class QueueCommands {
   }
 
   @Command(name = "get", description = "Shows a queue.")
-  static final class Get extends ApiCommand {
-    @Parameters(paramLabel = "QUEUE")
-    private String name;
-
+  static final class Get extends OfOne {
     @Override
     public Integer call() {
       return show(api().get("queues/" + Api.encoded(name)), "name");
@@ -60,10 +62,7 @@ public final class QueueCommands {
   }
 
   @Command(name = "load", description = "Shows what waits and runs, and how many slots it needs.")
-  static final class Load extends ApiCommand {
-    @Parameters(paramLabel = "QUEUE")
-    private String name;
-
+  static final class Load extends OfOne {
     @Override
     public Integer call() {
       return show(api().get("queues/" + Api.encoded(name) + "/load"), "queue");
@@ -71,10 +70,7 @@ public final class QueueCommands {
   }
 
   @Command(name = "pause", description = "Begins no more tasks of a queue. Running tasks continue.")
-  static final class Pause extends ApiCommand {
-    @Parameters(paramLabel = "QUEUE")
-    private String name;
-
+  static final class Pause extends OfOne {
     @Option(names = "--reason", paramLabel = "TEXT", description = "Why, for other operators")
     private @Nullable String reason;
 
@@ -96,10 +92,7 @@ public final class QueueCommands {
   }
 
   @Command(name = "resume", description = "Lets workers begin tasks of a paused queue again.")
-  static final class Resume extends ApiCommand {
-    @Parameters(paramLabel = "QUEUE")
-    private String name;
-
+  static final class Resume extends OfOne {
     @Override
     public Integer call() {
       return change(this, name, "resume", "{}");

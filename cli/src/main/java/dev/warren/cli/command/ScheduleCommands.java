@@ -118,8 +118,7 @@ public final class ScheduleCommands {
       if (status != null) {
         query.add("status=" + Api.encoded(status.toUpperCase(Locale.ROOT)));
       }
-      pages.write(api(), output(), "schedules", query, "schedules", SCHEDULES);
-      return ExitCode.DONE;
+      return pages.show(this, "schedules", query, "schedules", SCHEDULES);
     }
   }
 
@@ -243,8 +242,7 @@ public final class ScheduleCommands {
 
     @Override
     public Integer call() {
-      pages.write(api(), output(), path("/runs"), List.of(), "runs", RUNS);
-      return ExitCode.DONE;
+      return pages.show(this, path("/runs"), List.of(), "runs", RUNS);
     }
   }
 

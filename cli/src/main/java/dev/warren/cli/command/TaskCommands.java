@@ -108,8 +108,7 @@ public final class TaskCommands {
         add(query, "args", "true");
         columns.addAll(Column.of("argsBrief"));
       }
-      pages.write(api(), output(), "tasks", query, "tasks", columns);
-      return ExitCode.DONE;
+      return pages.show(this, "tasks", query, "tasks", columns);
     }
 
     private static void add(List<String> query, String name, @Nullable String value) {
@@ -129,10 +128,7 @@ public final class TaskCommands {
   }
 
   @Command(name = "attempts", description = "Lists the attempts of a task.")
-  static final class Attempts extends ApiCommand {
-    @Parameters(paramLabel = "ID")
-    private String id;
-
+  static final class Attempts extends IdCommand {
     @Override
     public Integer call() {
       Answer answer = api().get(ShortId.path(api(), id) + "/attempts");
@@ -142,10 +138,7 @@ public final class TaskCommands {
   }
 
   @Command(name = "why", description = "Says why a task waits.")
-  static final class Why extends ApiCommand {
-    @Parameters(paramLabel = "ID")
-    private String id;
-
+  static final class Why extends IdCommand {
     @Override
     public Integer call() {
       Answer answer = api().get(ShortId.path(api(), id) + "/why");
@@ -154,10 +147,7 @@ public final class TaskCommands {
   }
 
   @Command(name = "steps", description = "Lists the steps of a durable task.")
-  static final class ListSteps extends ApiCommand {
-    @Parameters(paramLabel = "ID")
-    private String id;
-
+  static final class ListSteps extends IdCommand {
     @Override
     public Integer call() {
       String path = ShortId.path(api(), id) + "/steps";

@@ -13,7 +13,6 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 
 /** The commands that tell a person what has happened to one task. */
@@ -53,10 +52,7 @@ final class TaskInspection {
   }
 
   @Command(name = "get", description = "Shows a task.")
-  static final class Get extends ApiCommand {
-    @Parameters(paramLabel = "ID")
-    private String id;
-
+  static final class Get extends IdCommand {
     @Override
     public Integer call() {
       String path = ShortId.path(api(), id);
@@ -74,10 +70,7 @@ final class TaskInspection {
   }
 
   @Command(name = "error", description = "Shows a task's error, with its stack trace.")
-  static final class ShowError extends ApiCommand {
-    @Parameters(paramLabel = "ID")
-    private String id;
-
+  static final class ShowError extends IdCommand {
     @Override
     public Integer call() {
       JsonNode task = api().get(ShortId.path(api(), id)).json();
@@ -102,10 +95,7 @@ final class TaskInspection {
   }
 
   @Command(name = "log", description = "Shows what a task has logged.")
-  static final class ShowLog extends ApiCommand {
-    @Parameters(paramLabel = "ID")
-    private String id;
-
+  static final class ShowLog extends IdCommand {
     @Option(names = "--attempt", paramLabel = "N", description = "Default: the latest")
     private @Nullable Integer attempt;
 
@@ -147,10 +137,7 @@ final class TaskInspection {
   }
 
   @Command(name = "children", description = "Lists the tasks that a durable task has started.")
-  static final class Children extends ApiCommand {
-    @Parameters(paramLabel = "ID")
-    private String id;
-
+  static final class Children extends IdCommand {
     @Option(names = "--failed", description = "Only those that have failed")
     private boolean onlyFailed;
 
@@ -160,14 +147,12 @@ final class TaskInspection {
     public Integer call() {
       String parent = api().get(ShortId.path(api(), id)).json().path("id").asString();
       String search = "parent:" + parent + (onlyFailed ? " state:failed" : "");
-      pages.write(
-          api(),
-          output(),
+      return pages.show(
+          this,
           "tasks",
           List.of("q=" + Api.encoded(search)),
           "tasks",
           Column.of("id", "task", "state", "attempts", "finishedAt", "error"));
-      return ExitCode.DONE;
     }
   }
 }

@@ -13,19 +13,15 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 
 /** {@code warren task tail}: follows a task until it has finished. */
 @Command(name = "tail", description = "Follows the states and the progress of a task.")
-final class TaskTail extends ApiCommand {
+final class TaskTail extends IdCommand {
 
   private static final String DATA = "data:";
   private static final List<String> SHOWN =
       List.of("state", "attempts", "worker", "progress", "dueAt");
-
-  @Parameters(paramLabel = "ID")
-  private String id;
 
   private @Nullable String shown;
 
