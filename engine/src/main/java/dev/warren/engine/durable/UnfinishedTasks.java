@@ -144,19 +144,12 @@ public final class UnfinishedTasks {
   }
 
   private Map<UUID, Content> arguments(List<UUID> ids) {
-    Map<UUID, Content> arguments = new HashMap<>();
-    database
+    return database
         .sql(
             "select task_id, args, kwargs from task_content where task_id = any(:ids) and octet_length(args) + octet_length(kwargs) <= "
                 + LONGEST_ARGUMENTS,
             ids)
-        .query(
-            row -> {
-              arguments.put(
-                  TaskRows.uuid(row, "task_id"),
-                  new Content(TaskRows.text(row, "args"), TaskRows.text(row, "kwargs")));
-            });
-    return arguments;
+        .query(TaskRows.mapBy("task_id", UUID.class, TaskRows::content));
   }
 
   /** Returns the arguments of a task's next call, which for a chunk is its next item. */

@@ -116,19 +116,15 @@ final class TurnChanges {
   }
 
   private Map<UUID, Whereabouts> whereabouts(Collection<UUID> ids) {
-    Map<UUID, Whereabouts> tasks = new HashMap<>();
-    if (!ids.isEmpty()) {
-      database
-          .sql(
-              "select id, state, heard_at, %s as parked from task where id = any(:ids)"
-                  .formatted(TaskRows.PARKED))
-          .param("ids", SqlValues.ids(ids))
-          .query(
-              row -> {
-                tasks.put(TaskRows.uuid(row, "id"), whereabouts(row));
-              });
+    if (ids.isEmpty()) {
+      return new HashMap<>();
     }
-    return tasks;
+    return database
+        .sql(
+            "select id, state, heard_at, %s as parked from task where id = any(:ids)"
+                .formatted(TaskRows.PARKED))
+        .param("ids", SqlValues.ids(ids))
+        .query(TaskRows.mapBy("id", UUID.class, (row, index) -> whereabouts(row)));
   }
 
   private Whereabouts whereabouts(ResultSet row) throws SQLException {

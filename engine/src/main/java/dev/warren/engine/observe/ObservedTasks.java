@@ -146,14 +146,10 @@ public final class ObservedTasks implements OldRows {
   }
 
   private Map<UUID, ObservedTask> known(List<ObservedTask> tasks) {
-    Map<UUID, ObservedTask> known = new HashMap<>();
-    database
+    return database
         .sql("select * from observed_task where id = any(:ids) order by id for update")
         .param("ids", SqlValues.ids(tasks.stream().map(ObservedTask::id).toList()))
-        .query(ObservedRows::task)
-        .list()
-        .forEach(task -> known.put(task.id(), task));
-    return known;
+        .query(TaskRows.mapBy("id", UUID.class, ObservedRows::task));
   }
 
   // --- reading -----------------------------------------------------------------------------------
@@ -169,18 +165,14 @@ public final class ObservedTasks implements OldRows {
 
   /** The ids that callers chose for these tasks, where they are not the texts of the UUIDs. */
   public Map<UUID, String> messageIds(List<UUID> ids) {
-    Map<UUID, String> found = new HashMap<>();
-    if (!ids.isEmpty()) {
-      database
-          .standalone(
-              "select id, message_id from observed_task where id = any(:ids) and message_id is not null")
-          .param("ids", SqlValues.ids(ids))
-          .query(
-              row -> {
-                found.put(TaskRows.uuid(row, "id"), TaskRows.text(row, "message_id"));
-              });
+    if (ids.isEmpty()) {
+      return new HashMap<>();
     }
-    return found;
+    return database
+        .standalone(
+            "select id, message_id from observed_task where id = any(:ids) and message_id is not null")
+        .param("ids", SqlValues.ids(ids))
+        .query(TaskRows.mapBy("id", UUID.class, (row, index) -> TaskRows.text(row, "message_id")));
   }
 
   /** The arguments of a task as Python writes them; each is empty if it is unknown. */

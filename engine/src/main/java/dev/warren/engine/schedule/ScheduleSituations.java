@@ -51,17 +51,14 @@ final class ScheduleSituations {
   }
 
   private Map<String, ScheduleRun> backfills(Collection<String> ids) {
-    Map<String, ScheduleRun> oldest = new HashMap<>();
-    database
+    return database
         .sql(
             "select r.*, cast(null as varchar) as state from schedule_run r"
                 + " where outcome = 'BUFFERED' and kind = 'BACKFILL' and schedule_id = any(:ids) order by tick desc")
         .param("ids", SqlValues.texts(ids))
         .query(
-            row -> {
-              oldest.put(TaskRows.text(row, "schedule_id"), ScheduleRows.run(row, 0).run());
-            });
-    return oldest;
+            TaskRows.mapBy(
+                "schedule_id", String.class, (row, index) -> ScheduleRows.run(row, 0).run()));
   }
 
   private Map<String, List<Instant>> buffered(Collection<String> ids) {

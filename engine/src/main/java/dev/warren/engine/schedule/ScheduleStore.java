@@ -140,18 +140,13 @@ public final class ScheduleStore {
 
   /** The latest run of each schedule that has one. */
   public Map<String, RunOfTask> latestRuns(Collection<String> ids) {
-    Map<String, RunOfTask> latest = new HashMap<>();
-    database
+    return database
         .standalone(
             RUNS
                 + "(r.schedule_id, r.tick) in (select schedule_id, max(tick)"
                 + " from schedule_run where schedule_id = any(:ids) group by schedule_id)")
         .param("ids", SqlValues.texts(ids))
-        .query(
-            row -> {
-              latest.put(TaskRows.text(row, "schedule_id"), ScheduleRows.run(row, 0));
-            });
-    return latest;
+        .query(TaskRows.mapBy("schedule_id", String.class, ScheduleRows::run));
   }
 
   /** How the tasks of each of these schedules fare. */
@@ -166,7 +161,6 @@ public final class ScheduleStore {
   }
 
   private Map<String, TaskOfSchedule> oneOfEach(Collection<String> ids, String first) {
-    Map<String, TaskOfSchedule> found = new HashMap<>();
     List<UUID> tasks =
         database
             .standalone(
@@ -179,22 +173,21 @@ public final class ScheduleStore {
             .stream()
             .filter(Objects::nonNull)
             .toList();
-    database
+    return database
         .standalone(
             "select id, schedule_id, state, queue, submitted_at, error_type from task where id = any(:ids)")
         .param("ids", SqlValues.ids(tasks))
         .query(
-            row -> {
-              found.put(
-                  TaskRows.text(row, "schedule_id"),
-                  new TaskOfSchedule(
-                      TaskRows.uuid(row, "id"),
-                      TaskState.valueOf(TaskRows.text(row, "state")),
-                      TaskRows.text(row, "queue"),
-                      TaskRows.instant(row, "submitted_at"),
-                      row.getString("error_type")));
-            });
-    return found;
+            TaskRows.mapBy(
+                "schedule_id",
+                String.class,
+                (row, index) ->
+                    new TaskOfSchedule(
+                        TaskRows.uuid(row, "id"),
+                        TaskState.valueOf(TaskRows.text(row, "state")),
+                        TaskRows.text(row, "queue"),
+                        TaskRows.instant(row, "submitted_at"),
+                        row.getString("error_type"))));
   }
 
   /**

@@ -12,7 +12,6 @@ import dev.warren.wire.codec.ShortText;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
@@ -56,15 +55,12 @@ public final class BriefArguments {
     return database.read(
         () -> {
           SecretCalls secrets = KnownSecrets.read(database);
-          Map<UUID, String> briefs = new HashMap<>();
-          database
+          return database
               .sql(BEGINNINGS)
               .param("ids", SqlValues.ids(tasks))
               .query(
-                  row -> {
-                    briefs.put(TaskRows.uuid(row, "id"), ShortText.of(text(row, secrets), LONGEST));
-                  });
-          return briefs;
+                  TaskRows.mapBy(
+                      "id", UUID.class, (row, index) -> ShortText.of(text(row, secrets), LONGEST)));
         });
   }
 

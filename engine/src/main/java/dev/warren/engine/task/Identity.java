@@ -21,30 +21,21 @@ public record Identity(Database database) {
 
   /** The tasks that those of the ids lead to whose calls were duplicates. */
   public Map<UUID, UUID> aliases(Collection<UUID> ids) {
-    Map<UUID, UUID> tasks = new HashMap<>();
-    if (!ids.isEmpty()) {
-      database
-          .sql("select id, task_id from task_alias where id = any(:ids)")
-          .param("ids", SqlValues.ids(ids))
-          .query(
-              row -> {
-                tasks.put(TaskRows.uuid(row, "id"), TaskRows.uuid(row, "task_id"));
-              });
+    if (ids.isEmpty()) {
+      return new HashMap<>();
     }
-    return tasks;
+    return database
+        .sql("select id, task_id from task_alias where id = any(:ids)")
+        .param("ids", SqlValues.ids(ids))
+        .query(TaskRows.mapBy("id", UUID.class, (row, index) -> TaskRows.uuid(row, "task_id")));
   }
 
   /** The tasks that run those of these tasks again that were retried. */
   public Map<UUID, UUID> retries(Collection<UUID> ids) {
-    Map<UUID, UUID> retries = new HashMap<>();
-    database
+    return database
         .sql("select id, retried_as from task where id = any(:ids) and retried_as is not null")
         .param("ids", SqlValues.ids(ids))
-        .query(
-            row -> {
-              retries.put(TaskRows.uuid(row, "id"), TaskRows.uuid(row, "retried_as"));
-            });
-    return retries;
+        .query(TaskRows.mapBy("id", UUID.class, (row, index) -> TaskRows.uuid(row, "retried_as")));
   }
 
   /**

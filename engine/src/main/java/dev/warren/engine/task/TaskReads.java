@@ -61,8 +61,7 @@ public final class TaskReads {
     return database
         .sql("select args, kwargs from task_content where task_id = :id")
         .param("id", id)
-        .query(
-            (row, index) -> new Content(TaskRows.text(row, "args"), TaskRows.text(row, "kwargs")))
+        .query(TaskRows::content)
         .optional();
   }
 

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -21,6 +22,8 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.ResultSetExtractor;
+import org.springframework.jdbc.core.RowMapper;
 
 /** Maps tasks to rows of the table {@code task}. */
 public final class TaskRows {
@@ -287,6 +290,22 @@ public final class TaskRows {
   /** Reads a timestamp that is never null. */
   public static Instant instant(ResultSet row, String column) throws SQLException {
     return present(timestamp(row, column));
+  }
+
+  /** Collects rows by the value of a column. Of rows with the same key, the last one stays. */
+  public static <K, V> ResultSetExtractor<Map<K, V>> mapBy(
+      String column, Class<K> type, RowMapper<V> value) {
+    return rows -> {
+      Map<K, V> all = new HashMap<>();
+      for (int index = 0; rows.next(); index++) {
+        all.put(present(rows.getObject(column, type)), value.mapRow(rows, index));
+      }
+      return all;
+    };
+  }
+
+  public static Content content(ResultSet row, int index) throws SQLException {
+    return new Content(text(row, "args"), text(row, "kwargs"));
   }
 
   public static <T> T present(@Nullable T value) throws SQLException {
