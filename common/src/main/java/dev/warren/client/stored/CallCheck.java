@@ -23,18 +23,8 @@ import tools.jackson.databind.json.JsonMapper;
  * Refuses a call that any engine would refuse, in the words of the Java API. So a transaction rolls
  * back, and commits no task that cannot run. Queues and limits need an engine.
  */
-final class CallCheck {
+record CallCheck(UUID id, TaskCall<?> call, Instant now) {
   private static final Pattern NAME = Pattern.compile(OptionRules.NAME);
-
-  private final UUID id;
-  private final TaskCall<?> call;
-  private final Instant now;
-
-  private CallCheck(UUID id, TaskCall<?> call, Instant now) {
-    this.now = now;
-    this.id = id;
-    this.call = call;
-  }
 
   /**
    * Checks a call with its members and its follow-up.

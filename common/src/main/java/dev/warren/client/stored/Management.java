@@ -34,20 +34,10 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Asks an engine for searches and changes. Thread-safe; blocks for its answers. */
-final class Management {
+record Management(EngineLine line, WireFormat wire, StoredTasks tasks) {
   private static final Duration WITHOUT_PROGRESS = Duration.ofSeconds(30);
   private static final Backoff BETWEEN_LOOKS =
       new Backoff(Duration.ofMillis(5), Duration.ofMillis(500));
-
-  private final EngineLine line;
-  private final WireFormat wire;
-  private final StoredTasks tasks;
-
-  Management(EngineLine line, WireFormat wire, StoredTasks tasks) {
-    this.line = line;
-    this.wire = wire;
-    this.tasks = tasks;
-  }
 
   JsonNode ask(ClientAction action, Map<String, ?> members) {
     Map<String, Object> all = new HashMap<>(members);

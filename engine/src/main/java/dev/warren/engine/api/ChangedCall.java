@@ -21,15 +21,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Corrects the call in a dead letter. Thread-safe. */
-final class ChangedCall {
-
-  private final WireFormat wire;
-  private final TaskReader reader;
-
-  ChangedCall(WireFormat wire, TaskReader reader) {
-    this.wire = wire;
-    this.reader = reader;
-  }
+record ChangedCall(WireFormat wire, TaskReader reader) {
 
   /**
    * The message with another call. It keeps the task's id, the place of its reply, its options and

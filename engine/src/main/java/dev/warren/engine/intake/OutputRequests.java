@@ -26,21 +26,9 @@ import tools.jackson.databind.util.RawValue;
  * Answers the readers of values and streams. A request that finds nothing waits for a change,
  * without a thread. Thread-safe.
  */
-final class OutputRequests {
+record OutputRequests(
+    Outputs outputs, OutputWatch watch, Answers answers, ExecutorService blockingExecutor) {
   private static final Logger log = LoggerFactory.getLogger(OutputRequests.class);
-
-  private final Outputs outputs;
-  private final OutputWatch watch;
-  private final Answers answers;
-  private final ExecutorService blockingExecutor;
-
-  OutputRequests(
-      Outputs outputs, OutputWatch watch, Answers answers, ExecutorService blockingExecutor) {
-    this.outputs = outputs;
-    this.watch = watch;
-    this.answers = answers;
-    this.blockingExecutor = blockingExecutor;
-  }
 
   /** Answers now or later. Returns false if no task has the id. Blocks only to find that out. */
   boolean answer(Recipient to, UUID id, JsonNode request) {

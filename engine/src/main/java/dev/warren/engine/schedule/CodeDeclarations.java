@@ -28,7 +28,8 @@ import tools.jackson.databind.node.ObjectNode;
  *   <li><b>I2</b> A definition that a caller has changed stays, unless the declaration is binding.
  * </ol>
  */
-public final class CodeDeclarations {
+public record CodeDeclarations(
+    ScheduleStore store, Schedules schedules, ScheduleReader reader, Clock clock) {
 
   static final Duration ROLLBACK = Duration.ofMinutes(15);
 
@@ -39,19 +40,6 @@ public final class CodeDeclarations {
   private static final String OFF = "{}";
 
   private static final String OFF_NOTE = "the code switches it off (cron = \"-\")";
-
-  private final ScheduleStore store;
-  private final Schedules schedules;
-  private final ScheduleReader reader;
-  private final Clock clock;
-
-  public CodeDeclarations(
-      ScheduleStore store, Schedules schedules, ScheduleReader reader, Clock clock) {
-    this.store = store;
-    this.schedules = schedules;
-    this.reader = reader;
-    this.clock = clock;
-  }
 
   /**
    * Adds a queue to a definition that names none, so that the workers with its code get its tasks.

@@ -14,19 +14,11 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /** Computes future ticks: those of a definition, and those of all schedules. Thread-safe. */
-public final class ScheduleForecast {
+public record ScheduleForecast(ScheduleStore store, ScheduleReader reader) {
 
   private static final int MOST_TICKS = 5000;
   private static final int PAGE = 500;
   private static final Duration FREQUENT = Duration.ofHours(1);
-
-  private final ScheduleStore store;
-  private final ScheduleReader reader;
-
-  public ScheduleForecast(ScheduleStore store, ScheduleReader reader) {
-    this.store = store;
-    this.reader = reader;
-  }
 
   /**
    * A tick of a definition.

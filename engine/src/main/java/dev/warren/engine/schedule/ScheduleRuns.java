@@ -29,35 +29,15 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Runs schedules on demand: now, or for past ticks. Thread-safe; blocks for the database. */
-public final class ScheduleRuns {
+public record ScheduleRuns(
+    ScheduleStore store,
+    Schedules schedules,
+    ScheduleReader reader,
+    TickTasks tasks,
+    TaskCapacity capacity,
+    Clock clock) {
 
   private static final int MOST_TICKS = 1000;
-
-  private final ScheduleStore store;
-  private final Schedules schedules;
-  private final ScheduleReader reader;
-  private final TickTasks tasks;
-  private final TaskCapacity capacity;
-
-  private final Clock clock;
-
-  /*
-   */
-  public ScheduleRuns(
-      ScheduleStore store,
-      Schedules schedules,
-      ScheduleReader reader,
-      TickTasks tasks,
-      TaskCapacity capacity,
-      Clock clock) {
-    this.store = store;
-    this.schedules = schedules;
-    this.reader = reader;
-    this.tasks = tasks;
-    this.capacity = capacity;
-
-    this.clock = clock;
-  }
 
   /**
    * Submits the task of a schedule now, whatever its status and its other tasks are.

@@ -14,13 +14,7 @@ import java.util.Map;
 import java.util.Set;
 
 /** Reads what a decision about locked schedules depends on. */
-final class ScheduleSituations {
-
-  private final Database database;
-
-  ScheduleSituations(Database database) {
-    this.database = database;
-  }
+record ScheduleSituations(Database database) {
 
   /** Adds what a decision about schedules depends on. */
   List<LockedSchedule> of(List<StoredSchedule> schedules) {

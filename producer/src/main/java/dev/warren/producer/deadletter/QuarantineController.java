@@ -29,15 +29,9 @@ import tools.jackson.databind.node.JsonNodeFactory;
 @RequestMapping(
     path = "/api/v1/queues/{name}/quarantine",
     produces = MediaType.APPLICATION_JSON_VALUE)
-final class QuarantineController {
+record QuarantineController(DeadLetterController letters) {
 
   private static final String INSTEAD = "Use the same operation of /api/v1/dead-letters/{queue}.";
-
-  private final DeadLetterController letters;
-
-  QuarantineController(DeadLetterController letters) {
-    this.letters = letters;
-  }
 
   @GetMapping
   @Operation(summary = "List dead letters", description = INSTEAD, deprecated = true)

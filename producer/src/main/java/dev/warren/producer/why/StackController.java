@@ -20,15 +20,7 @@ import tools.jackson.databind.JsonNode;
 /** Shows which code a running task executes now. */
 @RestController
 @RequestMapping(path = "/api/v1/tasks/{id}/stack", produces = MediaType.APPLICATION_JSON_VALUE)
-public final class StackController {
-
-  private final TaskLookup tasks;
-  private final TaskWorker worker;
-
-  StackController(TaskLookup tasks, TaskWorker worker) {
-    this.tasks = tasks;
-    this.worker = worker;
-  }
+public record StackController(TaskLookup tasks, TaskWorker worker) {
 
   /**
    * The stacks of a task.

@@ -18,17 +18,9 @@ import tools.jackson.databind.JsonNode;
 
 /** Asks the worker of a running task about the task. Thread-safe; blocks for 2 s at most. */
 @Component
-final class TaskWorker {
+record TaskWorker(Broker broker, RemoteControl commands) {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
-
-  private final Broker broker;
-  private final RemoteControl commands;
-
-  TaskWorker(Broker broker, RemoteControl commands) {
-    this.broker = broker;
-    this.commands = commands;
-  }
 
   /** Whether a known worker runs the task, as far as the store knows. */
   static boolean has(StoredTask task) {
