@@ -79,6 +79,7 @@ class PlantedSecretsTest {
       awaitTheWorkersDeclarations();
 
       plantInCalls();
+      plantInDeadLetter();
       plantInSchedule();
       plantInDurableTask();
       retryDurableTask();
@@ -182,6 +183,25 @@ class PlantedSecretsTest {
             .enqueue(
                 Workflows.call(
                     Chain.of(ISSUE.with(ORDINARY + "chain")).then(FAIL.with(SECRET + "chain")))));
+  }
+
+  /** An operator corrects the call of a stored task's dead letter. */
+  private void plantInDeadLetter() {
+    String first = submit("'task': 'careless.dead', 'args': " + args("letter"));
+    assertHasRun(first);
+    String key =
+        Deadline.awaitValue(
+            "the task has a dead letter",
+            Deadline.TASK,
+            () ->
+                rest.get("dead-letters?task=careless.dead")
+                    .json()
+                    .at("/messages/0/key")
+                    .stringValue(null));
+
+    post("dead-letters/tasks/" + key + "/requeue", "{'args': " + args("corrected") + "}");
+
+    assertHasRun(rest.get("tasks/" + first + "/related").json().at("/retries/0/id").asString());
   }
 
   private void plantInSchedule() {
