@@ -42,6 +42,9 @@ class ShortPathTest {
       return 3;
     }
 
+    @Task(value = "rare", rateLimit = "1/h")
+    public void rare() {}
+
     @Durable("steps")
     public int steps(TaskContext context) {
       return context.step("a", Integer.class, () -> 1)
@@ -105,7 +108,7 @@ class ShortPathTest {
 
   @Test
   void aTaskThatIsPublishedBeforeItsInsertNeitherRunsEarlyNorLosesAReply() throws Exception {
-    try (Instance one = new Instance(url).set("warren.worker.concurrency", 1).start()) {
+    try (Instance one = new Instance(url).set("warren.worker.concurrency", 1).start(Work.class)) {
       one.result(one.tasks().enqueue(Chores.PLAIN.with("first")));
       one.jdbc.execute("alter table store.task add check (max_retries <> 7)");
       one.jdbc.execute("alter table store.task_content add check (pg_sleep(0.05)::text = '')");
@@ -114,10 +117,8 @@ class ShortPathTest {
         assertThatThrownBy(() -> one.tasks().enqueue(Chores.PLAIN.with("unstorable").maxRetries(7)))
             .isInstanceOf(TaskRefusedException.class);
       }
-      for (int round = 0; round < 5; round++) {
-        TaskId<String> unknown = one.tasks().enqueue(TaskRef.of("unknown", String.class).with());
-        one.awaitState(unknown, TaskStatus.State.RETRYING);
-        one.tasks().cancel(unknown);
+      for (int round = 0; round < 15; round++) { // the worker defers these, and says so at once
+        one.tasks().enqueue(TaskRef.of("rare", Integer.class).with());
       }
       TaskId<String> running = one.tasks().enqueue(Chores.HOLD.with("h"));
       one.awaitEffects("h", "began", 1);
