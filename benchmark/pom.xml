@@ -12,13 +12,12 @@
 
   <artifactId>warren-benchmark</artifactId>
   <name>Warren benchmark</name>
-  <description>How fast the producer takes tasks and groups, beside an endpoint that only publishes; what processes cost, beside threads; what the codec costs. Not run by the build.</description>
+  <description>Measures the figures of docs/explanation/performance.md. Not run by the build.</description>
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.install.skip>true</maven.install.skip>
-    <jobrunr.version>9.0.1</jobrunr.version>
-    <db-scheduler.version>16.7.1</db-scheduler.version>
+    <db-scheduler.version>16.12.0</db-scheduler.version>
     <dbos.version>1.1.0-m6</dbos.version>
   </properties>
 
@@ -44,12 +43,7 @@
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-webmvc</artifactId>
     </dependency>
-    <!-- Other job systems. JobRunr is under the LGPL; this module is never published. -->
-    <dependency>
-      <groupId>org.jobrunr</groupId>
-      <artifactId>jobrunr</artifactId>
-      <version>${jobrunr.version}</version>
-    </dependency>
+    <!-- Other job systems. -->
     <dependency>
       <groupId>com.github.kagkarlsson</groupId>
       <artifactId>db-scheduler</artifactId>

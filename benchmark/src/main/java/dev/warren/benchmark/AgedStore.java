@@ -52,13 +52,13 @@ record AgedStore(Arguments arguments, Path folder, Report report) {
       database.setSchema("aged");
       statement.execute(FILL.formatted(rows, rate, WarrenCaller.ARGUMENT));
       statement.execute("vacuum analyze task, task_content");
-      loadSteadily(aged.side("", StoredLoad.STEADY), rate, statement);
+      loadSteadily(aged.side("", Way.STEADY.name()), rate, statement);
 
       start(fresh, Map.of());
       List<SideRounds> sides =
           List.of(
-              fresh.side("a new store", StoredLoad.CALLS),
-              aged.side("%,d rows".formatted(rows), StoredLoad.CALLS));
+              fresh.side("a new store", Way.CALLS.name()),
+              aged.side("%,d rows".formatted(rows), Way.CALLS.name()));
       for (SideRounds side : sides) {
         side.warmUp(CALLERS, Duration.ofSeconds(arguments.number("warm-up", 10)));
       }
@@ -68,7 +68,7 @@ record AgedStore(Arguments arguments, Path folder, Report report) {
 
   private static void start(StoredStack stack, Map<String, String> settings) throws Exception {
     stack.addEngine(settings);
-    stack.addWorker(StoredBenchmark.SLOTS);
+    stack.addWorker(2);
     stack.addClient(StoredLoad.WARREN);
   }
 

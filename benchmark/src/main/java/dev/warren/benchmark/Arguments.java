@@ -1,10 +1,13 @@
 package dev.warren.benchmark;
 
+import com.zaxxer.hikari.HikariDataSource;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.springframework.boot.logging.LogLevel;
+import org.springframework.boot.logging.LoggingSystem;
 
 /** The arguments of a benchmark, each {@code --name=value}. */
 record Arguments(Map<String, String> values) {
@@ -64,15 +67,31 @@ record Arguments(Map<String, String> values) {
     return value;
   }
 
+  /** Returns a pool for the database of {@code --postgres}, which connects at its first use. */
+  HikariDataSource database(int connections) {
+    // Without Spring, Logback would write each debug line of the libraries.
+    LoggingSystem.get(getClass().getClassLoader()).setLogLevel(null, LogLevel.WARN);
+    HikariDataSource database = new HikariDataSource();
+    database.setJdbcUrl(text("postgres", ""));
+    database.setMaximumPoolSize(connections);
+    return database;
+  }
+
+  private Path libraries() {
+    return Path.of(text("libraries", ""));
+  }
+
   /** The build of the project. */
   Build build() {
-    return new Build(root(), false);
+    return new Build(root(), false, libraries());
   }
 
   /** The build that {@code --before} names, if any, and the build of the project. */
   List<Build> builds() {
     String before = text("before");
-    return before == null ? List.of(build()) : List.of(new Build(Path.of(before), true), build());
+    return before == null
+        ? List.of(build())
+        : List.of(new Build(Path.of(before), true, libraries()), build());
   }
 
   /** The command that runs one of the benchmark's Python scripts. */

@@ -37,8 +37,8 @@ final class CallLoad implements Load {
     AtomicReference<@Nullable Throwable> failed = new AtomicReference<>();
     AtomicLong last = new AtomicLong();
     Semaphore places = new Semaphore(window);
-    AtomicLong began = new AtomicLong(System.nanoTime());
-    while (System.nanoTime() - began.get() < time.toNanos()
+    long began = System.nanoTime();
+    while (System.nanoTime() - began < time.toNanos()
         && failed.get() == null
         && places.tryAcquire(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
       long called = System.nanoTime();
@@ -49,9 +49,6 @@ final class CallLoad implements Load {
               failed.set(failure);
             }
             int at = count.getAndIncrement();
-            if (at == 0 && caller.isPolled()) {
-              began.set(System.nanoTime());
-            }
             if (at < MOST) {
               micros[at] = (int) ((System.nanoTime() - called) / 1_000);
             }
@@ -64,7 +61,7 @@ final class CallLoad implements Load {
     if (count.get() == 0) {
       throw new IllegalStateException("none of " + unanswered + " calls had an answer");
     }
-    double seconds = (last.get() - began.get()) / 1e9;
+    double seconds = (last.get() - began) / 1e9;
     if (failed.get() != null) {
       throw new IllegalStateException("a task failed", failed.get());
     }

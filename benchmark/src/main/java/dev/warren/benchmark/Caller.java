@@ -15,14 +15,6 @@ interface Caller extends AutoCloseable {
    */
   void call(String queue, Done done) throws Exception;
 
-  /**
-   * Whether the worker polls. A round then begins with its first answer, because an idle worker is
-   * slow to notice it.
-   */
-  default boolean isPolled() {
-    return false;
-  }
-
   @Override
   void close() throws IOException;
 

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import javax.sql.DataSource;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /** DBOS with a partitioned queue that runs one workflow of each key at a time, in one JVM. */
@@ -41,13 +42,11 @@ final class DbosKeys implements AutoCloseable {
     }
   }
 
-  DbosKeys(ResultTable tables) {
-    jdbc = new JdbcTemplate(tables.database());
+  DbosKeys(DataSource database) {
+    jdbc = new JdbcTemplate(database);
     dbos =
         new DBOS(
-            DBOSConfig.defaults("keys")
-                .withDataSource(tables.database())
-                .withDatabaseSchema("dbos_keys"));
+            DBOSConfig.defaults("keys").withDataSource(database).withDatabaseSchema("dbos_keys"));
     dbos.registerQueue(
         new Queue(QUEUE)
             .withPartitioningEnabled(true)

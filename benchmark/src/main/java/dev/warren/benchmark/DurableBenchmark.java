@@ -9,21 +9,16 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Measures durable tasks beside DBOS, on one PostgreSQL, in turns. Each caller submits a task of
- * three steps and waits for its result. Warren has a producer, a worker and a client. DBOS has one
- * JVM, and starts each workflow there without a queue.
+ * Measures durable tasks that wait or go on for long, with a producer, a worker and a client.
  *
  * <p>Arguments beside those of {@link Benchmark}: {@code callers} (32), {@code sleepers} (100000),
- * and {@code parts}: some of {@code rate,backlog,latency,resume,sleepers}. The parts {@code
- * rehearse} and {@code continue} have no peer, and run by themselves; {@code continues} is the
- * number of rounds (10000).
+ * and {@code parts}: some of {@code resume,sleepers}. The parts {@code rehearse} and {@code
+ * continue} run by themselves; {@code continues} is the number of rounds (10000).
  */
 final class DurableBenchmark {
-  private static final int BACKLOG = 4000;
   private static final String HEAP = "64m";
 
   private final Arguments arguments;
@@ -38,39 +33,20 @@ final class DurableBenchmark {
   void run() throws Exception {
     System.out.println("Logs: " + folder);
     int callers = arguments.number("callers", 32);
-    List<String> parts = arguments.list("parts", "rate,backlog,latency,resume,sleepers");
+    List<String> parts = arguments.list("parts", "resume,sleepers");
     if (List.of("rehearse", "continue").containsAll(parts)) {
       alone(parts, callers);
       return;
     }
 
-    try (StoredStack stack = new StoredStack(arguments, folder, "durable");
-        RemoteClient peer = RemoteClient.peer(arguments, folder, DurableLoad.DBOS_SIDE)) {
+    try (StoredStack stack = new StoredStack(arguments, folder, "durable")) {
       stack.addEngine(Map.of());
       Server worker = stack.addWorker(callers);
       RemoteClient warren = stack.addClient(DurableLoad.WARREN);
 
-      Supplier<List<SideRounds>> sides =
-          () ->
-              List.of(
-                  StoredStack.peer(arguments, "DBOS", peer, DurableLoad.STEPS),
-                  stack.side("Warren", DurableLoad.STEPS));
-      for (SideRounds side : sides.get()) {
-        side.warmUp(callers, Duration.ofSeconds(arguments.number("warm-up", 30)));
-      }
+      warren.round(DurableLoad.STEPS, callers, Duration.ofSeconds(arguments.number("warm-up", 30)));
       for (String part : parts) {
         switch (part) {
-          case "rate" -> measure("three steps, " + callers + " callers", sides.get(), callers);
-          case DurableLoad.BACKLOG ->
-              SideTable.measure(
-                  arguments,
-                  report,
-                  "three steps; Warren has a backlog for its " + callers + " slots",
-                  "tasks/s",
-                  List.of(
-                      new SideTable.Sized(sides.get().get(0), callers),
-                      new SideTable.Sized(stack.side("Warren", part), BACKLOG)));
-          case "latency" -> measure("three steps, one at a time", sides.get(), 1);
           case "resume" ->
               measure(
                   "p50 is from a signal to the result of a task that has recorded steps",

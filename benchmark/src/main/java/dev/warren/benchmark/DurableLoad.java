@@ -14,14 +14,12 @@ import java.util.List;
 import org.springframework.boot.logging.LogLevel;
 import org.springframework.boot.logging.LoggingSystem;
 
-/** The callers of {@link DurableBenchmark} on Warren's side. */
+/** The callers of {@link DurableBenchmark}. */
 final class DurableLoad implements Load {
   static final String WARREN = "durable-warren";
-  static final String DBOS_SIDE = "durable-dbos";
   static final String STEPS = "steps";
   static final String PLAIN = "plain";
   static final String SLEEP = "sleep";
-  static final String BACKLOG = "backlog";
 
   /** The number of recorded steps follows. */
   static final String RESUME = "resume";
@@ -42,10 +40,9 @@ final class DurableLoad implements Load {
     long began = System.nanoTime();
     long[] nanos =
         switch (way) {
-          case STEPS -> Callers.run(size, time, () -> call(NothingWorker.THREE_STEPS.with(1)));
+          case STEPS -> Callers.run(size, time, () -> call(NothingWorker.THREE_STEPS.with("")));
           case PLAIN -> Callers.run(size, time, () -> call(NothingWorker.NOTHING.with(1)));
           case SLEEP -> sleep(size);
-          case BACKLOG -> backlog(size);
           default ->
               Callers.run(
                   size, time, () -> resume(Integer.parseInt(way.substring(RESUME.length()))));
@@ -54,22 +51,10 @@ final class DurableLoad implements Load {
         nanos.length, Latencies.of(nanos, (System.nanoTime() - began) / 1e9));
   }
 
-  private long call(TaskCall<Integer> call) throws Exception {
+  private long call(TaskCall<?> call) throws Exception {
     long began = System.nanoTime();
     tasks.result(tasks.enqueue(call)).get(PATIENCE);
     return System.nanoTime() - began;
-  }
-
-  /** It waits for the last tasks first, because an engine watches only some hundred at a time. */
-  private long[] backlog(int count) throws Exception {
-    List<TaskId<Integer>> ids =
-        tasks.enqueueAll(Collections.nCopies(count, NothingWorker.THREE_STEPS.with(1)));
-    for (List<TaskId<Integer>> some : List.of(ids.subList(count - 100, count), ids)) {
-      for (AsyncResult<Integer> result : some.stream().map(tasks::result).toList()) {
-        result.get(PATIENCE);
-      }
-    }
-    return new long[count];
   }
 
   private long resume(int steps) throws Exception {

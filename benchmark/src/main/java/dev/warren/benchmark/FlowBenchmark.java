@@ -2,6 +2,7 @@ package dev.warren.benchmark;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.zaxxer.hikari.HikariDataSource;
 import dev.warren.StoredTasks;
 import dev.warren.TaskCall;
 import dev.warren.TaskRef;
@@ -30,7 +31,7 @@ import tools.jackson.databind.json.JsonMapper;
  *
  * <p>Arguments beside those of {@link Benchmark}: {@code flood} (100000), {@code backlog}
  * (1000000), {@code minute} (60 seconds), and {@code parts}: some of {@code
- * dbos,fair,busy,rate,backlog}.
+ * dbos,fair,rate,backlog}.
  */
 final class FlowBenchmark {
 
@@ -64,7 +65,7 @@ final class FlowBenchmark {
     Path folder = Files.createTempDirectory("warren-benchmark-");
     System.out.println("Logs: " + folder);
 
-    try (ResultTable tables = new ResultTable("flow", arguments, 20);
+    try (HikariDataSource database = arguments.database(20);
         StoredStack stack = new StoredStack(arguments, folder, "flow");
         Warren warren = StoredStack.connect(arguments, "flow")) {
       Server engine = stack.addEngine(Map.of());
@@ -73,22 +74,20 @@ final class FlowBenchmark {
         worker.mustBeAlive();
         Thread.sleep(100);
       }
-      new FlowBenchmark(
-              arguments, new JdbcTemplate(tables.database()), engine, worker, warren.stored())
-          .measure(tables);
+      new FlowBenchmark(arguments, new JdbcTemplate(database), engine, worker, warren.stored())
+          .measure(database);
     }
   }
 
-  private void measure(ResultTable tables) throws Exception {
+  private void measure(HikariDataSource database) throws Exception {
     for (Deadline warm = Deadline.in(Duration.ofSeconds(arguments.number("warm-up", 60)));
         !warm.hasPassed(); ) {
       keyedLoad();
     }
-    for (String part : arguments.list("parts", "dbos,fair,busy,rate,backlog")) {
+    for (String part : arguments.list("parts", "dbos,fair,rate,backlog")) {
       switch (part) {
-        case "dbos" -> besideDbos(tables);
+        case "dbos" -> besideDbos(database);
         case "fair" -> fairness();
-        case "busy" -> busySlots();
         case "rate" -> rate();
         case "backlog" -> backlog();
         default -> throw new IllegalArgumentException("no part: " + part);
@@ -104,8 +103,8 @@ final class FlowBenchmark {
     return DbosKeys.TASKS * NANOS / (System.nanoTime() - began);
   }
 
-  private void besideDbos(ResultTable tables) throws Exception {
-    try (DbosKeys dbos = new DbosKeys(tables)) {
+  private void besideDbos(HikariDataSource database) throws Exception {
+    try (DbosKeys dbos = new DbosKeys(database)) {
       for (Deadline warm = Deadline.in(Duration.ofSeconds(arguments.number("warm-up", 60) / 2));
           !warm.hasPassed(); ) {
         dbos.tasksPerSecond();
@@ -137,18 +136,6 @@ final class FlowBenchmark {
     System.out.printf(
         "%n99 keys with 10 tasks each behind a flood: %.1f s, %.2f times the ideal%n",
         took, took / (990 * millis / 1e3 / SLOTS));
-  }
-
-  private void busySlots() throws Exception {
-    limit("busy", "{\"concurrent\":0}");
-    String batch = enqueue(1200, 50, (call, i) -> call.limits("busy"));
-    awaitLanes();
-    limit("busy", "{\"concurrent\":%d}".formatted(SLOTS));
-    List<Span> all = spans(batch, 1200);
-    double time = all.stream().mapToDouble(Span::ended).max().orElseThrow() - all.get(0).began;
-    System.out.printf(
-        "%nA limit equal to the slots, tasks of 50 ms: slots are busy %.1f %% of the time%n",
-        100 * all.stream().mapToDouble(span -> span.ended - span.began).sum() / SLOTS / time);
   }
 
   private void rate() throws Exception {

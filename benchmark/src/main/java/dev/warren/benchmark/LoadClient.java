@@ -2,13 +2,14 @@ package dev.warren.benchmark;
 
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
+import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 
 /**
  * A client as a process of its own: reads rounds from its input, a line {@code queue size
  * milliseconds} for each, and writes what it measured, a line {@code result tasks seconds p50 p99
- * unanswered} with the latencies in microseconds.
+ * unanswered} with the latencies in microseconds. A time line may follow.
  */
 final class LoadClient {
 
@@ -19,13 +20,15 @@ final class LoadClient {
 
   /** Runs until its input ends. */
   static void run(String kind, Arguments arguments) throws Exception {
+    PrintStream answers = System.out;
+    System.setOut(System.err); // the log
     try (Load load = load(kind, arguments)) {
       BufferedReader orders =
           new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
       for (String line = orders.readLine(); line != null; line = orders.readLine()) {
         String[] order = line.split(" ");
         Duration time = Duration.ofMillis(Long.parseLong(order[2]));
-        System.out.println(load.round(order[0], Integer.parseInt(order[1]), time).line());
+        answers.println(load.round(order[0], Integer.parseInt(order[1]), time).line());
       }
     }
   }
@@ -35,15 +38,12 @@ final class LoadClient {
     return switch (kind) {
       case "map" -> new PoolLoad(broker, PoolLoad::map);
       case "imap" -> new PoolLoad(broker, PoolLoad::imapUnordered);
-      case "rest-post" -> RestTaskLoad.posting();
-      case "rest-task" -> RestTaskLoad.polling(arguments.text("address", ""));
-      case "rest-wait" -> RestTaskLoad.waiting(arguments.text("address", ""));
       case "rest-group" -> new RestGroupLoad(arguments.text("address", ""));
-      case "JOBRUNR", "DB_SCHEDULER" -> new CallLoad(new DatabaseCaller(kind, arguments));
-      case StoredLoad.WARREN, StoredLoad.DB_SCHEDULER -> new StoredLoad(kind, arguments);
+      case StoredLoad.WARREN -> new StoredLoad(arguments, WarrenJobs::new);
+      case "db-scheduler" -> new StoredLoad(arguments, DbSchedulerOneJvm::new);
+      case "dbos" -> new StoredLoad(arguments, DbosJobs::new);
+      case "floor" -> new StoredLoad(arguments, Floor::new);
       case DurableLoad.WARREN -> new DurableLoad(arguments);
-      case DurableLoad.DBOS_SIDE -> new DbosLoad(arguments);
-      case DbosQueueLoad.KIND -> new DbosQueueLoad(arguments);
       case "raw" -> new CallLoad(new RawRelay.Client(broker, RawRelay.Pace.ONE_BY_ONE));
       case "tuned" -> new CallLoad(new RawRelay.Client(broker, RawRelay.Pace.TUNED));
       case "warren-plain" -> new CallLoad(new WarrenCaller(broker, false));

@@ -30,10 +30,12 @@ public class NothingWorker {
   /** Does nothing for so many milliseconds. */
   static final TaskRef<Integer> SLEEP = TaskRef.of("bench.sleep", Integer.class);
 
-  static final TaskRef<Long> NOW = TaskRef.of("bench.now", Long.class);
-  static final TaskRef<Integer> THREE_STEPS = TaskRef.of("bench.three_steps", Integer.class);
+  static final TaskRef<long[]> TIMED = TaskRef.of("bench.timed", long[].class);
+  static final TaskRef<long[]> SPAN = TaskRef.of("bench.span", long[].class);
+  static final TaskRef<long[]> THREE_STEPS = TaskRef.of("bench.three_steps", long[].class);
   static final TaskRef<Integer> AWAIT = TaskRef.of("bench.await", Integer.class);
   static final TaskRef<long[]> LOOP = TaskRef.of("bench.loop", long[].class);
+  static final List<String> STEPS = List.of("a", "b", "c");
   static final Signal<Integer> GO = Signal.of("go", Integer.class);
 
   /** Returns what it is given. */
@@ -84,10 +86,10 @@ public class NothingWorker {
     return table.charAt(place);
   }
 
-  /** When it began. */
-  @Task("bench.now")
-  public long now() {
-    return nanosSince1970();
+  /** Does nothing with a text, and returns when it began and ended. */
+  @Task("bench.timed")
+  public long[] timed(String text) {
+    return new long[] {nanosSince1970(), nanosSince1970()};
   }
 
   /** When it began and ended, after so many milliseconds. */
@@ -105,10 +107,12 @@ public class NothingWorker {
   }
 
   @Task(value = "bench.three_steps", durable = true)
-  public int threeSteps(int given, TaskContext c) {
-    return c.step("a", Integer.class, () -> given)
-        + c.step("b", Integer.class, () -> given)
-        + c.step("c", Integer.class, () -> given);
+  public long[] threeSteps(String text, TaskContext c) {
+    long began = nanosSince1970();
+    for (String step : STEPS) {
+      c.step(step, Integer.class, () -> 1);
+    }
+    return new long[] {began, nanosSince1970()};
   }
 
   /** Takes steps, and then waits for a signal, for a month at most. */

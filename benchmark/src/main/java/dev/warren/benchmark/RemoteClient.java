@@ -9,6 +9,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A {@link LoadClient}, or a program that understands the same lines, in another process. */
@@ -26,8 +28,19 @@ final class RemoteClient implements AutoCloseable {
    * @param p50 median latency, microseconds
    * @param p99 99th percentile of the latency, microseconds
    * @param unanswered calls that had no answer, and are not among the tasks
+   * @param timeLine median microseconds from a call until it returned, its task began, its task
+   *     returned, and the caller had the result; empty if no caller waited
    */
-  record Round(long tasks, double seconds, long p50, long p99, long unanswered) {
+  record Round(
+      long tasks, double seconds, long p50, long p99, long unanswered, List<Long> timeLine) {
+
+    Round(long tasks, double seconds, long p50, long p99, long unanswered) {
+      this(tasks, seconds, p50, p99, unanswered, List.of());
+    }
+
+    Round with(List<Long> medians) {
+      return new Round(tasks, seconds, p50, p99, unanswered, medians);
+    }
 
     static Round of(long tasks, Latencies latencies) {
       return new Round(
@@ -41,7 +54,8 @@ final class RemoteClient implements AutoCloseable {
     /** As the process tells it. */
     String line() {
       return String.format(
-          Locale.ROOT, "%s %d %.6f %d %d %d", RESULT, tasks, seconds, p50, p99, unanswered);
+              Locale.ROOT, "%s %d %.6f %d %d %d", RESULT, tasks, seconds, p50, p99, unanswered)
+          + timeLine.stream().map(micros -> " " + micros).collect(Collectors.joining());
     }
   }
 
@@ -51,21 +65,17 @@ final class RemoteClient implements AutoCloseable {
    * @param more arguments behind its kind
    */
   static RemoteClient java(Build build, Path log, String kind, String... more) throws IOException {
-    List<String> command =
-        new ArrayList<>(Server.java(Path.of(System.getProperty("java.home")), Workers.JVM));
-    command.addAll(build.benchmark(LoadClient.ROLE));
-    command.add(kind);
-    command.addAll(List.of(more));
-    return new RemoteClient(log, command);
+    return java(build.benchmark(LoadClient.ROLE), log, kind, List.of(more));
   }
 
-  /** Starts another job system, whose callers and workers share one process. */
-  static RemoteClient peer(Arguments arguments, Path folder, String kind) throws IOException {
-    return java(
-        arguments.build(),
-        folder.resolve(kind + ".log"),
-        kind,
-        "--postgres=" + arguments.text("postgres", ""));
+  static RemoteClient java(List<String> program, Path log, String kind, List<String> more)
+      throws IOException {
+    List<String> command =
+        new ArrayList<>(Server.java(Path.of(System.getProperty("java.home")), Workers.JVM));
+    command.addAll(program);
+    command.add(kind);
+    command.addAll(more);
+    return new RemoteClient(log, command);
   }
 
   RemoteClient(Path log, List<String> command) throws IOException {
@@ -93,7 +103,8 @@ final class RemoteClient implements AutoCloseable {
             Double.parseDouble(words[2]),
             Long.parseLong(words[3]),
             Long.parseLong(words[4]),
-            Long.parseLong(words[5]));
+            Long.parseLong(words[5]),
+            Stream.of(words).skip(6).map(Long::valueOf).toList());
       }
     }
     throw ended(null);

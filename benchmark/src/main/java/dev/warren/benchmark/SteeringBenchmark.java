@@ -2,7 +2,6 @@ package dev.warren.benchmark;
 
 import dev.warren.Cron;
 import dev.warren.TaskId;
-import dev.warren.TaskQuery;
 import dev.warren.Warren;
 import dev.warren.rabbit.connection.Deadline;
 import dev.warren.wire.IntakeFormat;
@@ -17,7 +16,6 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -31,28 +29,13 @@ import java.util.concurrent.TimeUnit;
  * Measures an application that looks at its own tasks, on PostgreSQL and over the broker.
  *
  * <p>Arguments beside those of {@link Benchmark}: {@code parts}, some of {@code
- * search,watchers,schedules}; and their sizes, {@code rows} (1000000), {@code watchers} (1000) and
- * {@code schedules} (100000), whose ticks {@code spread} over so many seconds (120).
+ * watchers,schedules}; and their sizes, {@code watchers} (1000) and {@code schedules} (100000),
+ * whose ticks {@code spread} over so many seconds (120).
  */
 final class SteeringBenchmark {
-  private static final int FEW_ROWS = 10_000;
-  private static final int OF_A_TENANT = 100;
   private static final int CALLERS = 32;
   private static final int PUT_FROM_JAVA = 2000;
   private static final Duration LEAD = Duration.ofSeconds(75);
-
-  /** Each tenant's tasks are spread over the whole table. */
-  private static final String FILL =
-      """
-      with old as (
-        insert into task (id, task, queue, state, max_retries, attempts, retries, submitted_at, finished_at,
-                          accepted, cancel_requested, result, content_bytes, result_bytes, labels)
-        select (lpad(to_hex((extract(epoch from at) * 1000)::bigint), 12, '0') || '7' || right(md5(n::text), 19))::uuid,
-               'bench.nothing', 'bench', 'SUCCEEDED', 0, 1, 0, at, at, true, false, '1', 5, 1, null
-        from generate_series(1, %1$d) n, lateral (select now() - (%1$d - n) * interval '10 ms' as at) its
-        returning id)
-      insert into task_label select 'tenant', 't' || (row_number() over () %% %2$d), id from old
-      """;
 
   private static final String COPY_SCHEDULES =
       """
@@ -80,9 +63,8 @@ final class SteeringBenchmark {
 
   void run() throws Exception {
     System.out.println("Logs: " + folder);
-    for (String part : arguments.list("parts", "search,watchers,schedules")) {
+    for (String part : arguments.list("parts", "watchers,schedules")) {
       switch (part) {
-        case "search" -> search();
         case "watchers" -> watchers();
         case "schedules" -> schedules();
         default -> throw new IllegalArgumentException("no part: " + part);
@@ -93,7 +75,7 @@ final class SteeringBenchmark {
 
   private StoredStack stack(String name) throws Exception {
     StoredStack stack = new StoredStack(arguments, folder, name);
-    stack.addEngine(Map.of("warren.producer.allow-clients", "search,schedules"));
+    stack.addEngine(Map.of("warren.producer.allow-clients", "schedules"));
     return stack;
   }
 
@@ -101,47 +83,6 @@ final class SteeringBenchmark {
     Connection connection = DriverManager.getConnection(arguments.text("postgres", ""));
     connection.setSchema(schema);
     return connection;
-  }
-
-  @SuppressWarnings("try") // the stacks only have to run
-  private void search() throws Exception {
-    int[] rows = {FEW_ROWS, arguments.number("rows", 1_000_000)};
-    try (StoredStack few = stack("few");
-        StoredStack many = stack("many");
-        Warren ofFew = filled("few", rows[0]);
-        Warren ofMany = filled("many", rows[1])) {
-      long[][] nanos = new long[2][1000];
-      for (int turn = -nanos[0].length; turn < nanos[0].length; turn++) { // the first half warms up
-        for (int side = 0; side < 2; side++) {
-          TaskQuery query =
-              TaskQuery.label("tenant", "t" + Math.floorMod(turn * 7919, rows[side] / OF_A_TENANT))
-                  .roots()
-                  .limit(50);
-          long began = System.nanoTime();
-          if ((side == 0 ? ofFew : ofMany).stored().search(query).items().size() != 50) {
-            throw new IllegalStateException("a page is not full");
-          }
-          nanos[side][Math.max(0, turn)] = System.nanoTime() - began;
-        }
-      }
-      System.out.printf(
-          "%nThe newest 50 of a tenant's %d tasks, in turns%n%n| tasks in the store | p50, ms | p99, ms |%n| --- | --- | --- |%n",
-          OF_A_TENANT);
-      for (int side = 0; side < 2; side++) {
-        Arrays.sort(nanos[side]);
-        System.out.printf(
-            "| %,d | %.1f | %.1f |%n", rows[side], nanos[side][500] / 1e6, nanos[side][990] / 1e6);
-      }
-    }
-  }
-
-  private Warren filled(String name, int rows) throws SQLException {
-    try (Connection database = database(name);
-        Statement statement = database.createStatement()) {
-      statement.execute(FILL.formatted(rows, rows / OF_A_TENANT));
-      statement.execute("vacuum analyze task, task_label");
-    }
-    return StoredStack.connect(arguments, name);
   }
 
   private void watchers() throws Exception {

@@ -1,161 +1,231 @@
 package dev.warren.benchmark;
 
+import com.zaxxer.hikari.HikariDataSource;
 import dev.warren.rabbit.connection.Deadline;
-import java.lang.management.ManagementFactory;
-import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
-import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import javax.sql.DataSource;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * Submits stored tasks to Warren or to db-scheduler in one of several ways, and waits until all
- * have ended.
+ * Submits stored tasks to a job system in a {@link Way}. A round lasts until all their ends are
+ * committed.
  */
 final class StoredLoad implements Load {
 
   static final String WARREN = "stored-warren";
-  static final String DB_SCHEDULER = "stored-db-scheduler";
 
-  static final String CALLS = "calls";
-  static final String BATCH = "batch";
-  static final String TRANSACTION = "transaction";
-  static final String START = "start";
-  static final String REST = "rest";
-  static final String ONE = "one";
-  static final String ONE_OVER_REST = "one-rest";
-  static final String STEPS = DurableLoad.STEPS;
+  /**
+   * Callers pause at this backlog. Otherwise a round would first fill the store, and then drain it.
+   */
+  static final int MAX_UNFINISHED = 2000;
 
-  /** As {@link #ONE}, but the size of its round is the number of calls that arrive in a second. */
-  static final String PACED = "paced";
+  /** The tasks that may run at a time in {@link Way#LIMITED}. */
+  static final int LIMIT = 8;
 
-  /** The best tunings of {@link DbSchedulerOneJvm} that {@link PeerBenchmark} finds. */
-  static final String FOR_RATE = "8-10-20-poll";
+  static final int LIMITED_MILLIS = 50;
 
-  static final String FOR_BATCH = "32-50-100-poll";
-  static final String FOR_LATENCY = "4-10-20-wake";
-
-  /** The size of its round is the number of tasks a second. */
-  static final String STEADY = "steady";
-
-  /** The "tasks" of its round are the kilobytes of the live heap. */
-  static final String HEAP = "heap";
-
-  private static final Duration PATIENCE = Duration.ofMinutes(10);
+  private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
   /** A job system. */
   interface Jobs extends AutoCloseable {
 
     /** Prepares a round; its time does not count. */
-    default void beginRound() {}
+    default void beginRound(Set<Way> way) {}
 
-    void submit();
+    /**
+     * Submits a task, in the transaction of this thread if it has one.
+     *
+     * @return waits until the task's end is committed, and gives the nanoseconds since 1970 at
+     *     which it began and returned
+     */
+    Callable<long[]> submit(Set<Way> way);
 
-    void submitAll(int tasks);
-
-    /** Submits a task with the transaction of this thread. */
-    void submitInTransaction();
-
-    /** A query that has a row while a task has not ended. */
-    String unfinished();
-
-    /** Makes one call in a way that only this system has, and returns its nanoseconds. */
-    default long call(String way, TransactionTemplate transactions) throws Exception {
+    default void submitAll(int tasks) {
       throw new UnsupportedOperationException();
     }
+
+    /** Runs tasks under {@link #LIMIT}, and returns when each began and returned. */
+    default List<long[]> runLimited(int tasks, int millis) throws Exception {
+      throw new UnsupportedOperationException();
+    }
+
+    /** Returns a query with a row for each task that has not ended. */
+    String unfinished();
 
     @Override
     void close();
   }
 
-  private final ResultTable tables;
+  /** Starts a job system. The default schema of the database is its own. */
+  interface Factory {
+    Jobs start(Arguments arguments, DataSource database) throws Exception;
+  }
+
+  private final HikariDataSource database;
+  private final String store;
+  private final int maxUnfinished;
   private final Jobs jobs;
   private final TransactionTemplate transactions;
   private final JdbcTemplate jdbc;
 
-  StoredLoad(String kind, Arguments arguments) throws SQLException {
-    tables = new ResultTable("stored", arguments, 40);
-    tables.create("create table if not exists orders (id bigserial primary key, note text)");
-    transactions = new TransactionTemplate(new JdbcTransactionManager(tables.database()));
-    jdbc = new JdbcTemplate(tables.database());
-    jobs =
-        kind.equals(WARREN)
-            ? new WarrenJobs(arguments, tables)
-            : new DbSchedulerOneJvm(tables, arguments.text("tuning", FOR_RATE));
+  /** Has a connection outside the pool, for the benchmark's own statements. */
+  private final JdbcTemplate observer;
+
+  private int permits; // guarded by this
+
+  StoredLoad(Arguments arguments, Factory factory) throws Exception {
+    store = arguments.text("store", "");
+    maxUnfinished = arguments.number("unfinished", MAX_UNFINISHED);
+    database = arguments.database(40);
+    database.addDataSourceProperty("currentSchema", store + "_caller");
+    observer = new JdbcTemplate(new SingleConnectionDataSource(database.getJdbcUrl(), true));
+    // Only a plain index scan marks dead rows, so that the next count skips them.
+    observer.execute(
+        """
+        set enable_seqscan = off; set enable_bitmapscan = off; set jit = off;
+        create schema if not exists %1$s_caller; set search_path = %1$s_caller;
+        create table if not exists orders (id bigserial primary key, note text)
+        """
+            .formatted(store));
+    transactions = new TransactionTemplate(new JdbcTransactionManager(database));
+    jdbc = new JdbcTemplate(database);
+    jobs = factory.start(arguments, database);
   }
 
   @Override
-  public RemoteClient.Round round(String way, int size, Duration time) throws Exception {
-    jobs.beginRound();
+  public RemoteClient.Round round(String names, int size, Duration time) throws Exception {
+    Set<Way> way = Way.parse(names);
+    DelayedSockets.isOn = way.contains(Way.DELAY);
+    if (way.contains(Way.VACUUM)) {
+      vacuum();
+      return new RemoteClient.Round(0, 0, 0, 0, 0);
+    }
+    jobs.beginRound(way);
+    if (way.contains(Way.LIMITED)) {
+      return limited(size, time);
+    }
+    return Way.waits(way) ? waiting(way, size, time) : submitting(way, size, time);
+  }
+
+  private RemoteClient.Round submitting(Set<Way> way, int size, Duration time) throws Exception {
     long began = System.nanoTime();
-    long[] nanos = new long[0];
-    switch (way) {
-      case CALLS -> nanos = Callers.run(size, time, this::submitAlone);
-      case TRANSACTION -> nanos = Callers.run(size, time, this::submitInATransaction);
-      case BATCH, HEAP -> jobs.submitAll(size);
-      case PACED -> nanos = Callers.paced(size, time, () -> jobs.call(ONE, transactions));
-      case STEADY -> submitSteadily(size, time);
-      default -> nanos = Callers.run(size, time, () -> jobs.call(way, transactions));
+    long tasks = 0;
+    if (way.contains(Way.BATCH)) {
+      jobs.submitAll(size);
+      tasks = size;
+    } else if (way.contains(Way.STEADY)) {
+      for (long due = 0; due < time.toNanos(); due += TimeUnit.MILLISECONDS.toNanos(100)) {
+        TimeUnit.NANOSECONDS.sleep(began + due - System.nanoTime());
+        jobs.submitAll(size / 10);
+        tasks += size / 10;
+      }
+    } else {
+      Callable<Long> call =
+          () -> {
+            acquirePermit();
+            submit(way);
+            return 0L;
+          };
+      tasks = Callers.run(size, time, call).length;
     }
-    if (way.equals(HEAP)) {
-      System.gc();
-      return new RemoteClient.Round(
-          ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed() >> 10, 0, 0, 0, 0);
-    }
-    awaitAll();
+    awaitFewerThan(1, 10);
+    return new RemoteClient.Round(tasks, (System.nanoTime() - began) / 1e9, 0, 0, 0);
+  }
+
+  private RemoteClient.Round waiting(Set<Way> way, int size, Duration time) throws Exception {
+    Collection<long[]> timeLines = new ConcurrentLinkedQueue<>();
+    Callable<Long> call =
+        () -> {
+          long made = NothingWorker.nanosSince1970();
+          Callable<long[]> result = submit(way);
+          long returned = NothingWorker.nanosSince1970();
+          long[] span = result.call();
+          long nanos = NothingWorker.nanosSince1970() - made;
+          timeLines.add(new long[] {returned - made, span[0] - made, span[1] - made, nanos});
+          return nanos;
+        };
+    long began = System.nanoTime();
+    long[] nanos =
+        way.contains(Way.PACED) ? Callers.paced(size, time, call) : Callers.run(size, time, call);
     return RemoteClient.Round.of(
-        way.equals(BATCH) ? size : nanos.length,
-        Latencies.of(nanos, (System.nanoTime() - began) / 1e9));
+            nanos.length, Latencies.of(nanos, (System.nanoTime() - began) / 1e9))
+        .with(
+            IntStream.range(0, nanos.length == 0 ? 0 : 4)
+                .mapToObj(i -> timeLines.stream().mapToDouble(line -> line[i] / 1e3).toArray())
+                .map(micros -> (long) Report.median(micros))
+                .toList());
   }
 
-  private void submitSteadily(int perSecond, Duration time) throws InterruptedException {
-    long began = System.nanoTime();
-    Duration tenth = Duration.ofMillis(100);
-    for (long due = 0; due < time.toNanos(); due += tenth.toNanos()) {
-      TimeUnit.NANOSECONDS.sleep(began + due - System.nanoTime());
-      jobs.submitAll(perSecond / 10);
+  /**
+   * The round lasts from the first task's start to the last one's end; its latencies are the tasks'
+   * lengths.
+   */
+  private RemoteClient.Round limited(int millis, Duration time) throws Exception {
+    List<long[]> spans = jobs.runLimited((int) (LIMIT * time.toMillis() / LIMITED_MILLIS), millis);
+    LongSummaryStatistics times = spans.stream().flatMapToLong(LongStream::of).summaryStatistics();
+    long[] lengths = spans.stream().mapToLong(span -> span[1] - span[0]).toArray();
+    return RemoteClient.Round.of(
+        lengths.length, Latencies.of(lengths, (times.getMax() - times.getMin()) / 1e9));
+  }
+
+  private Callable<long[]> submit(Set<Way> way) {
+    if (!way.contains(Way.TRANSACTION)) {
+      return jobs.submit(way);
     }
-  }
-
-  private long submitAlone() {
-    long began = System.nanoTime();
-    jobs.submit();
-    return System.nanoTime() - began;
-  }
-
-  private long submitInATransaction() {
-    long began = System.nanoTime();
-    transactions.executeWithoutResult(
+    return transactions.execute(
         status -> {
           jdbc.update("insert into orders (note) values ('one')");
-          jobs.submitInTransaction();
+          return jobs.submit(way);
         });
-    return System.nanoTime() - began;
   }
 
-  private void awaitAll() throws SQLException, InterruptedException {
-    Deadline deadline = Deadline.in(PATIENCE);
-    try (Connection connection = tables.database().getConnection();
-        PreparedStatement unfinished = connection.prepareStatement(jobs.unfinished())) {
-      while (!deadline.hasPassed()) {
-        try (ResultSet rows = unfinished.executeQuery()) {
-          if (!rows.next()) {
-            return;
-          }
-        }
-        Thread.sleep(25);
+  private synchronized void acquirePermit() throws InterruptedException {
+    if (permits == 0) {
+      permits = maxUnfinished - awaitFewerThan(maxUnfinished - maxUnfinished / 4, 50);
+    }
+    permits--;
+  }
+
+  /** Polls the number of unfinished tasks, and returns it. */
+  private int awaitFewerThan(int bound, long pollMillis) throws InterruptedException {
+    String query = "select count(*) from (" + jobs.unfinished() + " limit " + bound + ") tasks";
+    for (Deadline end = Deadline.in(TIMEOUT); !end.hasPassed(); Thread.sleep(pollMillis)) {
+      // Without the arguments, Spring would not prepare the statement.
+      int count =
+          Objects.requireNonNull(observer.queryForObject(query, Integer.class, new Object[0]));
+      if (count < bound) {
+        return count;
       }
     }
-    throw new IllegalStateException("tasks have not ended after " + PATIENCE);
+    throw new IllegalStateException("tasks have not ended after " + TIMEOUT);
+  }
+
+  /** Leaves out the tables with few changes, as autovacuum does. */
+  private void vacuum() {
+    observer
+        .queryForList(
+            "select relid::regclass::text from pg_stat_user_tables where schemaname in (?, current_schema) and n_mod_since_analyze > 50",
+            String.class,
+            store)
+        .forEach(table -> observer.execute("vacuum (analyze, truncate false) " + table));
   }
 
   @Override
   public void close() {
     jobs.close();
-    tables.close();
+    database.close();
   }
 }

@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class StoredStack implements AutoCloseable {
 
+  private static final List<String> JAVA =
+      Server.java(Path.of(System.getProperty("java.home")), Workers.JVM);
+
   private final Arguments arguments;
   private final Build build;
   private final Path folder;
@@ -30,13 +33,8 @@ final class StoredStack implements AutoCloseable {
 
   /** Starts nothing yet. */
   StoredStack(Arguments arguments, Path folder, String name) {
-    this(arguments, arguments.build(), folder, name);
-  }
-
-  /** As above, with the programs of a build. */
-  StoredStack(Arguments arguments, Build build, Path folder, String name) {
     this.arguments = arguments;
-    this.build = build;
+    this.build = arguments.build();
     this.folder = folder;
     this.name = name;
   }
@@ -46,6 +44,8 @@ final class StoredStack implements AutoCloseable {
     return Map.of(
         Server.BROKER,
         arguments.broker(),
+        "spring.rabbitmq.requested-heartbeat",
+        "1h", // a frozen side keeps its connections
         "warren.default-queue",
         queue(name),
         "warren.intake",
@@ -75,7 +75,7 @@ final class StoredStack implements AutoCloseable {
     settings.putAll(Build.postgres(arguments.text("postgres", ""), name));
     settings.put("warren.producer.max-tasks", "5000000");
     settings.putAll(more);
-    Server engine = Server.start(log("engine" + engines.size()), build.producer(), settings);
+    Server engine = Server.start(log("engine" + engines.size()), JAVA, build.producer(), settings);
     engines.add(engine);
     return engine.awaitAnswer("/api/v1/queues");
   }
@@ -89,7 +89,7 @@ final class StoredStack implements AutoCloseable {
   Server addWorker(int slots, Map<String, String> more) throws IOException {
     Map<String, String> settings = workerSettings(slots);
     settings.putAll(more);
-    worker = Server.start(log("worker"), build.benchmark(NothingWorker.ROLE), settings);
+    worker = Server.start(log("worker"), JAVA, build.benchmark(NothingWorker.ROLE), settings);
     return worker;
   }
 
@@ -128,6 +128,7 @@ final class StoredStack implements AutoCloseable {
             kind,
             "--postgres=" + arguments.text("postgres", ""),
             "--store=" + name,
+            "--unfinished=" + arguments.number("unfinished", StoredLoad.MAX_UNFINISHED),
             "--address=" + engines.get(0).address());
     return client;
   }
@@ -147,11 +148,6 @@ final class StoredStack implements AutoCloseable {
             broker(arguments),
             SideRounds.Role.of("engine", engines),
             SideRounds.Role.of("worker", Stream.ofNullable(worker).toList())));
-  }
-
-  /** A side of another job system, which has only its client and the database. */
-  static SideRounds peer(Arguments arguments, String title, RemoteClient client, String way) {
-    return new SideRounds(title, client, way, List.of(database(arguments)));
   }
 
   static SideRounds.Role broker(Arguments arguments) {

@@ -12,15 +12,14 @@ import java.util.stream.Stream;
 
 /**
  * Measures round trips of tasks that do nothing, in turns: of a tuned relay, which is the limit, of
- * Warren, of what Spring users write, and of other job systems. Client and worker of each side are
- * processes of their own, with the same heap and collector; each side has queues of its own.
+ * Warren, of what Spring users write, and of Celery. Client and worker of each side are processes
+ * of their own, with the same heap and collector; each side has queues of its own.
  *
  * <p>Arguments: {@code broker} (an AMQP URI; required), {@code broker-pid} (to tell its processor
  * time), {@code types} (classic,quorum), {@code windows} of tasks without an answer
  * (1,100,1000,10000), {@code rounds} (5), {@code seconds} of a round (5), {@code warm-up} in
  * seconds (10) for each side and type, {@code slots} of Warren's workers (2), {@code sides} (all),
- * {@code json} (a file), {@code before} (another checkout), {@code python} with Celery (python3),
- * {@code postgres} (a JDBC URL; without it no JobRunr and db-scheduler), {@code postgres-pid}.
+ * {@code json} (a file), {@code before} (another checkout), {@code python} with Celery (python3).
  */
 final class ThroughputBenchmark {
 
@@ -35,9 +34,7 @@ final class ThroughputBenchmark {
     SPRING("AsyncRabbitTemplate", "UNCONFIRMED", Workers.Kind.SPRING),
     SPRING_CONFIRMED("AsyncRabbitTemplate with confirms", "CONFIRMED", Workers.Kind.SPRING),
     SPRING_DIRECT("AsyncRabbitTemplate, direct reply-to", "DIRECT_REPLY_TO", Workers.Kind.SPRING),
-    CELERY("Celery", "client", Workers.Kind.CELERY),
-    JOBRUNR("JobRunr", "JOBRUNR", Workers.Kind.JOBRUNR),
-    DB_SCHEDULER("db-scheduler", "DB_SCHEDULER", Workers.Kind.DB_SCHEDULER);
+    CELERY("Celery", "client", Workers.Kind.CELERY);
 
     private final String title;
     private final String client;
@@ -86,11 +83,6 @@ final class ThroughputBenchmark {
   }
 
   private void startClients(Side side) throws IOException {
-    String postgres = arguments.text("postgres", "");
-    if (side.worker.usesDatabase() && postgres.isEmpty()) {
-      System.out.println(side.title + " is left out: it needs --postgres, or a Docker engine");
-      return;
-    }
     boolean isInEachBuild = side.isWarren() && side != Side.TYPED;
     for (Build build : isInEachBuild ? arguments.builds() : List.of(arguments.build())) {
       Path log = folder.resolve(build.name("client-" + side) + ".log");
@@ -98,7 +90,7 @@ final class ThroughputBenchmark {
           new Entrant(side, build),
           side == Side.CELERY
               ? new RemoteClient(log, arguments.python(Workers.CELERY_SCRIPT, side.client))
-              : RemoteClient.java(build, log, side.client, "--postgres=" + postgres));
+              : RemoteClient.java(build, log, side.client));
     }
   }
 
@@ -155,9 +147,7 @@ final class ThroughputBenchmark {
               build.title(side.title),
               one.getValue(),
               workers.queue(build, side.worker, type),
-              side.worker.usesDatabase()
-                  ? arguments.process("postgres-pid")
-                  : arguments.brokerProcess(),
+              arguments.brokerProcess(),
               List.of(workers.start(build, side.worker, type))));
     }
     return sides;

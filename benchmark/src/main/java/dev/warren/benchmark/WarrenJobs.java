@@ -2,21 +2,31 @@ package dev.warren.benchmark;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.warren.AsyncResult;
+import dev.warren.Limit;
 import dev.warren.StoredTasks;
 import dev.warren.TaskCall;
 import dev.warren.TaskId;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.Proxy;
 import java.net.URI;
 import java.net.URLConnection;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import javax.sql.DataSource;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.transaction.support.TransactionTemplate;
 
 /**
  * Warren's stored tasks, with an outbox in the caller's database. With the argument {@code slots},
@@ -24,11 +34,15 @@ import org.springframework.transaction.support.TransactionTemplate;
  */
 final class WarrenJobs implements StoredLoad.Jobs {
 
-  private static final TaskCall<Integer> CALL = NothingWorker.IGNORE.with(WarrenCaller.ARGUMENT);
+  private static final TaskCall<long[]> CALL = NothingWorker.TIMED.with(WarrenCaller.ARGUMENT);
+  private static final TaskCall<long[]> STEPS =
+      NothingWorker.THREE_STEPS.with(WarrenCaller.ARGUMENT);
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
+  private static final Pattern RESULT = Pattern.compile("\"result\":\\[(\\d+),(\\d+)]");
 
   private static final byte[] BODY =
       "{\"task\":\"%s\",\"args\":[\"%s\"]}"
-          .formatted(NothingWorker.IGNORE.name(), WarrenCaller.ARGUMENT)
+          .formatted(NothingWorker.TIMED.name(), WarrenCaller.ARGUMENT)
           .getBytes(UTF_8);
 
   private final ConfigurableApplicationContext application;
@@ -40,7 +54,7 @@ final class WarrenJobs implements StoredLoad.Jobs {
   @EnableAutoConfiguration
   static class Application {}
 
-  WarrenJobs(Arguments arguments, ResultTable tables) {
+  WarrenJobs(Arguments arguments, DataSource database) {
     store = arguments.text("store", "");
     rest = URI.create(arguments.text("address", "") + "/api/v1/tasks");
     System.setProperty("http.maxConnections", "1000"); // that are kept alive
@@ -48,8 +62,7 @@ final class WarrenJobs implements StoredLoad.Jobs {
     application =
         new SpringApplicationBuilder(isWhole ? NothingWorker.class : Application.class)
             .initializers(
-                context ->
-                    context.getBeanFactory().registerSingleton("dataSource", tables.database()))
+                context -> context.getBeanFactory().registerSingleton("dataSource", database))
             .properties(Map.<String, Object>copyOf(StoredStack.settings(arguments, store)))
             .properties(Map.<String, Object>copyOf(Workers.telemetry(Workers.Kind.THREAD)))
             .properties(
@@ -73,7 +86,7 @@ final class WarrenJobs implements StoredLoad.Jobs {
         "warren.console.enabled",
         false,
         "warren.engine.datasource.url",
-        arguments.text("postgres", ""),
+        arguments.text("h2", arguments.text("postgres", "")),
         "warren.engine.schema",
         arguments.text("store", ""),
         "warren.producer.max-tasks",
@@ -83,8 +96,19 @@ final class WarrenJobs implements StoredLoad.Jobs {
   }
 
   @Override
-  public void submit() {
-    tasks.enqueue(CALL);
+  public Callable<long[]> submit(Set<Way> way) {
+    if (way.contains(Way.REST)) {
+      String answer = post(Way.waits(way) ? URI.create(rest + "?wait=30s") : rest);
+      return () -> {
+        Matcher result = RESULT.matcher(answer);
+        if (!result.find()) {
+          throw new IllegalStateException("no result in " + answer);
+        }
+        return new long[] {Long.parseLong(result.group(1)), Long.parseLong(result.group(2))};
+      };
+    }
+    TaskId<long[]> id = tasks.enqueue(way.contains(Way.STEPS) ? STEPS : CALL);
+    return () -> Objects.requireNonNull(tasks.result(id).get(TIMEOUT));
   }
 
   @Override
@@ -93,57 +117,39 @@ final class WarrenJobs implements StoredLoad.Jobs {
   }
 
   @Override
-  public void submitInTransaction() {
-    submit();
-  }
-
-  @Override
-  public long call(String way, TransactionTemplate transactions) throws Exception {
-    long began = System.nanoTime();
-    switch (way) {
-      case StoredLoad.REST -> post(rest, "QUEUED");
-      case StoredLoad.ONE_OVER_REST -> post(URI.create(rest + "?wait=10s"), "SUCCEEDED");
-      case StoredLoad.ONE -> tasks.result(tasks.enqueue(CALL)).get(Duration.ofMinutes(1));
-      case StoredLoad.STEPS ->
-          tasks.result(tasks.enqueue(NothingWorker.THREE_STEPS.with(1))).get(Duration.ofMinutes(1));
-      default -> {
-        return start(transactions);
-      }
+  public List<long[]> runLimited(int count, int millis) throws Exception {
+    tasks.limits().put("busy", Limit.concurrent(StoredLoad.LIMIT), Limit.NONE);
+    List<TaskId<long[]>> ids =
+        tasks.enqueueAll(
+            Collections.nCopies(count, NothingWorker.SPAN.with(millis).limits("busy")));
+    tasks.result(ids.get(count - 1)).get(TIMEOUT); // the others run without a caller that waits
+    List<long[]> spans = new ArrayList<>();
+    for (AsyncResult<long[]> result : ids.stream().map(tasks::result).toList()) {
+      spans.add(Objects.requireNonNull(result.get(TIMEOUT)));
     }
-    return System.nanoTime() - began;
+    return spans;
   }
 
   /** By the JDK's older client, which takes less of the processors that the servers need. */
-  private static void post(URI address, String state) throws IOException {
-    URLConnection request = address.toURL().openConnection();
-    request.setDoOutput(true);
-    request.setRequestProperty("Content-Type", "application/json");
-    request.setRequestProperty("Accept", "application/json");
-    request.getOutputStream().write(BODY);
-    try (InputStream body = request.getInputStream()) {
-      String answer = new String(body.readAllBytes(), UTF_8);
-      if (!answer.contains(state)) {
-        throw new IllegalStateException(answer);
+  private static String post(URI address) {
+    try {
+      URLConnection request = address.toURL().openConnection(Proxy.NO_PROXY);
+      request.setDoOutput(true);
+      request.setRequestProperty("Content-Type", "application/json");
+      request.setRequestProperty("Accept", "application/json");
+      request.getOutputStream().write(BODY);
+      try (InputStream body = request.getInputStream()) { // throws at a status of 400 or more
+        return new String(body.readAllBytes(), UTF_8);
       }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 
-  /** Returns the nanoseconds from the commit of a task's transaction to its start. */
-  private long start(TransactionTemplate transactions) throws Exception {
-    long[] committing = new long[1];
-    TaskId<Long> id =
-        transactions.execute(
-            status -> {
-              TaskId<Long> enqueued = tasks.enqueue(NothingWorker.NOW.with());
-              committing[0] = NothingWorker.nanosSince1970();
-              return enqueued;
-            });
-    return Objects.requireNonNull(tasks.result(id).get(Duration.ofMinutes(1))) - committing[0];
-  }
-
+  /** Includes failed tasks, so that their round fails. */
   @Override
   public String unfinished() {
-    return "(select 1 from warren_outbox limit 1) union all (select 1 from %s.task where state in ('QUEUED', 'STARTED') order by state limit 1)"
+    return "select 1 from warren_outbox union all select 1 from %s.task where state in ('SCHEDULED', 'QUEUED', 'STARTED', 'RETRYING', 'FAILED')"
         .formatted(store);
   }
 

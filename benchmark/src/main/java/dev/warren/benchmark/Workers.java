@@ -2,7 +2,6 @@ package dev.warren.benchmark;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -13,8 +12,9 @@ import java.util.Map;
  */
 final class Workers implements AutoCloseable {
 
-  /** The same heap and collector for all, workers and clients. */
-  static final List<String> JVM = List.of("-Xmx512m", "-XX:+UseSerialGC");
+  /** The same heap and collector for all. Compiler threads stay, so that their time can be read. */
+  static final List<String> JVM =
+      List.of("-Xms512m", "-Xmx512m", "-XX:+UseSerialGC", "-XX:-UseDynamicNumberOfCompilerThreads");
 
   /** Celery's worker and client. */
   static final String CELERY_SCRIPT = "celery_side.py";
@@ -23,7 +23,6 @@ final class Workers implements AutoCloseable {
   private final Path folder;
   private final String prefix;
   private final Map<String, Server> all = new LinkedHashMap<>();
-  private final List<String> onBroker = new ArrayList<>();
 
   /**
    * None yet.
@@ -57,21 +56,12 @@ final class Workers implements AutoCloseable {
     /** The demo worker. */
     PACKAGED,
     /** Celery's, with its default pool of processes. Its queue is always a classic one. */
-    CELERY,
-    /** {@link JobRunrJobs}. */
-    JOBRUNR,
-    /** {@link DbSchedulerJobs}. */
-    DB_SCHEDULER;
-
-    /** Whether PostgreSQL takes the place of the broker. */
-    boolean usesDatabase() {
-      return this == JOBRUNR || this == DB_SCHEDULER;
-    }
+    CELERY
   }
 
   String queue(Build build, Kind kind, String type) {
     String name = prefix + "-" + kind.name().toLowerCase(Locale.ROOT);
-    return build.name(kind.usesDatabase() ? name : name + "-" + type);
+    return build.name(name + "-" + type);
   }
 
   /** A worker, which is started if there was none; it may not be ready. */
@@ -81,16 +71,13 @@ final class Workers implements AutoCloseable {
     if (worker == null) {
       worker = started(build, kind, type, queue);
       all.put(queue, worker);
-      if (!kind.usesDatabase()) {
-        onBroker.add(queue);
-      }
     }
     return worker;
   }
 
-  /** Waits until the workers on the broker take tasks. */
+  /** Waits until the workers take tasks. */
   void awaitAll() throws Exception {
-    for (String queue : onBroker) {
+    for (String queue : all.keySet()) {
       RawRelay.awaitConsumer(arguments.broker(), queue);
     }
   }
@@ -107,9 +94,8 @@ final class Workers implements AutoCloseable {
       settings.clear();
       RawRelay.Pace pace = kind == Kind.RAW ? RawRelay.Pace.ONE_BY_ONE : RawRelay.Pace.TUNED;
       settings.putAll(Map.of("queue", queue, "type", type, "pace", pace.name()));
-    } else if (kind == Kind.CELERY || kind.usesDatabase()) {
+    } else if (kind == Kind.CELERY) {
       settings.putAll(Map.of("queue", queue, "slots", arguments.text("slots", "2")));
-      settings.putAll(Map.of("system", kind.name(), "postgres", arguments.text("postgres", "")));
     } else if (kind == Kind.SPRING) {
       settings.putAll(
           Map.of("warren.worker.enabled", "false", "bench.queue", queue, "bench.type", type));
@@ -148,7 +134,6 @@ final class Workers implements AutoCloseable {
       case THREAD, METERED, HEADED, TRACED, PROCESS -> build.benchmark(NothingWorker.ROLE);
       case PACKAGED -> Server.demoWorker(build.root());
       case CELERY -> arguments.python(CELERY_SCRIPT, "worker");
-      case JOBRUNR, DB_SCHEDULER -> build.benchmark(DatabaseJobs.ROLE);
     };
   }
 

@@ -1,7 +1,4 @@
-/**
- * Measures the producer from outside, beside an endpoint that does nothing but publish, and tasks
- * in processes beside tasks in threads.
- */
+/** Measures Warren from outside, for {@code docs/explanation/performance.md}. */
 @NullMarked
 package dev.warren.benchmark;
 

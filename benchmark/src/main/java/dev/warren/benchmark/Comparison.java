@@ -1,0 +1,274 @@
+package dev.warren.benchmark;
+
+import static dev.warren.benchmark.Side.APP;
+import static dev.warren.benchmark.Side.DBOS;
+import static dev.warren.benchmark.Side.DB_SCHEDULER;
+import static dev.warren.benchmark.Side.FLOOR;
+import static dev.warren.benchmark.Side.FLOOR_BROKER;
+import static dev.warren.benchmark.Side.JAVA;
+import static dev.warren.benchmark.Side.ONE;
+import static dev.warren.benchmark.Side.REST;
+
+import dev.warren.rabbit.connection.Deadline;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.function.IntToDoubleFunction;
+import java.util.stream.Stream;
+import org.springframework.jdbc.core.JdbcTemplate;
+
+/**
+ * Measures Warren beside its peers and the {@link Floor}, for the README and the performance page.
+ * The first side of a table is the peer. {@code benchmark/run} lists the arguments.
+ */
+final class Comparison {
+  private static final String TABLES =
+      "cold,enqueue,steps,transaction,batch,busy,paced,cold-delay,direct,map";
+  private static final int CALLERS = 32;
+  private static final int BATCH_PER_SECOND = 3000;
+
+  /** Lets a side that was frozen renew its lease and run its overdue timers. */
+  private static final Duration LEAD_IN = Duration.ofMillis(250);
+
+  private final Arguments arguments;
+  private final RunningSides running;
+  private final Tables tables;
+  private final Processes database;
+  private final Processes broker;
+  private final Duration window;
+  private final long began = System.nanoTime();
+
+  /** What a side is asked to do in a round: see {@link Way}. */
+  private record Order(String way, int size, Duration time) {
+    RemoteClient.Round run(Side side, Program program) throws Exception {
+      return program.round(side == REST ? way + "+REST" : way, size, time);
+    }
+  }
+
+  Comparison(Arguments arguments) throws Exception {
+    Locale.setDefault(Locale.ROOT);
+    Path folder = Files.createTempDirectory("warren-benchmark-");
+    System.out.println("Logs: " + folder);
+    JdbcTemplate jdbc = new JdbcTemplate(arguments.database(1));
+    this.arguments = arguments;
+    running = new RunningSides(arguments, folder, jdbc);
+    database = new Processes(StoredStack.database(arguments).processes());
+    broker = new Processes(StoredStack.broker(arguments).processes());
+    window = Duration.ofSeconds(arguments.number("seconds", 3));
+    tables =
+        new Tables(
+            arguments.root().resolve("benchmark/target/results"),
+            "%d cores, JDK %d, RabbitMQ %s, PostgreSQL %s"
+                .formatted(
+                    Runtime.getRuntime().availableProcessors(),
+                    Runtime.version().feature(),
+                    RawRelay.brokerVersion(arguments.broker()),
+                    jdbc.queryForObject("show server_version", String.class)));
+  }
+
+  void run() throws IOException {
+    try {
+      for (String name : arguments.list("tables", TABLES)) {
+        table(name);
+      }
+    } finally {
+      running.stopAll();
+    }
+    tables.printTotals();
+    if (!running.failures().isEmpty()) {
+      throw new IllegalStateException("these sides have failed: " + running.failures());
+    }
+  }
+
+  /** Later tables need less warm-up, because the earlier ones have compiled most of their code. */
+  private void table(String name) throws IOException {
+    switch (name) {
+      case "cold" -> cold("", "CALLS", DB_SCHEDULER, ONE, APP, REST);
+      case "cold-delay" -> cold(", with delay", "CALLS+DELAY", DB_SCHEDULER, ONE, APP);
+      case "enqueue" ->
+          tables.speed(
+              "`enqueue`",
+              measure(1, calls(""), DB_SCHEDULER, ONE, APP, JAVA, REST, FLOOR, FLOOR_BROKER));
+      case "steps" ->
+          tables.speed(
+              "three steps", measure(0.5, calls("+STEPS"), DBOS, ONE, APP, FLOOR, FLOOR_BROKER));
+      case "transaction" ->
+          tables.speed(
+              "in a transaction",
+              measure(0.25, calls("+TRANSACTION"), DB_SCHEDULER, ONE, APP, JAVA));
+      case "batch" -> {
+        Order batch = new Order("BATCH", BATCH_PER_SECOND * (int) window.toSeconds(), window);
+        tables.speed("`enqueueAll`", measure(0.1, List.of(batch), DB_SCHEDULER, ONE, APP));
+      }
+      case "busy" -> {
+        Order limited = new Order("LIMITED", StoredLoad.LIMITED_MILLIS, window.dividedBy(2));
+        List<Side> warm = warmUp(0.15, List.of(new Order("LIMITED", 0, window)), ONE, APP, JAVA);
+        tables.busy(rounds(warm, List.of(limited), ONE, APP, JAVA));
+      }
+      case "paced" -> {
+        paced("", "PACED", DB_SCHEDULER, ONE, APP, REST);
+        paced(", with delay", "PACED+DELAY", DB_SCHEDULER, ONE, APP);
+      }
+      case "direct" -> {
+        running.stopAll();
+        List<Order> orders =
+            List.of(
+                new Order("", 1000, window.dividedBy(2)), new Order("", 1, window.dividedBy(3)));
+        tables.speed("direct tasks", measure(0.7, orders, Side.RELAY, Side.DIRECT));
+      }
+      case "map" -> {
+        running.stopAll();
+        Order map = new Order("", 1_000_000, window.dividedBy(3));
+        tables.speed(
+            "`map`", measure(0.25, List.of(map), Side.PYTHON, Side.THREADS, Side.PROCESSES));
+      }
+      case "h2" -> {
+        Objects.requireNonNull(arguments.text("before"), "the table h2 needs --before");
+        List<Order> orders =
+            List.of(
+                new Order("WAITING", CALLERS, window),
+                new Order("WAITING", 1, window.dividedBy(3)));
+        tables.speed("one process on H2", measure(1, orders, Side.H2_BEFORE, Side.H2));
+      }
+      default ->
+          throw new IllegalArgumentException("no table " + name + "; choose h2, or from " + TABLES);
+    }
+  }
+
+  /** Returns a round for the rate, and one for the latency. */
+  private List<Order> calls(String more) {
+    return List.of(
+        new Order("CALLS" + more, CALLERS, window),
+        new Order("WAITING" + more, 1, window.dividedBy(3)));
+  }
+
+  private void cold(String title, String way, Side... sides) throws IOException {
+    running.stopAll();
+    int seconds = arguments.number("cold", 20);
+    Order order = new Order(way, CALLERS, Duration.ofSeconds(seconds));
+    List<Tables.Row> rows = rows(sides);
+    for (Tables.Row row : rows) {
+      running.take(row.side(), program -> row.loaded().add(sample(row.side(), program, order)));
+    }
+    tables.cold("first " + seconds + " seconds" + title, rows);
+  }
+
+  private void paced(String title, String way, Side... sides) throws IOException {
+    int arrivals = arguments.number("arrivals", 300);
+    List<Side> warm = warmUp(0, List.of(new Order(way, arrivals, window.dividedBy(2))), sides);
+    Order order = new Order(way, arrivals, window.multipliedBy(2).dividedBy(3));
+    tables.paced(arrivals + " calls a second" + title, rounds(warm, List.of(order), sides));
+  }
+
+  private List<Tables.Row> measure(double warmUp, List<Order> orders, Side... sides) {
+    return rounds(warmUp(warmUp, orders, sides), orders, sides);
+  }
+
+  /**
+   * Repeats the rounds that will be measured, because the JIT compiler discards code when the load
+   * changes. Returns the sides that have not failed.
+   */
+  private List<Side> warmUp(double share, List<Order> orders, Side... sides) {
+    List<Side> warm = new ArrayList<>();
+    for (Side side : chosen(sides)) {
+      Duration time =
+          Duration.ofMillis((long) (share * side.warmUp * arguments.number("warm-up", 30) * 1000));
+      if (running.take(side, program -> warmUp(side, program, orders, time))) {
+        warm.add(side);
+      }
+    }
+    return warm;
+  }
+
+  private void warmUp(Side side, Program program, List<Order> orders, Duration time)
+      throws Exception {
+    // Beside dozens of busy threads, a compiler of normal priority needs minutes.
+    boolean isFavoured = program.processes().reniceCompilers(-15);
+    progress(
+        side,
+        isFavoured
+            ? "warms up"
+            : "warms up slowly, because only root may favour its compilers; raise --warm-up");
+    Deadline end = Deadline.in(time);
+    for (int i = 0; i < orders.size() || !end.hasPassed(); i++) {
+      orders.get(i % orders.size()).run(side, program);
+      if (i == orders.size() - 1 && program.isStored() && !time.isZero()) {
+        program.round(Way.VACUUM.name(), 0, Duration.ZERO);
+      }
+    }
+    program.processes().reniceCompilers(0);
+  }
+
+  /** Lets the warm sides take turns. The second order, if any, has one task at a time. */
+  private List<Tables.Row> rounds(List<Side> warm, List<Order> orders, Side... sides) {
+    List<Tables.Row> rows = rows(sides);
+    Order leadIn =
+        new Order(orders.get(0).way, orders.get(0).way.startsWith("PACED") ? CALLERS : 1, LEAD_IN);
+    for (int round = 0; round < arguments.number("rounds", 3); round++) {
+      for (Tables.Row row : rows) {
+        RunningSides.Turn turn =
+            program -> {
+              if (program.isStored()) {
+                leadIn.run(row.side(), program);
+              }
+              row.loaded().add(sample(row.side(), program, orders.get(0)));
+              if (orders.size() > 1) {
+                row.single().add(orders.get(1).run(row.side(), program));
+              }
+            };
+        if (warm.contains(row.side()) && !running.take(row.side(), turn)) {
+          warm.remove(row.side());
+          row.loaded().clear();
+          row.single().clear();
+        }
+      }
+    }
+    return rows;
+  }
+
+  private Tables.Sample sample(Side side, Program program, Order order) throws Exception {
+    double[] before = micros(program);
+    RemoteClient.Round round = order.run(side, program);
+    double[] after = micros(program);
+    if (round.unanswered() > 0) {
+      throw new IllegalStateException(round.unanswered() + " calls had no answer");
+    }
+    IntToDoubleFunction each = i -> (after[i] - before[i]) / (double) round.tasks();
+    Tables.Sample sample =
+        new Tables.Sample(
+            round,
+            each.applyAsDouble(0),
+            each.applyAsDouble(1),
+            each.applyAsDouble(2),
+            each.applyAsDouble(3));
+    progress(side, "%s %,.0f a second".formatted(order.way, sample.rate()));
+    return sample;
+  }
+
+  private double[] micros(Program program) throws IOException {
+    Processes own = program.processes();
+    return new double[] {database.micros(), broker.micros(), own.micros(), own.compilerMicros()};
+  }
+
+  private List<Side> chosen(Side... sides) {
+    return Stream.of(sides)
+        .filter(side -> arguments.list("sides", side.option()).contains(side.option()))
+        .toList();
+  }
+
+  private List<Tables.Row> rows(Side... sides) {
+    return chosen(sides).stream()
+        .map(side -> new Tables.Row(side, side == sides[0], new ArrayList<>(), new ArrayList<>()))
+        .toList();
+  }
+
+  private void progress(Side side, String text) {
+    System.out.printf(
+        "%4.0f s  %s: %s%n", (System.nanoTime() - began) / 1e9, side.title, text.strip());
+  }
+}

@@ -1,0 +1,130 @@
+package dev.warren.benchmark;
+
+import dev.dbos.transact.DBOS;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** The running processes of a {@link Side}: its client, and the servers that only it uses. */
+final class Program {
+  private static final Duration START = Duration.ofMinutes(2);
+
+  /** What a round may take beyond its time. */
+  private static final Duration GRACE = Duration.ofSeconds(45);
+
+  private final Arguments arguments;
+  private final Path log;
+  private final String name;
+  private final List<ProcessHandle> started = new ArrayList<>();
+  private final Processes processes = new Processes(started);
+  private final RemoteClient client;
+
+  /** Only a side with direct tasks has one. */
+  private @Nullable String queue;
+
+  /**
+   * Starts a side, and waits until it is ready.
+   *
+   * @param name of its schema, queue and logs
+   * @param like the schema whose tables a floor copies
+   */
+  Program(Arguments arguments, Path folder, Side side, String name, String like) throws Exception {
+    this.arguments = arguments;
+    this.log = folder.resolve(name + ".log");
+    this.name = name;
+    try {
+      client = start(folder, side, like);
+      started.add(client.process());
+      if (isStored()) {
+        round(Way.VACUUM.name(), 0, START);
+      }
+    } catch (Exception e) {
+      processes.kill();
+      throw e;
+    }
+  }
+
+  private RemoteClient start(Path folder, Side side, String like) throws Exception {
+    List<String> plain = arguments.build().benchmark(LoadClient.ROLE);
+    Build build = side == Side.H2_BEFORE ? arguments.builds().get(0) : arguments.build();
+    List<String> whole = build.application(LoadClient.ROLE);
+    int slots = arguments.number("slots", 32);
+    return switch (side) {
+      case DB_SCHEDULER, DBOS -> oneJvm(plain, side.option());
+      case FLOOR, FLOOR_BROKER ->
+          oneJvm(plain, "floor", "--like=" + like, "--embedded=" + (side == Side.FLOOR));
+      case ONE, APP ->
+          oneJvm(whole, StoredLoad.WARREN, "--slots=" + slots, "--embedded=" + (side == Side.ONE));
+      case H2, H2_BEFORE ->
+          oneJvm(
+              whole,
+              StoredLoad.WARREN,
+              "--slots=" + slots,
+              "--embedded=true",
+              "--h2=jdbc:h2:" + folder.resolve(name) + ";WRITE_DELAY=0");
+      case JAVA, REST -> {
+        StoredStack stack = new StoredStack(arguments, folder, name);
+        started.add(stack.addWorker(slots).process());
+        started.add(stack.addEngine(Map.of("warren.producer.allow-clients", "limits")).process());
+        yield stack.addClient(StoredLoad.WARREN);
+      }
+      case RELAY -> direct(folder, Workers.Kind.TUNED, "tuned");
+      case DIRECT -> direct(folder, Workers.Kind.THREAD, "warren-coalesced");
+      case THREADS -> direct(folder, Workers.Kind.THREAD, "map");
+      case PROCESSES -> direct(folder, Workers.Kind.PROCESS, "map");
+      case PYTHON -> {
+        queue = "none";
+        yield new RemoteClient(log, arguments.python("pool_map.py", arguments.text("slots", "2")));
+      }
+    };
+  }
+
+  private RemoteClient oneJvm(List<String> program, String kind, String... more)
+      throws IOException {
+    List<String> options = new ArrayList<>(List.of(more));
+    arguments.values().forEach((option, value) -> options.add("--" + option + "=" + value));
+    String url = arguments.text("postgres", "");
+    options.add(
+        "--postgres="
+            + url
+            + (url.contains("?") ? "&" : "?")
+            + "socketFactory="
+            + DelayedSockets.class.getName());
+    options.add("--store=" + name);
+    return RemoteClient.java(program, log, kind, options);
+  }
+
+  private RemoteClient direct(Path folder, Workers.Kind worker, String kind) throws Exception {
+    Workers workers = new Workers(arguments, folder, name);
+    started.add(workers.start(arguments.build(), worker, "classic").process());
+    queue = workers.queue(arguments.build(), worker, "classic");
+    workers.awaitAll();
+    return RemoteClient.java(arguments.build(), log, kind);
+  }
+
+  String name() {
+    return name;
+  }
+
+  Processes processes() {
+    return processes;
+  }
+
+  boolean isStored() {
+    return queue == null;
+  }
+
+  /** Runs a round. Direct tasks have no ways. */
+  RemoteClient.Round round(String way, int size, Duration time) throws Exception {
+    FutureTask<RemoteClient.Round> round =
+        new FutureTask<>(() -> client.round(queue == null ? way : queue, size, time));
+    new Thread(round).start();
+    return round.get(time.plus(GRACE).toMillis(), TimeUnit.MILLISECONDS);
+  }
+}

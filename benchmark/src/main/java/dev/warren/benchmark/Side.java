@@ -1,0 +1,38 @@
+package dev.warren.benchmark;
+
+import java.util.Locale;
+
+/** A row in the tables of {@link Comparison}. */
+enum Side {
+  DB_SCHEDULER("db-scheduler", 0.5),
+  DBOS("DBOS", 1.2),
+  ONE("Warren, one process", 1),
+  APP("Warren, one application on RabbitMQ", 1),
+  JAVA("Warren, three JVMs, from Java", 1.3),
+  /** Shares the processes of {@link #JAVA}. */
+  REST("Warren, three JVMs, over REST", 1.3),
+  FLOOR("floor, one process", 0.2),
+  FLOOR_BROKER("floor on RabbitMQ", 0.2),
+  RELAY("tuned AMQP client", 0.4),
+  PYTHON("CPython's pool", 0),
+  DIRECT("Warren", 1),
+  THREADS("Warren, threads", 1),
+  PROCESSES("Warren, child processes", 1.3),
+  H2_BEFORE("the earlier build", 1),
+  H2("this build", 1);
+
+  final String title;
+
+  /** Its share of a table's warm-up, by how much code it has to compile. */
+  final double warmUp;
+
+  Side(String title, double warmUp) {
+    this.title = title;
+    this.warmUp = warmUp;
+  }
+
+  /** Returns its name in {@code --sides}. */
+  String option() {
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+}
