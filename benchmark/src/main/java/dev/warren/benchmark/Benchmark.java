@@ -46,8 +46,7 @@ public final class Benchmark {
           RawRelay.work(
               arguments.broker(),
               arguments.text("queue", "raw"),
-              arguments.text("type", "classic"),
-              RawRelay.Pace.valueOf(arguments.text("pace", "TUNED")));
+              arguments.text("type", "classic"));
       case "throughput" -> new ThroughputBenchmark(arguments).run();
       case "flow" -> FlowBenchmark.run(arguments);
       case "pool" -> PoolBenchmark.run(arguments);

@@ -134,7 +134,7 @@ final class DbSchedulerOneJvm implements StoredLoad.Jobs {
     return () -> {
       scheduler
           .triggerCheckForDueExecutions(); // as immediate execution does, but after the caller's
-                                           // commit
+      // commit
       return end.get(1, TimeUnit.MINUTES);
     };
   }

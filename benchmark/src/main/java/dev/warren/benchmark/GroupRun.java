@@ -28,16 +28,8 @@ final class GroupRun {
     this.address = address;
   }
 
-  /**
-   * How long it took, in seconds from the request's beginning.
-   *
-   * @param accepted until 202
-   * @param finished until all parts had an end
-   * @param read until the last result was read
-   */
-  record Times(double accepted, double finished, double read) {}
-
-  Times run(String queue, int items) throws IOException, InterruptedException {
+  /** Returns the seconds from the request until the last result is read. */
+  double run(String queue, int items) throws IOException, InterruptedException {
     String body =
         IntStream.range(0, items)
             .mapToObj(i -> "\"item number " + i + "\"")
@@ -57,15 +49,13 @@ final class GroupRun {
     if (answer.statusCode() != 202) {
       throw new IllegalStateException(answer.statusCode() + " " + answer.body());
     }
-    final double accepted = since(began);
     String id = JSON.readTree(answer.body()).path("id").asString();
     awaitEnd(id);
-    final double finished = since(began);
     long results = read(id);
     if (results != items) {
       throw new IllegalStateException(results + " results of " + items);
     }
-    return new Times(accepted, finished, since(began));
+    return (System.nanoTime() - began) / 1e9;
   }
 
   private void awaitEnd(String id) throws IOException, InterruptedException {
@@ -98,9 +88,5 @@ final class GroupRun {
     try (Stream<String> lines = answer.body()) {
       return lines.filter(line -> line.contains("\"result\":3")).count();
     }
-  }
-
-  private static double since(long began) {
-    return (System.nanoTime() - began) / 1e9;
   }
 }

@@ -13,14 +13,14 @@ import java.util.Objects;
 
 /**
  * Measures the other ways to have tasks run, in turns with the tuned relay with 1,000 tasks in
- * flight: {@code map} and {@code imapUnordered}, and groups over REST, each until the results are
- * there. An item counts as much as a task of the relay.
+ * flight: {@code imapUnordered}, and groups over REST, each until the results are there. An item
+ * counts as much as a task of the relay.
  *
  * <p>Arguments: {@code broker}, {@code broker-pid}, {@code types}, {@code rounds}, {@code seconds},
- * {@code warm-up}, {@code slots}, {@code json} as {@link ThroughputBenchmark}'s; {@code items} of a
- * map (100000) and of a group ({@code group-items}, 10000), {@code postgres} (a JDBC URL for the
- * producer; without it H2), {@code root}, {@code before} (another checkout), {@code sides}
- * (map,imap,rest-group), {@code sides-before} (those of the other checkout, if they differ).
+ * {@code warm-up}, {@code slots}, {@code json} as {@link ThroughputBenchmark}'s; {@code
+ * group-items} (10000), {@code postgres} (a JDBC URL for the producer; without it H2), {@code
+ * root}, {@code before} (another checkout), {@code sides} (imap,rest-group), {@code sides-before}
+ * (those of the other checkout, if they differ).
  */
 final class ItemsBenchmark {
 
@@ -77,11 +77,9 @@ final class ItemsBenchmark {
   }
 
   private List<Way> ways() {
-    int items = arguments.number("items", 100_000);
     int group = arguments.number("group-items", 10_000);
     String groups = "REST, groups of %,d items".formatted(group);
     return List.of(
-        new Way("`map` of %,d items".formatted(items), "map", Workers.Kind.THREAD, items),
         new Way("`imapUnordered`", "imap", Workers.Kind.THREAD, 1),
         new Way("`imapUnordered`, chunks of 100", "imap", Workers.Kind.THREAD, 100),
         new Way(groups, "rest-group", Workers.Kind.PACKAGED, group));

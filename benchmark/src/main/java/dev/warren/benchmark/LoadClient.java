@@ -44,8 +44,7 @@ final class LoadClient {
       case "dbos" -> new StoredLoad(arguments, DbosJobs::new);
       case "floor" -> new StoredLoad(arguments, Floor::new);
       case DurableLoad.WARREN -> new DurableLoad(arguments);
-      case "raw" -> new CallLoad(new RawRelay.Client(broker, RawRelay.Pace.ONE_BY_ONE));
-      case "tuned" -> new CallLoad(new RawRelay.Client(broker, RawRelay.Pace.TUNED));
+      case "tuned" -> new CallLoad(new RawRelay.Client(broker));
       case "warren-plain" -> new CallLoad(new WarrenCaller(broker, false));
       case "warren-coalesced" -> new CallLoad(new WarrenCaller(broker, true));
       case "warren-typed" -> new CallLoad(new TypedCaller(new WarrenCaller(broker, true)));
@@ -53,9 +52,9 @@ final class LoadClient {
           new CallLoad(
               new SpreadCaller(
                   broker, arguments.number("queues", 1), arguments.number("pending", 0)));
-      case "warren-header" -> new CallLoad(new WarrenCaller(broker, Unsampled.header()));
       case "warren-traced" -> new CallLoad(new WarrenCaller(broker, Unsampled.telemetry()));
-      default -> new CallLoad(new SpringRelay.Client(broker, SpringRelay.Kind.valueOf(kind)));
+      case "spring" -> new CallLoad(new SpringRelay.Client(broker));
+      default -> throw new IllegalArgumentException("no client: " + kind);
     };
   }
 }

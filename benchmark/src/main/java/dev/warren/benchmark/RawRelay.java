@@ -31,39 +31,21 @@ final class RawRelay {
   private static final int BYTES = 256;
   private static final Duration START = Duration.ofMinutes(2);
 
+  private static final int PREFETCH = 1_000;
+
+  /** How many deliveries are acknowledged with one frame, if more are under way. */
+  private static final int ACKS_PER_FRAME = 50;
+
   private RawRelay() {}
-
-  /**
-   * How it acknowledges.
-   *
-   * @param prefetch how many tasks the worker takes before it acknowledges one
-   * @param together how many deliveries are acknowledged with one frame, if more are under way
-   */
-  enum Pace {
-    /** As most programs do. */
-    ONE_BY_ONE(100, 1),
-    /** As fast as it goes. */
-    TUNED(1_000, 50);
-
-    private final int prefetch;
-    private final int together;
-
-    Pace(int prefetch, int together) {
-      this.prefetch = prefetch;
-      this.together = together;
-    }
-  }
 
   /** Acknowledges the deliveries of a channel in their order. */
   private static final class Acknowledgements {
     private final Channel channel;
-    private final int together;
     private long acknowledged; // guarded by this
     private long done; // guarded by this
 
-    Acknowledgements(Channel channel, Pace pace) {
+    Acknowledgements(Channel channel) {
       this.channel = channel;
-      this.together = pace.together;
     }
 
     /**
@@ -74,7 +56,7 @@ final class RawRelay {
     synchronized void add(long tag, @Nullable Long unfinished) throws IOException {
       done = Math.max(done, tag);
       long upTo = unfinished == null ? done : Math.min(done, unfinished - 1);
-      if (upTo - acknowledged >= together || unfinished == null && upTo > acknowledged) {
+      if (upTo - acknowledged >= ACKS_PER_FRAME || unfinished == null && upTo > acknowledged) {
         channel.basicAck(upTo, true);
         acknowledged = upTo;
       }
@@ -82,15 +64,15 @@ final class RawRelay {
   }
 
   /** Works for ever. */
-  static void work(String broker, String queue, String type, Pace pace) throws Exception {
+  static void work(String broker, String queue, String type) throws Exception {
     Connection consuming = connect(broker);
     Connection publishing = connect(broker);
     Channel in = consuming.createChannel();
     Channel out = publishing.createChannel();
     out.confirmSelect();
     in.queueDeclare(queue, true, false, false, Map.of("x-queue-type", type));
-    in.basicQos(pace.prefetch);
-    Acknowledgements acknowledgements = new Acknowledgements(in, pace);
+    in.basicQos(PREFETCH);
+    Acknowledgements acknowledgements = new Acknowledgements(in);
     ConcurrentNavigableMap<Long, Long> unconfirmed = new ConcurrentSkipListMap<>();
     out.addConfirmListener(
         new ConfirmListener() {
@@ -184,7 +166,7 @@ final class RawRelay {
       }
     }
 
-    Client(String broker, Pace pace) throws Exception {
+    Client(String broker) throws Exception {
       consuming = connect(broker);
       publishing = connect(broker);
       out = publishing.createChannel();
@@ -209,7 +191,7 @@ final class RawRelay {
           });
       Channel in = consuming.createChannel();
       in.queueDeclare(replies, true, false, true, Map.of("x-queue-type", "classic"));
-      Acknowledgements acknowledgements = new Acknowledgements(in, pace);
+      Acknowledgements acknowledgements = new Acknowledgements(in);
       in.basicConsume(
           replies,
           false,

@@ -18,7 +18,7 @@ final class RestGroupLoad implements Load {
     double seconds = 0;
     long all = 0;
     for (; all == 0 || seconds < time.toMillis() / 1e3; all += items) {
-      double read = groups.run(queue, items).read();
+      double read = groups.run(queue, items);
       nanos.add((long) (read * 1e9));
       seconds += read;
     }

@@ -41,32 +41,21 @@ public class SpringRelay {
     return given;
   }
 
-  /** How a client gets its replies. */
-  enum Kind {
-    CONFIRMED,
-    UNCONFIRMED,
-    DIRECT_REPLY_TO
-  }
-
   /**
-   * Calls the listener. With confirms, too, it waits for the reply only: the template forgets a
-   * call that is answered, and then never tells that it was confirmed.
+   * Calls the listener with confirms. It waits for the reply only: the template forgets a call that
+   * is answered, and then never tells that it was confirmed.
    */
   static final class Client implements Caller {
 
     private final CachingConnectionFactory connections;
     private final AsyncRabbitTemplate template;
 
-    Client(String broker, Kind kind) {
-      boolean confirmed = kind == Kind.CONFIRMED;
+    Client(String broker) {
       connections = new CachingConnectionFactory(URI.create(broker));
-      if (confirmed) {
-        connections.setPublisherConfirmType(ConfirmType.CORRELATED);
-      }
-      RabbitTemplate sender = new RabbitTemplate(connections);
-      template = kind == Kind.DIRECT_REPLY_TO ? new AsyncRabbitTemplate(sender) : queued(sender);
+      connections.setPublisherConfirmType(ConfirmType.CORRELATED);
+      template = queued(new RabbitTemplate(connections));
       template.setReceiveTimeout(60_000);
-      template.setEnableConfirms(confirmed);
+      template.setEnableConfirms(true);
       template.start();
     }
 

@@ -9,7 +9,7 @@ import java.util.List;
 
 /**
  * What meters and traces cost a task that does nothing, in turns: without both; with meters; with
- * meters and a trace's header, which nobody reads; with meters and spans of which none is sampled.
+ * meters and spans of which none is sampled.
  *
  * <p>Arguments: {@code broker}, {@code broker-pid}, {@code window} (1000), {@code rounds} (31),
  * {@code seconds} of a round (2), {@code warm-up} in seconds (20) for each side, {@code slots} (2),
@@ -34,12 +34,10 @@ final class TelemetryBenchmark {
           side(workers, Workers.Kind.THREAD, "warren-coalesced", "no telemetry", clients);
       SideRounds metered =
           side(workers, Workers.Kind.METERED, "warren-coalesced", "meters", clients);
-      SideRounds headed =
-          side(workers, Workers.Kind.HEADED, "warren-header", "meters, a header", clients);
       SideRounds traced =
           side(workers, Workers.Kind.TRACED, "warren-traced", "meters, unsampled spans", clients);
       workers.awaitAll();
-      List<SideRounds> sides = List.of(plain, metered, headed, traced);
+      List<SideRounds> sides = List.of(plain, metered, traced);
       List<SideRounds> turns = new ArrayList<>(sides);
       int window = arguments.number("window", 1_000);
       for (int i = 0; i < 2; i++) {
@@ -82,8 +80,7 @@ final class TelemetryBenchmark {
       side.print(report, turns, "window " + window, "tasks/s", "| ", sides.get(0));
     }
     compare("meters", turns, sides.get(0), sides.get(1));
-    compare("the header of a trace", turns, sides.get(1), sides.get(2));
-    compare("unsampled spans, with the header", turns, sides.get(1), sides.get(3));
+    compare("unsampled spans, with the header", turns, sides.get(1), sides.get(2));
   }
 
   /** The processor time of the side without, divided by that of the side with it. */

@@ -26,14 +26,11 @@ final class ThroughputBenchmark {
   /** What is measured, with its client's kind and its worker. */
   private enum Side {
     TUNED(RawRelay.TITLE, "tuned", Workers.Kind.TUNED),
-    RAW("raw relay", "raw", Workers.Kind.RAW),
     PLAIN("Warren, plain replies", "warren-plain", Workers.Kind.THREAD),
     COALESCED("Warren", "warren-coalesced", Workers.Kind.THREAD),
     TYPED("Warren, typed calls", "warren-typed", Workers.Kind.THREAD),
     PROCESS("Warren, process mode", "warren-coalesced", Workers.Kind.PROCESS),
-    SPRING("AsyncRabbitTemplate", "UNCONFIRMED", Workers.Kind.SPRING),
-    SPRING_CONFIRMED("AsyncRabbitTemplate with confirms", "CONFIRMED", Workers.Kind.SPRING),
-    SPRING_DIRECT("AsyncRabbitTemplate, direct reply-to", "DIRECT_REPLY_TO", Workers.Kind.SPRING),
+    SPRING_CONFIRMED("AsyncRabbitTemplate with confirms", "spring", Workers.Kind.SPRING),
     CELERY("Celery", "client", Workers.Kind.CELERY);
 
     private final String title;

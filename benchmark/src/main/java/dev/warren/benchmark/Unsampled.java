@@ -2,7 +2,6 @@ package dev.warren.benchmark;
 
 import dev.warren.telemetry.ObservationTelemetry;
 import dev.warren.telemetry.WarrenTelemetry;
-import dev.warren.wire.codec.WireMessage;
 import io.micrometer.observation.ObservationRegistry;
 import io.micrometer.tracing.Tracer;
 import io.micrometer.tracing.otel.bridge.OtelCurrentTraceContext;
@@ -12,11 +11,6 @@ import io.opentelemetry.api.trace.propagation.W3CTraceContextPropagator;
 import io.opentelemetry.context.propagation.ContextPropagators;
 import io.opentelemetry.sdk.trace.SdkTracerProvider;
 import io.opentelemetry.sdk.trace.samplers.Sampler;
-import java.util.LinkedHashMap;
-import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /** Traces that nobody will see. */
 final class Unsampled {
@@ -34,18 +28,5 @@ final class Unsampled {
     ContextPropagators headers = ContextPropagators.create(W3CTraceContextPropagator.getInstance());
     return ObservationTelemetry.of(
         ObservationRegistry.create(), tracer, new OtelPropagator(headers, spans));
-  }
-
-  /** For a client that only adds the header of a trace. */
-  static WarrenTelemetry header() {
-    return new WarrenTelemetry() {
-      @Override
-      public <T extends @Nullable Object> CompletableFuture<T> send(
-          String queue, WireMessage message, Function<WireMessage, CompletableFuture<T>> publish) {
-        Map<String, @Nullable Object> headers = new LinkedHashMap<>(message.headers());
-        headers.put("traceparent", "00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-00");
-        return publish.apply(message.withHeaders(headers));
-      }
-    };
   }
 }

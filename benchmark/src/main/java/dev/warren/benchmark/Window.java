@@ -17,10 +17,6 @@ final class Window {
   private final List<ProcessHandle> workers;
   private final int size;
 
-  Window(WorkerPool pool, ProcessHandle worker, int size) {
-    this(pool, NothingWorker.NOTHING, 1, List.of(worker), size);
-  }
-
   /** Of a task with one argument. */
   Window(
       WorkerPool pool, TaskRef<Integer> task, int argument, List<ProcessHandle> workers, int size) {

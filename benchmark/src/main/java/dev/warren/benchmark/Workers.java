@@ -37,9 +37,7 @@ final class Workers implements AutoCloseable {
 
   /** A kind of worker. */
   enum Kind {
-    /** {@link RawRelay}, which acknowledges one task after the other. */
-    RAW,
-    /** {@link RawRelay}, as fast as it goes. */
+    /** {@link RawRelay}. */
     TUNED,
     /** {@link SpringRelay}. */
     SPRING,
@@ -47,8 +45,6 @@ final class Workers implements AutoCloseable {
     THREAD,
     /** As {@link #THREAD}, with meters. */
     METERED,
-    /** As {@link #METERED}, for tasks with the header of a trace. */
-    HEADED,
     /** As {@link #METERED}, with spans, none of which is sampled. */
     TRACED,
     /** Warren's, with tasks in processes. */
@@ -90,10 +86,9 @@ final class Workers implements AutoCloseable {
     Map<String, String> settings = new LinkedHashMap<>();
     settings.put("spring.rabbitmq.addresses", arguments.broker());
     settings.put("spring.main.web-application-type", "none");
-    if (kind == Kind.RAW || kind == Kind.TUNED) {
+    if (kind == Kind.TUNED) {
       settings.clear();
-      RawRelay.Pace pace = kind == Kind.RAW ? RawRelay.Pace.ONE_BY_ONE : RawRelay.Pace.TUNED;
-      settings.putAll(Map.of("queue", queue, "type", type, "pace", pace.name()));
+      settings.putAll(Map.of("queue", queue, "type", type));
     } else if (kind == Kind.CELERY) {
       settings.putAll(Map.of("queue", queue, "slots", arguments.text("slots", "2")));
     } else if (kind == Kind.SPRING) {
@@ -122,16 +117,16 @@ final class Workers implements AutoCloseable {
     String meters = "dev.warren.worker.autoconfigure.WorkerTelemetryAutoConfiguration";
     return switch (kind) {
       case TRACED -> Map.of("management.tracing.sampling.probability", "0");
-      case METERED, HEADED -> Map.of("spring.autoconfigure.exclude", traces);
+      case METERED -> Map.of("spring.autoconfigure.exclude", traces);
       default -> Map.of("spring.autoconfigure.exclude", traces + "," + meters);
     };
   }
 
   private List<String> program(Build build, Kind kind) {
     return switch (kind) {
-      case RAW, TUNED -> build.benchmark(RawRelay.ROLE);
+      case TUNED -> build.benchmark(RawRelay.ROLE);
       case SPRING -> build.benchmark(SpringRelay.ROLE);
-      case THREAD, METERED, HEADED, TRACED, PROCESS -> build.benchmark(NothingWorker.ROLE);
+      case THREAD, METERED, TRACED, PROCESS -> build.benchmark(NothingWorker.ROLE);
       case PACKAGED -> Server.demoWorker(build.root());
       case CELERY -> arguments.python(CELERY_SCRIPT, "worker");
     };
