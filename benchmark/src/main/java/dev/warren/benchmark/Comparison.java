@@ -30,7 +30,7 @@ final class Comparison {
   private static final String TABLES =
       "cold,enqueue,steps,transaction,batch,busy,paced,cold-delay,direct,map";
   private static final int CALLERS = 32;
-  private static final int BATCH_PER_SECOND = 3000;
+  private static final int BATCH_PER_SECOND = 5000;
 
   /** Lets a side that was frozen renew its lease and run its overdue timers. */
   private static final Duration LEAD_IN = Duration.ofMillis(250);
@@ -59,7 +59,7 @@ final class Comparison {
     running = new RunningSides(arguments, folder, jdbc);
     database = new Processes(StoredStack.database(arguments).processes());
     broker = new Processes(StoredStack.broker(arguments).processes());
-    window = Duration.ofSeconds(arguments.number("seconds", 3));
+    window = Duration.ofSeconds(arguments.number("seconds", 2));
     tables =
         new Tables(
             arguments.root().resolve("benchmark/target/results"),
@@ -81,7 +81,8 @@ final class Comparison {
     }
     tables.printTotals();
     if (!running.failures().isEmpty()) {
-      throw new IllegalStateException("these sides have failed: " + running.failures());
+      System.err.println("These sides have failed: " + running.failures());
+      System.exit(1);
     }
   }
 
@@ -106,7 +107,7 @@ final class Comparison {
         tables.speed("`enqueueAll`", measure(0.1, List.of(batch), DB_SCHEDULER, ONE, APP));
       }
       case "busy" -> {
-        Order limited = new Order("LIMITED", StoredLoad.LIMITED_MILLIS, window.dividedBy(2));
+        Order limited = new Order("LIMITED", StoredLoad.LIMITED_MILLIS, window);
         List<Side> warm = warmUp(0.15, List.of(new Order("LIMITED", 0, window)), ONE, APP, JAVA);
         tables.busy(rounds(warm, List.of(limited), ONE, APP, JAVA));
       }
@@ -117,8 +118,7 @@ final class Comparison {
       case "direct" -> {
         running.stopAll();
         List<Order> orders =
-            List.of(
-                new Order("", 1000, window.dividedBy(2)), new Order("", 1, window.dividedBy(3)));
+            List.of(new Order("", 1000, window), new Order("", 1, window.dividedBy(3)));
         tables.speed("direct tasks", measure(0.7, orders, Side.RELAY, Side.DIRECT));
       }
       case "map" -> {
@@ -161,7 +161,7 @@ final class Comparison {
   private void paced(String title, String way, Side... sides) throws IOException {
     int arrivals = arguments.number("arrivals", 300);
     List<Side> warm = warmUp(0, List.of(new Order(way, arrivals, window.dividedBy(2))), sides);
-    Order order = new Order(way, arrivals, window.multipliedBy(2).dividedBy(3));
+    Order order = new Order(way, arrivals, window);
     tables.paced(arrivals + " calls a second" + title, rounds(warm, List.of(order), sides));
   }
 
@@ -197,7 +197,8 @@ final class Comparison {
     Deadline end = Deadline.in(time);
     for (int i = 0; i < orders.size() || !end.hasPassed(); i++) {
       orders.get(i % orders.size()).run(side, program);
-      if (i == orders.size() - 1 && program.isStored() && !time.isZero()) {
+      // At first for the planner's statistics, and at last for the dead rows.
+      if (program.isStored() && !time.isZero() && (i == 0 || end.hasPassed())) {
         program.round(Way.VACUUM.name(), 0, Duration.ZERO);
       }
     }
