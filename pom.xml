@@ -86,7 +86,6 @@
     <error-prone.version>2.42.0</error-prone.version>
     <nullaway.version>0.12.10</nullaway.version>
     <picocli.version>4.7.7</picocli.version>
-    <jmh.version>1.37</jmh.version>
     <springdoc.version>3.1.1</springdoc.version>
     <lit-html.version>3.3.2</lit-html.version>
     <spotless.version>3.11.0</spotless.version>
