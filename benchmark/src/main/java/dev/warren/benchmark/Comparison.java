@@ -15,10 +15,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.IntToDoubleFunction;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.springframework.jdbc.core.JdbcTemplate;
 
@@ -29,6 +32,8 @@ import org.springframework.jdbc.core.JdbcTemplate;
 final class Comparison {
   private static final String TABLES =
       "cold,enqueue,steps,transaction,batch,busy,paced,cold-delay,direct,map";
+  private static final List<String> WARMED_TOGETHER =
+      List.of("enqueue", "steps", "transaction", "batch");
   private static final int CALLERS = 32;
   private static final int BATCH_PER_SECOND = 5000;
 
@@ -41,6 +46,7 @@ final class Comparison {
   private final Processes database;
   private final Processes broker;
   private final Duration window;
+  private final Map<String, Supplier<List<Tables.Row>>> pending = new LinkedHashMap<>();
   private final long began = System.nanoTime();
 
   /** What a side is asked to do in a round: see {@link Way}. */
@@ -74,8 +80,12 @@ final class Comparison {
   void run() throws IOException {
     try {
       for (String name : arguments.list("tables", TABLES)) {
+        if (!WARMED_TOGETHER.contains(name)) {
+          measurePending();
+        }
         table(name);
       }
+      measurePending();
     } finally {
       running.stopAll();
     }
@@ -92,19 +102,14 @@ final class Comparison {
       case "cold" -> cold("", "CALLS", DB_SCHEDULER, ONE, APP, REST);
       case "cold-delay" -> cold(", with delay", "CALLS+DELAY", DB_SCHEDULER, ONE, APP);
       case "enqueue" ->
-          tables.speed(
-              "`enqueue`",
-              measure(1, calls(""), DB_SCHEDULER, ONE, APP, JAVA, REST, FLOOR, FLOOR_BROKER));
+          speed("`enqueue`", 1, calls(""), DB_SCHEDULER, ONE, APP, JAVA, REST, FLOOR, FLOOR_BROKER);
       case "steps" ->
-          tables.speed(
-              "three steps", measure(0.5, calls("+STEPS"), DBOS, ONE, APP, FLOOR, FLOOR_BROKER));
+          speed("three steps", 0.5, calls("+STEPS"), DBOS, ONE, APP, FLOOR, FLOOR_BROKER);
       case "transaction" ->
-          tables.speed(
-              "in a transaction",
-              measure(0.25, calls("+TRANSACTION"), DB_SCHEDULER, ONE, APP, JAVA));
+          speed("in a transaction", 0.25, calls("+TRANSACTION"), DB_SCHEDULER, ONE, APP, JAVA);
       case "batch" -> {
         Order batch = new Order("BATCH", BATCH_PER_SECOND * (int) window.toSeconds(), window);
-        tables.speed("`enqueueAll`", measure(0.1, List.of(batch), DB_SCHEDULER, ONE, APP));
+        speed("`enqueueAll`", 0.1, List.of(batch), DB_SCHEDULER, ONE, APP);
       }
       case "busy" -> {
         Order limited = new Order("LIMITED", StoredLoad.LIMITED_MILLIS, window);
@@ -119,13 +124,12 @@ final class Comparison {
         running.stopAll();
         List<Order> orders =
             List.of(new Order("", 1000, window), new Order("", 1, window.dividedBy(3)));
-        tables.speed("direct tasks", measure(0.7, orders, Side.RELAY, Side.DIRECT));
+        speed("direct tasks", 0.7, orders, Side.RELAY, Side.DIRECT);
       }
       case "map" -> {
         running.stopAll();
         Order map = new Order("", 1_000_000, window.dividedBy(3));
-        tables.speed(
-            "`map`", measure(0.25, List.of(map), Side.PYTHON, Side.THREADS, Side.PROCESSES));
+        speed("`map`", 0.25, List.of(map), Side.PYTHON, Side.THREADS, Side.PROCESSES);
       }
       case "h2" -> {
         Objects.requireNonNull(arguments.text("before"), "the table h2 needs --before");
@@ -133,7 +137,7 @@ final class Comparison {
             List.of(
                 new Order("WAITING", CALLERS, window),
                 new Order("WAITING", 1, window.dividedBy(3)));
-        tables.speed("one process on H2", measure(1, orders, Side.H2_BEFORE, Side.H2));
+        speed("one process on H2", 1, orders, Side.H2_BEFORE, Side.H2);
       }
       default ->
           throw new IllegalArgumentException("no table " + name + "; choose h2, or from " + TABLES);
@@ -165,8 +169,17 @@ final class Comparison {
     tables.paced(arrivals + " calls a second" + title, rounds(warm, List.of(order), sides));
   }
 
-  private List<Tables.Row> measure(double warmUp, List<Order> orders, Side... sides) {
-    return rounds(warmUp(warmUp, orders, sides), orders, sides);
+  /** Warms up now, and measures later, so that a table gains from the warm-up of the next ones. */
+  private void speed(String title, double warmUp, List<Order> orders, Side... sides) {
+    List<Side> warm = warmUp(warmUp, orders, sides);
+    pending.put(title, () -> rounds(warm, orders, sides));
+  }
+
+  private void measurePending() throws IOException {
+    for (Map.Entry<String, Supplier<List<Tables.Row>>> table : pending.entrySet()) {
+      tables.speed(table.getKey(), table.getValue().get());
+    }
+    pending.clear();
   }
 
   /**
