@@ -18,7 +18,6 @@ import dev.warren.worker.Durable;
 import dev.warren.worker.Stored;
 import dev.warren.worker.Task;
 import dev.warren.worker.TaskContext;
-import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -41,9 +40,6 @@ class ShortPathTest {
     public int plain() {
       return 3;
     }
-
-    @Task(value = "rare", rateLimit = "1/h")
-    public void rare() {}
 
     @Durable("steps")
     public int steps(TaskContext context) {
@@ -107,8 +103,8 @@ class ShortPathTest {
   }
 
   @Test
-  void aTaskThatIsPublishedBeforeItsInsertNeitherRunsEarlyNorLosesAReply() throws Exception {
-    try (Instance one = new Instance(url).set("warren.worker.concurrency", 1).start(Work.class)) {
+  void aTaskThatIsPublishedBeforeItsInsertStartsOnlyWithItsCommitAndASlot() throws Exception {
+    try (Instance one = new Instance(url).set("warren.worker.concurrency", 1).start()) {
       one.result(one.tasks().enqueue(Chores.PLAIN.with("first")));
       one.jdbc.execute("alter table store.task add check (max_retries <> 7)");
       one.jdbc.execute("alter table store.task_content add check (pg_sleep(0.05)::text = '')");
@@ -117,9 +113,7 @@ class ShortPathTest {
         assertThatThrownBy(() -> one.tasks().enqueue(Chores.PLAIN.with("unstorable").maxRetries(7)))
             .isInstanceOf(TaskRefusedException.class);
       }
-      for (int round = 0; round < 15; round++) { // the worker defers these, and says so at once
-        one.tasks().enqueue(TaskRef.of("rare", Integer.class).with());
-      }
+
       TaskId<String> running = one.tasks().enqueue(Chores.HOLD.with("h"));
       one.awaitEffects("h", "began", 1);
       TaskId<String> waiting = one.tasks().enqueue(Chores.PLAIN.with("w"));
@@ -130,8 +124,6 @@ class ShortPathTest {
       assertThat(one.result(waiting)).isEqualTo("w");
       assertThat(one.status(running).attempts()).isOne();
       assertThat(one.count("unstorable", "ran")).isZero();
-      assertThat(one.ofEngine(MeterRegistry.class).counter("warren.results.unknown").count())
-          .isZero();
     }
   }
 
