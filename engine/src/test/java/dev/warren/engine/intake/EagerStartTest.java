@@ -3,16 +3,11 @@ package dev.warren.engine.intake;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.Mockito.mock;
 
-import dev.warren.engine.accept.TaskInserts;
-import dev.warren.engine.db.Database;
-import dev.warren.engine.durable.StepStore;
-import dev.warren.engine.result.ResultUpdates;
+import dev.warren.engine.TaskStore;
 import dev.warren.engine.schema.StoreFixture;
-import dev.warren.engine.task.AfterCommit;
 import dev.warren.engine.task.NewRow;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskOptions;
-import dev.warren.engine.task.TaskReads;
 import dev.warren.engine.task.TaskState;
 import dev.warren.engine.task.TaskUpdate;
 import dev.warren.rabbit.Broker;
@@ -24,10 +19,7 @@ import org.junit.jupiter.api.Test;
 
 class EagerStartTest {
 
-  private final Database database = new Database(StoreFixture.migratedMemory());
-  private final AfterCommit after = new AfterCommit();
-  private final StepStore steps = new StepStore(database, after);
-  private final ResultUpdates results = new ResultUpdates(database, after, steps);
+  private final TaskStore store = StoreFixture.memory();
 
   @Test
   void aReplyThatComesBeforeTheInsertOfItsTaskIsRecorded() {
@@ -36,17 +28,12 @@ class EagerStartTest {
         StoredTask.submitted(UUID.randomUUID(), "t", "q", TaskOptions.NONE, now, null);
     TaskUpdate revoked = TaskUpdate.decided(task.id(), TaskStatus.REVOKED, null, null, 1, now);
 
-    new EagerStart(mock(Broker.class), database, null, results)
+    new EagerStart(mock(Broker.class), store.database, null, store.results)
         .publishAndInsert(
             task,
-            () -> results.apply(List.of(revoked), now),
-            state ->
-                !new TaskInserts(database, after, steps)
-                    .add(List.of(NewRow.due(state, "[]", "{}")))
-                    .isEmpty());
+            () -> store.apply(List.of(revoked), now),
+            state -> !store.add(List.of(NewRow.due(state, "[]", "{}"))).isEmpty());
 
-    assertThat(new TaskReads(database).find(task.id()))
-        .map(StoredTask::state)
-        .contains(TaskState.REVOKED);
+    assertThat(store.find(task.id())).map(StoredTask::state).contains(TaskState.REVOKED);
   }
 }
