@@ -73,9 +73,20 @@ public final class IntakeConsumers implements AutoCloseable {
     this.consumers =
         store ->
             List.of(
-                queues.consumer(intake, store, new OfferReader(wire)::read, writer::write),
+                queues.consumer(
+                    intake, store, new OfferReader(wire)::read, arrived -> take(arrived, writer)),
                 queues.consumer(
                     IntakeTopology.requests(intake), store, requests::read, requests::answer));
+  }
+
+  private void take(List<Offer> arrived, IntakeWriter writer) {
+    List<Offer> calls = arrived.stream().filter(offer -> !offer.isMark()).toList();
+    if (!calls.isEmpty()) {
+      writer.write(calls);
+    }
+    if (calls.size() < arrived.size()) {
+      barrier.arrived(arrived.stream().filter(Offer::isMark).map(Offer::id).toList());
+    }
   }
 
   /** Starts consuming, or tries again in the background. */

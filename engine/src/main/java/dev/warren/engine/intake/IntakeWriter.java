@@ -2,7 +2,6 @@ package dev.warren.engine.intake;
 
 import dev.warren.WarrenException.BrokerUnavailableException;
 import dev.warren.engine.FailPoint;
-import dev.warren.engine.accept.IntakeBarrier;
 import dev.warren.engine.db.DatabaseTime;
 import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.engine.dispatch.OutboxRelay;
@@ -61,7 +60,7 @@ final class IntakeWriter {
   private final Answers answers;
   private final Clock clock;
   private final OncePerMinute logLimit = new OncePerMinute();
-  private final IntakeBarrier barrier;
+
   private final ScheduleActions schedules;
   private final EagerStart eager;
 
@@ -71,30 +70,18 @@ final class IntakeWriter {
       TaskCapacity capacity,
       OutboxRelay relay,
       Answers answers,
-      IntakeBarrier barrier,
       ScheduleActions schedules,
       EagerStart eager,
       Clock clock) {
     this.eager = eager;
     this.schedules = schedules;
-    this.barrier = barrier;
+
     this.rules = rules;
     this.store = store;
     this.capacity = capacity;
     this.relay = relay;
     this.answers = answers;
     this.clock = clock;
-  }
-
-  /** Throws if the calls have to come again. */
-  void write(List<Offer> arrived) {
-    List<Offer> calls = arrived.stream().filter(offer -> !offer.isMark()).toList();
-    if (!calls.isEmpty()) {
-      storeAndAnswer(calls);
-    }
-    if (calls.size() < arrived.size()) {
-      barrier.arrived(arrived.stream().filter(Offer::isMark).map(Offer::id).toList());
-    }
   }
 
   /**
@@ -136,7 +123,8 @@ final class IntakeWriter {
     return Optional.of(refusal);
   }
 
-  private void storeAndAnswer(List<Offer> offers) {
+  /** Takes one call or more. Throws if they have to come again. */
+  void write(List<Offer> offers) {
 
     if (!offers.stream().allMatch(Offer::changesSchedule)) {
       capacity.require(1);
