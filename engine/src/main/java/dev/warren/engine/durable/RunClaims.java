@@ -145,7 +145,7 @@ final class RunClaims {
       if (wait != null && wait.step() != null) { // only its deadline has published this dispatch
         steps.endWait(task.id(), wait.step(), null);
       }
-      tables.claimed(keep(claimed(task, run, claim)));
+      tables.claimed(task, keep(claimed(task, run, claim)));
     }
     StoredTask owned = Objects.requireNonNull(held.get(task.id())).task();
     return StepPages.paged(owned, verdict(row), grant(owned), page(task, ""));

@@ -8,6 +8,7 @@ import dev.warren.engine.flow.TurnRequests;
 import dev.warren.engine.flow.UniqueKeys;
 import dev.warren.engine.output.OutputWrites;
 import dev.warren.engine.result.CancelStatements;
+import dev.warren.engine.result.ResultUpdates;
 import dev.warren.engine.task.AfterCommit;
 import dev.warren.engine.task.Content;
 import dev.warren.engine.task.DurableState;
@@ -266,7 +267,10 @@ public final class StepTables {
   }
 
   /** Writes a task that a run has claimed. The expiry of a durable one no longer applies. */
-  void claimed(StoredTask task) {
+  void claimed(StoredTask before, StoredTask task) {
+    if (before.attempts() > 0 && task.attempts() > before.attempts() && !before.isSnoozing()) {
+      ResultUpdates.keepUnendedAttempt(database, before);
+    }
     noted.remove(task.id());
     moved.put(task.id(), task);
   }

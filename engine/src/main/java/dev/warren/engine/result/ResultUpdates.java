@@ -235,7 +235,28 @@ public final class ResultUpdates {
     to.text(attempt.application()).text(attempt.version());
   }
 
-  private record EndedAttempt(UUID task, int generation, Attempt attempt) {}
+  /** Keeps a task's latest attempt, unless a reply has ended it. Call it in a transaction. */
+  public static void keepUnendedAttempt(Database database, StoredTask task) {
+    database.batch(
+        KEEP_ATTEMPT, List.of(EndedAttempt.of(task, null, task.error())), ResultUpdates::bind);
+  }
+
+  private record EndedAttempt(UUID task, int generation, Attempt attempt) {
+    static EndedAttempt of(StoredTask task, @Nullable Instant endedAt, @Nullable TaskError error) {
+      return new EndedAttempt(
+          task.id(),
+          task.generation(),
+          new Attempt(
+              task.attempts(),
+              task.worker(),
+              task.startedAt(),
+              endedAt,
+              error == null ? null : error.type(),
+              error == null ? null : error.message(),
+              task.steps().durable().application(),
+              task.steps().durable().version()));
+    }
+  }
 
   /** The state of one batch. Not thread-safe. */
   private static final class Batch {
@@ -347,7 +368,7 @@ public final class ResultUpdates {
 
     private void keepAttempts(StoredTask before, StoredTask after, TaskUpdate update) {
       if (before.state() == TaskState.STARTED && after.attempts() > before.attempts()) {
-        keep(before, null, null); // its end is unknown
+        ended.add(EndedAttempt.of(before, null, null)); // its end is unknown
       }
       boolean reported =
           update.status() == TaskStatus.FAILURE || update.status() == TaskStatus.RETRY;
@@ -356,24 +377,8 @@ public final class ResultUpdates {
           && after.attempts() > 0
           && !after.isSnoozing()) { // a task may snooze any number of times
         Instant doneAt = TaskStateMachine.timestamp(update.doneAt());
-        keep(after, doneAt == null ? now : doneAt, after.error());
+        ended.add(EndedAttempt.of(after, doneAt == null ? now : doneAt, after.error()));
       }
-    }
-
-    private void keep(StoredTask task, @Nullable Instant endedAt, @Nullable TaskError error) {
-      ended.add(
-          new EndedAttempt(
-              task.id(),
-              task.generation(),
-              new Attempt(
-                  task.attempts(),
-                  task.worker(),
-                  task.startedAt(),
-                  endedAt,
-                  error == null ? null : error.type(),
-                  error == null ? null : error.message(),
-                  task.steps().durable().application(),
-                  task.steps().durable().version())));
     }
   }
 

@@ -741,4 +741,14 @@ public abstract class StepStoreContract {
         .hasToString(
             "{a.b revoked=5, a.b succeeded=1, c revoked=2, c succeeded=2, d revoked=4, d succeeded=3}");
   }
+
+  @Test
+  protected void aRunThatWasLostStaysAmongTheAttempts() {
+    claim(0, 0);
+    claim(0, 1);
+
+    assertThat(tasks.attempts(tasks.find(task).orElseThrow()))
+        .extracting("number")
+        .containsExactly(1, 2);
+  }
 }
