@@ -166,13 +166,15 @@ public final class CallbackRunner implements AutoCloseable {
       if (!isStuck()) {
         return; // it has just returned
       }
+      // First, because the callback may return at any moment, and later ones must run then.
+      List<Runnable> behind = new ArrayList<>();
+      thread.getQueue().drainTo(behind);
       log.error(
           "a callback has not returned after {} ms; its handle completes, and callbacks are dropped"
               + " until it returns",
           limitMillis);
       complete.run();
-      List<Runnable> behind = new ArrayList<>();
-      thread.getQueue().drainTo(behind);
+
       behind.forEach(turn -> ((Turn) turn).drop());
     }
 
