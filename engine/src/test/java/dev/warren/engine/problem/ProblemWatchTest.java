@@ -1,6 +1,10 @@
 package dev.warren.engine.problem;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.ArgumentMatchers.anyInt;
+import static org.mockito.ArgumentMatchers.eq;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.when;
 
 import dev.warren.QueueStatus;
 import dev.warren.engine.console.ProducerInstance;
@@ -10,6 +14,8 @@ import dev.warren.engine.problem.Situation.QueueSituation;
 import dev.warren.engine.problem.Situation.Store;
 import dev.warren.engine.problem.Situation.Workers;
 import dev.warren.engine.queue.QueuePause;
+import dev.warren.engine.schedule.ScheduleStore;
+import dev.warren.engine.schedule.StoredSchedule;
 import dev.warren.engine.worker.KnownWorker;
 import dev.warren.engine.worker.WorkerEvent;
 import dev.warren.rabbit.Broker;
@@ -385,5 +391,27 @@ class ProblemWatchTest {
 
   private static ProducerInstance producer(String version, String host, int startedAt) {
     return new ProducerInstance(UUID.randomUUID(), version, host, BEGIN.plusSeconds(startedAt));
+  }
+
+  @Test
+  void anOrphanedScheduleIsAProblemSinceItsLastDeclaration() {
+    Instant now = BEGIN.plus(Duration.ofDays(8));
+    StoredSchedule nightly =
+        new StoredSchedule(
+            "nightly",
+            new StoredSchedule.Definition("report", "{}", ""),
+            StoredSchedule.Status.ACTIVE,
+            null,
+            new StoredSchedule.Progress(now, now, null, 0, 0, BEGIN, null),
+            new StoredSchedule.Declaration("{}", Instant.EPOCH, BEGIN, false),
+            new StoredSchedule.Revision(1, now, now));
+    ScheduleStore schedules = mock();
+    when(schedules.pausedOrOrphaned(eq(now), anyInt())).thenReturn(List.of(nightly));
+
+    assertThat(new StoredProblems(mock(), mock(), schedules, mock(), mock()).read(now).problems())
+        .singleElement()
+        .returns("schedule-orphaned", problem -> problem.cause().code())
+        .returns("nightly", FoundProblem::name)
+        .returns(BEGIN, FoundProblem::since);
   }
 }
