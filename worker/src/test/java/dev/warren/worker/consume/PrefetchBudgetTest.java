@@ -1,7 +1,19 @@
 package dev.warren.worker.consume;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.Mockito.RETURNS_MOCKS;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.mockStatic;
 
+import dev.warren.worker.ConsumedQueue;
+import dev.warren.worker.settle.Delivery;
+import dev.warren.worker.settle.TestDeliveries;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 class PrefetchBudgetTest {
@@ -16,5 +28,32 @@ class PrefetchBudgetTest {
     budget.received(10);
     assertThat(budget.maxMessages(1)).isEqualTo(32);
     assertThat(budget.maxMessages(4)).isEqualTo(8);
+  }
+
+  @Test
+  void aWorkerPrefetchesFewerCallsThanItsBatchesWantOnceTheyAreLarge() {
+    List<Consumer<Delivery>> receivers = new ArrayList<>();
+    List<Integer> prefetches = new ArrayList<>();
+    try (var factory = mockStatic(SlotConsumer.class, RETURNS_MOCKS)) {
+      factory
+          .when(() -> SlotConsumer.ahead(any(), any(), any(), any(), any()))
+          .thenAnswer(
+              call -> {
+                prefetches.add(call.<Map<String, Integer>>getArgument(3).get("q"));
+                receivers.add(call.getArgument(4));
+                return mock(SlotConsumer.class);
+              });
+      WorkerQueues queues = new WorkerQueues(List.of(new ConsumedQueue("q", 1)), queue -> false);
+      Consumers consumers = new Consumers(mock(), mock(), mock(), queues, 1);
+      AdaptivePrefetch batches = new AdaptivePrefetch();
+      batches.atLeast(1_000_000); // too many large calls for any heap
+      consumers.adaptPrefetch(batches, Set.of(), 0);
+
+      receivers.get(0).accept(TestDeliveries.task("q", true, false, Map.of(), "x".repeat(300_000)));
+      consumers.adaptPrefetch(batches, Set.of(), 0);
+    }
+
+    assertThat(prefetches).hasSize(2).startsWith(1_000_000);
+    assertThat(prefetches.get(1) * 300_000L).isBetween(1L, Runtime.getRuntime().maxMemory() / 16);
   }
 }
