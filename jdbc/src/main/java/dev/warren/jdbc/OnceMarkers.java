@@ -125,8 +125,29 @@ final class OnceMarkers {
     return Optional.empty();
   }
 
-  /** Deletes all markers with these ids, and returns the number of ids. */
-  static int delete(Connection connection, List<String> ids) throws SQLException {
+  /**
+   * Deletes all markers with these ids, and first those that they list. Returns the number of ids.
+   */
+  static int deleteWithListed(Connection connection, List<String> ids) throws SQLException {
+    try (PreparedStatement select =
+        connection.prepareStatement(
+            "select result from warren_once where item < 0 and task_id in (?"
+                + ", ?".repeat(ids.size() - 1)
+                + ")")) {
+      for (int i = 0; i < ids.size(); i++) {
+        select.setString(i + 1, ids.get(i));
+      }
+      try (ResultSet row = select.executeQuery()) {
+        while (row.next()) {
+          delete(
+              connection, List.of(new String(row.getBytes(1), StandardCharsets.UTF_8).split(",")));
+        }
+      }
+    }
+    return delete(connection, ids);
+  }
+
+  private static int delete(Connection connection, List<String> ids) throws SQLException {
     try (PreparedStatement delete =
         connection.prepareStatement("delete from warren_once where task_id = ?")) {
       for (String id : ids) {

@@ -81,7 +81,8 @@ final class OnceTasks implements OnceTransactions, AutoCloseable {
   @Override
   public void forget(List<String> ids) throws SQLException {
     if (!ids.isEmpty()) {
-      SqlWork.apart(transactions.source(), connection -> OnceMarkers.delete(connection, ids));
+      SqlWork.apart(
+          transactions.source(), connection -> OnceMarkers.deleteWithListed(connection, ids));
     }
   }
 

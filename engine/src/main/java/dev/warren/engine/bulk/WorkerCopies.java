@@ -100,7 +100,9 @@ record WorkerCopies(Database database) {
             (queue, its) -> {
               boolean hasBlobs =
                   isInPlan || its.stream().anyMatch(task -> withBlobs.contains(task.id()));
-              if (hasBlobs || !duplicates.isEmpty()) {
+              if (hasBlobs
+                  || !duplicates.isEmpty()
+                  || its.stream().anyMatch(WorkerCopies::hasContinued)) {
                 Erasure.slices(List.copyOf(owners), IDS_OF_A_TASK)
                     .forEach(some -> orders.add(order(queue, now, some, List.of(), hasBlobs)));
               }
@@ -119,6 +121,11 @@ record WorkerCopies(Database database) {
     return orders;
   }
 
+  /** Returns whether {@code continueAs} has deleted steps, which may have had blobs and markers. */
+  private static boolean hasContinued(StoredTask task) {
+    return task.steps().durable().round() > 0;
+  }
+
   /**
    * The store does not know which tasks have {@code once}. All of those claim their runs, or are
    * parts.
@@ -129,6 +136,9 @@ record WorkerCopies(Database database) {
     for (StoredTask task : tasks) {
       if (task.steps().isDurable()) {
         scopes.put(task.id(), task.scope());
+        if (hasContinued(task)) {
+          markers.add(task.id()); // under it, the workers have listed the markers of earlier rounds
+        }
       } else if (task.steps().isClaimed() || task.part() != null) {
         markers.add(task.id());
       }

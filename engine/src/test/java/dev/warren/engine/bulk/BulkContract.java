@@ -382,7 +382,8 @@ public abstract class BulkContract {
     assertThat(tasks.content(part)).isEmpty();
     assertThat(done.progress().done()).isEqualTo(5);
     assertThat(done.progress().skipped())
-        .contains(Map.entry("unfinished", 1L), Map.entry("parent", 1L), Map.entry("workers", 1L));
+        .contains(Map.entry("unfinished", 1L), Map.entry("parent", 1L))
+        .containsEntry("workers", 2L); // for markers, and for the blobs of the earlier round
     assertThat(done.order().filter()).contains("arg:[…]");
     assertThat(current(earlier).order().filter()).isEqualTo("key:[…],123456789012345678901");
   }

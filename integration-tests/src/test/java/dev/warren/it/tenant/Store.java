@@ -34,6 +34,7 @@ class Store {
   static final TaskRef<String> SIGN_UP = TaskRef.of("store.signUp", String.class);
   static final TaskRef<String> INVOICE = TaskRef.of("store.invoice", String.class);
   static final TaskRef<String> LETTER = TaskRef.of("store.letter", String.class);
+  static final TaskRef<String> RENEW = TaskRef.of("store.renew", String.class);
   static final Signal<String> NOTE = Signal.of("note", String.class);
 
   /** The addresses whose mail fails. */
@@ -84,6 +85,17 @@ class Store {
     steps.apply("invoice", INVOICE.with(large(address)));
     steps.awaitSignal("first", NOTE);
     return steps.awaitSignal("second", NOTE);
+  }
+
+  @Durable("store.renew")
+  public String renew(String address, int years, TaskContext steps) {
+    if (years == 0) {
+      return "ended";
+    }
+    steps.stepOnce("year-" + years, String.class, () -> "fee of " + address);
+    steps.step("contract", String.class, () -> large(address));
+    steps.sleep("rest", Duration.ofMillis(1));
+    return steps.continueAs(RENEW.with(address, years - 1));
   }
 
   @Task(value = "store.notify", key = "address", maxRetries = 1, backoff = "1ms")

@@ -41,6 +41,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.ZoneOffset;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -350,6 +351,21 @@ class TenantDrillsTest {
   }
 
   @Test
+  void anErasureDeletesTheOnceResultsAndBlobsOfEarlierRounds() throws Exception {
+    for (String name : List.of("max", "zoe")) {
+      tasks.result(tasks.enqueue(Store.RENEW.with(name + "@example.com", 2))).get(Deadline.TASK);
+    }
+
+    Result erased =
+        run("bulk", "erase", "--search", "task:store.renew arg:max@example.com", "--yes", "--wait");
+
+    assertThat(erased.exitCode).as(erased.err).isZero();
+    Deadline.awaitAsserted(
+        "it is nowhere", Deadline.TASK, () -> assertThat(placesOf("max@example.com")).isEmpty());
+    assertThat(placesOf("zoe@example.com")).contains("blob", "warren_once");
+  }
+
+  @Test
   void anErasureLeavesTheItemsAndBlobsOfOtherCustomersInAMap() throws Exception {
     List<String> customers =
         List.of(
@@ -413,6 +429,7 @@ class TenantDrillsTest {
 
   /** Searches each column of each table, each message of the queues, and each blob. */
   private static Set<String> placesOf(String text) throws IOException {
+    String hex = HexFormat.of().formatHex(text.getBytes(StandardCharsets.UTF_8));
     Set<String> places = new TreeSet<>();
     for (DataSource source :
         List.of(new DriverManagerDataSource(STORE, "sa", ""), Store.DATABASE)) {
@@ -428,7 +445,8 @@ class TenantDrillsTest {
                     value instanceof byte[] bytes
                         ? new String(bytes, StandardCharsets.UTF_8)
                         : String.valueOf(value))
-            .anyMatch(value -> value.contains(text))) {
+            .anyMatch(
+                value -> value.contains(text) || value.toLowerCase(Locale.ROOT).contains(hex))) {
           places.add(table.toLowerCase(Locale.ROOT));
         }
       }

@@ -16,7 +16,10 @@ public interface OnceTransactions {
    */
   OfTask of(String name, Class<?> type, Method method);
 
-  /** Deletes the markers with these ids, and their results. */
+  /**
+   * Deletes the markers with these ids, and their results. The result of a negative item lists
+   * further ids, separated by commas. Their markers go too.
+   */
   void forget(List<String> ids) throws SQLException;
 
   /** Runs one task. Thread-safe. */

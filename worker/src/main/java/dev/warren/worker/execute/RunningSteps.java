@@ -35,6 +35,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.Collections;
@@ -44,14 +45,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.JsonNode;
@@ -60,6 +65,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** The steps of one run of a durable task. Thread-safe. */
 final class RunningSteps implements Steps {
+  private static final Logger log = LoggerFactory.getLogger(RunningSteps.class);
+
   private static final Duration LONGEST_WAIT = Duration.ofDays(36_525);
 
   /** A step backs off in its slot only for less than this. */
@@ -84,6 +91,8 @@ final class RunningSteps implements Steps {
   private final StepValues values;
   private final SecretTexts secrets = SecretTexts.ofThisThread(); // the task's thread creates this
   private final Supplier<OnceTransactions.OfTask> once;
+  private final Set<String> onceMarkers =
+      new ConcurrentSkipListSet<>(); // of the steps passed so far
 
   RunningSteps(
       RunningTask running,
@@ -205,7 +214,35 @@ final class RunningSteps implements Steps {
           "a task keeps its queue and its options, so continueAs takes the plain call of a method");
     }
     stored(TaskOutput::succeeded);
+    listOnceMarkers();
     throw journal.continueAs(entry(task, "the call of continueAs", call, null));
+  }
+
+  /**
+   * Lists this round's markers for {@link OnceTransactions#forget}, before the store drops its
+   * steps.
+   */
+  private void listOnceMarkers() {
+    if (onceMarkers.isEmpty() || StepLine.current() instanceof RehearsalLine) {
+      return;
+    }
+    byte[] list = String.join(",", onceMarkers).getBytes(StandardCharsets.UTF_8);
+    try {
+      int hash = Arrays.hashCode(list);
+      while (!Arrays.equals(
+          list,
+          once.get().run(running.id(), hash | Integer.MIN_VALUE, () -> list, stored -> false))) {
+        hash++; // another round has this item
+      }
+    } catch (Exception e) {
+      if (e instanceof InterruptedException) {
+        Thread.currentThread().interrupt();
+      }
+      log.warn(
+          "Failed to list the stepOnce results of task {} ({}); it continues, but an erasure leaves them until they expire",
+          task,
+          ThrownError.of(e, secrets).message());
+    }
   }
 
   // --- code --------------------------------------------------------------------------------------
@@ -269,6 +306,11 @@ final class RunningSteps implements Steps {
       String name, Retry retry, JavaType type, boolean isOnce, Callable<@Nullable Object> code) {
     Begun begun = begin(name, Kind.STEP);
     StepRecord step = begun.recorded();
+    if (isOnce) {
+      for (String known : journal.names(name)) {
+        onceMarkers.add(StepRecord.idempotencyKey(journal.scope(), known).toString());
+      }
+    }
     if (step == null) {
       List<String> names = journal.names(name);
       journal.enter();
