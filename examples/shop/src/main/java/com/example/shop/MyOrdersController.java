@@ -5,6 +5,7 @@ import dev.warren.StoredTasks;
 import dev.warren.TaskId;
 import dev.warren.TaskQuery;
 import dev.warren.TaskStatus;
+import dev.warren.WarrenException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.security.Principal;
@@ -47,14 +48,19 @@ class MyOrdersController {
   @GetMapping("/my/orders/{id}/events")
   SseEmitter events(Principal customer, @PathVariable UUID id) {
     TaskId<String> delivery = TaskId.of(id.toString(), Fulfilment.FULFIL);
-    if (tasks
-        .find(delivery)
-        .filter(task -> customer.getName().equals(task.labels().get("customer")))
-        .isEmpty()) {
-      throw new ResponseStatusException(HttpStatus.NOT_FOUND);
-    }
     SseEmitter emitter =
         new SseEmitter(Duration.ofMinutes(10).toMillis()); // a browser then connects again
+    try {
+      if (tasks
+          .find(delivery)
+          .filter(task -> customer.getName().equals(task.labels().get("customer")))
+          .isEmpty()) {
+        throw new ResponseStatusException(HttpStatus.NOT_FOUND);
+      }
+    } catch (WarrenException outage) {
+      emitter.complete(); // after an error status, a browser would give up for good
+      return emitter;
+    }
     CompletableFuture<?> watch = tasks.watch(delivery, status -> send(emitter, status));
     var unused = watch.whenComplete((last, failure) -> emitter.complete());
     emitter.onTimeout(emitter::complete);

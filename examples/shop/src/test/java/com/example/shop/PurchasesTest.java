@@ -3,14 +3,19 @@ package com.example.shop;
 import static com.example.shop.Bills.BILLS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
 
+import dev.warren.StoredTasks;
+import dev.warren.WarrenException;
 import dev.warren.test.CrashAtEveryStep;
 import dev.warren.test.RunTwice;
 import dev.warren.test.WarrenProbe;
 import dev.warren.test.WarrenTest;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -18,6 +23,8 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.security.authentication.TestingAuthenticationToken;
 import org.springframework.security.core.context.SecurityContextHolder;
 import org.springframework.test.context.TestPropertySource;
+import org.springframework.test.web.servlet.MvcResult;
+import org.springframework.test.web.servlet.setup.MockMvcBuilders;
 
 @WarrenTest
 @TestPropertySource(
@@ -136,5 +143,27 @@ class PurchasesTest {
     assertThat(warren.tasks("task:shop.digest"))
         .extracting(task -> task.result())
         .containsExactly(2);
+  }
+
+  @Test
+  void inAnOutageTheEventsOfAnOrderEndWithoutAnErrorSoThatABrowserConnectsAgain() throws Exception {
+    StoredTasks away =
+        (StoredTasks)
+            Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {StoredTasks.class},
+                (self, method, args) -> {
+                  throw new WarrenException.EngineUnavailableException("the database is away");
+                });
+
+    MvcResult events =
+        MockMvcBuilders.standaloneSetup(new MyOrdersController(away))
+            .build()
+            .perform(get("/my/orders/{id}/events", UUID.randomUUID()).principal(() -> "Bob"))
+            .andReturn();
+
+    assertThat(events.getAsyncResult(30_000)).isNull();
+    assertThat(events.getResponse().getStatus()).isEqualTo(200);
+    assertThat(events.getResponse().getContentType()).startsWith("text/event-stream");
   }
 }
