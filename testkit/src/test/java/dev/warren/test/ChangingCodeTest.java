@@ -223,6 +223,12 @@ class ChangingCodeTest {
     ids.add(tasks.enqueue(RUN.with())); // sleeps with the careless history
     probe.advance(Duration.ofMinutes(1));
     assertThat(probe.tasks("held:true")).as(which).hasSizeGreaterThanOrEqualTo((int) foreseen);
+    if (program.change != Change.BUG) { // a rehearsal finds no bug behind the recorded steps
+      assertThat(ids)
+          .as(which)
+          .filteredOn(id -> tasks.find(id).orElseThrow().isHeld())
+          .hasSize((int) foreseen);
+    }
 
     release = Release.CAREFUL;
     assertThat(probe.rehearse().findings()).as(which).isEmpty();

@@ -439,4 +439,21 @@ class MoneyTest {
     assertThat(ledger).containsExactly("charge", "refund");
     assertThat(probe.tasks("state:revoked")).map(TaskStatus::id).containsExactly(id);
   }
+
+  @Test
+  void aRehearsalFindsAStepThatIsGoneBeforeAnAwaitedChild() {
+    Consumer<TaskContext> rest = c -> c.apply("recall", RECALL.with());
+    TaskId<Object> id =
+        start(
+            c -> {
+              c.now("begin");
+              rest.accept(c);
+            });
+    assertThat(probe.rehearse().findings()).isEmpty();
+    code = rest;
+
+    assertThat(probe.rehearse().toString()).contains("would be held: step 'begin'");
+    probe.advance(Duration.ofMinutes(61));
+    assertHeld(id, "'begin'");
+  }
 }

@@ -174,6 +174,23 @@ final class StepHistory {
     return later != null && first != null && first.number() < later.number();
   }
 
+  /**
+   * Returns the {@link #missed} step if it precedes a wait or a child's first try that is still
+   * open.
+   */
+  @Nullable StepRecord missedBeforeOpenStep() {
+    StepRecord first = missed();
+    return first != null
+            && known.values().stream()
+                .filter(step -> step.endedAt() == null && step.number() > first.number())
+                .map(StepRecord::name)
+                .anyMatch(
+                    name ->
+                        isAsked(name) && !loose.contains(name) && ChildTry.of(name).number() == 1)
+        ? first
+        : null;
+  }
+
   /** Whether an earlier run has come further than this one is now. */
   boolean isBehind() {
     return unasked.values().stream().anyMatch(step -> isBinding(step) || step.number() > reached);

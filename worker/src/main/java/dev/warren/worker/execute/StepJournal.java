@@ -596,6 +596,15 @@ final class StepJournal {
     }
     requireLive();
     CallSite site = CallSite.here(own);
+    if (line instanceof RehearsalLine && rules.isStrict() && !site.isLoose()) {
+      // A rehearsal ends here, before the next new step would notice the gap.
+      StepRecord skipped = history.missedBeforeOpenStep();
+      if (skipped != null) {
+        throw hold(
+            "step '%s' is no longer asked for before the task's wait; declare the change with renamed or dropped"
+                .formatted(skipped.name()));
+      }
+    }
     goOn(site);
     waitedAt = site;
     StepAnswer answer = ask(verb, names, steps, condition);
