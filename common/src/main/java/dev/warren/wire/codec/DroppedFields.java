@@ -1,16 +1,20 @@
 package dev.warren.wire.codec;
 
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.core.JsonParser;
 import tools.jackson.databind.DeserializationContext;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ValueDeserializer;
 import tools.jackson.databind.deser.DeserializationProblemHandler;
+import tools.jackson.databind.introspect.BeanPropertyDefinition;
 
 /**
  * Logs once that a class has no place for a field. The value is still read, because senders and
@@ -23,14 +27,37 @@ public final class DroppedFields extends DeserializationProblemHandler {
   /** A sender chooses the names, so their number needs a bound. */
   private static final int MOST = 1000;
 
-  private static final ThreadLocal<@Nullable Consumer<String>> LISTENER = new ThreadLocal<>();
+  private static final ThreadLocal<@Nullable Consumer<Dropped>> LISTENER = new ThreadLocal<>();
+
+  /**
+   * A field for which a class has no place.
+   *
+   * @param known the fields that the class reads
+   */
+  public record Dropped(String type, String field, List<String> known) {
+    /**
+     * Returns whether the objects with this field lack a known one. An extra field alone is no
+     * rename.
+     */
+    public boolean isRenamedIn(List<JsonNode> values) {
+      List<JsonNode> owners =
+          values.stream().flatMap(value -> value.findParents(field).stream()).toList();
+      return !owners.isEmpty()
+          && owners.stream().noneMatch(one -> known.stream().allMatch(one::has));
+    }
+
+    public String message() {
+      return "%s has no field '%s', so its value would be dropped; use @JsonAlias or @JsonIgnoreProperties"
+          .formatted(type, OneLine.of(field));
+    }
+  }
 
   private final Set<String> logged = ConcurrentHashMap.newKeySet();
 
   DroppedFields() {}
 
   /** Runs work, and tells a listener of each field that this thread drops meanwhile. */
-  public static <T> T during(Consumer<String> listener, Supplier<T> work) {
+  public static <T> T during(Consumer<Dropped> listener, Supplier<T> work) {
     LISTENER.set(listener);
     try {
       return work.get();
@@ -52,11 +79,14 @@ public final class DroppedFields extends DeserializationProblemHandler {
     if (type.startsWith("dev.warren.wire.step.")) {
       return false; // Warren's own messages may come from a newer release
     }
-    Consumer<String> listener = LISTENER.get();
-    if (listener != null) {
-      listener.accept(
-          "%s has no field '%s', so its value would be dropped; use @JsonAlias or @JsonIgnoreProperties"
-              .formatted(type, field));
+    Consumer<Dropped> listener = LISTENER.get();
+    if (listener != null && !isComputed(context, owner, name)) {
+      List<String> known =
+          properties(context, owner)
+              .filter(BeanPropertyDefinition::couldDeserialize)
+              .map(BeanPropertyDefinition::getName)
+              .toList();
+      listener.accept(new Dropped(type, name, known));
     }
     if (logged.size() < MOST
         && logged.add(type + " " + field)
@@ -72,7 +102,15 @@ public final class DroppedFields extends DeserializationProblemHandler {
 
   /** Returns whether a getter without a field has written the value, as an entity's isNew does. */
   private static boolean isComputed(DeserializationContext context, Class<?> owner, String name) {
-    return context.introspectBeanDescription(context.constructType(owner)).findProperties().stream()
+    return properties(context, owner)
         .anyMatch(one -> one.getName().equals(name) && one.hasGetter() && !one.hasField());
+  }
+
+  private static Stream<BeanPropertyDefinition> properties(
+      DeserializationContext context, Class<?> owner) {
+    return context
+        .introspectBeanDescription(context.constructType(owner))
+        .findProperties()
+        .stream();
   }
 }

@@ -1,6 +1,7 @@
 package dev.warren.wire.step;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -8,8 +9,22 @@ import org.jspecify.annotations.Nullable;
  * A page of the tasks that a rehearsal tries.
  *
  * @param next the cursor of the next page; null on the last one
+ * @param planned an engine of an earlier release sends none
  */
-public record Unfinished(List<Call> tasks, @Nullable String next) {
+public record Unfinished(List<Call> tasks, @Nullable String next, List<Planned> planned) {
+  public Unfinished {
+    planned = Objects.requireNonNullElse(planned, List.of());
+  }
+
+  /**
+   * A call that a workflow has not begun.
+   *
+   * @param call has the workflow's id. Its arguments are empty if they are too large
+   * @param takesResult whether its first argument, a null, stands for the result of the stage
+   *     before
+   */
+  public record Planned(Call call, boolean takesResult) {}
+
   /**
    * One task.
    *

@@ -26,6 +26,7 @@ import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -35,6 +36,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -42,7 +46,11 @@ import tools.jackson.databind.node.ObjectNode;
  * and throws {@link dev.warren.engine.db.StoreUnavailableException}.
  */
 public final class UnfinishedTasks {
+  /** Begins the cursors of the second walk. A workflow of any queue may call the rehearsed ones. */
+  private static final String WORKFLOWS = "workflows:";
+
   private static final int PAGE = 500;
+  private static final int PAGE_WORKFLOWS = 100;
   private static final int PAGE_CHARACTERS = 128 * 1024;
   private static final int CHARACTERS_AROUND_A_TASK = 200;
   private static final int LONGEST_ARGUMENTS = 8 * 1024;
@@ -63,7 +71,8 @@ public final class UnfinishedTasks {
   }
 
   /**
-   * Returns the next tasks of some queues that workers run, from new to old.
+   * Returns the next tasks of some queues that workers run, from new to old. The calls that
+   * workflows plan for these queues follow.
    *
    * @param cursor empty for the first page
    * @throws IllegalArgumentException if it is no cursor, or there is no queue
@@ -72,6 +81,10 @@ public final class UnfinishedTasks {
     if (queues.isEmpty()) {
       throw new IllegalArgumentException("a rehearsal needs a queue");
     }
+    if (cursor.startsWith(WORKFLOWS)) {
+      Place from = place(cursor.substring(WORKFLOWS.length()));
+      return database.read(() -> planned(queues, from));
+    }
     TaskFilter filter =
         new TaskFilter(
             List.of(
@@ -79,11 +92,18 @@ public final class UnfinishedTasks {
                     TaskFilter.Field.QUEUE,
                     false,
                     queues.stream().<TaskFilter.Value>map(TaskFilter.Exact::new).toList())));
-    Place before = cursor.isEmpty() ? Place.upTo(clock.instant()) : place(cursor);
+    Place before = place(cursor);
     return database.read(() -> page(new TaskWalk(database).step(STATES, filter, "", before, PAGE)));
   }
 
-  private static Place place(String cursor) {
+  private static String cursor(Place place) {
+    return place.submittedAt() + " " + place.id();
+  }
+
+  private Place place(String cursor) {
+    if (cursor.isEmpty()) {
+      return Place.upTo(clock.instant());
+    }
     String[] parts = cursor.split(" ", -1);
     try {
       return new Place(Instant.parse(parts[0]), UUID.fromString(parts[parts.length - 1]));
@@ -128,7 +148,81 @@ public final class UnfinishedTasks {
         break;
       }
     }
-    return new Unfinished(calls, next == null ? null : next.submittedAt() + " " + next.id());
+    return new Unfinished(calls, next == null ? WORKFLOWS : cursor(next), List.of());
+  }
+
+  private Unfinished planned(List<String> queues, Place before) {
+    FoundTasks found =
+        new TaskWalk(database)
+            .step(
+                STATES,
+                TaskFilter.ALL,
+                " and task = '" + PlanFormat.WORKFLOW + "'",
+                before,
+                PAGE_WORKFLOWS);
+    StepTables tables = store.rows(Instant.EPOCH);
+    List<Unfinished.Planned> planned = new ArrayList<>();
+    Place next = found.next();
+    int characters = 0;
+    for (StoredTask workflow : found.tasks()) {
+      JsonNode plan = ExactJson.read(tables.content(workflow.id()).map(Content::args).orElse("[]"));
+      Set<String> seen = new HashSet<>();
+      for (Member member : members(plan, workflow.queue(), tables.outline(workflow.id()).size())) {
+        if (queues.contains(member.queue) && seen.add(member.task() + member.takesResult)) {
+          String arguments = characters > 2 * PAGE_CHARACTERS ? "" : member.arguments();
+          characters += CHARACTERS_AROUND_A_TASK + arguments.length();
+          var call =
+              new Unfinished.Call(
+                  workflow.id(), member.task(), arguments, null, null, false, null, List.of());
+          planned.add(new Unfinished.Planned(call, member.takesResult));
+        }
+      }
+      if (characters > PAGE_CHARACTERS) {
+        next = Place.of(workflow);
+        break;
+      }
+    }
+    return new Unfinished(List.of(), next == null ? null : WORKFLOWS + cursor(next), planned);
+  }
+
+  /** A call in a plan. */
+  private record Member(JsonNode call, String queue, boolean takesResult) {
+    String task() {
+      return call.path("task").asString("");
+    }
+
+    String arguments() {
+      ArrayNode both = JsonNodeFactory.instance.arrayNode();
+      ArrayNode args = both.addArray();
+      (takesResult ? args.addNull() : args).addAll(call.path("args").values());
+      String text = ExactJson.write(both.add(call.get("kwargs")));
+      return text.length() > LONGEST_ARGUMENTS ? "" : text;
+    }
+  }
+
+  /**
+   * Returns the calls that workers run for a plan and its inner workflows, without those that have
+   * begun.
+   */
+  private static List<Member> members(JsonNode plan, String queue, int begun) {
+    List<Member> members = new ArrayList<>();
+    int number = 0;
+    for (JsonNode stage : plan) {
+      for (JsonNode call : stage.has("call") ? List.of(stage.path("call")) : stage.path("calls")) {
+        if (++number <= begun) {
+          continue;
+        }
+        Member member =
+            new Member(
+                call, call.path("queue").stringValue(queue), stage.path("takes").asBoolean(false));
+        if (member.task().equals(PlanFormat.WORKFLOW)) {
+          members.addAll(members(call.path("args"), member.queue, 0));
+        } else if (!PlanFormat.is(member.task())) {
+          members.add(member);
+        }
+      }
+    }
+    return members;
   }
 
   /** With those of its tick, as a run gets them. */

@@ -45,7 +45,7 @@ final class ReadOnlyStore implements RehearsalSource {
     try {
       return database.read(() -> database.sql(HAS_TABLES).query(Boolean.class).single())
           ? tasks.page(queues, cursor)
-          : new Unfinished(List.of(), null);
+          : new Unfinished(List.of(), null, List.of());
     } catch (StoreUnavailableException e) {
       throw new EngineUnavailableException(explain(e));
     }

@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -88,7 +89,16 @@ public final class Rehearser {
     ownQueues = queues;
     for (String cursor = ""; cursor != null; ) {
       Unfinished page = engine.unfinished(queues, cursor);
-      page.tasks().forEach(this::rehearse);
+      page.tasks().forEach(call -> rehearse(call, () -> tried(call)));
+      for (Unfinished.Planned planned : page.planned()) {
+        Unfinished.Call call = planned.call();
+        rehearse(
+            call,
+            () ->
+                call.arguments().isEmpty()
+                    ? null
+                    : bind(call, message(call, call.arguments()), planned.takesResult()));
+      }
       cursor = page.next();
     }
     return new Rehearsal(
@@ -104,7 +114,7 @@ public final class Rehearser {
             .toList());
   }
 
-  private void rehearse(Unfinished.Call call) {
+  private void rehearse(Unfinished.Call call, Supplier<@Nullable Verdict> trial) {
     boolean isKnown = registry.rulesOf(call.task()) != null;
     if (!isKnown
         && (call.task().startsWith("celery.")
@@ -116,7 +126,7 @@ public final class Rehearser {
     tasks++;
     Verdict verdict =
         isKnown
-            ? tried(call)
+            ? trial.get()
             : new Verdict(
                 call.shape() == null ? Effect.FAILED : Effect.HELD,
                 "this build has no task of that name");
@@ -163,14 +173,9 @@ public final class Rehearser {
     }
     String shape = call.shape();
     TaskMessage task = message(call, text);
-    String misfit = task == null ? "its arguments cannot be read" : registry.misfit(task);
-    if (task == null || misfit != null) {
-      return new Verdict(
-          shape != null || registry.holdsFailures(call.task()) ? Effect.HELD : Effect.FAILED,
-          String.valueOf(misfit));
-    }
-    if (shape == null) {
-      return null;
+    Verdict binding = bind(call, task, false);
+    if (task == null || shape == null || (binding != null && binding.effect != Effect.WARNED)) {
+      return binding; // otherwise the replay finds a dropped field again
     }
     if (!registry.isDurable(call.task())) {
       return new Verdict(Effect.WARNED, "it is no longer durable, so all its code would run again");
@@ -193,6 +198,20 @@ public final class Rehearser {
                   known.isMixed || effect(known.verdict) != effect(verdict)));
     }
     return verdict;
+  }
+
+  /** Returns what is wrong with the arguments of a call; null if they fit. */
+  private @Nullable Verdict bind(
+      Unfinished.Call call, @Nullable TaskMessage task, boolean takesResult) {
+    List<String> risks = new ArrayList<>();
+    String misfit =
+        task == null ? "its arguments cannot be read" : registry.misfit(task, takesResult, risks);
+    if (misfit != null) {
+      return new Verdict(
+          call.shape() != null || registry.holdsFailures(call.task()) ? Effect.HELD : Effect.FAILED,
+          misfit);
+    }
+    return risks.isEmpty() ? null : new Verdict(Effect.WARNED, risks.get(0));
   }
 
   private static @Nullable Effect effect(@Nullable Verdict verdict) {
@@ -227,7 +246,8 @@ public final class Rehearser {
       Unfinished.Call call, TaskMessage task, RehearsalLine line) {
     List<String> risks = new ArrayList<>();
     Verdict verdict =
-        DroppedFields.during(risks::add, () -> Optional.ofNullable(replay(task, line)))
+        DroppedFields.during(
+                field -> risks.add(field.message()), () -> Optional.ofNullable(replay(task, line)))
             .orElse(null);
     if (verdict != null) {
       return verdict;
@@ -258,17 +278,14 @@ public final class Rehearser {
             .formatted(
                 entry.has("args") ? entry.get("args") : "[]",
                 entry.has("kwargs") ? entry.get("kwargs") : "{}");
-    TaskMessage call =
-        message(
-            new Unfinished.Call(of.id(), name, arguments, null, null, false, null, List.of()),
-            arguments);
-    String why =
+    var call = new Unfinished.Call(of.id(), name, arguments, null, null, false, null, List.of());
+    Verdict why =
         registry.rulesOf(name) == null
-            ? "this build has no such task"
-            : call == null ? "its arguments cannot be read" : registry.misfit(call);
+            ? new Verdict(Effect.FAILED, "this build has no such task")
+            : bind(call, message(call, arguments), false);
     return why == null
         ? null
-        : "its undo '%s' could not call %s: %s".formatted(undo.name(), name, why);
+        : "its undo '%s' could not call %s: %s".formatted(undo.name(), name, why.cause);
   }
 
   private @Nullable Verdict replay(TaskMessage task, RehearsalLine line) {

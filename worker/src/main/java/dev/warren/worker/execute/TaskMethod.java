@@ -348,7 +348,10 @@ final class TaskMethod implements TaskHandler {
     }
   }
 
-  /** Binds the arguments, and leaves a place for the context. */
+  /**
+   * Binds the arguments, and leaves a place for the context. Skips a missing node, which only a
+   * rehearsal passes.
+   */
   @Nullable Object[] bind(List<JsonNode> args, Map<String, JsonNode> kwargs) {
     int fixed = varargs ? slots.size() - 1 : slots.size();
     if (args.size() > fixed && !varargs) {
@@ -393,7 +396,7 @@ final class TaskMethod implements TaskHandler {
 
   private @Nullable Object value(Slot slot, @Nullable JsonNode given) {
     if (given != null) {
-      return convert(slot, given);
+      return given.isMissingNode() ? null : convert(slot, given);
     }
     if (!slot.optional()) {
       throw new TaskArgumentException(
@@ -405,7 +408,9 @@ final class TaskMethod implements TaskHandler {
   private Object rest(Slot slot, List<JsonNode> given) {
     Object array = Array.newInstance(slot.type().getRawClass(), given.size());
     for (int i = 0; i < given.size(); i++) {
-      Array.set(array, i, convert(slot, given.get(i)));
+      if (!given.get(i).isMissingNode()) {
+        Array.set(array, i, convert(slot, given.get(i)));
+      }
     }
     return array;
   }

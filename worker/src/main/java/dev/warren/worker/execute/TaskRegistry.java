@@ -10,6 +10,7 @@ import dev.warren.wire.SharedValues;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.TurnRule;
 import dev.warren.wire.WireFormat;
+import dev.warren.wire.codec.DroppedFields;
 import dev.warren.wire.step.CodeVersion;
 import dev.warren.wire.step.PlanFormat;
 import dev.warren.worker.CeleryProperties;
@@ -18,10 +19,12 @@ import dev.warren.worker.TaskInterceptor;
 import java.lang.reflect.Method;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -37,6 +40,7 @@ import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.MissingNode;
 
 /**
  * The tasks that a worker knows, by name. A worker runs only registered tasks: it never looks up
@@ -334,12 +338,26 @@ public final class TaskRegistry {
     }
   }
 
-  /** As above, for a task from the wire, whose arguments may be encoded or secret. */
-  @Nullable String misfit(TaskMessage task) {
+  /**
+   * As above, for a task from the wire, whose arguments may be encoded or secret.
+   *
+   * @param takesResult whether the first argument stands for a result that is still to come
+   * @param risks gets a message for each field that seems renamed
+   */
+  @Nullable String misfit(TaskMessage task, boolean takesResult, List<String> risks) {
     TaskMethod method = Objects.requireNonNull(methods.get(task.task()));
     TaskHandler binding =
         (args, kwargs, context) -> {
-          method.bind(args, kwargs);
+          List<JsonNode> values = new ArrayList<>(args);
+          if (takesResult) {
+            values.set(0, MissingNode.getInstance());
+          }
+          Set<DroppedFields.Dropped> dropped = new LinkedHashSet<>();
+          DroppedFields.during(dropped::add, () -> method.bind(values, kwargs));
+          values.addAll(kwargs.values());
+          dropped.stream()
+              .filter(field -> field.isRenamedIn(values))
+              .forEach(field -> risks.add(field.message()));
           return null;
         };
     try {
