@@ -12,9 +12,11 @@ import org.slf4j.LoggerFactory;
 final class LogLines extends AppenderBase<ILoggingEvent> implements AutoCloseable {
   final List<String> all = new CopyOnWriteArrayList<>();
   private final Logger logger;
+  private final Level before;
 
   LogLines(String name) {
     logger = (Logger) LoggerFactory.getLogger(name);
+    before = logger.getLevel();
     start();
     logger.addAppender(this);
     logger.setLevel(Level.INFO);
@@ -27,7 +29,7 @@ final class LogLines extends AppenderBase<ILoggingEvent> implements AutoCloseabl
 
   @Override
   public void close() {
-    logger.setLevel(null);
+    logger.setLevel(before);
     logger.detachAppender(this);
   }
 }
