@@ -139,6 +139,14 @@ public final class ResultUpdates {
         .isEmpty()) {
       after.wakeAdmission(true);
     }
+    database.batch(
+        "update task set attempts = ?, worker = ?, started_at = ? where id = ?",
+        List.copyOf(batch.ranAnyway.values()),
+        (to, task) ->
+            to.count(task.attempts())
+                .text(task.worker())
+                .timestamp(task.startedAt())
+                .id(task.id()));
     database.batch(KEEP_ATTEMPT, batch.ended, ResultUpdates::bind);
     logs.add(batch.logs);
     askForTurns(changed, batch);
@@ -266,6 +274,7 @@ public final class ResultUpdates {
     private final Map<UUID, StoredTask> changed = new LinkedHashMap<>();
     private final Map<UUID, Instant> silentUntil = new HashMap<>();
     private final Map<UUID, StoredTask> late = new LinkedHashMap<>();
+    private final Map<UUID, StoredTask> ranAnyway = new LinkedHashMap<>();
     private final List<EndedAttempt> ended = new ArrayList<>();
     private final List<AttemptLog> logs = new ArrayList<>();
     private final List<CountedTask> counted = new ArrayList<>();
@@ -293,6 +302,11 @@ public final class ResultUpdates {
         unknown++;
       } else if (before.state().isFinished()) {
         late.put(id, before);
+        StoredTask after = TaskStateMachine.afterLate(before, update);
+        if (after != before && !changed.containsKey(id)) { // a batch writes each task once
+          tasks.put(id, after);
+          ranAnyway.put(id, after);
+        }
       } else if (isDeferral(update)) {
         defer(before, update);
       } else if (note != null

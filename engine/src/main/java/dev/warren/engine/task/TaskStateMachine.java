@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
  * or reordered replies do no harm.
  *
  * <ol>
- *   <li><b>I1</b> The first final state wins, and nothing changes afterwards.
+ *   <li><b>I1</b> The first final state wins, and only {@link #afterLate} changes anything
+ *       afterwards.
  *   <li><b>I2</b> Each failed attempt but a snooze uses up one retry, however often its reply
  *       arrives. For that, the message of a retry must count higher than every attempt before: its
  *       header {@code retries} is the task's {@link StoredTask#attempts}.
@@ -96,6 +97,32 @@ public final class TaskStateMachine {
       case REVOKED ->
           isExpiryOfACopy(task, update) ? task : finished(task, update, revoked(update), now);
     };
+  }
+
+  /**
+   * Adds the attempt of a revoked task that began before its worker knew of the cancellation.
+   * Returns the same object for any other late reply.
+   */
+  public static StoredTask afterLate(StoredTask task, TaskUpdate update) {
+    Instant start = timestamp(update.startedAt());
+    Instant end = task.finishedAt();
+    boolean hasRun =
+        start != null
+            || update.status() == TaskStatus.STARTED
+            || update.status() == TaskStatus.SUCCESS;
+    if (task.state() != TaskState.REVOKED
+        || end == null
+        || !hasRun
+        || update.extras().ticket() != null // its claim has recorded the start, or was refused
+        || update.generation() != (task.generation() & GENERATIONS)
+        || attempt(task, update) == task.attempts()) {
+      return task;
+    }
+    TaskBuilder draft = new TaskBuilder(task);
+    draft.attempts = attempt(task, update);
+    draft.worker = worker(task, update);
+    draft.startedAt = start != null && start.isBefore(end) ? start : end; // no negative run time
+    return draft.done();
   }
 
   /**

@@ -915,11 +915,29 @@ public abstract class TaskStoreContract {
         .returns(new TaskError("TaskRevokedError", "cancelled", null), StoredTask::error);
     assertThat(other.find(task.id())).contains(cancelled.task());
     assertThat(store.claimDue(NOW, LEASE_END, 10, Set.of())).isEmpty();
+    assertThat(store.cancel(task.id(), NOW))
+        .contains(new Cancelled(cancelled.task(), false, false));
     assertThat(store.apply(List.of(Updates.success(task.id(), "1")), NOW).late())
         .extracting(StoredTask::id)
         .containsExactly(task.id());
-    assertThat(store.cancel(task.id(), NOW))
-        .contains(new Cancelled(cancelled.task(), false, false));
+  }
+
+  @Test
+  void aCancelledTaskThatRanAnywayStaysRevokedAndShowsItsAttempt() {
+    UUID id = add(LEASE_END).id();
+    StoredTask cancelled = store.cancel(id, NOW).orElseThrow().task();
+    store.apply(List.of(Updates.revoked(id, "before its start")), NOW);
+    assertThat(other.find(id)).contains(cancelled);
+
+    store.apply(List.of(Updates.started(id, 1), Updates.success(id, "1")), NOW.plusSeconds(1));
+
+    assertThat(other.find(id).orElseThrow())
+        .returns(TaskState.REVOKED, StoredTask::state)
+        .returns(1, StoredTask::attempts)
+        .returns("w1", StoredTask::worker)
+        .returns(NOW, StoredTask::startedAt)
+        .returns(NOW, StoredTask::finishedAt)
+        .returns(null, StoredTask::result);
   }
 
   @Test
