@@ -9,6 +9,8 @@ import tools.jackson.databind.JsonNode;
 /** Turns the producer's problem documents into one line and an exit code. */
 final class Problems {
 
+  private static final String PATH_HINT = " In an application, the URL ends in /warren by default";
+
   private Problems() {}
 
   static CliException of(int status, String body) {
@@ -21,7 +23,10 @@ final class Problems {
     } catch (JacksonException e) {
       return new CliException(
           exitCode(status),
-          "the server answered with HTTP status " + status + "; is --url a Warren producer?");
+          "the server answered with HTTP status "
+              + status
+              + "; is --url a Warren producer?"
+              + (status == 404 ? PATH_HINT : ""));
     }
   }
 
@@ -37,7 +42,8 @@ final class Problems {
 
   private static String explanation(int status, JsonNode problem) {
     if (status == 404 && !problem.has("title")) {
-      return "the server answered with HTTP status 404; does an engine with its console run at --url?";
+      return "the server answered with HTTP status 404; does an engine with its console run at --url?"
+          + PATH_HINT;
     }
     String title = problem.path("title").asString("HTTP status " + status);
     String detail =

@@ -36,6 +36,21 @@ final class EarlierRetry {
     }
   }
 
+  /** Says what to do about the task's undo, if that has not succeeded. */
+  static Optional<String> openUndo(Api api, String task) {
+    try {
+      return api.get(task + "/why")
+          .json()
+          .path("reasons")
+          .valueStream()
+          .filter(reason -> reason.path("code").asString("").equals("not-undone"))
+          .map(reason -> reason.path("detail").asString(""))
+          .findFirst();
+    } catch (CliException e) {
+      return Optional.empty(); // the retry itself says what is wrong, if anything is
+    }
+  }
+
   /** Warns if the task's parent has failed, because that does not go on by itself. */
   static Optional<String> withParent(Api api, String task) {
     try {

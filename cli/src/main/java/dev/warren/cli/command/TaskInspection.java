@@ -9,6 +9,7 @@ import dev.warren.cli.output.SafeText;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -21,7 +22,7 @@ final class TaskInspection {
   private TaskInspection() {}
 
   /** Returns the commands that lead on from a task's state, each with what it does. */
-  static List<String> nextSteps(JsonNode task) {
+  static List<String> nextSteps(JsonNode task, boolean mayRetry) {
     String id = ShortId.of(task.path("id").asString(""));
     Map<String, String> steps = new LinkedHashMap<>();
     if (task.has("error")) {
@@ -34,7 +35,9 @@ final class TaskInspection {
         if (task.has("firstStartedAt") || task.has("stages")) {
           steps.put("steps", "shows its steps and children");
         }
-        steps.put("retry", "runs it again");
+        if (mayRetry) {
+          steps.put("retry", "runs it again");
+        }
       }
       case "repair" -> {
         steps.put("resume", "lets it go on, once the cause is mended");
@@ -58,10 +61,13 @@ final class TaskInspection {
       String path = ShortId.path(api(), id);
       Answer task = api().get(path);
       write(task, "id");
+      Optional<String> openUndo = Optional.empty();
       if (output().isForPeople() && task.json().has("finishedAt")) {
         EarlierRetry.of(api(), path).ifPresent(this::note);
+        openUndo = EarlierRetry.openUndo(api(), path);
+        openUndo.ifPresent(this::note);
       }
-      List<String> next = nextSteps(task.json());
+      List<String> next = nextSteps(task.json(), openUndo.isEmpty());
       if (output().isForPeople() && !next.isEmpty()) {
         spec.commandLine().getErr().println("\nNext:\n" + String.join("\n", next));
       }

@@ -229,6 +229,9 @@ class OnCallTest {
     ok("task cancel " + refunded);
     String undo = ok("task list --task warren.undo --search state:unfinished -o id").out().strip();
     assertThat(ok("task why " + open + " -o id").out()).contains("paused");
+    assertThat(ok("task get -o table " + refunded).err())
+        .contains("its undo, task " + undo)
+        .doesNotContain("runs it again");
     ok("task cancel " + undo);
     ok("queue resume shop");
 
