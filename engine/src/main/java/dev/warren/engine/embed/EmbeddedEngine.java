@@ -176,9 +176,10 @@ public final class EmbeddedEngine implements SmartLifecycle, EarlyEngine {
               .single();
       if (waiting > 0) {
         log.warn(
-            "The application stops while {}{} stored tasks wait. They run when an instance runs on this store again. To finish them before an exit, wait for their results",
+            "The application stops while {}{} stored {}. Tasks run when an instance runs on this store again. To finish them before an exit, wait for their results",
             waiting == MAX_COUNTED ? "at least " : "",
-            waiting);
+            waiting,
+            waiting == 1 ? "task waits" : "tasks wait");
       }
     } catch (DataAccessException e) {
       log.debug("Failed to count the tasks that wait at the stop", e);

@@ -216,7 +216,10 @@ final class Reasons {
           .with("longest", workers.longest());
     }
     if (workers.holder() != null) {
-      add("prefetched", "a worker has the task, and begins it when a slot is free")
+      add(
+              "prefetched",
+              "a worker has the task"
+                  + (workers.isKnown() ? ", and begins it when a slot is free" : ""))
           .with("worker", workers.holder())
           .with("since", place == null ? null : place.since());
     } else if (place != null && queue != null && !isQueued && !isDelayed()) {

@@ -121,6 +121,16 @@ class ReasonsTest {
   }
 
   @Test
+  void noStartIsPromisedForATaskThatNoWorkerKnows() {
+    Facts facts =
+        facts(task(TaskState.QUEUED, null), PUBLISHED, EMPTY, workers(false, "1@host", 0));
+
+    assertThat(Reasons.of(facts))
+        .extracting(Reason::detail)
+        .noneMatch(text -> text.contains("begins"));
+  }
+
+  @Test
   void aPositionGivesTheExpectedStart() {
     Facts facts =
         facts(task(TaskState.QUEUED, null), PUBLISHED, broker(Broker.State.UP, queue(8, 4)), IDLE);

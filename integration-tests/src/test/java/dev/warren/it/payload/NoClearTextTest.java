@@ -128,7 +128,7 @@ class NoClearTextTest {
                     .with(List.of(text))
                     .onFailure(CALLS.call(texts -> texts.upper(text))));
     assertThatThrownBy(() -> warren.stored().result(misfit).get(Deadline.TASK))
-        .hasMessageContaining("argument 'numbers' cannot be a int[]");
+        .hasMessageContaining("argument 'numbers' cannot be an int[]");
 
     Set<String> places = new TreeSet<>();
     try (Outbox outbox = Outbox.start(warren.stored(), database);

@@ -101,7 +101,7 @@ record EncodedTask(TaskHandler inner, SecretPlaces places, Payloads payloads, bo
   /** Jackson's reason, which follows the type, quotes the value or a part of it. */
   private static TaskArgumentException withoutValue(TaskArgumentException misfit) {
     return new TaskArgumentException(
-        String.valueOf(misfit.getMessage()).replaceFirst("(?s)(' cannot be a \\S+): .*", "$1"));
+        String.valueOf(misfit.getMessage()).replaceFirst("(?s)(' cannot be an? \\S+): .*", "$1"));
   }
 
   private @Nullable Object encoded(@Nullable Object value, RunningTask running) {

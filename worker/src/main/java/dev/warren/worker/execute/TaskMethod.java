@@ -428,11 +428,13 @@ final class TaskMethod implements TaskHandler {
       if (e.getCause() instanceof EncodingException nested) { // of a Shared inside the argument
         throw new UndecodableException(nested);
       }
+      String type = slot.type().getRawClass().getSimpleName();
       throw new TaskArgumentException(
-          "argument '%s' cannot be a %s: %s"
+          "argument '%s' cannot be %s %s: %s"
               .formatted(
                   slot.name(),
-                  slot.type().getRawClass().getSimpleName(),
+                  type.matches("[AEIOi].*") ? "an" : "a",
+                  type,
                   firstLine(e.getOriginalMessage())));
     }
   }

@@ -214,8 +214,8 @@ class ThreadExecutorTest {
     assertThat(message("sub", List.of(1, 2, 3), Map.of())).contains("2 arguments", "3 were given");
     assertThat(message("sub", List.of(1), Map.of("left", 1))).contains("'left' was given twice");
     assertThat(message("sub", List.of(1, 2), Map.of("other", 1))).contains("no argument 'other'");
-    assertThat(message("sub", List.of(1, "x"), Map.of())).contains("'right' cannot be a int");
-    assertThat(message("sub", List.of(1, 2.5), Map.of())).contains("'right' cannot be a int");
+    assertThat(message("sub", List.of(1, "x"), Map.of())).contains("'right' cannot be an int");
+    assertThat(message("sub", List.of(1, 2.5), Map.of())).contains("'right' cannot be an int");
   }
 
   @Test
