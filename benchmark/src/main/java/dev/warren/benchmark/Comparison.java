@@ -69,7 +69,7 @@ final class Comparison {
     tables =
         new Tables(
             arguments.root().resolve("benchmark/target/results"),
-            "%d cores, JDK %d, RabbitMQ %s, PostgreSQL %s"
+            "%d cores, JDK %d, %s, PostgreSQL %s"
                 .formatted(
                     Runtime.getRuntime().availableProcessors(),
                     Runtime.version().feature(),
