@@ -3,6 +3,8 @@ package dev.warren.rabbit;
 import dev.warren.WarrenException.EngineUnavailableException;
 import dev.warren.rabbit.connection.Deadline;
 import dev.warren.wire.codec.WireMessage;
+import dev.warren.wire.step.StepAnswer;
+import dev.warren.wire.step.StepRequest;
 import java.time.Duration;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -14,15 +16,17 @@ public final class OwnEngine {
 
   /** Takes requests without the broker. */
   public interface Door {
-    /**
-     * Blocks only for a claim in one process. The answers come on the engine's threads, which must
-     * not be blocked.
-     */
+    /** Never blocks. The answers come on the engine's threads, which must not be blocked. */
     void ask(WireMessage request, Consumer<WireMessage> answers);
 
     /**
-     * As {@link #ask}, for a message with new tasks; never blocks. It overtakes those that wait in
-     * the intake.
+     * Commits a run's request, and then completes the answer. Blocks only for a claim in one
+     * process.
+     */
+    void step(StepRequest request, CompletableFuture<StepAnswer> answer);
+
+    /**
+     * As {@link #ask}, for a message with new tasks. It overtakes those that wait in the intake.
      *
      * @return fails if no answer will come; the tasks may be stored or not
      */

@@ -17,6 +17,7 @@ import dev.warren.rabbit.OwnEngine;
 import dev.warren.rabbit.TaskSender;
 import dev.warren.rabbit.connection.Backoff;
 import dev.warren.rabbit.connection.IntakeTopology;
+import dev.warren.rabbit.connection.Threads;
 import dev.warren.rabbit.publish.PublishOutcome;
 import dev.warren.rabbit.publish.PublishRetries;
 import dev.warren.rabbit.publish.RetryingPublish;
@@ -27,24 +28,26 @@ import dev.warren.wire.ReplyMessage;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.codec.WireMessage;
+import dev.warren.wire.step.StepAnswer;
+import dev.warren.wire.step.StepRequest;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Future;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.MissingNode;
+import tools.jackson.databind.util.RawValue;
 
 /** Sends messages to the engines of a store, and receives their answers. Thread-safe. */
 final class EngineLine implements ReplyListener.Handler, SharedRequests.Line, AutoCloseable {
@@ -138,10 +141,7 @@ final class EngineLine implements ReplyListener.Handler, SharedRequests.Line, Au
     return id;
   }
 
-  /**
-   * Asks an engine. Blocks only as {@link OwnEngine.Door#ask} does. The future has the answer, or
-   * fails within a few seconds.
-   */
+  /** Asks an engine. Never blocks. The future has the answer, or fails within a few seconds. */
   CompletableFuture<JsonNode> ask(Operation operation, Map<String, ?> members) {
     CompletableFuture<JsonNode> answer = future();
     String id = listen(reply -> complete(answer, reply, members), answer);
@@ -150,6 +150,25 @@ final class EngineLine implements ReplyListener.Handler, SharedRequests.Line, Au
       requests.send(wire.intake().request(operation, members, id, replies().queue()), answer);
     }
     return answer;
+  }
+
+  /**
+   * Sends a run's request, and blocks for a few seconds at most.
+   *
+   * @throws CompletionException if no answer comes
+   */
+  StepAnswer step(Operation operation, StepRequest request) {
+    broker.ownEngine().needsAny();
+    OwnEngine.Door door = operation == Operation.REHEARSE ? null : shortcut();
+    if (door == null) {
+      RawValue json = new RawValue(JsonMapper.shared().writeValueAsString(request));
+      return JsonMapper.shared()
+          .treeToValue(ask(operation, Map.of("request", json)).join(), StepAnswer.class);
+    }
+    CompletableFuture<StepAnswer> answer = opened();
+    failAfter(IntakeTopology.REQUEST_TIMEOUT, answer, this::silent);
+    door.step(request, answer);
+    return answer.join();
   }
 
   /**
@@ -186,18 +205,14 @@ final class EngineLine implements ReplyListener.Handler, SharedRequests.Line, Au
 
   /**
    * A client asks its own engine, unless that gives way and the request needs no permission. A
-   * worker sends only steps and lookups there, while that succeeds.
+   * worker sends only lookups there, while that succeeds.
    */
   private OwnEngine.@Nullable Door doorFor(Operation operation) {
     if (isOfClient) {
       boolean needsTrust = operation == Operation.MANAGE || operation == Operation.TAKE;
       return needsTrust ? broker.ownEngine().door() : broker.ownEngine().workingDoor();
     }
-    return operation == Operation.STEP
-            || operation == Operation.STRICT_STEP
-            || operation == Operation.FIND
-        ? shortcut()
-        : null;
+    return operation == Operation.FIND ? shortcut() : null;
   }
 
   private OwnEngine.@Nullable Door shortcut() {
@@ -299,10 +314,7 @@ final class EngineLine implements ReplyListener.Handler, SharedRequests.Line, Au
 
   @Override
   public void after(Duration time, CompletableFuture<?> unless, Runnable action) {
-    try {
-      Future<?> timeout = timer.get().schedule(action, time.toNanos(), TimeUnit.NANOSECONDS);
-      var unused = unless.whenComplete((value, failure) -> timeout.cancel(false));
-    } catch (RejectedExecutionException e) {
+    if (!Threads.laterUnless(timer.get(), time, unless, action)) {
       unless.completeExceptionally(closed());
     }
   }

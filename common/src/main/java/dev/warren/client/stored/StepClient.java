@@ -28,7 +28,6 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.util.RawValue;
 
 /** Sends a worker's requests to an engine: those of claimed tasks, and about blobs. Thread-safe. */
 public final class StepClient implements RehearsalSource {
@@ -65,15 +64,13 @@ public final class StepClient implements RehearsalSource {
    */
   public StepAnswer ask(@Nullable String intake, Operation operation, StepRequest request) {
     EngineLine its = lineOf(intake);
-    Map<String, RawValue> members =
-        Map.of("request", new RawValue(JsonMapper.shared().writeValueAsString(request)));
+
     Deadline end = Deadline.in(Pace.of(PATIENCE));
     Backoff pauses = new Backoff(FIRST_PAUSE, LONGEST_PAUSE);
     int refusals = 0;
     while (true) {
       try {
-        return JsonMapper.shared()
-            .treeToValue(its.ask(operation, members).join(), StepAnswer.class);
+        return its.step(operation, request);
       } catch (CompletionException e) {
         if (e.getCause() instanceof WarrenException.EncodingException tooLarge) {
           return StepAnswer.of(

@@ -3,7 +3,9 @@ package dev.warren.rabbit.connection;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
@@ -79,6 +81,21 @@ public final class Threads {
       timer.schedule(job, millis, TimeUnit.MILLISECONDS);
     } catch (RejectedExecutionException e) {
       log.debug("A timer is shut down; its job does not run");
+    }
+  }
+
+  /**
+   * Runs a job after a time, unless a future completes first. Returns false if the timer is shut
+   * down. The thread of {@code orTimeout} would wake for each future.
+   */
+  public static boolean laterUnless(
+      ScheduledExecutorService timer, Duration time, CompletableFuture<?> unless, Runnable job) {
+    try {
+      Future<?> timeout = timer.schedule(job, time.toNanos(), TimeUnit.NANOSECONDS);
+      unless.whenComplete((value, failure) -> timeout.cancel(false));
+      return true;
+    } catch (RejectedExecutionException e) {
+      return false;
     }
   }
 

@@ -34,13 +34,16 @@ public final class StepRequestReader {
    * @throws IllegalArgumentException with the reason, if it is none
    */
   public static StepRequest read(JsonNode json) {
-    StepRequest request;
     try {
-      request = JsonMapper.shared().treeToValue(json, StepRequest.class);
+      return validate(JsonMapper.shared().treeToValue(json, StepRequest.class));
     } catch (JacksonException | NumberFormatException | ArithmeticException e) {
       throw new IllegalArgumentException(
           "this engine cannot read the request of a step; upgrade it", e);
     }
+  }
+
+  /** As {@link #read}, for a request from this JVM. A child process may have made it. */
+  public static StepRequest validate(StepRequest request) {
     require(
         request != null
             && areThere(

@@ -1,5 +1,6 @@
 package dev.warren.engine.intake;
 
+import dev.warren.WarrenException.TaskRefusedException;
 import dev.warren.engine.db.GroupCommit;
 import dev.warren.engine.intake.ClientRequests.Request;
 import dev.warren.engine.result.ResultConsumer;
@@ -7,6 +8,9 @@ import dev.warren.rabbit.OwnEngine;
 import dev.warren.rabbit.connection.Threads;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.codec.WireMessage;
+import dev.warren.wire.step.StepAnswer;
+import dev.warren.wire.step.StepRequest;
+import dev.warren.wire.step.StepRequestReader;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -30,11 +34,11 @@ final class OwnDoor implements OwnEngine.Door, AutoCloseable {
   private static final int MAX_REPLY_MESSAGES = 8;
 
   private final ClientRequests requests;
-  private final Answers answers;
+
   private final EagerStart eager;
   private final WireFormat wire;
   private final GroupCommit<List<Offer>, Boolean> offers;
-  private final GroupCommit<Request, Boolean> steps;
+  private final GroupCommit<StepRequests.Call, Boolean> steps;
   private final ResultConsumer results;
   private final GroupCommit<WireMessage, Boolean> replies;
 
@@ -48,20 +52,19 @@ final class OwnDoor implements OwnEngine.Door, AutoCloseable {
       IntakeWriter writer,
       ClientRequests requests,
       ResultConsumer results,
-      Answers answers,
       EagerStart eager,
       WireFormat wire) {
     this.eager = eager;
     this.results = results;
     this.requests = requests;
-    this.answers = answers;
+
     this.wire = wire.ofAnySize();
     this.offers =
         together(
             "warren-own-intake",
             MOST_MESSAGES,
             all -> writer.write(all.stream().flatMap(List::stream).toList()));
-    this.steps = together("warren-own-steps", MOST_STEPS, requests::answer);
+    this.steps = together("warren-own-steps", MOST_STEPS, requests.runs().steps()::commit);
     this.replies = together("warren-own-replies", MAX_REPLY_MESSAGES, results::record);
   }
 
@@ -79,25 +82,27 @@ final class OwnDoor implements OwnEngine.Door, AutoCloseable {
 
   @Override
   public void ask(WireMessage message, Consumer<WireMessage> within) {
-    Request request =
+    requests.answerApart(
         new Request(
-            sender(message, within), Objects.requireNonNull(wire.intake().body(message).value()));
-    if (!StepRequests.is(request)) {
-      requests.answerApart(new Request(sender(message, async(within)), request.body()));
+            sender(message, async(within)),
+            Objects.requireNonNull(wire.intake().body(message).value())));
+  }
+
+  @Override
+  public void step(StepRequest request, CompletableFuture<StepAnswer> answer) {
+    StepRequests.Call call;
+    try {
+      call = new StepRequests.Call(StepRequestReader.validate(request), answer);
+    } catch (IllegalArgumentException e) {
+      answer.completeExceptionally(
+          new TaskRefusedException(request.task().toString(), String.valueOf(e.getMessage())));
       return;
     }
-    // The answer to a step only wakes its run, so it needs no thread in between.
     // A claim in one process comes before the task's code, so its slot can do the write.
+    boolean mayRunHere = eager.isEnabled() && request.verb() == StepRequest.Verb.CLAIM;
     var unused =
-        (eager.isEnabled() && StepRequests.isClaim(request)
-                ? steps.addOrRun(request)
-                : steps.add(request))
-            .whenComplete(
-                (done, failure) -> {
-                  if (failure != null) {
-                    answers.fail(request.from(), ClientRequests.UNAVAILABLE, failure.toString());
-                  }
-                });
+        (mayRunHere ? steps.addOrRun(call) : steps.add(call))
+            .exceptionally(answer::completeExceptionally);
   }
 
   @Override

@@ -1,6 +1,7 @@
 package dev.warren.engine.intake;
 
 import dev.warren.WarrenException.BrokerUnavailableException;
+import dev.warren.WarrenException.EngineUnavailableException;
 import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.engine.dispatch.EngineLease;
 import dev.warren.engine.durable.DurableTasks;
@@ -11,6 +12,8 @@ import dev.warren.wire.step.StepRequest;
 import dev.warren.wire.step.StepRequestReader;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.util.RawValue;
 
@@ -22,55 +25,69 @@ record StepRequests(DurableTasks tasks, Answers answers, EngineLease lease, Eage
         || IntakeFormat.Operation.STRICT_STEP.name().equals(operation);
   }
 
-  static boolean isClaim(Request request) {
-    return StepRequest.Verb.CLAIM
-        .name()
-        .equals(request.body().path("request").path("verb").asString(""));
-  }
+  /** A valid request, and its answer. */
+  record Call(StepRequest request, CompletableFuture<StepAnswer> answer) {}
 
+  /** Answers requests that have come over the broker. */
   void answer(List<Request> requests) {
-    List<Recipient> runs = new ArrayList<>();
-    List<StepRequest> read = new ArrayList<>();
+    List<Call> calls = new ArrayList<>();
     for (Request request : requests) {
       try {
-        StepRequest step = StepRequestReader.read(request.body().path("request"));
-        EngineLease.Role role =
-            step.verb() == StepRequest.Verb.CLAIM ? lease.role() : EngineLease.Role.SERVES;
-        switch (role) {
-          case SERVES -> {
-            StepAnswer started = eager.tryClaim(step);
-            if (started == null) {
-              read.add(step);
-              runs.add(request.from());
-            } else {
-              answer(request.from(), started);
-            }
-          }
-          case UNSURE ->
-              answers.fail(
-                  request.from(), ClientRequests.UNAVAILABLE, "the engine cannot renew its lease");
-          // The holder of the lease has taken the task back.
-          case STANDS_BY -> answer(request.from(), StepAnswer.of(StepAnswer.Verdict.RELEASED));
-        }
+        Call call =
+            new Call(
+                StepRequestReader.read(request.body().path("request")), new CompletableFuture<>());
+        var unused =
+            call.answer.whenComplete((answer, failure) -> send(request.from(), answer, failure));
+        calls.add(call);
       } catch (IllegalArgumentException e) {
         answers.fail(request.from(), IntakeFormat.REFUSED, String.valueOf(e.getMessage()));
       }
     }
-    try {
-      List<StepAnswer> all = read.isEmpty() ? List.of() : tasks.answer(read);
-      answers.together(
-          () -> {
-            for (int i = 0; i < all.size(); i++) {
-              answer(runs.get(i), all.get(i));
-            }
-          });
-    } catch (StoreUnavailableException | BrokerUnavailableException e) {
-      runs.forEach(
-          run -> answers.fail(run, ClientRequests.UNAVAILABLE, String.valueOf(e.getMessage())));
+    commit(calls);
+  }
+
+  private void send(Recipient run, @Nullable StepAnswer answer, @Nullable Throwable failure) {
+    if (failure == null) {
+      answers.answer(run, new RawValue(JsonMapper.shared().writeValueAsString(answer)));
+    } else {
+      answers.fail(run, ClientRequests.UNAVAILABLE, String.valueOf(failure.getMessage()));
     }
   }
 
-  private void answer(Recipient run, StepAnswer answer) {
-    answers.answer(run, new RawValue(JsonMapper.shared().writeValueAsString(answer)));
+  void commit(List<Call> calls) {
+    List<Call> open = new ArrayList<>();
+    for (Call call : calls) {
+      switch (call.request.verb() == StepRequest.Verb.CLAIM
+          ? lease.role()
+          : EngineLease.Role.SERVES) {
+        case SERVES -> {
+          StepAnswer started = eager.tryClaim(call.request);
+          if (started == null) {
+            open.add(call);
+          } else {
+            call.answer.complete(started);
+          }
+        }
+        case UNSURE ->
+            call.answer.completeExceptionally(
+                new EngineUnavailableException("the engine cannot renew its lease"));
+        // The holder of the lease has taken the task back.
+        case STANDS_BY -> call.answer.complete(StepAnswer.of(StepAnswer.Verdict.RELEASED));
+      }
+    }
+    if (open.isEmpty()) {
+      return;
+    }
+    try {
+      List<StepAnswer> all = tasks.answer(open.stream().map(Call::request).toList());
+      answers.together(
+          () -> {
+            for (int i = 0; i < all.size(); i++) {
+              open.get(i).answer.complete(all.get(i));
+            }
+          });
+    } catch (StoreUnavailableException | BrokerUnavailableException e) {
+      open.forEach(call -> call.answer.completeExceptionally(e));
+    }
   }
 }

@@ -39,7 +39,7 @@ record CallSite(Thread thread, List<StackFrame> job, boolean isLoose) {
     List<StackFrame> job =
         new ArrayList<>(
             all.stream()
-                .dropWhile(frame -> OWN.contains(frame.getClassName().replaceFirst("\\$.*", "")))
+                .dropWhile(frame -> isOwn(frame.getClassName()))
                 .takeWhile(frame -> !frame.getClassName().startsWith(POOLS))
                 .toList());
     Collections.reverse(job);
@@ -51,6 +51,11 @@ record CallSite(Thread thread, List<StackFrame> job, boolean isLoose) {
         !thread.equals(own)
             || all.stream()
                 .anyMatch(frame -> frame.getClassName().equals(ForkJoinTask.class.getName())));
+  }
+
+  private static boolean isOwn(String type) {
+    int nested = type.indexOf('$');
+    return OWN.contains(nested < 0 ? type : type.substring(0, nested));
   }
 
   /**

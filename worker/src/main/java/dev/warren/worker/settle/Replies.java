@@ -31,8 +31,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Future;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -344,27 +342,17 @@ public final class Replies {
     if (recorded == null) {
       return publish(queue, message);
     }
-    return withTimeout(recorded)
+    Runnable timeout = () -> recorded.completeExceptionally(new TimeoutException());
+    if (!Threads.laterUnless(timer, COMMIT_TIMEOUT, recorded, timeout)) {
+      timeout.run();
+    }
+    return recorded
         .thenApply(done -> PublishOutcome.ACCEPTED)
         .exceptionallyCompose(
             failure -> {
               brokerOnly = Deadline.in(FALLBACK_PERIOD);
               return publish(queue, message);
             });
-  }
-
-  /** Does what {@code orTimeout} does, whose own thread would wake for each reply. */
-  private CompletableFuture<?> withTimeout(CompletableFuture<?> commit) {
-    try {
-      Future<?> timeout =
-          timer.schedule(
-              () -> commit.completeExceptionally(new TimeoutException()),
-              COMMIT_TIMEOUT.toMillis(),
-              TimeUnit.MILLISECONDS);
-      return commit.whenComplete((done, failure) -> timeout.cancel(false));
-    } catch (RejectedExecutionException stopping) {
-      return CompletableFuture.failedFuture(stopping);
-    }
   }
 
   private CompletableFuture<PublishOutcome> publish(String queue, WireMessage message) {
