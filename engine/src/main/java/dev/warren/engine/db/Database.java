@@ -158,8 +158,8 @@ public final class Database {
    * failure before it is certain.
    */
   public <T> Optional<T> tryOptimistically(Supplier<T> work, boolean autoCommit) {
-    if (postgres == null || !postgres.areSessionsLimited() || AFTER_COMMIT.get() != null) {
-      return Optional.empty(); // behind a pooler, each such statement would be planned anew
+    if (!canWriteOptimistically()) {
+      return Optional.empty();
     }
     OptimisticWrite write = new OptimisticWrite(rowCache);
     List<Runnable> actions = new ArrayList<>();
@@ -179,6 +179,14 @@ public final class Database {
     }
     runAfterCommit(actions);
     return Optional.of(done);
+  }
+
+  /**
+   * Returns false on H2, in a transaction, and behind a pooler, which would plan each statement
+   * anew.
+   */
+  public boolean canWriteOptimistically() {
+    return postgres != null && postgres.areSessionsLimited() && AFTER_COMMIT.get() == null;
   }
 
   /** Only the server's own error proves that a statement which was sent has not committed. */

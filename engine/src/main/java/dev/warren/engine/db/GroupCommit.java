@@ -107,11 +107,13 @@ public final class GroupCommit<T, R> implements AutoCloseable {
   }
 
   private void performRest() {
+    turn.lock(); // waits for a caller that does its own work
     try {
       while (!waiting.isEmpty()) {
         performFrom(waiting.remove());
       }
     } finally {
+      turn.unlock();
       ended = true; // first: a later add sees it, an earlier one is refused here
       refuseWaiting();
     }

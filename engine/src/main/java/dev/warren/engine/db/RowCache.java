@@ -4,17 +4,19 @@ import dev.warren.rabbit.connection.BoundedMaps;
 import dev.warren.rabbit.connection.Deadline;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rows of the table {@code task} as this engine's latest {@link OptimisticWrite}s have left
- * them. Any entry may be stale, so a write that relies on one checks its version. Thread-safe.
+ * The rows of the table {@code task} as this engine has last read them, or left them in an {@link
+ * OptimisticWrite}. Any entry may be stale, so a write that relies on one checks its version.
+ * Thread-safe.
  */
 public final class RowCache {
 
-  private static final int MAX_ROWS = 1024;
+  private static final int MAX_ROWS = 4096;
   private static final Duration RECENT = Duration.ofSeconds(1);
 
   /**
@@ -30,6 +32,15 @@ public final class RowCache {
   public @Nullable Object recent(UUID id) {
     Entry entry = get(id);
     return entry == null || entry.recent.hasPassed() ? null : entry.row;
+  }
+
+  public synchronized List<UUID> missing(Collection<UUID> ids) {
+    return ids.stream().filter(id -> !entries.containsKey(id)).toList();
+  }
+
+  /** Adds a row that was read. It is not {@link #recent}. */
+  public synchronized void putIfAbsent(UUID id, Object row, String version) {
+    entries.putIfAbsent(id, new Entry(row, version, Deadline.in(Duration.ZERO)));
   }
 
   /** Drops rows that a transaction is about to change. */

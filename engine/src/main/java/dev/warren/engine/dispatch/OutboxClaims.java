@@ -197,9 +197,27 @@ public final class OutboxClaims {
             .filter(lease -> !cache.hasJustStartedOrEnded(lease.id()))
             .map(lease -> new Lease(lease.id(), DatabaseTime.micros(lease.until())))
             .collect(Collectors.toSet());
-    if (!held.isEmpty()) {
+    if (!held.isEmpty() && database.tryOptimistically(() -> sentCached(held, now)).isEmpty()) {
       database.writeAroundLocks(skips -> sent(held, now, skips ? " skip locked" : ""));
     }
+  }
+
+  /**
+   * Keeps the tasks cached: they are not SCHEDULED, so the mark changes nothing that the cache has.
+   * A row whose lease is over keeps its version, so its next write takes a transaction.
+   */
+  private List<StoredTask> sentCached(Set<Lease> leases, Instant now) {
+    List<StoredTask> tasks =
+        new TaskReads(database)
+            .lock(leases.stream().map(Lease::id).toList()).stream()
+                .map(TaskReads.Locked::task)
+                .toList();
+    database.batchAtOnce(
+        "update task set publish_at = null, heard_at = ?, accepted = true where id = ? and publish_at is not distinct from ?",
+        List.copyOf(leases),
+        (to, lease) -> to.timestamp(now).id(lease.id()).timestamp(lease.until()));
+    new TaskCache(database).wrote(tasks);
+    return tasks;
   }
 
   /** The expression keeps the planner from the index of the outbox, which has all leases. */

@@ -9,6 +9,7 @@ import dev.warren.engine.result.ResultUpdates;
 import dev.warren.engine.search.QueryStore;
 import dev.warren.engine.task.ExactJson;
 import dev.warren.engine.task.StepState;
+import dev.warren.engine.task.StoreIds;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.worker.WorkerRegistry;
 import dev.warren.wire.RefusalException;
@@ -76,6 +77,7 @@ public final class DurableTasks {
       return committed(
           store.writeOptimistically(
               now,
+              worthCaching(requests),
               tables -> new RunClaims(tables, calls, this::isOlderWorker, now).answer(requests)));
     } catch (StoreUnavailableException | BrokerUnavailableException e) {
       throw e;
@@ -88,6 +90,20 @@ public final class DurableTasks {
           StepAnswer.of(
               StepAnswer.Verdict.UNFIT, "the store cannot hold this step; see the engine's log"));
     }
+  }
+
+  /** Returns the tasks of the requests, unless one of these needs a transaction anyway. */
+  private static List<UUID> worthCaching(List<StepRequest> requests) {
+    return requests.stream().allMatch(DurableTasks::mayNeedNoRead)
+        ? requests.stream().map(request -> StoreIds.inStore(request.task())).toList()
+        : List.of();
+  }
+
+  private static boolean mayNeedNoRead(StepRequest request) {
+    return request.claim() != null
+        ? request.claim().ticket().dispatch() == 0
+        : request.verb() == StepRequest.Verb.RECORD
+            && request.steps().stream().allMatch(step -> step.kind() == StepRecord.Kind.STEP);
   }
 
   /** The answer to a claim, and the task after it. */

@@ -10,6 +10,7 @@ import dev.warren.engine.task.NewRow;
 import dev.warren.engine.task.Relatives;
 import dev.warren.engine.task.StepState;
 import dev.warren.engine.task.StoredTask;
+import dev.warren.engine.task.TaskCache;
 import dev.warren.engine.task.TaskReads;
 import dev.warren.engine.task.TaskRows;
 import dev.warren.wire.RefusalException;
@@ -150,7 +151,8 @@ public final class StepStore implements Relatives {
   }
 
   /** As {@link #write}, in one statement if the rules read nothing but cached tasks. */
-  public <T> T writeOptimistically(Instant now, Function<StepTables, T> rules) {
+  public <T> T writeOptimistically(Instant now, List<UUID> toCache, Function<StepTables, T> rules) {
+    new TaskCache(database).load(toCache);
     return database.tryOptimistically(() -> apply(now, rules)).orElseGet(() -> write(now, rules));
   }
 

@@ -2,15 +2,22 @@ package dev.warren.engine.task;
 
 import dev.warren.engine.db.Database;
 import dev.warren.engine.db.OptimisticWrite;
+import dev.warren.engine.db.RowCache;
 import dev.warren.engine.task.TaskReads.Locked;
 import java.util.Collection;
+import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 
 /**
  * Decides which tasks the engine remembers between an {@link OptimisticWrite} and the next, and
- * which statements that saves. Thread-safe; never blocks.
+ * which statements that saves. Thread-safe; only {@link #load} blocks.
  */
 public record TaskCache(Database database) {
+
+  private static final String LOAD =
+      "select xmin, %s from task where id = any(:ids) and group_id is null and not cancel_requested"
+          .formatted(TaskRows.COLUMNS);
 
   /** Stands for a task that is not kept. */
   private enum Placeholder {
@@ -23,6 +30,25 @@ public record TaskCache(Database database) {
     OptimisticWrite write = database.optimisticWrite();
     if (write != null) {
       tasks.forEach(task -> write.wrote(task.id(), entry(task)));
+    }
+  }
+
+  /** Reads the tasks that are not cached, so that the further writes of their runs need no read. */
+  public void load(Collection<UUID> ids) {
+    RowCache cache = database.rowCache();
+    List<UUID> missing = database.canWriteOptimistically() ? cache.missing(ids) : List.of();
+    if (!missing.isEmpty()) {
+      database
+          .read(
+              () ->
+                  database
+                      .sql(LOAD, missing)
+                      .query(
+                          (row, index) ->
+                              Map.entry(TaskRows.task(row, index), TaskRows.text(row, "xmin")))
+                      .list())
+          .forEach(
+              row -> cache.putIfAbsent(row.getKey().id(), entry(row.getKey()), row.getValue()));
     }
   }
 

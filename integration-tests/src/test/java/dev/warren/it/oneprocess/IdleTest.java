@@ -7,6 +7,7 @@ import dev.warren.engine.db.Database;
 import dev.warren.engine.db.IdleState;
 import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
+import dev.warren.it.kit.StatementCounter;
 import dev.warren.it.kit.TestPostgres;
 import java.sql.Connection;
 import java.sql.DriverManager;

@@ -12,6 +12,7 @@ import dev.warren.it.kit.AmqpProxy;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.EmbeddedProducer;
 import dev.warren.it.kit.ProducerProcess;
+import dev.warren.it.kit.StatementCounter;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.TestPostgres;
 import dev.warren.worker.Durable;
@@ -46,6 +47,13 @@ class ShortPathTest {
       return context.step("a", Integer.class, () -> 1)
           + context.step("b", Integer.class, () -> 1)
           + context.step("c", Integer.class, () -> 1);
+    }
+
+    @Durable("woken")
+    public int statementsOfAStepAfterAWait(TaskContext context) throws Exception {
+      context.sleep("nap", Duration.ofMillis(50));
+      AtomicInteger steps = new AtomicInteger();
+      return statements(() -> context.step("s" + steps.incrementAndGet(), Integer.class, () -> 3));
     }
 
     @Stored
@@ -88,6 +96,7 @@ class ShortPathTest {
       assertStatements(2, run(one, withOptions));
       assertStatements(2, () -> bean.stored().get(Deadline.TASK.toSeconds(), TimeUnit.SECONDS));
       assertStatements(5, run(one, STEPS));
+      assertThat(run(one, TaskRef.of("woken", Integer.class).with()).call()).isOne();
       Deadline.awaitAsserted(
           "the replies stay off the broker, also after a slow commit",
           Deadline.TASK,

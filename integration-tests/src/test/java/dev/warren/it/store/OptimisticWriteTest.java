@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.warren.engine.TaskStore;
 import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.engine.schema.StoreFixture;
+import dev.warren.engine.task.Claim.Lease;
 import dev.warren.engine.task.NewRow;
 import dev.warren.engine.task.StoreIds;
 import dev.warren.engine.task.StoredTask;
@@ -13,12 +14,14 @@ import dev.warren.engine.task.TaskOptions;
 import dev.warren.engine.task.TaskState;
 import dev.warren.engine.task.TaskUpdate;
 import dev.warren.engine.task.Updates;
+import dev.warren.it.kit.StatementCounter;
 import java.sql.Connection;
 import java.sql.Statement;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 import org.junit.jupiter.api.AutoClose;
@@ -62,6 +65,12 @@ class OptimisticWriteTest {
 
   private static Function<TaskStore, Object> operation(Random random, List<UUID> ids) {
     if (random.nextInt(6) == 0) {
+      return store -> {
+        store.sent(ids.stream().map(id -> new Lease(id, NOW)).toList(), NOW);
+        return Set.copyOf(store.silent("q", NOW.plusSeconds(1), 1000));
+      };
+    }
+    if (random.nextInt(6) == 0) {
       return store -> store.cancel(ids.get(0), NOW);
     }
     List<TaskUpdate> replies = new ArrayList<>();
@@ -78,6 +87,21 @@ class OptimisticWriteTest {
           });
     } while (random.nextInt(3) == 0);
     return store -> store.apply(replies, NOW);
+  }
+
+  @Test
+  void aTaskThatHasWaitedInItsQueueEndsInOneStatement() {
+    List<Integer> counts = new ArrayList<>(); // a pool that opens a connection adds to some
+    for (int run = 0; run < 20; run++) {
+      UUID id = add(engine);
+      engine.sent(List.of(new Lease(id, NOW)), NOW);
+      try (StatementCounter statements = new StatementCounter()) {
+        engine.apply(List.of(Updates.success(id, "1")), NOW);
+        counts.add(statements.get());
+      }
+    }
+
+    assertThat(counts).contains(1);
   }
 
   @Test

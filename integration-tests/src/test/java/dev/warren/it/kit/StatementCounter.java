@@ -1,16 +1,16 @@
-package dev.warren.it.oneprocess;
+package dev.warren.it.kit;
 
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
 /** Counts the statements that PostgreSQL completes for this JVM, also BEGIN and COMMIT. */
-final class StatementCounter implements AutoCloseable {
+public final class StatementCounter implements AutoCloseable {
 
   private final Logger driver = Logger.getLogger("org.postgresql.core.v3.QueryExecutorImpl");
   private final AtomicInteger statements = new AtomicInteger();
 
-  StatementCounter() {
+  public StatementCounter() {
     driver.setFilter(
         line -> {
           if (line.getMessage().contains("<=BE CommandStatus")) {
@@ -21,7 +21,7 @@ final class StatementCounter implements AutoCloseable {
     driver.setLevel(Level.FINEST);
   }
 
-  int get() {
+  public int get() {
     return statements.get();
   }
 
