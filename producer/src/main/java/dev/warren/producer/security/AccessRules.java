@@ -142,10 +142,11 @@ public final class AccessRules {
           requests) {
     // These dispatches belong to the answer of a request that was authorized before.
     requests.dispatcherTypeMatchers(DispatcherType.ASYNC, DispatcherType.ERROR).permitAll();
-    OPEN.forEach(rule -> requests.requestMatchers(rule.method, rule.pattern).permitAll());
+    OPEN.forEach(
+        rule -> requests.requestMatchers(rule.method, rule.pattern.getPatternString()).permitAll());
     requests.requestMatchers(ME).authenticated();
     for (Rule rule : RULES) {
-      var matching = requests.requestMatchers(rule.method, rule.pattern);
+      var matching = requests.requestMatchers(rule.method, rule.pattern.getPatternString());
       String[] needed = rule.scopes.stream().map(Scope::authority).toArray(String[]::new);
       if (rule.isAnyEnough) {
         matching.hasAnyAuthority(needed);
@@ -162,20 +163,21 @@ public final class AccessRules {
    * @param isAnyEnough whether one of the scopes is enough, instead of all
    */
   private record Rule(
-      @Nullable HttpMethod method, String pattern, List<Scope> scopes, boolean isAnyEnough) {
+      @Nullable HttpMethod method, PathPattern pattern, List<Scope> scopes, boolean isAnyEnough) {
 
     Rule(@Nullable HttpMethod method, String pattern, Scope... scopes) {
-      this(method, pattern, List.of(scopes), false);
+      this(method, PathPatternParser.defaultInstance.parse(pattern), List.of(scopes), false);
     }
 
     static Rule ofAny(@Nullable HttpMethod method, String pattern, Scope... scopes) {
-      return new Rule(method, pattern, List.of(scopes), true);
+      return new Rule(
+          method, PathPatternParser.defaultInstance.parse(pattern), List.of(scopes), true);
     }
 
     boolean fits(HttpMethod asked, String path) {
-      PathPattern parsed = PathPatternParser.defaultInstance.parse(pattern);
+
       return (method == null || method.equals(asked))
-          && parsed.matches(PathContainer.parsePath(path));
+          && pattern.matches(PathContainer.parsePath(path));
     }
   }
 }

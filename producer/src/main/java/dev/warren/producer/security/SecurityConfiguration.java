@@ -27,6 +27,7 @@ import org.springframework.security.web.firewall.HttpFirewall;
 import org.springframework.security.web.header.writers.ReferrerPolicyHeaderWriter.ReferrerPolicy;
 import org.springframework.security.web.header.writers.StaticHeadersWriter;
 import org.springframework.security.web.servletapi.SecurityContextHolderAwareRequestFilter;
+import org.springframework.security.web.util.matcher.RequestMatcher;
 
 /** The security filters before the controllers. */
 @Standalone
@@ -90,7 +91,11 @@ class SecurityConfiguration {
       AuthenticationMode authentication,
       AuthenticationEntryPoint stranger,
       AccessDeniedHandler refusal) {
-    http.securityMatcher(EndpointRequest.toAnyEndpoint())
+    RequestMatcher endpoints = EndpointRequest.toAnyEndpoint(); // looks up a class at each request
+    http.securityMatcher(
+            request ->
+                !request.getServletPath().startsWith(AccessRules.API + "/tasks")
+                    && endpoints.matches(request))
         .authorizeHttpRequests(rules -> rules.anyRequest().permitAll());
     return secured(http, authentication, stranger, refusal);
   }
