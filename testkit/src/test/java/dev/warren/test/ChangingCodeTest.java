@@ -24,6 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -201,15 +202,22 @@ class ChangingCodeTest {
 
   @Test
   void noEffectIsRepeatedOrUndoneUnlessTheCodeAsksForIt() {
-    for (long seed = 1; seed <= Long.getLong("warren.changes.seeds", 20); seed++) {
+    LongStream first = LongStream.rangeClosed(1, Long.getLong("warren.changes.seeds", 20));
+    // 29 has a bug right behind a caught step, and 37 renames steps in threads.
+    for (long seed : LongStream.concat(first, LongStream.of(29, 37)).distinct().toArray()) {
       program = Program.of(seed);
       effects.clear();
       check("seed " + seed + ": " + program);
     }
   }
 
+  private void deploy(Release next) {
+    release = next;
+    probe.lookUps().rig().deploy(next.name());
+  }
+
   private void check(String which) {
-    release = Release.FIRST;
+    deploy(Release.FIRST);
     List<TaskId<Object>> ids = new ArrayList<>();
     for (int passed = 0; passed < program.waits(); passed++) {
       ids.add(tasks.enqueue(RUN.with()));
@@ -217,7 +225,7 @@ class ChangingCodeTest {
     }
     probe.advance(Duration.ofMinutes(1));
 
-    release = Release.CARELESS;
+    deploy(Release.CARELESS);
     long foreseen = probe.rehearse().findings().stream().mapToLong(Rehearsal.Finding::count).sum();
     ids.forEach(id -> signal(id, program.waits()));
     ids.add(tasks.enqueue(RUN.with())); // sleeps with the careless history
@@ -230,11 +238,14 @@ class ChangingCodeTest {
           .hasSize((int) foreseen);
     }
 
-    release = Release.CAREFUL;
+    deploy(Release.CAREFUL);
     assertThat(probe.rehearse().findings()).as(which).isEmpty();
     signal(ids.get(ids.size() - 1), program.waits());
     probe.resumeHeld().advance(Duration.ofMinutes(1));
 
+    for (String effect : triedAgain(ids)) {
+      assertThat(effects.remove(effect)).as(which).isTrue();
+    }
     assertThat(effects)
         .as(which)
         .doesNotHaveDuplicates()
@@ -246,6 +257,21 @@ class ChangingCodeTest {
           .isEqualTo(program.endsWithNo ? TaskStatus.State.FAILED : TaskStatus.State.SUCCEEDED);
       assertThat(effects).as(which).containsAll(expected(id));
     }
+  }
+
+  /**
+   * Returns the effects that occur exactly twice. A caught failure is recorded with the next step
+   * or wait, so a bug before that leaves its step unrecorded, as a crash would.
+   */
+  private List<String> triedAgain(List<TaskId<Object>> ids) {
+    int before = program.place - 1;
+    if (program.change != Change.BUG || before < 0 || program.lines.get(before) != Kind.CAUGHT) {
+      return List.of();
+    }
+    int waits = Collections.frequency(program.lines.subList(0, before), Kind.WAIT);
+    // Only these tasks first reach the step in the careless release.
+    return (waits == 0 ? ids.subList(ids.size() - 1, ids.size()) : ids.subList(0, waits))
+        .stream().map(id -> id + " " + before).toList();
   }
 
   private List<String> expected(TaskId<?> id) {

@@ -1,5 +1,6 @@
 package dev.warren.wire.step;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -59,9 +60,18 @@ public record StepAnswer(
    * @param maxRetries how often its caller wants that
    * @param forgiven how many of the message's losses came before the last new step
    * @param scope stands for the task in what is derived from its id; null if the id itself does
+   * @param build of the latest run; null if it is unknown
+   * @param buildSince steps up to this time may be from other builds; null if none is
    */
   public record Grant(
-      String queue, int attempt, int retries, int maxRetries, int forgiven, @Nullable UUID scope) {}
+      String queue,
+      int attempt,
+      int retries,
+      int maxRetries,
+      int forgiven,
+      @Nullable UUID scope,
+      @Nullable String build,
+      @Nullable Instant buildSince) {}
 
   public static StepAnswer of(Verdict verdict) {
     return new StepAnswer(verdict, null, List.of(), false, null);

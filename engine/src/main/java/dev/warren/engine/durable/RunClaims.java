@@ -145,20 +145,26 @@ final class RunClaims {
       if (wait != null && wait.step() != null) { // only its deadline has published this dispatch
         steps.endWait(task.id(), wait.step(), null);
       }
-      tables.claimed(task, keep(claimed(task, run, claim)));
+    }
+    StepTables.StepPage page = page(task, "");
+    if (!run.equals(before.owner())) {
+      tables.claimed(task, keep(claimed(task, run, claim, !page.steps().isEmpty())));
     }
     StoredTask owned = Objects.requireNonNull(held.get(task.id())).task();
-    return StepPages.paged(owned, verdict(row), grant(owned), page(task, ""));
+    return StepPages.paged(owned, verdict(row), grant(owned), page);
   }
 
   static StepAnswer.Grant grant(StoredTask task) {
+    DurableState.StepOrigin origin = task.steps().durable().stepOrigin();
     return new StepAnswer.Grant(
         task.queue(),
         task.attempts(),
         task.retries() - task.steps().durable().retriesBefore(),
         task.options().maxRetries(),
         task.steps().run().forgiven(),
-        task.scope().equals(task.id()) ? null : task.scope());
+        task.scope().equals(task.id()) ? null : task.scope(),
+        origin.build(),
+        origin.buildSince());
   }
 
   private StepTables.StepPage page(StoredTask task, String after) {
@@ -194,7 +200,7 @@ final class RunClaims {
   }
 
   /** A run after a wait goes on with the same attempt. */
-  private static StoredTask claimed(StoredTask task, UUID run, RunClaim claim) {
+  private StoredTask claimed(StoredTask task, UUID run, RunClaim claim, boolean hasSteps) {
     Run before = task.steps().run();
     boolean isNew = task.attempts() == 0 || task.state() == TaskState.RETRYING;
     TaskBuilder draft = new TaskBuilder(task);
@@ -210,7 +216,7 @@ final class RunClaims {
     draft.startedAt = TaskStateMachine.timestamp(claim.at());
     draft.dueAt = null;
     draft.error = null;
-    DurableState durable = task.steps().durable().runBy(claim.code());
+    DurableState durable = task.steps().durable().runBy(claim.code(), hasSteps, now);
     draft.steps =
         new StepState(
             task.steps().current(),

@@ -371,7 +371,9 @@ public final class StepEnds {
       // The retry fills the gap before it asks for the steps behind it.
       tables.loosen(
           id, outline.stream().dropWhile(StepEnds::isKept).map(StepRecord::name).toList());
-      tables.noted(retry.task().with(retry.task().steps().with(Run.NONE)));
+      StepState steps = retry.task().steps().with(Run.NONE);
+      tables.noted(
+          retry.task().with(steps.with(steps.durable().withStepsOf(earlier.steps().durable()))));
     }
   }
 

@@ -1,6 +1,8 @@
 package dev.warren.engine.task;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.warren.wire.step.CodeVersion;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -16,6 +18,7 @@ import tools.jackson.databind.json.JsonMapper;
  * @param retriesBefore how many of its retries came before the last new step
  * @param heldBy the builds that have held it since then
  * @param skipsUndo whether an operator has failed it without its undo
+ * @param origin null while all steps are from the build of {@code code}
  */
 public record DurableState(
     @Nullable CodeVersion code,
@@ -24,12 +27,23 @@ public record DurableState(
     List<String> heldBy,
     List<String> warnings,
     boolean skipsUndo,
-    TaskStory story) {
+    TaskStory story,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable StepOrigin origin) {
   public static final DurableState NONE =
-      new DurableState(null, 0, 0, List.of(), List.of(), false, TaskStory.NONE);
+      new DurableState(null, 0, 0, List.of(), List.of(), false, TaskStory.NONE, null);
 
   private static final int MOST_BUILDS = 20;
   private static final int MOST_WARNINGS = 5;
+
+  /**
+   * The builds that have recorded a task's steps.
+   *
+   * @param build of the last run; null if it is unknown
+   * @param buildSince when that build took over from another; null if there was no other
+   * @param firstVersion of the oldest step. The census finds it in the JSON by this name
+   */
+  public record StepOrigin(
+      @Nullable String build, @Nullable Instant buildSince, @Nullable String firstVersion) {}
 
   public DurableState {
     story = Objects.requireNonNullElse(story, TaskStory.NONE);
@@ -56,18 +70,38 @@ public record DurableState(
     return code == null ? null : code.version();
   }
 
-  public DurableState runBy(@Nullable CodeVersion other) {
-    return new DurableState(other, round, retriesBefore, heldBy, warnings, skipsUndo, story);
+  /** Returns the origin of the steps, also if one build has recorded them all. */
+  public StepOrigin stepOrigin() {
+    return origin != null
+        ? origin
+        : new StepOrigin(code == null ? null : code.build(), null, version());
+  }
+
+  public DurableState runBy(@Nullable CodeVersion other, boolean hasSteps, Instant now) {
+    String build = other == null ? null : other.build();
+    StepOrigin before = stepOrigin();
+    StepOrigin next =
+        Objects.equals(build, before.build)
+            ? origin
+            : new StepOrigin(build, now, before.firstVersion);
+    return new DurableState(
+        other, round, retriesBefore, heldBy, warnings, skipsUndo, story, hasSteps ? next : null);
+  }
+
+  /** Returns the state of a retry that keeps the steps of an earlier task. */
+  public DurableState withStepsOf(DurableState earlier) {
+    return new DurableState(
+        code, round, retriesBefore, heldBy, warnings, skipsUndo, story, earlier.stepOrigin());
   }
 
   /** After a new step of a task that has had this many retries. */
   public DurableState advanced(int retries) {
-    return new DurableState(code, round, retries, List.of(), warnings, skipsUndo, story);
+    return new DurableState(code, round, retries, List.of(), warnings, skipsUndo, story, origin);
   }
 
   /** The task gets its retries anew. */
   public DurableState resumed(int retries) {
-    return new DurableState(code, round, retries, heldBy, warnings, skipsUndo, story);
+    return new DurableState(code, round, retries, heldBy, warnings, skipsUndo, story, origin);
   }
 
   /** The build of the last run has held the task. */
@@ -83,12 +117,14 @@ public record DurableState(
         latest(heldBy, builds, MOST_BUILDS),
         warnings,
         skipsUndo,
-        story);
+        story,
+        origin);
   }
 
   /** An undo is held. The calls that its resume starts again get new ids. */
   DurableState nextRound() {
-    return new DurableState(code, round + 1, retriesBefore, heldBy, warnings, skipsUndo, story);
+    return new DurableState(
+        code, round + 1, retriesBefore, heldBy, warnings, skipsUndo, story, origin);
   }
 
   public DurableState warned(List<String> more) {
@@ -103,20 +139,21 @@ public record DurableState(
         heldBy,
         latest(warnings, brief, MOST_WARNINGS),
         skipsUndo,
-        story);
+        story,
+        origin);
   }
 
   public DurableState continued(int retries) {
     return new DurableState(
-        code, round + 1, retries, List.of(), warnings, skipsUndo, story.continued());
+        code, round + 1, retries, List.of(), warnings, skipsUndo, story.continued(), null);
   }
 
   public DurableState with(TaskStory other) {
-    return new DurableState(code, round, retriesBefore, heldBy, warnings, skipsUndo, other);
+    return new DurableState(code, round, retriesBefore, heldBy, warnings, skipsUndo, other, origin);
   }
 
   public DurableState withoutUndo() {
-    return new DurableState(code, round, retriesBefore, heldBy, warnings, true, story);
+    return new DurableState(code, round, retriesBefore, heldBy, warnings, true, story, origin);
   }
 
   private static List<String> latest(List<String> known, List<String> more, int most) {

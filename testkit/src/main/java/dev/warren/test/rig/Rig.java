@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -203,6 +204,11 @@ public final class Rig implements AutoCloseable {
     build.forEach(object -> PlainTasks.register(object, tasks));
     drain.settle();
     return apart(() -> runtime.rehearse(tasks));
+  }
+
+  /** Makes the worker's tasks those of another build, which has this version. */
+  public void deploy(String version) {
+    Objects.requireNonNull(worker).registry().build().of(null, version);
   }
 
   // --- time --------------------------------------------------------------------------------------

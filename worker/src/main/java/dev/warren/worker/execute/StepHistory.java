@@ -4,6 +4,7 @@ import dev.warren.wire.step.ChildTry;
 import dev.warren.wire.step.FailedStep;
 import dev.warren.wire.step.StepRecord;
 import dev.warren.wire.step.StepRecord.Kind;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -189,6 +190,32 @@ final class StepHistory {
                         isAsked(name) && !loose.contains(name) && ChildTry.of(name).number() == 1)
         ? first
         : null;
+  }
+
+  /**
+   * Returns the first unasked step that a new one may be a rename of; null if there is none. Only
+   * steps count that the task's own thread has gone past in an earlier run, and not yet in this
+   * one.
+   *
+   * @param until later steps are from the running build
+   */
+  @Nullable StepRecord renameCandidate(Kind kind, Instant until) {
+    int ahead =
+        unasked.values().stream()
+            .filter(step -> !loose.contains(step.name()))
+            .mapToInt(StepRecord::number)
+            .max()
+            .orElse(0);
+    return ahead <= reached
+        ? null
+        : unasked.values().stream()
+            .filter(
+                step ->
+                    step.kind() == kind
+                        && step.number() <= ahead
+                        && !step.startedAt().isAfter(until))
+            .min(Comparator.comparingInt(StepRecord::number))
+            .orElse(null);
   }
 
   /** Whether an earlier run has come further than this one is now. */

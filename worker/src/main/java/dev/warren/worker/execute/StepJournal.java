@@ -2,6 +2,7 @@ package dev.warren.worker.execute;
 
 import dev.warren.Progress;
 import dev.warren.WarrenException.EncodingException;
+import dev.warren.rabbit.connection.Deadline;
 import dev.warren.rabbit.connection.OncePerMinute;
 import dev.warren.schedule.Hash;
 import dev.warren.wire.Payloads;
@@ -54,6 +55,9 @@ import org.slf4j.LoggerFactory;
  *       the task if the code then asks for a recorded step. Otherwise the next run begins the step.
  *   <li>J6: a run whose task was cancelled before its claim passes the recorded steps, and records
  *       the undo calls behind them. It runs the code of no step.
+ *   <li>J7: after a change of the build, a new step in another thread waits until the replay has
+ *       caught up. An earlier run got that far without this step, so a replay that stalls holds the
+ *       task.
  * </ul>
  */
 final class StepJournal {
@@ -66,6 +70,12 @@ final class StepJournal {
   private static final int BYTES_AT_ONCE = 128 * 1024;
   private static final long BYTES_AROUND_A_STEP = 400;
   private static final Duration WHILE_A_CODEC_IS_AWAY = Duration.ofSeconds(10);
+  private static final Duration REPLAY_POLL = Duration.ofMillis(20);
+
+  /** A replay has stalled if it asks for no step for so long, while the task's thread waits. */
+  private static final Duration REPLAY_IDLE_TIMEOUT = Duration.ofSeconds(2);
+
+  private static final Duration REPLAY_TIMEOUT = Duration.ofSeconds(20);
   private static final String SINCE = "since:";
   private static final OncePerMinute WARNED = new OncePerMinute();
   private static final Logger log = LoggerFactory.getLogger(StepJournal.class);
@@ -97,8 +107,10 @@ final class StepJournal {
    *
    * @param place how many steps the run had asked for then
    * @param site null if an earlier run has recorded it
+   * @param isAlone whether the task's own thread got it while no other step ran, so that the next
+   *     step of any thread follows it
    */
-  private record Failure(StepRecord step, int place, @Nullable CallSite site) {}
+  private record Failure(StepRecord step, int place, @Nullable CallSite site, boolean isAlone) {}
 
   private final StepLine line;
   private final UUID task;
@@ -115,6 +127,7 @@ final class StepJournal {
   private final Map<String, FailedTries> failedTries = new LinkedHashMap<>(); // not yet sent
   private String queue = "";
   private UUID scope;
+  private @Nullable Instant buildSince; // null if this build has recorded all steps
   private int running;
   private boolean hasHistory;
   private boolean hasAdvanced;
@@ -145,6 +158,10 @@ final class StepJournal {
     StepAnswer.Grant grant = Objects.requireNonNull(page.grant());
     queue = grant.queue();
     scope = Objects.requireNonNullElse(grant.scope(), task);
+    buildSince =
+        line instanceof RehearsalLine rehearsal && !rehearsal.build().equals(grant.build())
+            ? Instant.MAX
+            : grant.buildSince();
     hasHistory = !page.steps().isEmpty();
     isUndoReplay = isCancelled;
     while (true) {
@@ -380,7 +397,7 @@ final class StepJournal {
               .formatted(StepRecord.MOST, name));
     }
     CallSite site = CallSite.here(own);
-    StepRecord missed = step == null && !site.isLoose() ? history.missed() : null;
+    StepRecord missed = step != null ? null : site.isLoose() ? awaitReplay(kind) : history.missed();
     if (missed != null) {
       object(
           "step '%s' is no longer asked for, and '%s' would begin in its place; declare the change with renamed, dropped or since"
@@ -400,6 +417,38 @@ final class StepJournal {
     }
     goOn(site);
     return new Begun(name, null, site);
+  }
+
+  /** Waits as J7 says. Returns the step that a stalled replay has not reached, or else null. */
+  private @Nullable StepRecord awaitReplay(Kind kind) {
+    Instant since = buildSince;
+    if (since == null) {
+      return null;
+    }
+    Deadline end = Deadline.in(REPLAY_TIMEOUT);
+    Deadline idle = Deadline.in(REPLAY_IDLE_TIMEOUT);
+    StepRecord missed = history.renameCandidate(kind, since);
+    while (missed != null && !idle.hasPassed() && !end.hasPassed()) {
+      int place = history.place();
+      try {
+        wait(REPLAY_POLL.toMillis());
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        throw new Unwinding(); // only this job, which the task may have cancelled
+      }
+      if (isUnwinding) {
+        throw unwind();
+      }
+      if (history.place() > place
+          || (!own.equals(Thread.currentThread()) && own.getState() == Thread.State.RUNNABLE)) {
+        idle = Deadline.in(REPLAY_IDLE_TIMEOUT);
+      }
+      missed = history.renameCandidate(kind, since);
+    }
+    if (missed != null && line instanceof RehearsalLine rehearsal) {
+      rehearsal.stalled();
+    }
+    return missed;
   }
 
   /**
@@ -423,7 +472,8 @@ final class StepJournal {
   private void goOn(CallSite site) {
     List<Failure> caught =
         unrecorded.stream()
-            .filter(failure -> site.follows(Objects.requireNonNull(failure.site)))
+            .filter(
+                failure -> failure.isAlone || site.follows(Objects.requireNonNull(failure.site)))
             .toList();
     unrecorded.removeAll(caught);
     record(caught.stream().map(Failure::step).toList());
@@ -630,14 +680,17 @@ final class StepJournal {
       Begun step, FailedStep tried, TaskError error, Instant startedAt, Exception thrown) {
     Failure failure =
         new Failure(
-            failure(step.name, Kind.STEP, tried, error, startedAt), history.place(), step.site);
+            failure(step.name, Kind.STEP, tried, error, startedAt),
+            history.place(),
+            step.site,
+            running == 1 && !Objects.requireNonNull(step.site).isLoose());
     unrecorded.add(failure);
     failures.put(thrown, failure);
   }
 
   /** Notes that the recorded failure of a step or a child is thrown. */
   synchronized void replayed(StepRecord step, Exception thrown) {
-    failures.put(thrown, new Failure(step, history.place(), null));
+    failures.put(thrown, new Failure(step, history.place(), null, false));
   }
 
   /** Records the tries of a step, and unwinds the run until its next one is due. */
