@@ -6,6 +6,7 @@ import dev.warren.StoredTasks;
 import dev.warren.TaskId;
 import dev.warren.TaskRef;
 import dev.warren.TaskStatus;
+import dev.warren.worker.DoNotRetry;
 import dev.warren.worker.Durable;
 import dev.warren.worker.Rehearsal;
 import dev.warren.worker.Retry;
@@ -76,6 +77,24 @@ class StepsInThreadsTest {
     probe.resumeHeld();
     assertSucceeded(id);
     assertThat(effects).containsExactly("charge");
+  }
+
+  @Test
+  void aRetryKnowsWhichBuildHasRecordedTheStepsThatItKeeps() {
+    TaskId<Object> id =
+        start(
+            c -> {
+              inThread(c, "mirror-" + effects.size()).join();
+              c.now("found");
+              if (effects.size() == 1) {
+                throw new DoNotRetry("not yet");
+              }
+            });
+
+    TaskId<Object> retry = tasks.retry(id);
+    probe.advance(NAP);
+
+    assertSucceeded(retry);
   }
 
   @Test

@@ -8,7 +8,7 @@ import picocli.CommandLine.Command;
 /** {@code warren task versions}: which code the unfinished tasks still need. */
 @Command(
     name = "versions",
-    description = "Counts the unfinished tasks by name and by the version that has run them last.")
+    description = "Counts the unfinished tasks by name and by the version of their oldest step.")
 final class TaskVersions extends ApiCommand {
 
   @Override

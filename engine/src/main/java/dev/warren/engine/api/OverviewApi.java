@@ -225,7 +225,9 @@ public final class OverviewApi implements AutoCloseable {
    * The unfinished tasks of one name and version.
    *
    * @param application of the code that has run them last; null unless they are durable and have
-   *     begun, as is the version
+   *     begun
+   * @param version that has recorded their oldest step
+   * @param unfinished includes the tasks that have this name as an undo call or a later stage
    * @param oldestAt when the first of them was submitted
    * @param runnableBy the versions of the queue's workers that have this name; {@code unknown} for
    *     a worker without one

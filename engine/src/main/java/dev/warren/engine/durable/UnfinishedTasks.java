@@ -186,7 +186,7 @@ public final class UnfinishedTasks {
   }
 
   /** A call in a plan. */
-  private record Member(JsonNode call, String queue, boolean takesResult) {
+  record Member(JsonNode call, String queue, boolean takesResult) {
     String task() {
       return call.path("task").asString("");
     }
@@ -204,7 +204,7 @@ public final class UnfinishedTasks {
    * Returns the calls that workers run for a plan and its inner workflows, without those that have
    * begun.
    */
-  private static List<Member> members(JsonNode plan, String queue, int begun) {
+  static List<Member> members(JsonNode plan, String queue, int begun) {
     List<Member> members = new ArrayList<>();
     int number = 0;
     for (JsonNode stage : plan) {

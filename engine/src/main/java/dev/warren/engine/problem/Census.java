@@ -16,7 +16,8 @@ public record Census(Instant at, Map<Kind, Count> counts) {
    * What tasks are counted by.
    *
    * @param task empty for the names beyond {@link CensusWalk#MOST_KINDS}
-   * @param application of the code that has run a durable task last; else null, as is the version
+   * @param application of the code that has run a durable task last; else null
+   * @param version that has recorded its oldest step, or else has run it last
    */
   public record Kind(
       String task, String queue, @Nullable String application, @Nullable String version) {}
@@ -24,7 +25,8 @@ public record Census(Instant at, Map<Kind, Count> counts) {
   /**
    * Some tasks.
    *
-   * @param waiting those that do not run now
+   * @param tasks includes those that only plan such a call
+   * @param waiting those that do not run now, without planned calls
    * @param oldest when the first of them was submitted
    * @param turns those that are due, and wait behind a limit or a key
    */

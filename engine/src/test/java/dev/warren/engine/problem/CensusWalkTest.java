@@ -80,7 +80,8 @@ class CensusWalkTest {
             "now", SqlValues.time(NOW),
             "page", 4);
 
-    for (String query : new String[] {CensusWalk.END_OF_PAGE, CensusWalk.PAGE}) {
+    for (String query :
+        new String[] {CensusWalk.END_OF_PAGE, CensusWalk.PAGE, CensusWalk.CALLERS}) {
       String plan =
           database.sql("explain analyze " + query).params(values).query(String.class).single();
 

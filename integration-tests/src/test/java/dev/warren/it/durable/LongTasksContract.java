@@ -7,6 +7,7 @@ import static dev.warren.it.durable.DurableWork.strict;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.warren.Chain;
 import dev.warren.Group;
 import dev.warren.Secret;
 import dev.warren.Signal;
@@ -16,6 +17,7 @@ import dev.warren.TaskId;
 import dev.warren.TaskRef;
 import dev.warren.TaskValue;
 import dev.warren.WarrenException.TaskRefusedException;
+import dev.warren.Workflows;
 import dev.warren.it.durable.DurableWork.Code;
 import dev.warren.it.durable.DurableWork.Declined;
 import dev.warren.it.kit.Deadline;
@@ -42,6 +44,7 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -135,6 +138,53 @@ abstract class LongTasksContract extends DurableContract {
     assertThat(journal).containsExactly("charge", "shipped", "next");
     assertThat(get(id, "/attempts").at("/attempts/1/version").asString()).isEqualTo("mended");
     assertThat(search("version:mended held:false").toString()).contains(id.toString());
+  }
+
+  @Test
+  void versionsGoByTheOldestStepAndIncludeCallsThatAreNoTasksYet() throws Exception {
+    deploy("oldest");
+    TaskCall<Object> order =
+        strict(
+            c -> {
+              c.undoWith("refund", TaskRef.of("planned.undo", Object.class).with());
+              c.awaitSignal("first", GO);
+              return c.awaitSignal("second", GO);
+            });
+    TaskId<Object> id = asleep(order);
+    TaskId<Object> workflow =
+        tasks.enqueue(
+            Workflows.call(
+                Chain.of(
+                        TaskRef.of("planned.first", Object.class)
+                            .with()
+                            .countdown(Duration.ofDays(1)))
+                    .thenOnly(TaskRef.of("planned.stage", Object.class).with())));
+    deploy("newer");
+    tasks.signal(id, GO, "!");
+    awaitStep(id, "second WAITING");
+    Instant resumed = Instant.now();
+
+    Deadline.awaitAsserted(
+        "the versions are counted",
+        Deadline.TASK,
+        () -> {
+          JsonNode count = producer.rest().get("/api/v1/task-names/versions").json();
+          assertThat(count.has("countedAt")).isTrue();
+          assertThat(Instant.parse(count.path("countedAt").asString())).isAfter(resumed);
+          assertThat(count.path("tasks").values())
+              .map(
+                  row ->
+                      "%s@%s %s"
+                          .formatted(
+                              row.path("task").asString(),
+                              row.path("version").asString(""),
+                              row.path("unfinished")))
+              .contains("planned.undo@ 1", "planned.first@ 1", "planned.stage@ 1")
+              .anyMatch(row -> row.startsWith(order.task().name() + "@oldest"));
+        });
+    tasks.cancel(workflow);
+    tasks.signal(id, GO, "!");
+    result(id);
   }
 
   static final class Moving {
