@@ -119,6 +119,14 @@ class OpenApiTest {
   }
 
   @Test
+  void theValueOfASignalIsAnyJson() throws Exception {
+    assertThat(operations())
+        .filteredOn(one -> one.path.endsWith("/signals") || one.path.endsWith("/signals/{name}"))
+        .map(one -> one.node.at("/requestBody/content/application~1json/schema").toString())
+        .containsExactly("{}", "{}");
+  }
+
+  @Test
   void eachOperationHasANameASummaryAndAScope() throws Exception {
     Set<String> ids = new TreeSet<>();
     for (Operation operation : operations()) {
