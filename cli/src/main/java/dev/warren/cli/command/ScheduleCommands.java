@@ -167,6 +167,8 @@ public final class ScheduleCommands {
         note("the schedule is " + status + ": only pause and resume change its status");
       }
       schedule.json().path("warnings").forEach(warning -> note(warning.asString()));
+      TaskProgress.unknownNameWarning(api(), schedule.json().path("task").asString(""))
+          .ifPresent(this::note);
       return show(schedule, "id");
     }
 

@@ -6,6 +6,7 @@ import dev.warren.cli.output.SafeText;
 import dev.warren.cli.output.StatusLine;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
 
@@ -68,12 +69,26 @@ final class TaskProgress {
 
   /** Returns the known name that is nearest to an unknown one, to follow a sentence; or nothing. */
   static String suggestion(Api api, String name) {
-    List<String> known =
-        optional(api, "task-names")
-            .path("tasks")
-            .valueStream()
-            .map(task -> task.path("name").asString())
-            .toList();
+    return suggestion(knownNames(api), name);
+  }
+
+  /** Returns a warning if workers answer, and none of them has this task. */
+  static Optional<String> unknownNameWarning(Api api, String name) {
+    List<String> known = knownNames(api);
+    return known.isEmpty() || known.contains(name) || name.startsWith("warren.")
+        ? Optional.empty()
+        : Optional.of("no worker knows a task '" + name + "'" + suggestion(known, name));
+  }
+
+  private static List<String> knownNames(Api api) {
+    return optional(api, "task-names")
+        .path("tasks")
+        .valueStream()
+        .map(task -> task.path("name").asString())
+        .toList();
+  }
+
+  private static String suggestion(List<String> known, String name) {
     return NearestName.among(known, name).map(near -> ". Did you mean " + near + "?").orElse("");
   }
 

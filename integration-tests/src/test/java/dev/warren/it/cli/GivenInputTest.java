@@ -280,6 +280,18 @@ class GivenInputTest {
   }
 
   @Test
+  void aScheduleWithAMistypedTaskIsStoredWithAWarning() {
+    String known = TASK.replace("{", "{\"when\":[{\"every\":\"300d\"}],");
+
+    Result mistyped = piped(known.replace("word_count", "word_cuont"), "schedule put typo -");
+
+    assertThat(mistyped.id()).isEqualTo("typo");
+    assertThat(mistyped.err())
+        .contains("no worker knows a task 'text.word_cuont'. Did you mean text.word_count?");
+    assertThat(piped(known, "schedule put typo -").err()).doesNotContain("no worker");
+  }
+
+  @Test
   void whatScheduleGetPrintsCanBePut() {
     piped(
         "{\"when\":[{\"cron\":\"0 2 1 1 *\"}],\"zone\":\"Asia/Tokyo\",\"task\":\"a\",\"args\":[1.50]}",
