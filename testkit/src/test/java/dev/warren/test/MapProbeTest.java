@@ -9,6 +9,7 @@ import dev.warren.StoredTasks;
 import dev.warren.TaskQuery;
 import dev.warren.TaskRef;
 import dev.warren.worker.Batch;
+import dev.warren.worker.BatchContext;
 import dev.warren.worker.Snooze;
 import dev.warren.worker.Task;
 import dev.warren.worker.TaskContext;
@@ -175,6 +176,28 @@ class MapProbeTest {
       return numbers;
     }
 
+    @Task("sizedTogether")
+    @Batch
+    public List<String> sizedTogether(List<Integer> kilobytes) {
+      done.addAll(kilobytes);
+      return kilobytes.stream().map(size -> "x".repeat(size * 1024)).toList();
+    }
+
+    @Task(value = "picky", maxRetries = 1, retryOn = IllegalStateException.class)
+    @Batch
+    public void picky(List<Integer> numbers, BatchContext batch) {
+      done.addAll(numbers);
+      for (int i = 0; i < numbers.size(); i++) {
+        if (numbers.get(i) != 0) {
+          batch.fail(
+              i,
+              numbers.get(i) > 0
+                  ? new IllegalStateException("again")
+                  : new IllegalArgumentException("final"));
+        }
+      }
+    }
+
     @Task("sized")
     public String sized(int kilobytes, TaskContext context) {
       done.add(kilobytes * context.attempt());
@@ -217,6 +240,23 @@ class MapProbeTest {
     List<Integer> kilobytes = List.of(1, 2000, 400, 401, 402, 403, 2);
 
     assertChunk("sized", kilobytes, 1, kilobytes);
+  }
+
+  @Test
+  void anItemWhoseResultDoesNotFitTheRestOfTheReplyRunsOnce() {
+    List<Integer> kilobytes = List.of(400, 900, 401, 901);
+    assertChunk("sized", kilobytes, 0, kilobytes);
+  }
+
+  @Test
+  void theItemsOfABatchRunOnceHoweverLargeTheirResultsAre() {
+    List<Integer> kilobytes = List.of(400, 900, 1, 2000, 200, 201, 901);
+    assertChunk("sizedTogether", kilobytes, 1, kilobytes);
+  }
+
+  @Test
+  void eachFailureInTheBatchOfAChunkCountsAsAnAttemptOfItsItem() {
+    assertChunk("picky", List.of(1, -1, 0, 2, -2, 3), 5, List.of(1, -1, 0, 2, -2, 3, 1, 2, 3));
   }
 
   static final class SharesOfATotal {

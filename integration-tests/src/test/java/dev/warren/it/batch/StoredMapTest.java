@@ -34,7 +34,6 @@ import dev.warren.payload.FolderBlobStore;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -225,7 +224,7 @@ class StoredMapTest {
   @Test
   void largeResultsFitAlsoInAChunk() {
     TaskRef<String> large = TaskRef.of("b.large", String.class);
-    List<Integer> lengths = Collections.nCopies(100, 12_000);
+    List<Integer> lengths = IntStream.range(50_000, 50_040).boxed().toList();
 
     assertThat(tasks.map(large, lengths).results().stream().map(String::length)).isEqualTo(lengths);
     assertThat(tasks.map(large.with(), lengths, 100).results().stream().map(String::length))

@@ -1,6 +1,7 @@
 package dev.warren.worker.execute;
 
 import dev.warren.wire.Payloads;
+import dev.warren.wire.RetryBudget;
 import dev.warren.wire.SecretPlaces;
 import dev.warren.wire.TaskMessage;
 import dev.warren.worker.BatchContext;
@@ -18,6 +19,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -89,10 +91,7 @@ record BatchTask(
     RunningTask batch = (RunningTask) context;
     List<TaskMessage> calls = BatchMessage.callsIn(args);
     if (calls == null) {
-      Object saved = new BatchCheckpoint(batch.message()).get(0); // a chunk's last item comes alone
-      if (saved != null) {
-        return saved;
-      }
+
       Item alone = new Item(args, kwargs, batch.ofCall(batch.message()));
       run(List.of(alone), alone.context, UnaryOperator.identity());
       if (alone.failure != null) {
@@ -111,8 +110,8 @@ record BatchTask(
 
   /**
    * Runs the next items of a chunk as a batch, and adds their values up to the first failure. The
-   * items behind that one are sent again, so no batch or half begins with them. Those that have
-   * succeeded already go to the checkpoint.
+   * items behind that one are sent again, so no batch or half begins with them. Those that have run
+   * already go to the checkpoint.
    *
    * @throws Throwable that failure
    */
@@ -120,33 +119,57 @@ record BatchTask(
       List<List<JsonNode>> arguments,
       RunningTask chunk,
       ChunkResults values,
-      BatchCheckpoint checkpoint)
+      ChunkCheckpoint checkpoint,
+      RetryPolicy retries)
       throws Throwable {
     List<Item> items = arguments.stream().map(args -> new Item(args, Map.of(), chunk)).toList();
     int from = values.values().size();
-    for (int i = 0; i < items.size(); i++) {
-      items.get(i).value = checkpoint.get(from + i);
-    }
     run(
-        items.stream().filter(item -> item.value == null).toList(),
+        IntStream.range(0, items.size())
+            .filter(i -> !checkpoint.has(from + i))
+            .mapToObj(items::get)
+            .toList(),
         chunk,
         some -> beforeFirstFailure(some, items));
+    int reported = 0;
     try {
-      for (Item item : items) {
+      while (reported < items.size()) {
+        Item item = items.get(reported);
         if (item.failure != null) {
+          reported++;
           throw item.failure;
         }
-        values.add(item.value);
+        values.add(
+            checkpoint.has(from + reported) ? checkpoint.replay(from + reported) : item.value);
+        reported++;
       }
     } finally {
-      Map<Integer, @Nullable Object> ahead = new LinkedHashMap<>();
-      for (int i = values.values().size() - from; i < items.size(); i++) {
-        if (items.get(i).hasSucceeded) {
-          ahead.put(from + i, items.get(i).value);
+      Map<Integer, Outcome> ahead = new LinkedHashMap<>();
+      for (int i = reported; i < items.size(); i++) {
+        Outcome outcome = outcomeAhead(items.get(i), chunk.message(), retries);
+        if (outcome != null) {
+          ahead.put(from + i, outcome);
         }
       }
       checkpoint.save(ahead);
     }
+  }
+
+  /**
+   * Returns the outcome of an item's first attempt; null if it has not run, or has asked to run
+   * again, which it does together with the item before it.
+   */
+  private static @Nullable Outcome outcomeAhead(Item item, TaskMessage chunk, RetryPolicy retries) {
+    Throwable thrown = item.failure;
+    if (thrown == null) {
+      return item.hasSucceeded ? Outcome.succeeded(item.value) : null;
+    }
+    return thrown instanceof RetryLater
+            || thrown instanceof Snooze
+            || thrown instanceof UndecodableException
+            || !MapTask.isRetriedByItem(chunk)
+        ? null
+        : Outcome.failed(thrown, null).retried(retries, thrown, RetryBudget.renewed(chunk));
   }
 
   private static List<Item> beforeFirstFailure(List<Item> some, List<Item> all) {

@@ -19,30 +19,29 @@ import tools.jackson.databind.util.RawValue;
 final class ChunkResults {
 
   /** Ends a stored chunk at the item behind its results. */
-  static final class Overflow extends RuntimeException {
+  static final class EarlyEnd extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    private final boolean failsItem;
+    private final transient TaskError error;
+    private final @Nullable Duration retryAfter; // null if the item has failed for good
 
-    private Overflow(String message, boolean failsItem) {
-      super(message, null, false, false);
-      this.failsItem = failsItem;
+    EarlyEnd(TaskError error, @Nullable Duration retryAfter) {
+      super(error.message(), null, false, false);
+      this.error = error;
+      this.retryAfter = retryAfter;
     }
 
-    Outcome outcome(List<@Nullable Object> results) {
-      String why = String.valueOf(getMessage());
-      return failsItem
-          ? new Outcome(
-              Outcome.Kind.FAILED, results, new TaskError("ResultNotEncodable", why, null))
-          : new Outcome(
-              Outcome.Kind.RETRY,
-              results,
-              new TaskError(TaskError.CHUNK_FULL, why, null),
-              Duration.ZERO);
+    Outcome outcome(@Nullable List<@Nullable Object> results) {
+      return new Outcome(
+          retryAfter == null ? Outcome.Kind.FAILED : Outcome.Kind.RETRY,
+          results,
+          error,
+          retryAfter);
     }
   }
 
-  private static final String FULL = "the results so far fill a message";
+  private static final TaskError FULL =
+      new TaskError(TaskError.CHUNK_FULL, "the results so far fill a message", null);
 
   private final List<@Nullable Object> values = new ArrayList<>();
   private final @Nullable WireFormat wire;
@@ -62,35 +61,47 @@ final class ChunkResults {
     return values;
   }
 
-  /** Throws {@link Overflow} at half of the limit, so that few items run in vain. */
+  /** Throws {@link EarlyEnd} at half of the limit, so that few results need a checkpoint. */
   void requireRoom() {
     if (bytes > maxBytes / 2) {
-      throw new Overflow(FULL, false);
+      throw new EarlyEnd(FULL, Duration.ZERO);
     }
   }
 
-  /** Adds the result of the next item, or throws {@link Overflow}. */
+  /** Adds the result of the next item, or throws {@link EarlyEnd}. */
   void add(@Nullable Object value) {
     if (wire == null) {
       values.add(value);
       return;
     }
-    byte[] json;
-    try {
-      json = wire.writeItem(value).body();
-    } catch (EncodingException e) {
-      throw new Overflow(String.valueOf(e.getMessage()).replace("the item", "the result"), true);
-    }
+    byte[] json = encode(wire, value);
     if (json.length > maxBytes) {
-      throw new Overflow(
+      throw notEncodable(
           "the result has %d bytes, and may have %d in a chunk; use a chunk size of 1"
-              .formatted(json.length, maxBytes),
-          true);
+              .formatted(json.length, maxBytes));
     }
     if (bytes + json.length > maxBytes) {
-      throw new Overflow(FULL, false);
+      throw new EarlyEnd(FULL, Duration.ZERO);
     }
     bytes += json.length + 1;
     values.add(new RawValue(new String(json, StandardCharsets.UTF_8)));
+  }
+
+  /** Returns whether an exception of {@link #add} leaves the item for the next reply. */
+  static boolean isFull(EarlyEnd end) {
+    return end.error.equals(FULL);
+  }
+
+  /** Returns the JSON of a result, or throws {@link EarlyEnd}. */
+  static byte[] encode(WireFormat wire, @Nullable Object value) {
+    try {
+      return wire.writeItem(value).body();
+    } catch (EncodingException e) {
+      throw notEncodable(String.valueOf(e.getMessage()).replace("the item", "the result"));
+    }
+  }
+
+  private static EarlyEnd notEncodable(String why) {
+    return new EarlyEnd(new TaskError("ResultNotEncodable", why, null), null);
   }
 }

@@ -90,7 +90,7 @@ final class MapTask implements TaskHandler {
     int together = handler instanceof BatchTask batch ? batch.rules().size() : 1;
     int step = 1 + (items.size() - 1) / MOST_REPORTS;
     int nextReport = step;
-    BatchCheckpoint checkpoint = null;
+    ChunkCheckpoint checkpoint = new ChunkCheckpoint(itemsContext.message());
     while (results.size() < items.size()) {
       if (itemsContext.takeInterrupt()) { // ignores an interrupt that an item left behind
         throw new ChunkFailedException(new InterruptedException(), results);
@@ -98,18 +98,22 @@ final class MapTask implements TaskHandler {
       itemsContext.beginItem(results.size());
       try {
         collected.requireRoom();
-        if (handler instanceof BatchTask batch) {
-          checkpoint =
-              checkpoint == null ? new BatchCheckpoint(itemsContext.message()) : checkpoint;
+        if (checkpoint.has(results.size())) {
+          collected.add(checkpoint.replay(results.size()));
+        } else if (handler instanceof BatchTask batch) {
           batch.runItems(
               IntStream.range(results.size(), Math.min(items.size(), results.size() + together))
                   .mapToObj(place -> arguments(items.get(place)))
                   .toList(),
               itemsContext,
               collected,
-              checkpoint);
+              checkpoint,
+              registry.rules(itemsContext.message()).retries());
         } else {
-          collected.add(handler.call(arguments(items.get(results.size())), Map.of(), itemsContext));
+          addOrSave(
+              handler.call(arguments(items.get(results.size())), Map.of(), itemsContext),
+              collected,
+              checkpoint);
         }
       } catch (UnknownTaskException e) {
         throw e;
@@ -124,6 +128,18 @@ final class MapTask implements TaskHandler {
       }
     }
     return results;
+  }
+
+  private static void addOrSave(
+      @Nullable Object value, ChunkResults collected, ChunkCheckpoint checkpoint) {
+    try {
+      collected.add(value);
+    } catch (ChunkResults.EarlyEnd end) {
+      if (ChunkResults.isFull(end)) {
+        checkpoint.save(Map.of(collected.values().size(), Outcome.succeeded(value)));
+      }
+      throw end;
+    }
   }
 
   private List<JsonNode> arguments(JsonNode item) {

@@ -83,6 +83,10 @@ public final class StepRun implements StepLine {
     return this;
   }
 
+  private synchronized boolean isUnclaimed() {
+    return lateClaim != null;
+  }
+
   private synchronized void claimNow() {
     Supplier<RunClaim> claim = lateClaim;
     lateClaim = null;
@@ -109,6 +113,9 @@ public final class StepRun implements StepLine {
 
   @Override
   public StepAnswer ask(StepRequest request) {
+    if (request.verb() == Verb.SLICE && isUnclaimed()) {
+      return StepAnswer.of(Verdict.GO_ON); // the message of a task with steps asks for a claim
+    }
     claimNow();
     if (request.verb() == Verb.PAGE && request.names().isEmpty()) {
       return claimed;

@@ -1,6 +1,7 @@
 package dev.warren.worker.execute;
 
 import dev.warren.Progress;
+import dev.warren.wire.ChunkMessage;
 import dev.warren.wire.LogLine;
 import dev.warren.wire.RetryBudget;
 import dev.warren.wire.TaskMessage;
@@ -119,7 +120,7 @@ public final class ThreadExecutor implements TaskExecutor {
     context.stopsIf(() -> stopping);
     CurrentTask.set(context);
     try {
-      Object value = registry.call(task.task(), args(task), kwargs(task), context);
+      Object value = callOrReplay(task, context);
       context.requireNotStopped();
       if (value == null && context.hasSeenCancel() && revoked.getAsBoolean()) {
         return Outcome.terminated(); // a value, in contrast, may be meant as the best result so far
@@ -140,6 +141,8 @@ public final class ThreadExecutor implements TaskExecutor {
     } catch (OnceDeferredException e) {
       e.endSuperseded(StepLine.current());
       return e.outcome();
+    } catch (ChunkResults.EarlyEnd e) {
+      return e.outcome(null);
     } catch (ChunkFailedException e) {
       if (e.failure() instanceof OnceDeferredException deferred) {
         return deferred.outcome();
@@ -147,8 +150,8 @@ public final class ThreadExecutor implements TaskExecutor {
       if (e.failure() instanceof UndecodableException item) {
         return item.outcome();
       }
-      if (e.failure() instanceof ChunkResults.Overflow overflow && limits.hard() == null) {
-        return overflow.outcome(e.values());
+      if (e.failure() instanceof ChunkResults.EarlyEnd end && limits.hard() == null) {
+        return end.outcome(e.values());
       }
       Outcome ended =
           ended(task, e.failure(), task.wantsPartial() ? e.values() : null, limits, revoked);
@@ -170,6 +173,17 @@ public final class ThreadExecutor implements TaskExecutor {
       before.restore();
       Thread.interrupted(); // a late interrupt must not hit the next task
     }
+  }
+
+  /** The last item of a stored chunk comes as a plain task, and may have run with the chunk. */
+  private @Nullable Object callOrReplay(TaskMessage task, RunningTask context) throws Throwable {
+    if (!ChunkMessage.is(task.task()) && ChunkCheckpoint.mayExist(task)) {
+      ChunkCheckpoint checkpoint = new ChunkCheckpoint(task);
+      if (checkpoint.has(0)) {
+        return checkpoint.replay(0);
+      }
+    }
+    return registry.call(task.task(), args(task), kwargs(task), context);
   }
 
   /** Determines the outcome of an exception, whose own methods are task code and may throw, too. */

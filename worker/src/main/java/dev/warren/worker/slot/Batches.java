@@ -4,8 +4,8 @@ import dev.warren.rabbit.connection.Deadline;
 import dev.warren.rabbit.connection.Threads;
 import dev.warren.wire.TaskMessage;
 import dev.warren.worker.Isolation;
-import dev.warren.worker.execute.BatchCheckpoint;
 import dev.warren.worker.execute.BatchRules;
+import dev.warren.worker.execute.ChunkCheckpoint;
 import dev.warren.worker.execute.Outcome;
 import dev.warren.worker.execute.TaskExecutor;
 import dev.warren.worker.execute.TaskRegistry;
@@ -100,7 +100,7 @@ public final class Batches {
   boolean gathers(TaskMessage task) {
     return !isStepped
         && registry.batchRules(task.task()) != null
-        && !BatchCheckpoint.mayExist(task);
+        && !ChunkCheckpoint.mayExist(task);
   }
 
   /** Runs the way of one call on a thread of its own. */

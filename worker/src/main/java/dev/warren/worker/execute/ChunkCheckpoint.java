@@ -1,0 +1,206 @@
+package dev.warren.worker.execute;
+
+import dev.warren.wire.ChunkMessage;
+import dev.warren.wire.ItemPlace;
+import dev.warren.wire.TaskError;
+import dev.warren.wire.TaskMessage;
+import dev.warren.wire.WireFormat;
+import dev.warren.wire.codec.Secrets;
+import dev.warren.wire.step.StepAnswer;
+import dev.warren.wire.step.StepAnswer.Verdict;
+import dev.warren.wire.step.StepRecord;
+import dev.warren.wire.step.StepRequest;
+import dev.warren.wire.step.StepRequest.Verb;
+import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.StringJoiner;
+import java.util.TreeMap;
+import java.util.UUID;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
+
+/**
+ * The outcomes of a stored chunk's items that have run, but are not in the reply. A reply ends at a
+ * failed item or when it is full, and the store sends the other items again. So their outcomes wait
+ * in steps of the chunk. Not thread-safe; blocks for the store.
+ *
+ * <p>One step is the index, and is written last. It has an entry for each item: an object with the
+ * value or the error, or else the hash and the count of the steps that hold this object in pieces.
+ */
+@NullMarked
+public final class ChunkCheckpoint {
+  private static final String STEP = "warren.items";
+
+  /** Only a step with an error can be replaced. */
+  private static final TaskError WHY =
+      new TaskError("ItemsAhead", "results wait for an earlier item", null);
+
+  private final @Nullable StepLine line; // null unless a store sends the items again
+  private final int first;
+  private final TreeMap<Integer, JsonNode> entries = new TreeMap<>(); // by place in the part
+
+  /** Reads what the earlier runs of a message's items have saved. */
+  ChunkCheckpoint(TaskMessage message) {
+    ItemPlace place = ItemPlace.of(message.headers());
+    StepLine store = place == null ? null : StepLine.current();
+    this.line = store;
+    this.first = place == null ? 0 : place.first();
+    if (store != null && mayExist(message)) {
+      read(store, STEP).forEachEntry((at, entry) -> entries.put(Integer.parseInt(at), entry));
+      entries.headMap(first).clear();
+      if (message.retries() > 0 && has(0) && load(0).has("error")) {
+        entries.remove(first); // that failure has counted, and this is the retry
+      }
+    }
+  }
+
+  /** Returns whether a message has items of a chunk that has run before. */
+  public static boolean mayExist(TaskMessage message) {
+    ItemPlace place = ItemPlace.of(message.headers());
+    return place != null
+        && (place.first() > 0 || (message.retries() > 0 && ChunkMessage.is(message.task())));
+  }
+
+  /** Returns whether the item at an index of the message has a saved outcome. */
+  boolean has(int index) {
+    return entries.containsKey(first + index);
+  }
+
+  /**
+   * Returns the saved result of an item.
+   *
+   * @throws ChunkResults.EarlyEnd with its saved failure
+   */
+  JsonNode replay(int index) {
+    JsonNode entry = load(index);
+    if (!entry.has("error")) {
+      return entry.path("value");
+    }
+    long now = Objects.requireNonNull(line).wire().clock().now().toEpochMilli();
+    throw new ChunkResults.EarlyEnd(
+        new TaskError(
+            entry.path("error").asString(),
+            entry.path("message").asString(),
+            entry.path("trace").stringValue(null)),
+        entry.has("due") ? Duration.ofMillis(Math.max(0, entry.path("due").asLong() - now)) : null);
+  }
+
+  private JsonNode load(int index) {
+    StepLine store = Objects.requireNonNull(line);
+    JsonNode entry = Objects.requireNonNull(entries.get(first + index));
+    if (!entry.isArray()) {
+      return entry;
+    }
+    ByteArrayOutputStream json = new ByteArrayOutputStream();
+    for (int piece = 0; piece < entry.path(1).asInt(); piece++) {
+      JsonNode marked = read(store, pieceName(first + index, entry.path(0).asInt(), piece));
+      json.writeBytes(Base64.getDecoder().decode(Secrets.reveal(marked).asString()));
+    }
+    return store.wire().mapper().readTree(json.toByteArray());
+  }
+
+  /** Saves more outcomes, by their indexes in the message. */
+  void save(Map<Integer, Outcome> more) {
+    if (line == null || more.isEmpty()) {
+      return;
+    }
+    Map<Integer, String> all = new TreeMap<>();
+    WireFormat wire = line.wire();
+    entries.forEach((place, entry) -> all.put(place, wire.mapper().writeValueAsString(entry)));
+    // The request has the index as a string, which may be twice as long.
+    int maxBytes = Math.min(StepRecord.MOST_BYTES / 2, wire.maxMessageBytes() / 4);
+    int room = maxBytes - all.values().stream().mapToInt(StepRecord::bytes).sum();
+    for (Map.Entry<Integer, Outcome> item : more.entrySet()) {
+      int place = first + item.getKey();
+      String entry = entry(wire, item.getValue());
+      if (StepRecord.bytes(entry) > room) {
+        entry = writePieces(line, place, entry, maxBytes);
+      }
+      room -= StepRecord.bytes(entry);
+      all.put(place, entry);
+    }
+    StringJoiner index = new StringJoiner(",", "{", "}");
+    all.forEach((place, entry) -> index.add("\"" + place + "\":" + entry));
+    write(line, STEP, index.toString());
+  }
+
+  private static String entry(WireFormat wire, Outcome outcome) {
+    TaskError error = outcome.error();
+    if (error == null) {
+      try {
+        return "{\"value\":"
+            + new String(ChunkResults.encode(wire, outcome.value()), StandardCharsets.UTF_8)
+            + "}";
+      } catch (ChunkResults.EarlyEnd unfit) {
+        return entry(wire, unfit.outcome(null));
+      }
+    }
+    ObjectNode failure =
+        wire.mapper()
+            .createObjectNode()
+            .put("error", error.type())
+            .put("message", error.message())
+            .put("trace", error.trace());
+    Duration wait = outcome.retryAfter();
+    if (wait != null) {
+      failure.put("due", wire.clock().now().plus(wait).toEpochMilli());
+    }
+    return failure.toString();
+  }
+
+  /**
+   * Returns the entry for the index. A cut may split a secret's mark, so each piece is a secret.
+   */
+  private static String writePieces(StepLine line, int place, String entry, int maxBytes) {
+    byte[] json = entry.getBytes(StandardCharsets.UTF_8);
+    int count = 0;
+    for (int from = 0; from < json.length; from += maxBytes) {
+      byte[] piece = Arrays.copyOfRange(json, from, Math.min(json.length, from + maxBytes));
+      write(
+          line,
+          pieceName(place, entry.hashCode(), count++),
+          Secrets.mark(StringNode.valueOf(Base64.getEncoder().encodeToString(piece))).toString());
+    }
+    return "[" + entry.hashCode() + "," + count + "]";
+  }
+
+  /** The hash keeps a run that is lost midway from changing the pieces of an earlier index. */
+  private static String pieceName(int place, int hash, int piece) {
+    return STEP + "." + place + "." + Integer.toHexString(hash) + "." + piece;
+  }
+
+  private static JsonNode read(StepLine line, String step) {
+    return line.wire()
+        .mapper()
+        .readTree(StepLine.sliced(step, names -> ask(line, Verb.SLICE, names, List.of())));
+  }
+
+  private static void write(StepLine line, String step, String json) {
+    Instant now = line.wire().clock().now();
+    ask(
+        line,
+        Verb.RECORD,
+        List.of(step),
+        List.of(new StepRecord(step, 1, StepRecord.Kind.ATTEMPT, json, WHY, null, now, now)));
+  }
+
+  private static StepAnswer ask(
+      StepLine line, Verb verb, List<String> names, List<StepRecord> steps) {
+    UUID any = new UUID(0, 0);
+    StepAnswer answer = line.ask(new StepRequest(verb, any, any, null, names, steps, null));
+    if (answer.verdict() != Verdict.GO_ON && answer.verdict() != Verdict.CANCELLED) {
+      throw new StepJournal.Unwinding(); // StepRun decides the outcome
+    }
+    return answer;
+  }
+}
