@@ -95,15 +95,20 @@ public final class TaskStateMachine {
               ? finished(task, update, TaskState.SUCCEEDED, now)
               : PartStateMachine.succeeded(task, part, update, now, mayRunAgain);
       case REVOKED ->
-          isExpiryOfACopy(task, update) ? task : finished(task, update, revoked(update), now);
+          isExpiryOfACopy(task, update)
+              ? task
+              : withoutUnrunAttempt(finished(task, update, revoked(update), now), update);
     };
   }
 
   /**
-   * Adds the attempt of a revoked task that began before its worker knew of the cancellation.
-   * Returns the same object for any other late reply.
+   * Adds the attempt of a revoked task that began before its worker knew of the cancellation, or
+   * takes back one that has not run. Returns the same object for any other late reply.
    */
   public static StoredTask afterLate(StoredTask task, TaskUpdate update) {
+    if (isRevokedUnrun(update)) {
+      return withoutUnrunAttempt(task, update);
+    }
     Instant start = timestamp(update.startedAt());
     Instant end = task.finishedAt();
     boolean hasRun =
@@ -122,6 +127,28 @@ public final class TaskStateMachine {
     draft.attempts = attempt(task, update);
     draft.worker = worker(task, update);
     draft.startedAt = start != null && start.isBefore(end) ? start : end; // no negative run time
+    return draft.done();
+  }
+
+  /** A call reports its start when it joins a batch. One that has run ends as "terminated". */
+  private static boolean isRevokedUnrun(TaskUpdate update) {
+    return update.status() == TaskStatus.REVOKED
+        && update.startedAt() != null
+        && update.error() != null
+        && update.error().message().equals("revoked");
+  }
+
+  private static StoredTask withoutUnrunAttempt(StoredTask task, TaskUpdate update) {
+    if (!isRevokedUnrun(update)
+        || task.state() != TaskState.REVOKED
+        || task.steps().isDurable() // its attempt spans runs
+        || update.generation() != (task.generation() & GENERATIONS)
+        || update.attempt() < Math.max(1, task.attempts())) {
+      return task;
+    }
+    TaskBuilder draft = new TaskBuilder(task);
+    draft.attempts = Math.min(task.attempts(), update.attempt() - 1);
+    draft.startedAt = null;
     return draft.done();
   }
 

@@ -923,6 +923,22 @@ public abstract class TaskStoreContract {
   }
 
   @Test
+  void aCancelledCallThatHasOnlyJoinedABatchLosesTheAttemptOfItsLateStart() {
+    UUID id = add(LEASE_END).id();
+    store.cancel(id, NOW);
+    TaskUpdate revoked = Updates.revoked(id, "revoked");
+    TaskUpdate unrun =
+        new TaskUpdate(
+            id, 0, revoked.status(), null, revoked.error(), "w1", 1, NOW, NOW, revoked.extras());
+
+    store.apply(List.of(Updates.started(id, 1), unrun, unrun), NOW);
+
+    assertThat(other.find(id).orElseThrow())
+        .returns(0, StoredTask::attempts)
+        .returns(null, StoredTask::startedAt);
+  }
+
+  @Test
   void aCancelledTaskThatRanAnywayStaysRevokedAndShowsItsAttempt() {
     UUID id = add(LEASE_END).id();
     StoredTask cancelled = store.cancel(id, NOW).orElseThrow().task();

@@ -12,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.AsyncResult;
 import dev.warren.StoredTasks;
+import dev.warren.TaskCall;
 import dev.warren.TaskId;
 import dev.warren.TaskRef;
 import dev.warren.Warren;
@@ -38,6 +39,8 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Single calls that one slot runs together. */
 @Tag(Ci.IN_PROCESS)
@@ -208,15 +211,20 @@ class BatchTest {
     assertThat(RUNS).hasSize(2);
   }
 
-  @Test
-  void aCallThatIsCancelledInItsOpenBatchNeverRuns() throws Exception {
-    TaskId<String> id = tasks.enqueue(UPPER.with("unwanted").limits("four"));
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aCallThatIsCancelledInItsOpenBatchNeverRunsAndHasNoAttempt(boolean isClaimed)
+      throws Exception {
+    TaskCall<String> call = UPPER.with("unwanted");
+    TaskId<String> id = tasks.enqueue(isClaimed ? call.limits("four") : call);
     Deadline.await(
         "it waits", Deadline.TASK, () -> tasks.find(id).orElseThrow().startedAt() != null);
 
     tasks.cancel(id);
 
     assertThat(ends(List.of(tasks.result(id)))).containsExactly("revoked");
+    assertThat(tasks.find(id).orElseThrow().attempts()).isZero();
+    assertThat(tasks.find(id).orElseThrow().startedAt()).isNull();
     assertThat(ends(submit(UPPER, "a", "b", "c", "d"))).containsExactly("A", "B", "C", "D");
     assertThat(RUNS).singleElement().asInstanceOf(InstanceOfAssertFactories.LIST).hasSize(4);
   }
@@ -246,6 +254,7 @@ class BatchTest {
 
     assertThat(ends(ids.stream().map(tasks::result).toList())).containsOnly("revoked");
     assertThat(RELEASE.hasQueuedThreads()).isFalse();
+    assertThat(ids).map(id -> tasks.find(id).orElseThrow().attempts()).containsOnly(1);
   }
 
   @Test

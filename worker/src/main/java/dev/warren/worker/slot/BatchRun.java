@@ -30,6 +30,7 @@ final class BatchRun {
     final TaskMessage task;
     final CompletableFuture<Outcome> outcome = new CompletableFuture<>();
     private @Nullable BatchRun run; // guarded by this; null unless it runs
+    private volatile boolean hasRun; // written under this lock
     private volatile boolean isCancelled; // written under this lock
 
     Call(TaskMessage task) {
@@ -51,18 +52,23 @@ final class BatchRun {
         running = run;
       }
       if (running == null) {
-        outcome.complete(Outcome.revoked());
+        endCancelled();
       } else {
         running.interruptIfUnwanted();
       }
     }
 
+    private void endCancelled() {
+      outcome.complete(hasRun ? Outcome.terminated() : Outcome.revoked());
+    }
+
     /** Enters a run, or leaves one with null. Returns false if the call needs no run any more. */
     private synchronized boolean moveTo(@Nullable BatchRun next) {
       if (isCancelled) {
-        outcome.complete(run == null ? Outcome.revoked() : Outcome.terminated());
+        endCancelled();
       }
       run = next;
+      hasRun |= !outcome.isDone();
       return !outcome.isDone();
     }
   }
