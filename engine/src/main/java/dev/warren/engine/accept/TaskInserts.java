@@ -14,6 +14,7 @@ import dev.warren.engine.task.CountedTask;
 import dev.warren.engine.task.Idempotency;
 import dev.warren.engine.task.Identity;
 import dev.warren.engine.task.NewRow;
+import dev.warren.engine.task.OrphanedBlobs;
 import dev.warren.engine.task.Relatives;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskCache;
@@ -155,6 +156,7 @@ public final class TaskInserts {
   public Map<UUID, UUID> insert(List<NewRow> rows) {
     UniqueKeys.Sifted sifted = new UniqueKeys(database, reads).sift(rows);
     insertUnsifted(sifted.rows());
+    new OrphanedBlobs(database).add(sifted.orphans());
     return sifted.duplicates();
   }
 

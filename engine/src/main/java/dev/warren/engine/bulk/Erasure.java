@@ -11,6 +11,8 @@ import dev.warren.engine.search.FoundTasks;
 import dev.warren.engine.search.TaskFilter;
 import dev.warren.engine.search.TaskQuery.Place;
 import dev.warren.engine.task.NewRow;
+import dev.warren.engine.task.OrphanedBlobs;
+import dev.warren.engine.task.OrphanedBlobs.Orphan;
 import dev.warren.engine.task.StoreIds;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.rabbit.Broker;
@@ -39,6 +41,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Erasure {
   private static final int MOST_MATCHES = 100;
+  private static final int MAX_ORPHANS = 500;
 
   /** A batch takes no further family beyond this many tasks, and a statement has no more. */
   private static final int MOST_TASKS = 1000;
@@ -78,6 +81,16 @@ final class Erasure {
   }
 
   private Optional<BulkOperation> next(BulkOperation operation, TaskFilter filter, Instant now) {
+    OrphanedBlobs orphaned = new OrphanedBlobs(database);
+    List<Orphan> orphans = orphaned.list(MAX_ORPHANS);
+    Runnable deleteOrphans =
+        () -> {
+          orphaned.remove(orphans);
+          inserts.insertUnsifted(WorkerCopies.orders(orphans, now));
+        };
+    if (orphans.size() == MAX_ORPHANS) {
+      return commit(operation, new Effect(), operation.progress().next(), now, now, deleteOrphans);
+    }
     int rate = operation.order().rate();
     FoundTasks found =
         operations.find(
@@ -120,6 +133,7 @@ final class Erasure {
         () -> {
           slices(tasks, MOST_TASKS).forEach(some -> remove(some, items));
           inserts.insertUnsifted(orders);
+          deleteOrphans.run();
         });
   }
 

@@ -4,6 +4,7 @@ import dev.warren.engine.bulk.BulkBatches.Effect;
 import dev.warren.engine.db.Database;
 import dev.warren.engine.db.DatabaseTime;
 import dev.warren.engine.task.NewRow;
+import dev.warren.engine.task.OrphanedBlobs.Orphan;
 import dev.warren.engine.task.StoreIds;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskOptions;
@@ -119,6 +120,18 @@ record WorkerCopies(Database database) {
                   .forEach(some -> orders.add(order(queue, now, List.of(), some, false)));
             });
     return orders;
+  }
+
+  /** Returns the orders that delete these blobs. */
+  static List<NewRow> orders(List<Orphan> orphans, Instant now) {
+    return orphans.stream()
+        .collect(
+            Collectors.groupingBy(
+                Orphan::queue, Collectors.mapping(Orphan::blob, Collectors.toList())))
+        .entrySet()
+        .stream()
+        .map(queue -> order(queue.getKey(), now, List.of(), List.of(), true, queue.getValue()))
+        .toList();
   }
 
   /** Returns whether {@code continueAs} has deleted steps, which may have had blobs and markers. */

@@ -5,7 +5,10 @@ import dev.warren.engine.db.SqlValues;
 import dev.warren.engine.task.Content;
 import dev.warren.engine.task.ExactJson;
 import dev.warren.engine.task.Flow;
+import dev.warren.engine.task.Identity;
 import dev.warren.engine.task.NewRow;
+import dev.warren.engine.task.OrphanedBlobs;
+import dev.warren.engine.task.OrphanedBlobs.Orphan;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskBuilder;
 import dev.warren.engine.task.TaskReads;
@@ -30,6 +33,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -70,8 +74,9 @@ public final class UniqueKeys {
    * New tasks without their duplicates.
    *
    * @param duplicates the task that each duplicate leads to
+   * @param orphans to be listed once the rows are inserted
    */
-  public record Sifted(List<NewRow> rows, Map<UUID, UUID> duplicates) {}
+  public record Sifted(List<NewRow> rows, Map<UUID, UUID> duplicates, List<Orphan> orphans) {}
 
   private record Holder(UUID id, @Nullable Instant until) {}
 
@@ -88,7 +93,7 @@ public final class UniqueKeys {
       }
     }
     if (byKey.isEmpty()) {
-      return new Sifted(rows, Map.of());
+      return new Sifted(rows, Map.of(), List.of());
     }
     Map<UUID, Holder> holders = lock(byKey.keySet());
     Map<UUID, StoredTask> tasks = new HashMap<>();
@@ -99,6 +104,7 @@ public final class UniqueKeys {
     rows.forEach(row -> kept.put(row.task().id(), row));
     Map<UUID, UUID> duplicates = new HashMap<>();
     Map<UUID, Holder> taken = new HashMap<>();
+    List<Orphan> orphans = new ArrayList<>();
     byKey.forEach(
         (key, calls) -> {
           NewRow newest = calls.get(calls.size() - 1);
@@ -108,11 +114,18 @@ public final class UniqueKeys {
           StoredTask task = tasks.get(holder.id);
           StoredTask first = calls.get(0).task();
           boolean isHeld = task != null && isHeld(task, holder, newest);
-          UUID winner = task != null && isHeld ? task.id() : first.id();
+          StoredTask target = task != null && isHeld ? task : first;
+          UUID winner = target.id();
+          NewRow staying =
+              first.options().flow().debounce() != null ? newest : isHeld ? null : calls.get(0);
+          calls.stream()
+              // A call that meets its own task is no duplicate.
+              .filter(call -> !isHeld || !call.task().id().equals(winner))
+              .forEach(call -> orphans.addAll(orphans(call, staying, target, id -> id)));
           for (NewRow call : calls.subList(isHeld ? 0 : 1, calls.size())) {
             kept.remove(call.task().id());
             duplicates.put(call.task().id(), winner);
-            warnOfOtherContext(call.task(), task != null && isHeld ? task : first);
+            warnOfOtherContext(call.task(), target);
           }
           if (!isHeld) {
             taken.put(key, holder(winner, first));
@@ -131,7 +144,23 @@ public final class UniqueKeys {
           }
         });
     take(taken);
-    return new Sifted(List.copyOf(kept.values()), duplicates);
+    return new Sifted(List.copyOf(kept.values()), duplicates, orphans);
+  }
+
+  /**
+   * Returns the blobs that were made for a dropped call. Those of a retry or a shared value have
+   * other owners.
+   */
+  private static List<Orphan> orphans(
+      NewRow dropped, @Nullable NewRow staying, StoredTask holder, UnaryOperator<UUID> ownId) {
+    return OrphanedBlobs.blobsOf(dropped).stream()
+        .filter(
+            blob ->
+                blob.storedTask() != null
+                    && ownId.apply(blob.storedTask()).equals(dropped.task().id()))
+        .filter(blob -> staying == null || !OrphanedBlobs.blobsOf(staying).contains(blob))
+        .map(blob -> new Orphan(blob.text(), holder.id(), holder.queue()))
+        .toList();
   }
 
   /** Only the caller knows whether a header is a tenant or the id of a request. */
@@ -330,6 +359,11 @@ public final class UniqueKeys {
     if (hasExpired(task, call.task().submittedAt()) || !lockUnadmitted(task)) {
       return false;
     }
+    reads
+        .content(task.id())
+        .map(old -> NewRow.due(task, old.args(), old.kwargs()))
+        .map(old -> orphans(old, call, task, new Identity(database)::own))
+        .ifPresent(new OrphanedBlobs(database)::add);
     StoredTask moved = joined(task, call);
     TaskRows.replaceCall(database, NewRow.due(moved, call.args(), call.kwargs()));
     if (task.dueAt() != null && moved.dueAt() != null && moved.dueAt().isBefore(task.dueAt())) {

@@ -182,7 +182,10 @@ public final class TaskRows {
         .sql("update task_content set args = ?, kwargs = ? where task_id = ?")
         .params(call.args(), call.kwargs(), id)
         .update();
-    database.sql("delete from task_label where task_id = ?").param(id).update();
+    database
+        .sql("delete from task_label where task_id = ? and name <> ?")
+        .params(id, OrphanedBlobs.LABEL)
+        .update();
     insertLabels(database, one);
   }
 

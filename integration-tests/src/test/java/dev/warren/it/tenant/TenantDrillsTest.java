@@ -51,6 +51,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
@@ -348,6 +349,40 @@ class TenantDrillsTest {
 
     assertThat(erased.exitCode).as(erased.err).isZero();
     assertThat(placesOf(eve)).isEmpty();
+  }
+
+  @Test
+  void anErasureDeletesTheBlobsOfCallsThatHaveMergedIntoTheTasksOfOtherCustomers()
+      throws Exception {
+    Duration day = Duration.ofDays(1);
+    Function<String, TaskCall<String>> of =
+        name -> MAIL.with((name + "@example.com").repeat(100)).label("customer", name);
+    try (Warren large =
+        Warren.connect(uri).codec(new BlobCodec(new FolderBlobStore(blobs), 100, day))) {
+      for (String name : List.of("una", "pia")) {
+        large.stored().enqueue(of.apply(name).unique("shared").countdown(day));
+      }
+      for (String name : List.of("pia", "pia", "deb")) {
+        large.stored().enqueue(of.apply(name).debounce("apart", day, day));
+      }
+      large
+          .stored()
+          .enqueueAll(
+              Stream.of("pia", "pia", "tom")
+                  .map(name -> of.apply(name).debounce("together", day, day))
+                  .toList());
+    }
+    awaitCount("label.customer:una,deb,tom", 3);
+
+    Result erased = run("bulk", "erase", "--search", "label.customer:pia", "--yes", "--wait");
+
+    assertThat(erased.exitCode).as(erased.err).isZero();
+    assertThat(placesOf("pia@example.com")).isEmpty();
+    for (String name : List.of("una", "deb", "tom")) {
+      assertThat(placesOf(name + "@example.com")).containsExactly("blob");
+    }
+    bulk("cancel", "label.customer:una,deb,tom");
+    bulk("erase", "label.customer:una,deb,tom"); // other drills would report their large arguments
   }
 
   @Test
