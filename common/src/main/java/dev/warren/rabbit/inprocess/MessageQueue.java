@@ -147,8 +147,8 @@ final class MessageQueue {
   }
 
   /** Delivers a message in the place of an entry, if a consumer has room. */
-  void pass(Entry entry, Message message) {
-    Subscription taker = nextConsumer();
+  void pass(Entry entry, Message message, boolean ignoresPrefetch) {
+    Subscription taker = ignoresPrefetch ? consumers.peekLast() : nextConsumer();
     if (taker != null) {
       remove(entry);
       memory += message.size();

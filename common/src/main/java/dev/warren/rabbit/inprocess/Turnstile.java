@@ -65,12 +65,32 @@ public final class Turnstile {
 
   /** The oldest of the messages that these queues would deliver next. */
   public Optional<HeldMessage> next(Predicate<String> queues) {
+    return next(queues, any -> true);
+  }
+
+  private Optional<HeldMessage> next(Predicate<String> queues, Predicate<HeldMessage> wanted) {
     synchronized (host) {
       return host.queues().stream()
           .filter(queue -> queues.test(queue.name()) && queue.hasTaker())
-          .flatMap(queue -> queue.waiting().limit(1).map(entry -> new HeldMessage(queue, entry)))
+          .flatMap(
+              queue ->
+                  queue
+                      .waiting()
+                      .map(entry -> new HeldMessage(queue, entry))
+                      .filter(wanted)
+                      .limit(1))
           .min(Comparator.comparingLong(HeldMessage::number));
     }
+  }
+
+  /** As {@link #next}, among the messages of one task. */
+  public Optional<HeldMessage> nextOfTask(Predicate<String> queues, String task) {
+    return next(
+        queues,
+        message -> {
+          Map<String, Object> headers = message.properties().getHeaders();
+          return headers != null && task.equals(String.valueOf(headers.get("task")));
+        });
   }
 
   /** All messages that wait in these queues, the oldest first. */
@@ -89,10 +109,21 @@ public final class Turnstile {
    * its queue, that is a duplicate.
    */
   public void pass(HeldMessage message, BasicProperties properties) {
+    deliver(message, properties, false);
+  }
+
+  /** As {@link #pass}, to the consumer that was served last, so that the others keep their room. */
+  public void passBeyondPrefetch(HeldMessage message, BasicProperties properties) {
+    deliver(message, properties, true);
+  }
+
+  private void deliver(HeldMessage message, BasicProperties properties, boolean ignoresPrefetch) {
     Message old = message.entry.message();
     synchronized (host) {
       message.queue.pass(
-          message.entry, new Message(old.exchange, old.routingKey, properties, old.body));
+          message.entry,
+          new Message(old.exchange, old.routingKey, properties, old.body),
+          ignoresPrefetch);
     }
   }
 

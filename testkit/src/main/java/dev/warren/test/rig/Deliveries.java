@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Chooses the messages that the broker gives to the worker. One thread at a time. */
@@ -62,7 +63,20 @@ final class Deliveries {
 
   /** Delivers the task that has waited longest. Returns false if there is none. */
   boolean passTask() {
-    HeldMessage next = turnstile.next(site::isConsumed).orElse(null);
+    return pass(turnstile.next(site::isConsumed).orElse(null), turnstile::pass);
+  }
+
+  /** Delivers the next call of the task whose batch gathers. Returns false if there is none. */
+  boolean passCallToBatch() {
+    return pass(
+        runs.gatheringTask()
+            .flatMap(task -> turnstile.nextOfTask(site::isConsumed, task))
+            .orElse(null),
+        turnstile::passBeyondPrefetch);
+  }
+
+  private boolean pass(
+      @Nullable HeldMessage next, BiConsumer<HeldMessage, BasicProperties> deliver) {
     if (next == null) {
       return false;
     }
@@ -87,7 +101,7 @@ final class Deliveries {
       }
       once.push(new Passed(next, task.id(), identity));
     }
-    turnstile.pass(next, properties);
+    deliver.accept(next, properties);
     return true;
   }
 

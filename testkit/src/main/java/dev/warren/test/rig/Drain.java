@@ -26,6 +26,8 @@ import org.jspecify.annotations.Nullable;
  *   <li><b>I3</b> A task that waits lets other tasks run. If none is left, its wait ends without a
  *       result.
  *   <li><b>I4</b> The first wait ends only when no task runs.
+ *   <li><b>I5</b> A call of a batched task takes the due calls of its name along. They end one
+ *       after the other, before any other task begins.
  * </ol>
  */
 final class Drain implements AutoCloseable {
@@ -104,7 +106,10 @@ final class Drain implements AutoCloseable {
         List<Wait> before = List.copyOf(waits);
         boolean isFeeding = client.isFeeding();
         awaitQuiet();
-        if (endWaitThatIsDone(before) || passTask()) {
+        if (endWaitThatIsDone(before)
+            || deliveries.passCallToBatch()
+            || runs.stepBatches()
+            || passTask()) {
           patience = new Patience();
         } else if (!retriedAt.equals(List.of(deliveries.progress(), before))) {
           retriedAt = List.of(deliveries.progress(), before);
@@ -151,17 +156,18 @@ final class Drain implements AutoCloseable {
   /** A task also counts if it rests while a second thread waits, which may do so on its behalf. */
   private int blocked() {
     boolean hasHelper = waits.stream().filter(wait -> !wait.isInner()).count() > 1;
-    return (int)
-        runs.all().stream()
-            .filter(
-                run ->
-                    (hasHelper && run.thread().getState() == Thread.State.WAITING)
-                        || waits.stream().anyMatch(wait -> run.equals(wait.run)))
-            .count();
+    return runs.parkedCalls()
+        + (int)
+            runs.all().stream()
+                .filter(
+                    run ->
+                        (hasHelper && run.thread().getState() == Thread.State.WAITING)
+                            || waits.stream().anyMatch(wait -> run.equals(wait.run)))
+                .count();
   }
 
   private boolean endWaitThatIsDone(List<Wait> known) {
-    boolean isIdle = runs.all().isEmpty();
+    boolean isIdle = runs.all().isEmpty() && runs.parkedCalls() == 0;
     if (isIdle && deliveries.passDuplicate()) {
       return true;
     }

@@ -130,6 +130,7 @@ public final class Rig implements AutoCloseable {
   public void attach(WorkerRuntime runtime) {
     runtime.queueNames().forEach(site::consume);
     runtime.surroundRuns(runs::run);
+    runs.attach(runtime.batches());
     worker = runtime;
   }
 
@@ -333,7 +334,9 @@ public final class Rig implements AutoCloseable {
             Patience.await(
                 "the tasks of the last test have ended",
                 () ->
-                    !underWay.outboxes.hasRows() && site.isQuiet(0, () -> underWay.isBusy(true))));
+                    !runs.stepBatches()
+                        && !underWay.outboxes.hasRows()
+                        && site.isQuiet(0, () -> underWay.isBusy(true))));
     site.broker.turnstile().clear(queue -> false);
   }
 

@@ -2,10 +2,12 @@ package dev.warren.test.rig;
 
 import dev.warren.wire.TaskMessage;
 import dev.warren.worker.execute.Outcome;
+import dev.warren.worker.slot.Batches;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
@@ -32,16 +34,58 @@ final class Runs {
   private final AtomicLong begun = new AtomicLong();
   private final AtomicReference<@Nullable String> unknown = new AtomicReference<>();
 
+  private volatile @Nullable Batches batches; // set once; null without a worker
+
   Runs(Faults faults) {
     this.faults = faults;
   }
 
+  void attach(Batches ofTheWorker) {
+    batches = ofTheWorker;
+  }
+
+  /** As {@link Batches#parkedCalls}. */
+  int parkedCalls() {
+    return Optional.ofNullable(batches).map(Batches::parkedCalls).orElse(0);
+  }
+
+  /** As {@link Batches#gatheringTask}. */
+  Optional<String> gatheringTask() {
+    return Optional.ofNullable(batches).map(Batches::gatheringTask);
+  }
+
+  /** As {@link Batches#step}. A batch is one run, and its calls are none. */
+  boolean stepBatches() {
+    return batches != null
+        && batches.step(
+            (first, batch) -> {
+              Run run = enter(first);
+              try {
+                batch.run();
+              } finally {
+                leave(run);
+              }
+            });
+  }
+
+  private Run enter(TaskMessage task) {
+    Run entered = new Run(task.id(), task.task(), Thread.currentThread());
+    begun.incrementAndGet();
+    running.push(entered);
+    ofThisThread.set(entered);
+    return entered;
+  }
+
+  private void leave(@Nullable Run ending) {
+    ofThisThread.remove();
+    if (ending != null) {
+      running.remove(ending);
+    }
+  }
+
   /** Surrounds each run of the worker. */
   Outcome run(TaskMessage task, Supplier<Outcome> code) {
-    Run run = new Run(task.id(), task.task(), Thread.currentThread());
-    begun.incrementAndGet();
-    running.push(run);
-    ofThisThread.set(run);
+    Run run = batches != null && batches.gathers(task) ? null : enter(task);
     try {
       Outcome outcome = faults.run(task, code);
       if (outcome.kind() == Outcome.Kind.UNKNOWN_TASK) {
@@ -53,8 +97,7 @@ final class Runs {
       }
       return outcome;
     } finally {
-      ofThisThread.remove();
-      running.remove(run);
+      leave(run);
     }
   }
 

@@ -281,6 +281,11 @@ public final class TaskRegistry {
     return called.equals(task.task()) || MapTask.isRetriedByItem(task) ? its : its.withoutRetries();
   }
 
+  /** Returns whether a task has a limit on its concurrency or rate in this worker. */
+  public boolean hasQuota(TaskMessage task) {
+    return rules(task).quota() != null;
+  }
+
   /** Returns the format of replies; null if this registry has only a mapper. */
   @Nullable WireFormat wire() {
     return wire;

@@ -22,6 +22,7 @@ import dev.warren.worker.execute.Outcome;
 import dev.warren.worker.execute.Rehearser;
 import dev.warren.worker.execute.TaskExecutor;
 import dev.warren.worker.execute.TaskRegistry;
+import dev.warren.worker.slot.Batches;
 import dev.warren.worker.slot.TaskRunner;
 import dev.warren.worker.telemetry.WorkerTelemetry;
 import java.time.Duration;
@@ -145,6 +146,11 @@ public final class WorkerRuntime {
   /** As {@link TaskRunner#surround}, for the faults of a test. */
   public void surroundRuns(BiFunction<TaskMessage, Supplier<Outcome>, Outcome> runs) {
     slot.runner().surround(runs);
+  }
+
+  /** Returns the batches, for a test that steps them. */
+  public Batches batches() {
+    return slot.batches();
   }
 
   /** Returns how many tasks run now. */

@@ -17,18 +17,22 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -43,6 +47,7 @@ import org.slf4j.LoggerFactory;
  *   <li>B2: A call runs alone on its last attempt, and in a child once it has lost one. So no other
  *       call fails with it.
  *   <li>B3: The prefetch bounds the calls, and so their threads.
+ *   <li>B4: On a stepped broker, only {@link #step} runs a batch or lets a call end.
  * </ul>
  */
 @NullMarked
@@ -74,13 +79,15 @@ public final class Batches {
 
   // guarded by this
   private final Map<Object, Open> growing = new HashMap<>();
-  private final Set<Open> withoutSlot = new HashSet<>();
+  private final Set<Open> withoutSlot = new LinkedHashSet<>();
+  private final Map<Call, CompletableFuture<Boolean>> parked = new LinkedHashMap<>(); // B4
+  private int steppedRuns;
   private final Map<String, Deadline> inUse = new HashMap<>(); // by the tasks' names
   private final Map<String, Deadline> deferred = new HashMap<>(); // by the queues' names
   private boolean waits = true;
 
   /**
-   * @param isStepped whether a test passes one task at a time, so that none can wait for others
+   * @param isStepped whether a test decides when batches run
    */
   public Batches(
       TaskRegistry registry,
@@ -97,10 +104,8 @@ public final class Batches {
     this.isStepped = isStepped;
   }
 
-  boolean gathers(TaskMessage task) {
-    return !isStepped
-        && registry.batchRules(task.task()) != null
-        && !ChunkCheckpoint.mayExist(task);
+  public boolean gathers(TaskMessage task) {
+    return registry.batchRules(task.task()) != null && !ChunkCheckpoint.mayExist(task);
   }
 
   /** Runs the way of one call on a thread of its own. */
@@ -112,9 +117,19 @@ public final class Batches {
   Outcome join(Delivery delivery, TaskMessage task) {
     Call call = new Call(task);
     int bytes = delivery.message().body().length;
-    Open batch = add(call, delivery, bytes);
+    CompletableFuture<Boolean> mayEnd = new CompletableFuture<>();
+    Open batch;
+    synchronized (this) {
+      batch = add(call, delivery, bytes);
+      if (isStepped && waits) {
+        parked.put(call, mayEnd);
+      } else {
+        mayEnd.complete(true);
+      }
+    }
     while (true) {
       try {
+        mayEnd.get();
         return call.outcome.get();
       } catch (InterruptedException e) {
         leave(batch, call, bytes);
@@ -174,7 +189,7 @@ public final class Batches {
   }
 
   private synchronized void ask(Open batch) {
-    if (!batch.hasAsked) {
+    if (!batch.hasAsked && !(isStepped && waits)) {
       batch.hasAsked = true;
       try {
         slots.execute(() -> run(batch));
@@ -260,16 +275,78 @@ public final class Batches {
 
   /** Lets no batch wait for more calls, because the worker takes no more. */
   synchronized void waitNoMore() {
-    waits = false;
-    List.copyOf(growing.values()).forEach(this::close);
+    stopWaiting();
+    List.copyOf(withoutSlot).forEach(this::close);
   }
 
   /**
    * Gives up the batches that have no slot, once the slots take no more. Their calls are requeued.
    */
   synchronized void abandonWaiting() {
-    waits = false;
+    stopWaiting();
     List.copyOf(withoutSlot).forEach(this::abandon);
     threads.shutdown();
+  }
+
+  private void stopWaiting() {
+    waits = false;
+    parked.values().forEach(mayEnd -> mayEnd.complete(true));
+    parked.clear();
+  }
+
+  // --- on a stepped broker -----------------------------------------------------------------------
+
+  /** Returns how many calls wait for a step. One call of each running batch counts as running. */
+  public synchronized int parkedCalls() {
+    return Math.max(0, parked.size() - steppedRuns);
+  }
+
+  /** Returns the task of the batch that the next step runs, if it takes more calls; else null. */
+  public synchronized @Nullable String gatheringTask() {
+    Open next = withoutSlot.stream().findFirst().orElse(null);
+    if (next == null
+        || growing.get(next.key) != next
+        || next.calls.isEmpty()
+        || endedCall() != null) {
+      return null;
+    }
+    TaskMessage task = next.calls.get(0).task;
+    // Calls for other batches hold permits, too, and maxConcurrent may be as low as the size.
+    int max =
+        registry.hasQuota(task)
+            ? Objects.requireNonNull(registry.batchRules(task.task())).size()
+            : MOST_AHEAD;
+    return parked.size() < max ? task.task() : null;
+  }
+
+  /**
+   * Lets the oldest call with an outcome end, or else starts the oldest batch. Never blocks.
+   *
+   * @param around gets the batch's first call and its run, on the slot's thread
+   * @return false if there was nothing to do
+   */
+  public synchronized boolean step(BiConsumer<TaskMessage, Runnable> around) {
+    Call ended = endedCall();
+    if (ended != null) {
+      return Objects.requireNonNull(parked.remove(ended)).complete(true);
+    }
+    Open next = withoutSlot.stream().filter(batch -> !batch.hasAsked).findFirst().orElse(null);
+    List<Call> calls = next == null ? List.of() : taken(next);
+    if (next != null && !isUnwanted(next)) {
+      next.hasAsked = true;
+      steppedRuns++;
+      slots.execute(
+          () -> {
+            around.accept(calls.get(0).task, () -> run(next));
+            synchronized (this) {
+              steppedRuns--;
+            }
+          });
+    }
+    return next != null;
+  }
+
+  private @Nullable Call endedCall() {
+    return parked.keySet().stream().filter(call -> call.outcome.isDone()).findFirst().orElse(null);
   }
 }
