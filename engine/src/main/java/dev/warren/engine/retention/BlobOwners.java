@@ -5,11 +5,16 @@ import dev.warren.engine.db.SqlValues;
 import dev.warren.engine.task.Identity;
 import dev.warren.rabbit.connection.Deadline;
 import dev.warren.wire.codec.BlobName;
+import dev.warren.wire.codec.Envelope;
+import dev.warren.wire.codec.Secrets;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -28,11 +33,26 @@ public final class BlobOwners {
       select c.args, c.kwargs, t.on_failure from task t join task_content c on c.task_id = t.id
       where c.task_id between :from and :to
         and (:anyTask or t.retry_of is not null or t.group_id is not null or t.parent_id is not null or t.headers like '%"parent_id"%')
-        and (c.args like :name or c.kwargs like :name or t.on_failure like :name)
-      union all select step_value, '', '' from task_step where task_id between :from and :to and step_value like :name
-      union all select output_value, '', '' from task_output where task_id between :from and :to and output_value like :name
-      union all select signal_value, '', '' from task_signal where task_id between :from and :to and signal_value like :name
+        and (c.args like :name or c.kwargs like :name or t.on_failure like :name
+          or (:anyTask and concat(c.args, c.kwargs, t.on_failure) like :wrapped))
+      union all select step_value, '', '' from task_step where task_id between :from and :to
+        and (step_value like :name or (:anyTask and step_value like :wrapped))
+      union all select output_value, '', '' from task_output where task_id between :from and :to
+        and (output_value like :name or (:anyTask and output_value like :wrapped))
+      union all select signal_value, '', '' from task_signal where task_id between :from and :to
+        and (signal_value like :name or (:anyTask and signal_value like :wrapped))
       """;
+
+  /**
+   * Finds the Base64 of an envelope without layers, also in a secret's mark and in quoted JSON. The
+   * reference of a shared value gets one, because it quotes an envelope.
+   */
+  private static final Pattern WRAPPED =
+      Pattern.compile(
+          Envelope.MARK
+              + "\\\\*\":\\[],\\\\*\"data[\\\\\":{]++(?:"
+              + Secrets.MARK
+              + "[\\\\\":]++)?([A-Za-z0-9+/]+)");
 
   // Both databases compare UUIDs without a sign.
   private static final UUID FIRST = new UUID(0, 0);
@@ -116,18 +136,29 @@ public final class BlobOwners {
         .sql(IN_RETRIES)
         .param("from", from)
         .param("to", to)
+        .param("wrapped", "%" + Envelope.MARK + "%\":[],%")
         .param("anyTask", owners.stream().anyMatch(BlobName::isShareOwner))
         .param("name", "%" + BlobName.PREFIX + "%")
         .query(
             row -> {
               String all =
                   row.getString("args") + row.getString("kwargs") + row.getString("on_failure");
-              for (BlobName blob : BlobName.mentionedIn(all)) {
+              for (BlobName blob : BlobName.mentionedIn(all + unwrapped(all))) {
                 if (blob.storedTask() != null) {
                   owners.remove(blob.storedTask());
                 }
               }
             });
     return to;
+  }
+
+  private static String unwrapped(String json) {
+    return WRAPPED
+        .matcher(json)
+        .results()
+        .map(match -> match.group(1))
+        .filter(data -> data.length() % 4 != 1) // no Base64 has such a length
+        .map(data -> new String(Base64.getDecoder().decode(data), StandardCharsets.UTF_8))
+        .collect(Collectors.joining(" "));
   }
 }

@@ -3,6 +3,7 @@ package dev.warren.engine.durable;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.warren.PayloadCodec;
 import dev.warren.engine.Mutator;
 import dev.warren.engine.TaskProperties;
 import dev.warren.engine.TaskStore;
@@ -18,9 +19,13 @@ import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskOptions;
 import dev.warren.engine.task.TaskState;
 import dev.warren.engine.task.TaskUpdate;
+import dev.warren.payload.BlobCodec;
+import dev.warren.payload.FolderBlobStore;
 import dev.warren.rabbit.connection.Deadline;
+import dev.warren.wire.SharedValues;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.TaskStatus;
+import dev.warren.wire.WireFormat;
 import dev.warren.wire.codec.BlobName;
 import dev.warren.wire.codec.Json;
 import dev.warren.wire.step.FailedTries;
@@ -35,6 +40,7 @@ import dev.warren.wire.step.StepRequest.Verb;
 import dev.warren.wire.step.StepRequestReader;
 import dev.warren.wire.step.Ticket;
 import dev.warren.wire.step.Writing;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -55,6 +61,7 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 import tools.jackson.core.JacksonException;
@@ -666,6 +673,23 @@ public abstract class StepStoreContract {
       // the next slice
     }
     assertThat(tasks.find(task)).isEmpty();
+  }
+
+  @Test
+  protected void aSharedValueStaysWhileATaskHasItInAnArgumentThatNoCodecHasChanged(
+      @TempDir Path folder) {
+    WireFormat wire = new WireFormat(10_000);
+    wire.payloads().add(new BlobCodec(new FolderBlobStore(folder)));
+    Object shared =
+        new SharedValues(wire.payloads(), wire.mapper(), secrets -> {}).share("text", false);
+    UUID owner = BlobName.mentionedIn(wire.mapper().writeValueAsString(shared)).get(0).storedTask();
+    Object argument = wire.payloads().encode(shared, new PayloadCodec.Owner("any", true, null));
+    BlobOwners blobs = new BlobOwners(tasks.database);
+    assertThat(blobs.needed(List.of(owner))).isEmpty();
+
+    tasks.add(List.of(NewRow.due(row(UUID.randomUUID()).task(), "[" + argument + "]", "{}")));
+
+    assertThat(blobs.needed(List.of(owner))).containsExactly(owner);
   }
 
   @Test
