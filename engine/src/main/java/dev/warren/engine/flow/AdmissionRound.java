@@ -44,9 +44,9 @@ public final class AdmissionRound {
 
   private static final String NEXT =
       """
-      select least(
+      select
         coalesce((select due_at from turn_request order by due_at, seq limit 1), :never),
-        coalesce((select not_before from lane where not_before %s order by not_before limit 1), :never))
+        coalesce((select not_before from lane where not_before %s order by not_before limit 1), :never)
       """
           .formatted(SqlValues.IS_SET);
 
@@ -85,6 +85,13 @@ public final class AdmissionRound {
   public record Admitted(
       List<Claim> claims, Map<String, Integer> freed, Instant next, boolean awaitsStarts) {}
 
+  /** When the first request is due, and when the first resting lane wakes. */
+  private record Timers(Instant request, Instant lane) {
+    Instant first() {
+      return request.isBefore(lane) ? request : lane;
+    }
+  }
+
   private record Parked(UUID id, String queue, long bytes) {}
 
   public AdmissionRound(Database database, AfterCommit after) {
@@ -112,14 +119,18 @@ public final class AdmissionRound {
             database.exists(
                     "select 1 from admission_lock where exists (select 1 from lane_set) or exists (select 1 from turn where admitted = true)")
                 ? now
-                : nextTimer(now));
+                : timers(now).first());
   }
 
-  private Instant nextTimer(Instant now) {
+  private Timers timers(Instant now) {
     return database
         .sql(NEXT)
         .param("never", SqlValues.time(now.plus(NEVER)))
-        .query((row, index) -> row.getObject(1, OffsetDateTime.class).toInstant())
+        .query(
+            (row, index) ->
+                new Timers(
+                    row.getObject(1, OffsetDateTime.class).toInstant(),
+                    row.getObject(2, OffsetDateTime.class).toInstant()))
         .single();
   }
 
@@ -135,11 +146,15 @@ public final class AdmissionRound {
           LaneRows lanes = new LaneRows(database);
           TurnChanges changes = new TurnChanges(database, lanes, gates, now);
           changes.countPermits();
-          if (!changes.freed().isEmpty()) { // a task that has just ended may close its limit
+          // After the permits, because a task that has just ended may close its limit.
+          Timers timers = timers(now);
+          if (!changes.freed().isEmpty() && !timers.request.isAfter(TurnRequests.FIRST)) {
             requests = TurnRequests.withClosings(database, requests, MOST_REQUESTS);
           }
           changes.take(requests);
-          lanes.wake(now);
+          if (!timers.lane.isAfter(now)) {
+            lanes.wake(now);
+          }
           boolean hasDue = changes.write();
           TurnRequests.delete(database, requests);
 
@@ -156,7 +171,10 @@ public final class AdmissionRound {
           if (hasDue || claims.size() < parked.size()) {
             after.wakeRelay();
           }
-          Instant next = choice.hasMore() || parked.size() < admitted.size() ? now : nextTimer(now);
+          if (!timers.first().isAfter(now) || changes.hasSetTimers()) {
+            timers = timers(now);
+          }
+          Instant next = choice.hasMore() || parked.size() < admitted.size() ? now : timers.first();
           FailPoint.ADMISSION_BEFORE_COMMIT.hit();
           return new Admitted(
               claims,

@@ -15,6 +15,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * The limits and their buckets. Thread-safe. Each public call is one transaction, and throws {@link
@@ -133,19 +134,21 @@ public final class LimitRows implements OldRows {
   Gates gates(Instant now) {
     Map<String, Limit> limits = new HashMap<>();
     Set<String> withOwnKeys = new HashSet<>();
+    AtomicBoolean hasBuckets = new AtomicBoolean();
     database
         .sql(
-            "select name, definition, (select limit_key from key_limit where limit_name = name order by limit_name, limit_key limit 1) as own from flow_limit")
+            "select name, definition, (select limit_key from key_limit where limit_name = name order by limit_name, limit_key limit 1) as own, (select min(gate_key) from gate) as bucket from flow_limit")
         .query(
             row -> {
               limits.put(TaskRows.text(row, "name"), Limit.read(TaskRows.text(row, "definition")));
+              hasBuckets.set(row.getString("bucket") != null);
               if (row.getString("own") != null) {
                 withOwnKeys.add(TaskRows.text(row, "name"));
               }
             });
     return new Gates(
         limits,
-        this::buckets,
+        hasBuckets.get() ? this::buckets : ids -> Map.of(),
         new Gates.OwnKeys(withOwnKeys, new KeyLimits(database, after)::of),
         now);
   }

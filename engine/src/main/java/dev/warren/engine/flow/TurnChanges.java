@@ -90,8 +90,16 @@ final class TurnChanges {
 
   /** Counts the permits in the gates, and frees the others. */
   void countPermits() {
-    List<TurnOf> admitted = rows.admitted();
-    Map<UUID, Whereabouts> tasks = whereabouts(admitted.stream().map(TurnOf::task).toList());
+    List<TurnOf> admitted = new ArrayList<>();
+    Map<UUID, Whereabouts> tasks = new HashMap<>();
+    rows.admittedWithTasks(
+        row -> {
+          TurnOf turn = TurnRows.turn(row, 0);
+          admitted.add(turn);
+          if (row.getString("state") != null) {
+            tasks.put(turn.task(), whereabouts(row));
+          }
+        });
     gates.load(admitted.stream().map(TurnOf::turn).toList());
     List<TurnOf> ended = new ArrayList<>();
     for (TurnOf turn : admitted) {
@@ -353,6 +361,11 @@ final class TurnChanges {
   /** The admitted tasks of a queue that wait there for a slot. */
   int unstarted(String queue) {
     return unstarted.getOrDefault(queue, 0);
+  }
+
+  /** Whether it has added requests for a later time. */
+  boolean hasSetTimers() {
+    return !later.isEmpty();
   }
 
   /** How many permits were freed, by queue. */

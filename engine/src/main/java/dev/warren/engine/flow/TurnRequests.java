@@ -25,7 +25,7 @@ public final class TurnRequests {
       "insert into turn_request (task_id, kind, due_at, closing) values (?, ?, ?, ?)";
 
   /** When a request to close a limit is due: before all others. */
-  private static final Instant FIRST = Instant.EPOCH.minusSeconds(1);
+  static final Instant FIRST = Instant.EPOCH.minusSeconds(1);
 
   public enum Kind {
     /** The parked task wants to run, from its {@code due_at} on. */

@@ -12,8 +12,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.springframework.jdbc.core.RowCallbackHandler;
 
-/** The statements on the table {@code turn}. It has no joins, whose plans depend on statistics. */
+/** The statements on the table {@code turn}. It has no joins whose plans depend on statistics. */
 public final class TurnRows {
 
   private static final String HEAD =
@@ -44,8 +45,17 @@ public final class TurnRows {
     this.database = database;
   }
 
-  List<TurnOf> admitted() {
-    return database.sql("select * from turn where admitted = true").query(TurnRows::turn).list();
+  /** Reads the admitted turns, each with its task's state, which is null if that is deleted. */
+  void admittedWithTasks(RowCallbackHandler each) {
+    String task =
+        database.isPostgres() // the limit leaves the planner only a lookup by id
+            ? "lateral (select * from task where id = task_id limit 1) as task on true"
+            : "task on id = task_id";
+    database
+        .sql(
+            "select turn.*, state, heard_at, %s as parked from turn left join %s where admitted = true"
+                .formatted(TaskRows.PARKED, task))
+        .query(each);
   }
 
   public List<TurnOf> of(Collection<UUID> tasks) {
@@ -58,7 +68,7 @@ public final class TurnRows {
             .list();
   }
 
-  private static TurnOf turn(ResultSet row, int index) throws SQLException {
+  static TurnOf turn(ResultSet row, int index) throws SQLException {
     return new TurnOf(
         TaskRows.uuid(row, "task_id"),
         TaskRows.text(row, "queue"),
