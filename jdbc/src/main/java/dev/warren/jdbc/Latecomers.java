@@ -30,7 +30,7 @@ final class Latecomers implements Predicate<Intake.Entry> {
   @Override
   public boolean test(Intake.Entry entry) {
     Set<UUID> series = outbox.series().before(entry);
-    boolean isChosen = entry.id().version() != 7;
+    boolean isChosen = entry.hasChosenId();
     if (series.isEmpty() && !isChosen) {
       outbox.recent().bypass(entry.id());
       return false;

@@ -201,7 +201,10 @@ final class OutboxSender implements AutoCloseable {
     }
     if (hasRoom() && !hints.isEmpty()) {
       List<RowKey> rows = takeHints();
-      send(SqlWork.apart(source, connection -> OutboxRows.read(connection, rows)));
+      rows.removeIf(row -> underWay.containsKey(row) || confirmed.contains(row)); // announced twice
+      if (!rows.isEmpty()) {
+        send(SqlWork.apart(source, connection -> OutboxRows.read(connection, rows)));
+      }
     }
     if (hasRoom() && isSweepDue()) {
       sweep();

@@ -32,6 +32,11 @@ public interface Intake {
   record Entry(UUID id, byte[] bytes) {
     private static final Pattern ORDERING = Pattern.compile("\"(inOrder|debounce|unique)\"");
 
+    /** Whether the caller has chosen the id, so that another call may have it too. */
+    public boolean hasChosenId() {
+      return id.version() != 7;
+    }
+
     /** Whether this is no task, but the change of a schedule. */
     public boolean changesSchedule() {
       return IntakeFormat.changesSchedule(bytes);

@@ -51,10 +51,14 @@ import tools.jackson.databind.node.MissingNode;
  *   <li><b>I5</b> For an entry from an outbox only an engine's answer counts, because the broker
  *       may lose its data. In one process that holds for every entry.
  *   <li><b>I6</b> The application's own engine gets the transient messages without the broker. Such
- *       a message overtakes the intake, so it has no ordered entry. Nor has it one of a
- *       transaction, because other engines look for those behind a mark in the intake.
+ *       a message overtakes the intake, so it has no ordered entry. Nor has it one that a
+ *       transaction sends itself, because other engines look for those behind a mark in the intake.
  *   <li><b>I7</b> Entries that may overtake have a {@link Lane} of their own, so they never wait
  *       for a message that needs the broker. I2 holds for each lane.
+ *   <li><b>I8</b> Rows of an outbox stay in the common lane, and keep their order. They skip the
+ *       broker only if nothing that this sender has published may still be in the intake, and only
+ *       with new ids, on which no other sender's call can have an earlier claim. The lane then
+ *       waits for the answer.
  * </ol>
  */
 final class IntakeSender {
@@ -83,6 +87,7 @@ final class IntakeSender {
       boolean isOrdered,
       boolean needsCommit,
       boolean mayOvertake,
+      boolean isPlainRow,
       Deadline deadline,
       CompletableFuture<Void> sent) {}
 
@@ -92,12 +97,15 @@ final class IntakeSender {
     final Deque<Waiting> waiting = new ArrayDeque<>();
     int inFlight;
     boolean isOrderOpen;
+    boolean isHandingOver; // its only open message has rows for the own engine (I8)
   }
 
   private final EngineLine line;
   private final WarrenSettings settings;
   private final OncePerMinute logLimit = new OncePerMinute();
   private final AtomicLong left = new AtomicLong(); // with the broker, since the last answer
+  private final AtomicLong abandoned = new AtomicLong(); // messages that ended without an answer
+  private final AtomicLong drained = new AtomicLong(); // those of them that have left the intake
   private final Lane common = new Lane();
   private final Lane overtaking = new Lane();
   private volatile long room = Long.MAX_VALUE; // written under the lock, which guards the next two
@@ -180,12 +188,14 @@ final class IntakeSender {
           settings.intake());
     }
     boolean isOrdered = !entry.series().isEmpty();
+    boolean isPlain = !isOrdered && !entry.changesSchedule();
     Waiting one =
         new Waiting(
             entry,
             isOrdered,
             origin == Origin.OUTBOX || line.isInProcess(),
-            origin == Origin.CALLER && !isOrdered && !entry.changesSchedule(),
+            origin == Origin.CALLER && isPlain,
+            origin == Origin.OUTBOX && isPlain && !entry.hasChosenId(),
             Deadline.in(settings.publishTimeout()),
             new CompletableFuture<>());
     Lane lane = one.mayOvertake && line.hasSharedEngine() ? overtaking : common;
@@ -218,6 +228,7 @@ final class IntakeSender {
   private synchronized List<Waiting> nextBatch(Lane lane) {
     Deque<Waiting> waiting = lane.waiting;
     if (waiting.isEmpty()
+        || lane.isHandingOver
         || lane.inFlight >= (waiting.size() < MANY ? 1 : MOST_IN_FLIGHT)
         || (lane.isOrderOpen && waiting.element().isOrdered)
         || !(line.isClosed()
@@ -235,6 +246,12 @@ final class IntakeSender {
       batch.add(waiting.remove());
     }
     lane.isOrderOpen |= batch.stream().anyMatch(Waiting::isOrdered);
+    lane.isHandingOver =
+        lane.inFlight == 1
+            && drained.get() == abandoned.get()
+            && (line.isInProcess() || line.hasSharedEngine())
+            && batch.stream().anyMatch(Waiting::isPlainRow)
+            && batch.stream().allMatch(one -> one.isPlainRow || one.mayOvertake);
     return batch;
   }
 
@@ -258,9 +275,11 @@ final class IntakeSender {
           isPersistent
               ? () -> answer.complete(MissingNode.getInstance())
               : () -> sendToDisk(message, deadline, answer);
-      if (isPersistent
-          || !batch.stream().allMatch(Waiting::mayOvertake)
-          || !offered(message, answer, unanswered)) {
+      if (isPersistent || !maySkipBroker(lane, batch) || !offered(message, answer, unanswered)) {
+        long ahead = abandoned.get();
+        var unused =
+            answer.thenAccept(
+                value -> drained.accumulateAndGet(value.isMissingNode() ? 0 : ahead, Math::max));
         line.publish(
             settings.intake(),
             message,
@@ -272,6 +291,9 @@ final class IntakeSender {
       var unused =
           answer.whenComplete(
               (value, failure) -> {
+                if (failure != null || value.isMissingNode()) {
+                  abandoned.incrementAndGet();
+                }
                 ended(lane, batch);
                 if (failure == null && value.isMissingNode()) {
                   left.addAndGet(batch.stream().filter(one -> !one.needsCommit).count());
@@ -293,6 +315,10 @@ final class IntakeSender {
       ended(lane, batch);
       batch.forEach(one -> one.sent.completeExceptionally(e));
     }
+  }
+
+  private synchronized boolean maySkipBroker(Lane lane, List<Waiting> batch) {
+    return lane.isHandingOver || batch.stream().allMatch(Waiting::mayOvertake);
   }
 
   /** Returns false if the application has no engine to take the message (I6). */
@@ -394,6 +420,7 @@ final class IntakeSender {
 
   private synchronized void ended(Lane lane, List<Waiting> batch) {
     lane.inFlight--;
+    lane.isHandingOver = false;
     lane.gathering.ended(batch.size(), lane.waiting.size());
     lane.isOrderOpen &= batch.stream().noneMatch(Waiting::isOrdered);
   }

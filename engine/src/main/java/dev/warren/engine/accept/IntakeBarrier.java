@@ -14,8 +14,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
+import java.util.Queue;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.locks.LockSupport;
 
 /**
@@ -41,6 +43,8 @@ public final class IntakeBarrier implements AutoCloseable {
           "warren-intake-marks", 20_000, all -> Collections.nCopies(all.size(), pass()));
   private volatile boolean hasIntake = true; // written by the thread that starts the consumers
 
+  private final Queue<CompletableFuture<?>> bypassing = new ConcurrentLinkedQueue<>();
+
   public IntakeBarrier(Database database, Broker broker, WireFormat wire, Clock clock) {
     this.database = database;
     this.broker = broker;
@@ -60,13 +64,25 @@ public final class IntakeBarrier implements AutoCloseable {
     hasIntake = isOurs;
   }
 
+  /** Lets marks also wait for the commit of calls that this engine has got without the intake. */
+  @SuppressWarnings("CollectionUndefinedEquality") // by identity
+  public void include(CompletableFuture<?> commit) {
+    bypassing.add(commit);
+    var unused = commit.whenComplete((done, failure) -> bypassing.remove(commit));
+  }
+
   private boolean pass() {
+    CompletableFuture<?> own =
+        CompletableFuture.allOf(bypassing.toArray(CompletableFuture<?>[]::new));
     UUID mark = UUID.randomUUID();
     Deadline end = Deadline.in(PATIENCE);
     CompletableFuture<PublishOutcome> sent =
         sender.sendTransient(broker.settings().intake(), IntakeFormat.mark(mark));
     while (!end.hasPassed() && !sent.isCompletedExceptionally()) {
       LockSupport.parkNanos(POLL.toNanos());
+      if (!own.isDone()) {
+        continue;
+      }
       if (sent.getNow(null) == PublishOutcome.UNROUTABLE
           || database
               .standalone("select id from intake_mark where id = ?")
@@ -74,7 +90,7 @@ public final class IntakeBarrier implements AutoCloseable {
               .query(UUID.class)
               .optional()
               .isPresent()) {
-        return true;
+        return !own.isCompletedExceptionally();
       }
     }
     return false;

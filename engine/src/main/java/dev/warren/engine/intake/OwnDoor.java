@@ -108,7 +108,9 @@ final class OwnDoor implements OwnEngine.Door, AutoCloseable {
   @Override
   public CompletableFuture<?> offer(WireMessage entries, Consumer<WireMessage> within) {
 
-    return offers.add(OfferReader.entries(entries, sender(entries, within)));
+    CompletableFuture<?> commit = offers.add(OfferReader.entries(entries, sender(entries, within)));
+    requests.barrier().include(commit);
+    return commit;
   }
 
   @Override

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.warren.StoredTasks;
+import dev.warren.TaskCall;
 import dev.warren.TaskId;
 import dev.warren.WarrenException.TaskRefusedException;
 import dev.warren.engine.intake.IntakeConsumers;
@@ -36,15 +37,65 @@ class OwnDoorTest {
         .isInstanceOf(TaskRefusedException.class);
   }
 
+  private TaskId<String> commit(TaskCall<String> call) {
+    return one.transaction.execute(open -> one.tasks().enqueue(call));
+  }
+
+  private void awaitInIntake(int messages) {
+    try (PlainAmqp amqp = PlainAmqp.to(uri)) {
+      Deadline.await(
+          "it waits there", Deadline.TASK, () -> amqp.count("warren.intake") >= messages);
+    }
+  }
+
+  @Test
+  void aRowOfItsOutboxNeedsNoMessageToTheEngine() {
+    one.ofEngine(IntakeConsumers.class).close();
+
+    commit(PLAIN.with("row"));
+
+    one.awaitEffects("row", "ran", 1);
+    try (PlainAmqp amqp = PlainAmqp.to(uri)) {
+      assertThat(amqp.count("warren.intake")).isZero();
+    }
+  }
+
+  @Test
+  void aRowWithAnIdempotencyKeyDoesNotOvertakeTheIntake() {
+    one.ofEngine(IntakeConsumers.class).close();
+
+    commit(PLAIN.with("row").idempotencyKey("k"));
+
+    awaitInIntake(1);
+    assertThat(one.count("row", "ran")).isZero();
+  }
+
+  @Test
+  void aRowDoesNotOvertakeAnEarlierOneInTheIntake() {
+    one.ofEngine(IntakeConsumers.class).close();
+    commit(PLAIN.with("row").key("k").inOrder());
+    awaitInIntake(1);
+
+    commit(PLAIN.with("row"));
+
+    awaitInIntake(3); // the first row also has a persistent copy
+    assertThat(one.count("row", "ran")).isZero();
+  }
+
+  @Test
+  void aRowThatItsEngineCannotTakeGoesToAnyEngine() throws Exception {
+    ((AutoCloseable) one.ofEngine(OwnEngine.Door.class)).close();
+
+    assertThat(one.result(commit(PLAIN.with("row")))).isEqualTo("row");
+  }
+
   @Test
   void anOrderedCallDoesNotOvertakeTheIntake() {
     one.ofEngine(IntakeConsumers.class).close();
 
     one.tasks().enqueue(PLAIN.with("ordered").key("k").inOrder());
 
-    try (PlainAmqp amqp = PlainAmqp.to(uri)) {
-      Deadline.await("it waits there", Deadline.TASK, () -> amqp.count("warren.intake") > 0);
-    }
+    awaitInIntake(1);
     assertThat(one.count("ordered", "ran")).isZero();
   }
 
@@ -60,7 +111,7 @@ class OwnDoorTest {
   void soDoesAStep() throws Exception {
     ((AutoCloseable) one.ofEngine(OwnEngine.Door.class)).close();
 
-    TaskId<String> id = one.transaction.execute(open -> one.tasks().enqueue(JOURNEY.with("j", 1)));
+    TaskId<String> id = commit(JOURNEY.with("j", 1).key("k").inOrder());
 
     assertThat(one.result(id)).isEqualTo("j");
     assertThat(one.count("j", "once")).isEqualTo(1);
