@@ -74,7 +74,7 @@ final class Campaign {
   }
 
   /** Runs it; fails with what the checker found. */
-  void run() throws IOException, InterruptedException {
+  void run() throws Exception {
     Path folder =
         Files.createDirectories(
             ProjectFiles.module("integration-tests/target/crash/" + name + "-" + seed));
@@ -102,17 +102,20 @@ final class Campaign {
 
   /** The ids of what was accepted. */
   private Set<String> breakUnderLoad(Cluster cluster, History history, JournalTail journal)
-      throws InterruptedException {
+      throws Exception {
     try (Load load = new Load(history, cluster, journal.file(), SUBMITTERS)) {
       Faults faults = new Faults(cluster, history, load, journal, new Random(seed));
       List<Fault> round = faults.choose(choice);
       cluster.start();
       CampaignSchedule schedule = CampaignSchedule.create(cluster, journal.file());
-      load.start();
-      breakAll(cluster, faults, round, load);
-      load.stop();
-      say("%nAnswers: %s", load.answers());
-      cluster.awaitProducers();
+      try (CampaignMaps maps = new CampaignMaps(cluster)) {
+        load.start();
+        breakAll(cluster, faults, round, load);
+        load.stop();
+        say("%nAnswers: %s", load.answers());
+        cluster.awaitProducers();
+        say("%d maps have the outcome of each item.", maps.judge());
+      }
       Set<String> ids = new HashSet<>(load.acceptedIds());
       ids.addAll(schedule.end(history));
       return ids;

@@ -4,11 +4,15 @@ import com.rabbitmq.client.GetResponse;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.PlainAmqp;
 import dev.warren.it.kit.ProducerProcess;
+import dev.warren.it.kit.ProjectFiles;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.TestPostgres;
 import dev.warren.it.kit.WorkerProcess;
 import dev.warren.rabbit.connection.Topology;
 import dev.warren.rabbit.connection.WorkerTopology;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -24,11 +28,13 @@ final class Cluster implements Site, AutoCloseable {
   private final TestBroker broker = TestBroker.own();
   private final String queue = TestBroker.uniqueName("crash");
   private final int maxLength;
+  private final Path blobs = ProjectFiles.module("integration-tests/target/crash/blobs-" + queue);
   private final @Nullable TestPostgres database;
   private final List<Producer> producers = new ArrayList<>();
   private final List<WorkerProcess> workers = new ArrayList<>();
 
-  Cluster(int producerCount, int maxLength, @Nullable TestPostgres database) {
+  Cluster(int producerCount, int maxLength, @Nullable TestPostgres database) throws IOException {
+    Files.createDirectories(blobs);
     this.maxLength = maxLength;
     this.database = database;
     for (int i = 0; i < producerCount; i++) {
@@ -95,6 +101,7 @@ final class Cluster implements Site, AutoCloseable {
     return WorkerProcess.on(broker.uri())
         .queue(queue, maxLength)
         .concurrency(SLOTS)
+        .set("warren.payloads.blobs.folder", blobs)
         .running(CrashWorker.class)
         .start();
   }
@@ -115,6 +122,10 @@ final class Cluster implements Site, AutoCloseable {
   void killWorker() {
     workers.remove(0).kill9();
     workers.add(worker());
+  }
+
+  Path blobs() {
+    return blobs;
   }
 
   TestBroker broker() {

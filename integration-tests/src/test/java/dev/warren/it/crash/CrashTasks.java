@@ -18,6 +18,8 @@ class CrashTasks {
   static final String NAME = "crash.work";
   static final String BATCH = "crash.batch";
   static final String TICK = "crash.tick";
+  static final String ITEM = "crash.item";
+  static final long FAILING_ITEM = 1;
 
   /** Writes down that it runs, takes its time, and returns {@link #result} of its key. */
   @Task(NAME)
@@ -43,6 +45,20 @@ class CrashTasks {
       }
     }
     return keys.stream().map(CrashTasks::result).toList();
+  }
+
+  /** The items of a map. In a chunk, those behind the failing one wait in the store. */
+  @Task(ITEM)
+  @Batch(size = 4, maxWait = "5ms")
+  public List<Long> items(long offset, List<Long> items, BatchContext batch)
+      throws InterruptedException {
+    Thread.sleep(50);
+    for (int i = 0; i < items.size(); i++) {
+      if (items.get(i) == FAILING_ITEM) {
+        batch.fail(i, new IllegalStateException("as planned"));
+      }
+    }
+    return items.stream().map(item -> offset + item).toList();
   }
 
   /** The task of a schedule; the tick is its key. */

@@ -58,6 +58,9 @@ final class FinalReads {
       }
       page.json()
           .path("tasks")
+          .valueStream()
+          // CampaignMaps judges the items.
+          .filter(task -> !task.path("task").asString().equals(CrashTasks.ITEM))
           .forEach(
               task ->
                   history.add(Kind.LISTED, page.producer(), "", task.path("id").asString(), ""));
