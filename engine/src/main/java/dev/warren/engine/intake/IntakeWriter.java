@@ -7,6 +7,7 @@ import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.engine.dispatch.OutboxRelay;
 import dev.warren.engine.intake.IntakeRows.Arrival;
 import dev.warren.engine.task.Claim;
+import dev.warren.engine.task.Flow;
 import dev.warren.engine.task.NewRow;
 import dev.warren.engine.task.NotAcceptedException;
 import dev.warren.engine.task.StoredTask;
@@ -17,6 +18,7 @@ import dev.warren.rabbit.connection.OncePerMinute;
 import dev.warren.schedule.Hash;
 import dev.warren.wire.RefusalException;
 import dev.warren.wire.StrictJson;
+import dev.warren.wire.Turn;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -274,10 +276,17 @@ final class IntakeWriter {
             Hash.uuid(arrival.id(), row.task().task() + row.args() + row.kwargs()),
             row.task().task(),
             row.task().queue(),
-            TaskOptions.NONE,
+            searchable(row.task().options()),
             now,
             null);
     return new Arrival(NewRow.due(task, row.args(), row.kwargs()), arrival.recipient(), why);
+  }
+
+  /** Keeps the labels and the key, by which an erasure finds a call. */
+  private static TaskOptions searchable(TaskOptions options) {
+    return TaskOptions.NONE
+        .with(draft -> draft.labels = options.labels())
+        .withFlow(Flow.NONE.with(new Turn(options.flow().key(), List.of())));
   }
 
   private void publish(List<Claim> claims) {
