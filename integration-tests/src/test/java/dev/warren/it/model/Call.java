@@ -58,7 +58,7 @@ final class Call {
           Workflows.call(
               Chain.of(call).then(ModelTasks.ECHO.with().countdown(Duration.ofMillis(10))));
     }
-    return withOptions(call, false);
+    return Customer.labelled(withOptions(call, false), program);
   }
 
   private TaskCall<Long> withOptions(TaskCall<Long> call, boolean ofTheMethod) {
@@ -71,7 +71,7 @@ final class Call {
   }
 
   TaskCall<Long> buildForMap() {
-    TaskCall<Long> call = ModelTasks.ECHO.with();
+    TaskCall<Long> call = Customer.labelled(ModelTasks.ECHO.with(), program);
     for (Option option : line.options()) {
       call = Option.OF_A_MAP.contains(option) ? option.apply(call, this) : call;
     }

@@ -14,6 +14,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The runs of one program, as its tasks write them down. Time is a counter that programs and tasks
@@ -23,6 +25,7 @@ final class Journal {
   static final String CALLER = "caller";
   static final TaskStream<Long> SAID = TaskStream.of("said", Long.class);
   private static final AtomicLong TICKS = new AtomicLong();
+  private static final Logger log = LoggerFactory.getLogger(Journal.class);
 
   /**
    * One run of a method.
@@ -48,6 +51,12 @@ final class Journal {
   private final Map<Integer, CompletableFuture<Boolean>> releases = new ConcurrentHashMap<>();
 
   private final Set<Integer> mended = ConcurrentHashMap.newKeySet();
+
+  private final String program;
+
+  Journal(String program) {
+    this.program = program;
+  }
 
   static long tick() {
     return TICKS.incrementAndGet();
@@ -83,6 +92,7 @@ final class Journal {
             tick(),
             new CompletableFuture<>());
     runs.add(run);
+    log.info("a run of {}", program);
     try {
       effect.accept(run.begin);
       if (call.options().contains(Option.STREAM)) {
@@ -94,7 +104,7 @@ final class Journal {
         Thread.interrupted(); // as a statement of JDBC, it has not noticed
       }
       if (isFirst && call.options().contains(Option.FLAKY)) {
-        throw new IllegalStateException("flaky");
+        throw new IllegalStateException("flaky in " + program);
       }
       return run.begin;
     } finally {

@@ -2,9 +2,12 @@ package dev.warren.it.model;
 
 import dev.warren.Signal;
 import dev.warren.TaskRef;
+import dev.warren.TaskStream;
+import dev.warren.TaskValue;
 import dev.warren.it.model.Program.Kind;
 import dev.warren.worker.Batch;
 import dev.warren.worker.BatchContext;
+import dev.warren.worker.DoNotRetry;
 import dev.warren.worker.Task;
 import dev.warren.worker.TaskContext;
 import java.util.ArrayList;
@@ -19,6 +22,10 @@ import org.springframework.jdbc.core.JdbcTemplate;
 public class ModelTasks {
   static final TaskRef<Long> ECHO = TaskRef.of("m.echo", Long.class);
   static final Signal<Integer> GO = Signal.of("go", Integer.class);
+  static final TaskRef<String> SIGN_UP = TaskRef.of("m.signUp", String.class);
+  static final TaskRef<String> GREET = TaskRef.of("m.greet", String.class);
+  static final Signal<String> NOTE = Signal.of("note", String.class);
+  static final Signal<String> UNREAD = Signal.of("unread", String.class);
 
   private final Map<String, Journal> journals = new ConcurrentHashMap<>();
   private final JdbcTemplate jdbc;
@@ -34,7 +41,7 @@ public class ModelTasks {
   }
 
   Journal journal(String program) {
-    return journals.computeIfAbsent(program, first -> new Journal());
+    return journals.computeIfAbsent(program, Journal::new);
   }
 
   boolean hasCommitted(Journal.Run run) {
@@ -82,5 +89,23 @@ public class ModelTasks {
   @Task("m.echo")
   public long echo(long value) {
     return value;
+  }
+
+  /** Leaves an address wherever a durable task can. */
+  @Task(value = "m.signUp", durable = true)
+  public String signUp(String address, TaskContext steps) {
+    steps.renamed("card", "wallet");
+    steps.stepOnce("wallet", String.class, () -> address);
+    steps.step("contract", String.class, () -> address.repeat(Site.BLOB_BYTES));
+    steps.undoWith("farewell", GREET.with(address));
+    steps.publish(TaskValue.of("owner", String.class), address);
+    steps.append(TaskStream.of("news", String.class), address);
+    steps.apply("welcome", GREET.with(address));
+    throw new DoNotRetry(steps.awaitSignal("note", NOTE) + " has left");
+  }
+
+  @Task(value = "m.greet", once = true)
+  public String greet(String address) {
+    return address;
   }
 }

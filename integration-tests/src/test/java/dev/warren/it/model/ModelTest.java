@@ -6,6 +6,7 @@ import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.TestPostgres;
 import dev.warren.it.kit.Turn;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -51,17 +52,17 @@ class ModelTest {
   private final ExecutorService threads = Executors.newFixedThreadPool(Site.PROGRAMS_AT_ONCE);
 
   @Test
-  void noProgramBreaksARuleOnH2(@TempDir Path blobs) {
+  void noProgramBreaksARuleOnH2(@TempDir Path blobs) throws IOException {
     String url = "jdbc:h2:mem:%s;MODE=PostgreSQL;DATABASE_TO_LOWER=TRUE;LOCK_TIMEOUT=3000";
     check(() -> url.formatted(UUID.randomUUID()), blobs);
   }
 
   @Test
-  void noProgramBreaksARuleOnPostgres(@TempDir Path blobs) {
+  void noProgramBreaksARuleOnPostgres(@TempDir Path blobs) throws IOException {
     check(TestPostgres.shared()::newDatabase, blobs);
   }
 
-  private void check(Supplier<String> newDatabase, Path blobs) {
+  private void check(Supplier<String> newDatabase, Path blobs) throws IOException {
     try (Site site = new Site(newDatabase, blobs)) {
       Instant start = Instant.now();
       List<Trial> trials =
@@ -92,6 +93,7 @@ class ModelTest {
             "nothing is left waiting, held or locked",
             PATIENCE,
             () -> assertThat(site.leftovers()).isEmpty());
+        Customer.eraseAndJudge(site, PATIENCE);
       }
     }
   }

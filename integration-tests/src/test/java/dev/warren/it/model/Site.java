@@ -9,13 +9,17 @@ import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.EmbeddedProducer;
 import dev.warren.it.kit.ProducerProcess;
 import dev.warren.it.kit.Rest;
+import dev.warren.it.kit.StoredText;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.TestPostgres;
 import dev.warren.jdbc.WarrenJdbcAutoConfiguration;
 import dev.warren.worker.pool.PoolWorker;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
@@ -48,6 +52,7 @@ final class Site implements AutoCloseable {
   final Bank bank;
   final TransactionTemplate transaction;
   private final JdbcTemplate store;
+  private final Path blobs;
   private final EmbeddedProducer engine;
   private final HikariDataSource pool = new HikariDataSource();
   private final AnnotationConfigApplicationContext beans = new AnnotationConfigApplicationContext();
@@ -60,6 +65,7 @@ final class Site implements AutoCloseable {
   Site(Supplier<String> newDatabase, Path blobs) {
     String uri = TestBroker.shared().newVirtualHost();
     String url = newDatabase.get();
+    this.blobs = blobs;
     engine =
         ProducerProcess.on(uri)
             .database(url, TestPostgres.USER, TestPostgres.PASSWORD)
@@ -108,6 +114,10 @@ final class Site implements AutoCloseable {
             assertThatNoException()
                 .isThrownBy(
                     () -> tasks.result(tasks.enqueue(ModelTasks.ECHO.with(0))).get(Deadline.TASK)));
+  }
+
+  Set<String> placesOf(String text) throws IOException {
+    return StoredText.placesOf(text, blobs, Objects.requireNonNull(store.getDataSource()), pool);
   }
 
   boolean isInOutbox(Object id) {

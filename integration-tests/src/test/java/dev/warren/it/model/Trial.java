@@ -66,7 +66,7 @@ final class Trial {
     this.site = site;
     this.program = program;
     this.patience = patience;
-    name = "seed" + program.seed() + "-" + Journal.tick();
+    name = Customer.prefixOf(program) + "seed" + program.seed() + "-" + Journal.tick();
     journal = site.worker.journal(name);
   }
 
@@ -115,7 +115,7 @@ final class Trial {
 
   private Shared<String> shared() {
     if (shared == null) {
-      shared = site.warren.pool().share(name);
+      shared = site.warren.pool().share("seed" + program.seed());
     }
     return shared;
   }

@@ -29,6 +29,7 @@ import dev.warren.it.kit.EmbeddedProducer;
 import dev.warren.it.kit.EmbeddedWorker;
 import dev.warren.it.kit.PlainAmqp;
 import dev.warren.it.kit.ProducerProcess;
+import dev.warren.it.kit.StoredText;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.WorkerProcess;
 import dev.warren.payload.BlobCodec;
@@ -37,30 +38,24 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.ZoneOffset;
-import java.util.HexFormat;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import javax.sql.DataSource;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -464,28 +459,9 @@ class TenantDrillsTest {
 
   /** Searches each column of each table, each message of the queues, and each blob. */
   private static Set<String> placesOf(String text) throws IOException {
-    String hex = HexFormat.of().formatHex(text.getBytes(StandardCharsets.UTF_8));
-    Set<String> places = new TreeSet<>();
-    for (DataSource source :
-        List.of(new DriverManagerDataSource(STORE, "sa", ""), Store.DATABASE)) {
-      JdbcTemplate sql = new JdbcTemplate(source);
-      for (String table :
-          sql.queryForList(
-              "select table_name from information_schema.tables where lower(table_schema) = 'public'",
-              String.class)) {
-        if (sql.queryForList("select * from \"" + table + "\"").stream()
-            .flatMap(row -> row.values().stream())
-            .map(
-                value ->
-                    value instanceof byte[] bytes
-                        ? new String(bytes, StandardCharsets.UTF_8)
-                        : String.valueOf(value))
-            .anyMatch(
-                value -> value.contains(text) || value.toLowerCase(Locale.ROOT).contains(hex))) {
-          places.add(table.toLowerCase(Locale.ROOT));
-        }
-      }
-    }
+    Set<String> places =
+        StoredText.placesOf(
+            text, blobs, new DriverManagerDataSource(STORE, "sa", ""), Store.DATABASE);
     for (String queue : List.of("tasks", "tasks.due", "tasks.dead", "warren.intake")) {
       List<GetResponse> messages =
           Stream.generate(() -> amqp.take(queue)).takeWhile(Objects::nonNull).toList();
@@ -497,13 +473,7 @@ class TenantDrillsTest {
         }
       }
     }
-    try (Stream<Path> files = Files.list(blobs)) {
-      for (Path file : files.toList()) {
-        if (Files.readString(file, StandardCharsets.ISO_8859_1).contains(text)) {
-          places.add("blob");
-        }
-      }
-    }
+
     return places;
   }
 
