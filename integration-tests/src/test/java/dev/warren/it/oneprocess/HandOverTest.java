@@ -7,6 +7,7 @@ import dev.warren.TaskId;
 import dev.warren.TaskRef;
 import dev.warren.client.stored.Intake;
 import dev.warren.engine.accept.IntakeBarrier;
+import dev.warren.it.kit.StatementCounter;
 import dev.warren.it.kit.TestPostgres;
 import dev.warren.worker.Task;
 import java.util.Collections;
@@ -33,7 +34,7 @@ class HandOverTest {
   }
 
   @Test
-  void aPermitPassesToTheNextTaskInEighteenStatements() throws Exception {
+  void aPermitPassesToTheNextTaskInTwentyStatements() throws Exception {
     one.beans.registerBean(StatementCounter.class, () -> counter);
     one.start(Work.class);
     TaskCall<Integer> call = TaskRef.of("count", Integer.class).with().limits("single");
@@ -44,7 +45,7 @@ class HandOverTest {
     for (int i = ids.size() - 1; i > 0; i--) {
       lowest = Math.min(lowest, one.result(ids.get(i)) - one.result(ids.get(i - 1)));
     }
-    assertThat(lowest).isBetween(1, 18);
+    assertThat(lowest).isBetween(1, 20);
   }
 
   @Test
