@@ -80,6 +80,8 @@ enum Customer {
 
   /** Plants the address by the ways that programs do not take. */
   private void signUp(Site site, Duration patience) {
+    TaskQuery greetings = TaskQuery.all().task(ModelTasks.GREET);
+    long before = site.tasks.count(greetings).value();
     TaskId<String> id =
         site.tasks.enqueue(
             ModelTasks.SIGN_UP
@@ -92,9 +94,7 @@ enum Customer {
     Deadline.await(
         "the child, the undo call and the follow-up have ended",
         patience,
-        () ->
-            site.tasks.count(TaskQuery.all().task(ModelTasks.GREET)).value() == 3L * (ordinal() + 1)
-                && site.leftovers().isEmpty());
+        () -> site.tasks.count(greetings).value() == before + 3 && site.leftovers().isEmpty());
   }
 
   private TaskQuery tasks() {
