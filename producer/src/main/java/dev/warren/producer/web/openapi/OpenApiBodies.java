@@ -5,9 +5,12 @@ import io.swagger.v3.core.util.AnnotationsUtils;
 import io.swagger.v3.oas.models.Components;
 import io.swagger.v3.oas.models.Operation;
 import io.swagger.v3.oas.models.media.Content;
+import io.swagger.v3.oas.models.media.JsonSchema;
 import io.swagger.v3.oas.models.media.MediaType;
 import io.swagger.v3.oas.models.media.Schema;
 import io.swagger.v3.oas.models.parameters.RequestBody;
+import java.util.List;
+import java.util.TreeSet;
 import org.springdoc.core.customizers.GlobalOperationComponentsCustomizer;
 import org.springframework.web.method.HandlerMethod;
 
@@ -22,7 +25,8 @@ final class OpenApiBodies implements GlobalOperationComponentsCustomizer {
     }
     Schema<?> schema =
         body.value() == Object.class
-            ? new Schema<>()
+            ? new JsonSchema()
+                .types(new TreeSet<>(List.of("array", "boolean", "number", "object", "string")))
             : AnnotationsUtils.resolveSchemaFromType(body.value(), components, null, true);
     return operation.requestBody(
         new RequestBody()

@@ -122,8 +122,16 @@ class OpenApiTest {
   void theValueOfASignalIsAnyJson() throws Exception {
     assertThat(operations())
         .filteredOn(one -> one.path.endsWith("/signals") || one.path.endsWith("/signals/{name}"))
-        .map(one -> one.node.at("/requestBody/content/application~1json/schema").toString())
-        .containsExactly("{}", "{}");
+        .map(
+            one ->
+                one.node
+                    .at("/requestBody/content/application~1json/schema/type")
+                    .valueStream()
+                    .map(JsonNode::asString)
+                    .sorted()
+                    .toList())
+        .hasSize(2)
+        .containsOnly(List.of("array", "boolean", "number", "object", "string"));
   }
 
   @Test
