@@ -151,8 +151,8 @@ final class ReplyFormat {
     JsonNode value =
         switch (status) {
           case SUCCESS, PROGRESS -> result;
-          case FAILURE -> body.get(PARTIAL);
-          case STARTED, RETRY, REVOKED -> null;
+          case FAILURE, REVOKED -> body.get(PARTIAL);
+          case STARTED, RETRY -> null;
         };
     return Decoded.of(
         new ReplyMessage(

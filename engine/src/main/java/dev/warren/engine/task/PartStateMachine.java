@@ -87,6 +87,19 @@ final class PartStateMachine {
     return draft.done();
   }
 
+  /** Adds the values of the items that a revoked chunk has finished. */
+  static StoredTask withFinishedItems(StoredTask task, TaskUpdate update) {
+    GroupPart part = task.part();
+    List<String> values = part == null ? null : valuesBefore(part, update);
+    if (part == null || values == null || values.isEmpty()) {
+      return task;
+    }
+    TaskBuilder draft = new TaskBuilder(task);
+    draft.result = ItemOutcomes.withValues(task.result(), values);
+    draft.part = part.withOutcomes(values.size(), 0);
+    return draft.done();
+  }
+
   /** The values of the items before the failed one; null if the reply does not have them. */
   private static @Nullable List<String> valuesBefore(GroupPart part, TaskUpdate update) {
     List<String> values = part.left() == 1 ? null : ItemOutcomes.elements(update.result());

@@ -97,7 +97,13 @@ public final class TaskStateMachine {
       case REVOKED ->
           isExpiryOfACopy(task, update)
               ? task
-              : withoutUnrunAttempt(finished(task, update, revoked(update), now), update);
+              : withoutUnrunAttempt(
+                  finished(
+                      PartStateMachine.withFinishedItems(task, update),
+                      update,
+                      revoked(update),
+                      now),
+                  update);
     };
   }
 
@@ -135,12 +141,12 @@ public final class TaskStateMachine {
     return update.status() == TaskStatus.REVOKED
         && update.startedAt() != null
         && update.error() != null
-        && update.error().message().equals("revoked");
+        && (update.error().message().equals("revoked") || revoked(update) == TaskState.EXPIRED);
   }
 
   private static StoredTask withoutUnrunAttempt(StoredTask task, TaskUpdate update) {
     if (!isRevokedUnrun(update)
-        || task.state() != TaskState.REVOKED
+        || task.state() != revoked(update)
         || task.steps().isDurable() // its attempt spans runs
         || update.generation() != (task.generation() & GENERATIONS)
         || update.attempt() < Math.max(1, task.attempts())) {

@@ -242,6 +242,9 @@ class BatchTest {
 
     assertThat(ends(all)).containsExactly("revoked", "revoked", "revoked", "A");
     assertThat(RUNS).noneMatch(run -> run.contains("late"));
+    assertThat(all.subList(0, 2))
+        .map(late -> tasks.find(TaskId.of(late.id(), UPPER)).orElseThrow().attempts())
+        .containsOnly(0);
   }
 
   @Test

@@ -178,6 +178,25 @@ class StoredMapTest {
   }
 
   @Test
+  void aCancelledChunkKeepsTheItemsThatHaveFinished() throws Exception {
+
+    StoredMap<String> map = tasks.map(SMALL.with(), List.of("a", "b", "c", "d", "hold", "e"), 6);
+    Deadline.await("its second batch runs", Deadline.TASK, BatchWork.RELEASE::hasQueuedThreads);
+    String started = "/api/v1/tasks?state=STARTED&group=" + map.id();
+    Deadline.await(
+        "the store knows that",
+        Deadline.TASK,
+        () -> !producer.rest().get(started).json().path("tasks").isEmpty());
+
+    map.cancel();
+
+    assertThat(map.await(Deadline.TASK).failed()).isEqualTo(2);
+    assertThat(ends(map)).containsExactly("A", "B", "C", "D", "revoked", "revoked");
+    BatchWork.RELEASE.release();
+    assertThat(ends(map.retryFailed())).containsExactly("HOLD", "E");
+  }
+
+  @Test
   void aCancelledMapEndsItsStreamAndWakesTheDurableTaskThatAwaitsIt() throws Exception {
     StoredMap<String> map = tasks.map(SMALL.with().limits("closed"), List.of("a", "b"));
     TaskId<Object> waiting = tasks.enqueue(ALL_OF.with(map.id()));

@@ -353,7 +353,13 @@ public record Outcome(
 
   /** The task was revoked while it ran, and the interrupt ended it. */
   public static Outcome terminated() {
-    return new Outcome(Kind.REVOKED, null, new TaskError("TaskRevokedError", "terminated", null));
+    return terminated(null);
+  }
+
+  /** As above, with the values that a chunk has, or null. */
+  static Outcome terminated(@Nullable Object partial) {
+    return new Outcome(
+        Kind.REVOKED, partial, new TaskError("TaskRevokedError", "terminated", null));
   }
 
   /** The worker shuts down. */

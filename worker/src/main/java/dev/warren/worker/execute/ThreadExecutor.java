@@ -224,7 +224,7 @@ public final class ThreadExecutor implements TaskExecutor {
     Duration hard = limits.hard();
     Duration soft = limits.soft();
     if (interrupted && revoked.getAsBoolean()) {
-      return Outcome.terminated();
+      return Outcome.terminated(MapTask.isRetriedByItem(task) ? partial : null);
     }
     if (hard != null) {
       return Outcome.timeLimitExceeded(hard, thrown, partial);
