@@ -6,15 +6,26 @@ import { start } from "../parts/bulk.js";
 import { bars } from "../parts/chart.js";
 import { counted, tasksOf } from "../parts/failures.js";
 import { chip, empty, exactTime, time } from "../parts/format.js";
+import { find, HELD } from "../parts/summary.js";
 import { figure, table, unseen } from "../parts/table.js";
 
 export const title = () => "Errors";
 
 const TABS = { "": "open", RESOLVED: "resolved", IGNORED: "ignored" };
 const DAY = 86_400_000;
+const MAX_HELD_SEARCHES = 20;
 
-export const load = (page) =>
-  get("errors", { status: page.query.get("status") || "OPEN,REGRESSED", task: page.query.get("task"), queue: page.query.get("queue") });
+const heldOf = (error) => `${HELD} fingerprint:${error.fingerprint}`;
+
+export async function load(page) {
+  const [{ errors }, held] = await Promise.all([
+    get("errors", { status: page.query.get("status") || "OPEN,REGRESSED", task: page.query.get("task"), queue: page.query.get("queue") }),
+    find(HELD),
+  ]);
+  const mayHold = (error) => held?.tasks.some(({ task }) => !held.exact || error.tasks.includes(task));
+  for (const error of errors.filter(mayHold).slice(0, MAX_HELD_SEARCHES)) error.held = (await find(heldOf(error)))?.value;
+  return { errors };
+}
 
 const decide = (page, error, action, done) =>
   attempt(done, () => post(["errors", error.fingerprint, action], {})).then(page.refresh);
@@ -39,7 +50,8 @@ const description = (error) => html`<a href=${tasksOf(error)}><b>${error.tasks.j
 function buttons(page, error) {
   const button = (label, action) => html`<button aria-label=${`${label}: ${error.type}`} @click=${action}>${label}</button> `;
   return [
-    page.may("submit") && error.count ? button("Run all again", () => start("retry", `fingerprint:${error.fingerprint} state:failed`)) : nothing,
+    error.held ? button("Resume held", () => start("resume", heldOf(error))) : nothing,
+    page.may("submit") && error.count > (error.held ?? 0) ? button("Run all again", () => start("retry", `fingerprint:${error.fingerprint} state:failed`)) : nothing,
     ["OPEN", "REGRESSED"].includes(error.status)
       ? [button("Resolve", () => decide(page, error, "resolve", "Resolved")), button("Ignore", () => ignore(page, error))]
       : button("Reopen", () => decide(page, error, "reopen", "Open again")),

@@ -52,7 +52,7 @@ export function view(page, { tiles, problems, turns, counts, held, openFailures 
   const backlog = [tiles.waiting && `${number(tiles.waiting)} in queues`, allBehind && `${number(allBehind)} behind limits or keys`, tiles.oldestSeconds && `oldest ${short(tiles.oldestSeconds)}`];
   const retried = (counts.FAILED?.value ?? 0) - (openFailures?.value ?? 0);
   const failures = [errors?.length && count(errors.length, "open error"),
-    retried > 0 && (openFailures.exact && counts.FAILED.exact ? `${number(retried)} more ran again` : `${tally(counts.FAILED)} with those that ran again`)];
+    retried > 0 && (openFailures.exact && counts.FAILED.exact ? `${count(retried, "other task")} ran again` : `${tally(counts.FAILED)} with those that ran again`)];
   const state = (name, label, more) => tile(tally(counts[name]), label, { href: `#/tasks?state=${name}`, ...more });
   return html`
     <div class="head"><h1>Overview</h1><div class="actions">${ranges(page)}</div></div>

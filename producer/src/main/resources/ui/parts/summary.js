@@ -18,7 +18,7 @@ let known = null;
 let notUndone = new Set();
 
 export const OPEN_FAILURES = "state:failed -is:retried";
-const HELD = "state:scheduled held:true";
+export const HELD = "state:scheduled held:true";
 
 /**
  * Whether a task is among the latest whose undo is held, or has failed and not run again.
@@ -31,7 +31,7 @@ export const hasFailedUndo = (id) => notUndone.has(id);
  * @param {string} q
  * @returns {Promise<Count & {tasks: any[]} | undefined>}
  */
-async function find(q, source = "rest") {
+export async function find(q, source = "rest") {
   const found = await optional(get("tasks", { q, source }));
   return found ? { tasks: found.tasks, value: found.tasks.length, exact: !found.next } : undefined;
 }

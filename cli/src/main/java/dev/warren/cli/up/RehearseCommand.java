@@ -130,7 +130,7 @@ public final class RehearseCommand implements Callable<Integer> {
     throw new CliException(
         ExitCode.USAGE,
         jar
-            + " has no worker that can rehearse; give an executable jar that is built with this version of Warren");
+            + " has no worker that can rehearse; give an executable jar that contains this version of Warren, as Spring Boot's does");
   }
 
   private static boolean knowsRehearsals(ZipEntry entry) {

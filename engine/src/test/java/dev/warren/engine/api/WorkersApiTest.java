@@ -6,6 +6,7 @@ import dev.warren.engine.worker.KnownWorker;
 import dev.warren.engine.worker.WorkerEvent;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -38,6 +39,17 @@ class WorkersApiTest {
     assertThat(view.process().host()).isEqualTo("host-a");
     assertThat(view.process().memoryBytes()).isEqualTo(1024);
     assertThat(view.process().clockSkewSeconds()).isEqualTo(7);
+  }
+
+  @Test
+  void theOverviewCountsNoSlotOfASilentWorker() {
+    KnownWorker online = known("a", ",\"active\":3,\"warren\":{\"slots\":8}");
+    KnownWorker killed =
+        new KnownWorker(online.event(), KnownWorker.Status.SILENT, Duration.ofMinutes(2));
+
+    assertThat(OverviewApi.slots(List.of(online, killed)))
+        .extracting("busy", "all")
+        .containsExactly(3, 8);
   }
 
   @Test

@@ -201,6 +201,11 @@ class ConsoleTest extends ConsolePages {
     browser.click("Fail");
     browser.awaitText("no undo call runs");
     browser.press(org.openqa.selenium.Keys.ESCAPE);
+
+    browser.open("errors?task=demo.approval");
+    browser.click("Resume held");
+    browser.awaitText("Each held task goes on");
+    browser.press(org.openqa.selenium.Keys.ESCAPE);
   }
 
   /** An order whose refund fails. */
@@ -242,7 +247,7 @@ class ConsoleTest extends ConsolePages {
     post("tasks/" + id + "/retry", Map.of("args", List.of("repaired")));
 
     browser.open("");
-    browser.awaitText("more ran again");
+    browser.awaitText("other task");
   }
 
   @Test
