@@ -16,7 +16,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -30,7 +29,8 @@ public interface Intake {
    */
   @SuppressWarnings("ArrayRecordComponent") // never compared
   record Entry(UUID id, byte[] bytes) {
-    private static final Pattern ORDERING = Pattern.compile("\"(inOrder|debounce|unique)\"");
+    private static final List<String> ORDERING =
+        List.of("\"inOrder\"", "\"debounce\"", "\"unique\"");
 
     /** Whether the caller has chosen the id, so that another call may have it too. */
     public boolean hasChosenId() {
@@ -52,7 +52,7 @@ public interface Intake {
 
     /** As above, and passes the parsed call on if it has an ordered key. */
     public List<UUID> series(Consumer<JsonNode> ifOrdered) {
-      if (!ORDERING.matcher(new String(bytes, StandardCharsets.ISO_8859_1)).find()) {
+      if (ORDERING.stream().noneMatch(new String(bytes, StandardCharsets.ISO_8859_1)::contains)) {
         return List.of();
       }
       JsonNode call = JsonMapper.shared().readTree(bytes);
