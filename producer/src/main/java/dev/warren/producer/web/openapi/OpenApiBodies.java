@@ -5,12 +5,9 @@ import io.swagger.v3.core.util.AnnotationsUtils;
 import io.swagger.v3.oas.models.Components;
 import io.swagger.v3.oas.models.Operation;
 import io.swagger.v3.oas.models.media.Content;
-import io.swagger.v3.oas.models.media.JsonSchema;
 import io.swagger.v3.oas.models.media.MediaType;
 import io.swagger.v3.oas.models.media.Schema;
 import io.swagger.v3.oas.models.parameters.RequestBody;
-import java.util.List;
-import java.util.TreeSet;
 import org.springdoc.core.customizers.GlobalOperationComponentsCustomizer;
 import org.springframework.web.method.HandlerMethod;
 
@@ -23,11 +20,7 @@ final class OpenApiBodies implements GlobalOperationComponentsCustomizer {
     if (body == null) {
       return operation;
     }
-    Schema<?> schema =
-        body.value() == Object.class
-            ? new JsonSchema()
-                .types(new TreeSet<>(List.of("array", "boolean", "number", "object", "string")))
-            : AnnotationsUtils.resolveSchemaFromType(body.value(), components, null, true);
+    Schema<?> schema = AnnotationsUtils.resolveSchemaFromType(body.value(), components, null, true);
     return operation.requestBody(
         new RequestBody()
             .description(body.description().isEmpty() ? null : body.description())

@@ -119,22 +119,6 @@ class OpenApiTest {
   }
 
   @Test
-  void theValueOfASignalIsAnyJson() throws Exception {
-    assertThat(operations())
-        .filteredOn(one -> one.path.endsWith("/signals") || one.path.endsWith("/signals/{name}"))
-        .map(
-            one ->
-                one.node
-                    .at("/requestBody/content/application~1json/schema/type")
-                    .valueStream()
-                    .map(JsonNode::asString)
-                    .sorted()
-                    .toList())
-        .hasSize(2)
-        .containsOnly(List.of("array", "boolean", "number", "object", "string"));
-  }
-
-  @Test
   void eachOperationHasANameASummaryAndAScope() throws Exception {
     Set<String> ids = new TreeSet<>();
     for (Operation operation : operations()) {
