@@ -46,12 +46,17 @@ public record RetryBudget(int used, int most) {
 
   /** Returns a task whose retries are all unused again. */
   public static TaskMessage renewed(TaskMessage task) {
+    return withUsed(task, 0);
+  }
+
+  /** Returns a task that has used so many of its retries. */
+  public static TaskMessage withUsed(TaskMessage task, int used) {
     RetryBudget budget = of(task.headers());
     if (budget == null) {
       return task;
     }
     Map<String, @Nullable Object> headers = new LinkedHashMap<>(task.headers());
-    headers.put(HEADER, new RetryBudget(0, budget.most).text());
+    headers.put(HEADER, new RetryBudget(used, budget.most).text());
     return task.withHeaders(headers);
   }
 

@@ -15,6 +15,9 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 
 /** Single calls of a batched task, in the kit. */
 @Timeout(120)
@@ -29,6 +32,12 @@ class BatchProbeTest {
       runs.add(List.copyOf(numbers));
       if (mode.equals("wait")) {
         runs.add(List.of(pool.applyAsync(PLAIN, -1).get()));
+      }
+      if (mode.equals("sort")) {
+        numbers.sort(null);
+      }
+      if (mode.equals("double")) {
+        numbers.replaceAll(number -> 2 * number);
       }
       return numbers;
     }
@@ -111,5 +120,17 @@ class BatchProbeTest {
     probe.drain();
 
     assertThat(runs.stream().flatMap(List::stream)).containsExactlyInAnyOrder(0, 0, 1, 1);
+  }
+
+  @Test
+  @ExtendWith(OutputCaptureExtension.class)
+  void aMethodThatReordersItsListIsWarned(CapturedOutput log) {
+    List.of(2, 1).forEach(number -> pool.applyAsync(SAME, "double", number));
+    probe.drain();
+    assertThat(log).doesNotContain("reordered");
+
+    List.of(2, 1).forEach(number -> pool.applyAsync(SAME, "sort", number));
+    probe.drain();
+    assertThat(log).contains("has reordered its list");
   }
 }

@@ -4,6 +4,7 @@ import dev.warren.engine.api.GroupsApi.Item;
 import dev.warren.engine.task.GroupPart;
 import dev.warren.engine.task.ItemOutcomes;
 import dev.warren.engine.task.StoredTask;
+import dev.warren.engine.task.TaskState;
 import dev.warren.wire.codec.Secrets;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,6 +18,7 @@ final class PartItems {
   private static final String REMOVED = "{\"index\":%d,\"state\":\"REMOVED\"}";
 
   private static final String VALUE = "{\"v\":";
+  private static final String REVOKED = "{\"e\":{\"type\":\"TaskRevokedError\"";
   private static final JsonMapper JSON = JsonMapper.shared();
 
   private PartItems() {}
@@ -31,12 +33,23 @@ final class PartItems {
       int index = place.first() + i;
       items.add(
           outcomes != null && i < known && !outcomes.get(i).equals(ItemOutcomes.ERASED)
-              ? new Item(index, true, done(index, outcomes.get(i)))
+              ? new Item(
+                  index,
+                  true,
+                  isGap(outcomes.get(i), part)
+                      ? without(index, part)
+                      : done(index, outcomes.get(i)))
               : i < place.done()
                   ? new Item(index, true, REMOVED.formatted(index))
                   : new Item(index, part.state().isFinished(), without(index, part)));
     }
     return items;
+  }
+
+  /** Whether the part has ended before this item did, but has kept the value of a later one. */
+  private static boolean isGap(String outcome, StoredTask part) {
+    return (part.state() == TaskState.REVOKED || part.state() == TaskState.EXPIRED)
+        && outcome.startsWith(REVOKED);
   }
 
   private static String done(int index, String outcome) {

@@ -254,9 +254,7 @@ public final class Repairs {
         .param("id", id)
         .query(
             (row, index) ->
-                new HeldTask(
-                    TaskRows.task(row, index),
-                    TaskRows.present(TaskRows.timestamp(row, "repair_since"))))
+                new HeldTask(TaskRows.task(row, index), TaskRows.instant(row, "repair_since")))
         .list();
   }
 
@@ -281,7 +279,7 @@ public final class Repairs {
                     TaskRows.text(row, "task"),
                     TaskRows.text(row, "shown"),
                     row.getLong("tasks"),
-                    TaskRows.present(TaskRows.timestamp(row, "since"))))
+                    TaskRows.instant(row, "since")))
         .list();
   }
 }

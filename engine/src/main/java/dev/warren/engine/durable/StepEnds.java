@@ -4,7 +4,9 @@ import dev.warren.engine.accept.Resubmission;
 import dev.warren.engine.task.Content;
 import dev.warren.engine.task.DurableState;
 import dev.warren.engine.task.ExactJson;
+import dev.warren.engine.task.GroupPart;
 import dev.warren.engine.task.NewRow;
+import dev.warren.engine.task.PartStateMachine;
 import dev.warren.engine.task.StepState;
 import dev.warren.engine.task.StepState.ParentStep;
 import dev.warren.engine.task.StepState.Run;
@@ -15,6 +17,7 @@ import dev.warren.engine.task.TaskReads.Locked;
 import dev.warren.engine.task.TaskState;
 import dev.warren.engine.task.TaskStateMachine;
 import dev.warren.wire.TaskError;
+import dev.warren.wire.step.CheckpointFormat;
 import dev.warren.wire.step.PlanFormat;
 import dev.warren.wire.step.StepRecord;
 import dev.warren.wire.step.StepRecord.Kind;
@@ -26,8 +29,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 
 /**
@@ -106,6 +113,7 @@ public final class StepEnds {
           && task.options().flow().unique() != null) {
         passOn(task);
       }
+      keepSavedItems(task);
       if (isSuccessfulRetry(task)) {
         new ChildRetries(tables, now).succeeded(task);
       } else if (hasFailedToUndo(task)) {
@@ -149,6 +157,36 @@ public final class StepEnds {
     String key = Objects.requireNonNull(receiver.options().flow().unique()).key();
     return !tables.steps(carrier.id(), List.of(PlanMachine.DELIVERED)).isEmpty()
         && ExactJson.read(call.kwargs()).path("unique").asString("").equals(key);
+  }
+
+  /** A chunk that is cancelled or has expired no longer reports the values that it has saved. */
+  private void keepSavedItems(StoredTask task) {
+    GroupPart part = task.part();
+    if (part == null
+        || part.items() == 1
+        || part.left() == 0
+        || !task.state().isFinished()
+        || !task.steps().isClaimed()) {
+      return;
+    }
+    UnaryOperator<String> steps =
+        name ->
+            tables.steps(task.id(), List.of(name)).stream()
+                .findFirst()
+                .map(StepRecord::value)
+                .orElse("\"\"");
+    JsonNode index = ExactJson.read(steps.apply(CheckpointFormat.INDEX));
+    SortedMap<Integer, String> values = new TreeMap<>();
+    for (int place = part.done(); place < part.items(); place++) {
+      JsonNode entry =
+          CheckpointFormat.load(place, index.path(String.valueOf(place)), steps, ExactJson::read);
+      if (entry.has("value")) {
+        values.put(place, ExactJson.write(entry.path("value")));
+      }
+    }
+    if (!values.isEmpty()) {
+      tables.updateItems(PartStateMachine.withSavedItems(task, values));
+    }
   }
 
   private void tell(StoredTask parent, List<StoredTask> children) {

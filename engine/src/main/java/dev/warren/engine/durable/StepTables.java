@@ -536,6 +536,12 @@ public final class StepTables {
     return new Identity(database).retries(List.of(task)).get(task);
   }
 
+  /** Writes the outcomes that a finished part has gained. */
+  void updateItems(StoredTask part) {
+    flush();
+    TaskRows.updateItems(database, List.of(part));
+  }
+
   /** Lets a failed part of one item succeed with a value, which is JSON text. */
   void repairItem(UUID part, String value) {
     String outcomes = ItemOutcomes.withValues(null, List.of(value));

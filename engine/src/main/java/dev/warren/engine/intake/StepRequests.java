@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.util.RawValue;
 
@@ -47,10 +48,15 @@ record StepRequests(DurableTasks tasks, Answers answers, EngineLease lease, Eage
   }
 
   private void send(Recipient run, @Nullable StepAnswer answer, @Nullable Throwable failure) {
-    if (failure == null) {
-      answers.answer(run, new RawValue(JsonMapper.shared().writeValueAsString(answer)));
-    } else {
-      answers.fail(run, ClientRequests.UNAVAILABLE, String.valueOf(failure.getMessage()));
+    try {
+      if (failure == null) {
+        answers.answer(run, new RawValue(JsonMapper.shared().writeValueAsString(answer)));
+      } else {
+        answers.fail(run, ClientRequests.UNAVAILABLE, String.valueOf(failure.getMessage()));
+      }
+    } catch (RuntimeException e) { // the future would swallow it
+      LoggerFactory.getLogger(StepRequests.class)
+          .warn("Failed to answer a run, which will ask again", e);
     }
   }
 

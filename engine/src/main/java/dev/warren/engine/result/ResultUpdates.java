@@ -19,6 +19,7 @@ import dev.warren.engine.task.ErrorFingerprint;
 import dev.warren.engine.task.Flow;
 import dev.warren.engine.task.FollowUp;
 import dev.warren.engine.task.NewRow;
+import dev.warren.engine.task.PartStateMachine;
 import dev.warren.engine.task.Relatives;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskBuilder;
@@ -147,6 +148,7 @@ public final class ResultUpdates {
                 .text(task.worker())
                 .timestamp(task.startedAt())
                 .id(task.id()));
+    TaskRows.updateItems(database, batch.lateItems);
     database.batch(KEEP_ATTEMPT, batch.ended, ResultUpdates::bind);
     logs.add(batch.logs);
     askForTurns(changed, batch);
@@ -275,6 +277,7 @@ public final class ResultUpdates {
     private final Map<UUID, Instant> silentUntil = new HashMap<>();
     private final Map<UUID, StoredTask> late = new LinkedHashMap<>();
     private final Map<UUID, StoredTask> ranAnyway = new LinkedHashMap<>();
+    private final List<StoredTask> lateItems = new ArrayList<>();
     private final List<EndedAttempt> ended = new ArrayList<>();
     private final List<AttemptLog> logs = new ArrayList<>();
     private final List<CountedTask> counted = new ArrayList<>();
@@ -301,12 +304,7 @@ public final class ResultUpdates {
       if (before == null || !before.hasLife(update.extras().life())) {
         unknown++;
       } else if (before.state().isFinished()) {
-        late.put(id, before);
-        StoredTask after = TaskStateMachine.afterLate(before, update);
-        if (after != before && !changed.containsKey(id)) { // a batch writes each task once
-          tasks.put(id, after);
-          ranAnyway.put(id, after);
-        }
+        takeLate(before, update);
       } else if (isDeferral(update)) {
         defer(before, update);
       } else if (note != null
@@ -339,6 +337,27 @@ public final class ResultUpdates {
             counted.add(outcome);
           }
         }
+      }
+    }
+
+    @SuppressWarnings("ReferenceEquality") // as above
+    private void takeLate(StoredTask before, TaskUpdate update) {
+      UUID id = before.id();
+      late.put(id, before);
+      if (changed.containsKey(id)) {
+        return; // a batch writes each task once
+      }
+      StoredTask after = TaskStateMachine.afterLate(before, update);
+      if (after != before) {
+        tasks.put(id, after);
+        ranAnyway.put(id, after);
+      }
+      // A part that was asked to stop has ended with its own reply.
+      StoredTask part =
+          cancelled.contains(id) ? null : PartStateMachine.withLateItems(after, update);
+      if (part != null) {
+        tasks.put(id, part);
+        lateItems.add(part);
       }
     }
 

@@ -1,8 +1,11 @@
 package dev.warren.engine.task;
 
 import dev.warren.wire.TaskError;
+import dev.warren.wire.TaskStatus;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
+import java.util.SortedMap;
 import java.util.function.DoubleSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * A part with one remaining item is sent as the plain task, whose reply is the item's value. Any
  * other part is sent as a chunk, whose reply is a list.
  */
-final class PartStateMachine {
+public final class PartStateMachine {
 
   private static final String RESULT_LOST = "ResultLost";
   private static final String ITEMS_FAILED = "ItemsFailed";
@@ -31,8 +34,7 @@ final class PartStateMachine {
 
   static StoredTask succeeded(
       StoredTask task, GroupPart part, TaskUpdate update, Instant now, boolean mayRunAgain) {
-    String result = update.result() == null ? "null" : update.result();
-    List<String> values = part.left() == 1 ? List.of(result) : ItemOutcomes.elements(result);
+    List<String> values = allValues(part, update);
     TaskBuilder draft =
         TaskStateMachine.heard(task, update, TaskStateMachine.attempt(task, update));
     if (values != null && values.size() == part.left()) {
@@ -91,13 +93,58 @@ final class PartStateMachine {
   static StoredTask withFinishedItems(StoredTask task, TaskUpdate update) {
     GroupPart part = task.part();
     List<String> values = part == null ? null : valuesBefore(part, update);
-    if (part == null || values == null || values.isEmpty()) {
-      return task;
-    }
+    return part == null || values == null ? task : withValues(task, part, values);
+  }
+
+  private static StoredTask withValues(StoredTask task, GroupPart part, List<String> values) {
     TaskBuilder draft = new TaskBuilder(task);
     draft.result = ItemOutcomes.withValues(task.result(), values);
     draft.part = part.withOutcomes(values.size(), 0);
     return draft.done();
+  }
+
+  /**
+   * Adds the values of a part that ran while the store revoked it as not started. Returns null if
+   * the reply adds none.
+   */
+  public static @Nullable StoredTask withLateItems(StoredTask task, TaskUpdate update) {
+    GroupPart part = task.part();
+    if (part == null
+        || !TaskStateMachine.CANCELLED.equals(task.error()) // an erasure removes this error
+        || task.steps().isClaimed()
+        || (task.result() == null && part.done() > 0)
+        || update.generation() != (part.generation() & TaskStateMachine.GENERATIONS)) {
+      return null;
+    }
+    List<String> values =
+        update.status() == TaskStatus.SUCCESS
+            ? allValues(part, update)
+            : valuesBefore(part, update);
+    if (values == null || values.isEmpty() || values.size() > part.left()) {
+      return null;
+    }
+    return withValues(task, part.sentAgain(), values); // so that a copy of the reply adds nothing
+  }
+
+  /** Adds values, by their places, that waited behind an item at which the part has ended. */
+  public static StoredTask withSavedItems(StoredTask task, SortedMap<Integer, String> values) {
+    TaskBuilder draft = new TaskBuilder(task);
+    GroupPart part = Objects.requireNonNull(task.part());
+    TaskError why = Objects.requireNonNullElse(task.error(), TaskStateMachine.CANCELLED);
+    for (var value : values.entrySet()) {
+      int gap = value.getKey() - part.done();
+      draft.result =
+          ItemOutcomes.withValues(
+              ItemOutcomes.withErrors(draft.result, why, gap), List.of(value.getValue()));
+      part = part.withOutcomes(gap + 1, gap);
+    }
+    draft.part = part;
+    return draft.done();
+  }
+
+  private static @Nullable List<String> allValues(GroupPart part, TaskUpdate success) {
+    String result = success.result() == null ? "null" : success.result();
+    return part.left() == 1 ? List.of(result) : ItemOutcomes.elements(result);
   }
 
   /** The values of the items before the failed one; null if the reply does not have them. */

@@ -189,6 +189,22 @@ public final class TaskRows {
     insertLabels(database, one);
   }
 
+  /** Writes the outcomes that finished parts have gained. */
+  public static void updateItems(Database database, List<StoredTask> parts) {
+    database.batch(
+        "update task set result = ?, result_bytes = ?, done = ?, failed = ?, generation = ? where id = ?",
+        parts,
+        (to, task) -> {
+          GroupPart part = present(task.part());
+          to.text(task.result())
+              .number(bytes(task.result()))
+              .count(part.done())
+              .count(part.failed())
+              .count(part.generation())
+              .id(task.id());
+        });
+  }
+
   /** Tasks without labels need no statement. */
   public static void insertLabels(Database database, List<NewRow> rows) {
     List<Label> labels =

@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
  * or reordered replies do no harm.
  *
  * <ol>
- *   <li><b>I1</b> The first final state wins, and only {@link #afterLate} changes anything
- *       afterwards.
+ *   <li><b>I1</b> The first final state wins, and only {@link #afterLate} and the values of a
+ *       part's items change anything afterwards.
  *   <li><b>I2</b> Each failed attempt but a snooze uses up one retry, however often its reply
  *       arrives. For that, the message of a retry must count higher than every attempt before: its
  *       header {@code retries} is the task's {@link StoredTask#attempts}.
@@ -43,7 +43,7 @@ public final class TaskStateMachine {
   public static final TaskError CANCELLED = new TaskError("TaskRevokedError", "cancelled", null);
 
   private static final String EXPIRED = "expired";
-  private static final int GENERATIONS = 0xFFFF;
+  static final int GENERATIONS = 0xFFFF;
 
   /** The longest text of a worker that an unfinished task keeps. */
   static final int LONGEST_NOTE = 1000;

@@ -45,6 +45,7 @@ import dev.warren.engine.task.Content;
 import dev.warren.engine.task.Flow;
 import dev.warren.engine.task.GroupPart;
 import dev.warren.engine.task.Idempotency;
+import dev.warren.engine.task.ItemOutcomes;
 import dev.warren.engine.task.NewRow;
 import dev.warren.engine.task.ScheduledTick;
 import dev.warren.engine.task.StoreIds;
@@ -1327,6 +1328,30 @@ public abstract class TaskStoreContract {
     assertThat(store.claimDue(NOW, LEASE_END, 10, Set.of())).isEmpty();
     store.apply(List.of(chunk(parts.get(1), TaskStatus.REVOKED, null)), NOW);
     assertThat(store.findGroup(group)).get().returns(true, TaskGroup::isFinished);
+  }
+
+  @Test
+  void aPartThatRanBeforeItsCancellationWasKnownKeepsItsValuesOnce() {
+    UUID group = sealedGroup(31);
+    List<StoredTask> parts = store.parts(group, 0, 10);
+    store.cancelGroup(group, NOW);
+    List<TaskUpdate> late =
+        List.of(
+            chunk(parts.get(0), TaskStatus.STARTED, null),
+            chunk(parts.get(0), TaskStatus.SUCCESS, list(10)),
+            chunk(parts.get(1), TaskStatus.REVOKED, list(3)),
+            chunk(parts.get(1), TaskStatus.REVOKED, list(3)),
+            chunk(parts.get(2), TaskStatus.FAILURE, list(2)),
+            chunk(parts.get(3), TaskStatus.SUCCESS, "7"));
+
+    store.apply(late, NOW);
+    store.apply(late, NOW);
+
+    assertThat(store.parts(group, 0, 10))
+        .allMatch(part -> part.state() == TaskState.REVOKED)
+        .extracting(part -> part.result() == null ? null : ItemOutcomes.asResult(part.result()))
+        .containsExactly(list(10), list(3), list(2), "7");
+    assertThat(store.findGroup(group)).get().returns(15, TaskGroup::failed);
   }
 
   @Test

@@ -9,9 +9,11 @@ import dev.warren.worker.BatchContext;
 import dev.warren.worker.DoNotRetry;
 import dev.warren.worker.Durable;
 import dev.warren.worker.Isolation;
+import dev.warren.worker.RetryLater;
 import dev.warren.worker.Task;
 import dev.warren.worker.TaskContext;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -64,12 +66,24 @@ public class BatchWork {
         case "no" -> throw new DoNotRetry("all of them");
         case "halt" -> Runtime.getRuntime().halt(9);
         case "hold" -> RELEASE.acquire();
+        case "busy" -> throw RetryLater.after(Duration.ZERO);
+        case "deaf" -> {
+          try {
+            RELEASE.acquire();
+          } catch (InterruptedException e) {
+            return Collections.nCopies(texts.size(), "undone");
+          }
+        }
         default -> {}
       }
       if (BROKEN.contains(text)) {
         batch.fail(results.size(), new IllegalStateException(text + " is broken"));
       } else if (text.equals("flaky") && batch.calls().get(results.size()).attempt() == 1) {
         batch.fail(results.size(), new IOException("not yet"));
+      } else if (text.equals("later")) {
+        batch.fail(results.size(), RetryLater.after(Duration.ofHours(1)));
+      } else if (text.startsWith("soon")) {
+        batch.fail(results.size(), RetryLater.after(Duration.ZERO));
       }
       results.add(text.toUpperCase(Locale.ROOT));
     }

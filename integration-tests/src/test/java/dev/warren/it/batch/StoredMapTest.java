@@ -31,6 +31,9 @@ import dev.warren.it.kit.TestPostgres;
 import dev.warren.it.kit.WorkerProcess;
 import dev.warren.payload.BlobCodec;
 import dev.warren.payload.FolderBlobStore;
+import dev.warren.wire.TaskError;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -69,6 +72,7 @@ class StoredMapTest {
         ProducerProcess.on(uri)
             .queue("tasks")
             .set("warren.limits.closed.concurrent", 0)
+            .set("warren.queues.deployed.max-length", 10)
             .database(TestPostgres.shared().newDatabase(), TestPostgres.USER, TestPostgres.PASSWORD)
             .startEmbedded();
     worker =
@@ -85,6 +89,14 @@ class StoredMapTest {
   void mend() {
     RUNS.clear();
     BROKEN.clear();
+  }
+
+  private static void deleteBlobs() throws IOException {
+    try (Stream<Path> files = Files.list(blobs)) {
+      for (Path blob : files.toList()) {
+        Files.delete(blob);
+      }
+    }
   }
 
   /** The value of each item, or the type of its failure. */
@@ -134,6 +146,23 @@ class StoredMapTest {
   }
 
   @Test
+  void aRetryLaterOfAWholeBatchUsesARetryOfEachOfItsItems() throws Exception {
+    List<String> items = List.of("a", "b", "c", "busy", "d");
+
+    assertThat(ends(tasks.map(SMALL.with(), items, 5)))
+        .containsExactly("RetryLater", "RetryLater", "RetryLater", "RetryLater", "D");
+    assertThat(RUNS).containsExactly(items.subList(0, 4), items.subList(0, 4), List.of("d"));
+  }
+
+  @Test
+  void aRetryLaterOfOneItemCountsAlsoBehindAFailedItem() throws Exception {
+    assertThat(ends(tasks.map(SMALL.with(), List.of("soon1", "soon2", "a"), 3)))
+        .containsExactly("RetryLater", "RetryLater", "A");
+    assertThat(RUNS.stream().flatMap(List::stream))
+        .containsExactlyInAnyOrder("soon1", "soon1", "soon2", "soon2", "a");
+  }
+
+  @Test
   void aCallerThatComesBackFindsItsMapAndReadsNoItem() throws Exception {
     TaskCall<String> call = SMALL.with().idempotencyKey("again");
     Iterable<String> diesMidway =
@@ -178,6 +207,38 @@ class StoredMapTest {
   }
 
   @Test
+  void theItemsBeforeOneThatCannotBeDecodedKeepTheirResults() throws Exception {
+    try (Shared<String> gone = warren.pool().share("gone")) {
+      deleteBlobs();
+
+      assertThat(ends(tasks.map(SMALL.with(), List.of("a", "b", gone), 3)))
+          .containsExactly("A", "B", TaskError.NOT_DECODABLE);
+    }
+  }
+
+  @Test
+  @SuppressWarnings("try") // the workers only have to run
+  void aWorkerThatShutsDownInAChunkLeavesOnlyItsUnfinishedItems() throws Exception {
+    WorkerProcess.Spec other =
+        WorkerProcess.on(uri)
+            .queue("deployed")
+            .set("warren.worker.drain-timeout", "1ms")
+            .running(BatchWorker.class);
+    StoredMap<String> map;
+    try (EmbeddedWorker old = other.startEmbedded()) {
+      map =
+          tasks.map(SMALL.with().onQueue("deployed"), List.of("a", "b", "c", "d", "deaf", "e"), 6);
+      Deadline.await("its second batch runs", Deadline.TASK, BatchWork.RELEASE::hasQueuedThreads);
+    }
+    BatchWork.RELEASE.release();
+
+    try (EmbeddedWorker next = other.startEmbedded()) {
+      assertThat(ends(map)).containsExactly("A", "B", "C", "D", "DEAF", "E");
+    }
+    assertThat(RUNS.stream().flatMap(List::stream)).containsOnlyOnce("a", "b", "c", "d");
+  }
+
+  @Test
   void aCancelledChunkKeepsTheItemsThatHaveFinished() throws Exception {
 
     StoredMap<String> map = tasks.map(SMALL.with(), List.of("a", "b", "c", "d", "hold", "e"), 6);
@@ -194,6 +255,30 @@ class StoredMapTest {
     assertThat(ends(map)).containsExactly("A", "B", "C", "D", "revoked", "revoked");
     BatchWork.RELEASE.release();
     assertThat(ends(map.retryFailed())).containsExactly("HOLD", "E");
+  }
+
+  @Test
+  void aCancelledChunkKeepsTheResultsThatWaitBehindARetry() throws Exception {
+    String large = "b".repeat(50_000); // the third no longer fits the index
+    StoredMap<String> map = tasks.map(SMALL.with(), List.of("later", large, large, large, "d"), 5);
+    String waiting = "/api/v1/tasks?state=RETRYING&group=" + map.id();
+    Deadline.await(
+        "its first item waits",
+        Deadline.TASK,
+        () -> !producer.rest().get(waiting).json().path("tasks").isEmpty());
+
+    map.cancel();
+
+    assertThat(map.await(Deadline.TASK).failed()).isEqualTo(2);
+    String value = "B".repeat(50_000);
+    assertThat(ends(map)).containsExactly("revoked", value, value, value, "revoked");
+    assertThat(
+            producer
+                .rest()
+                .get("/api/v1/groups/" + map.id() + "/results")
+                .json()
+                .findValuesAsString("state"))
+        .containsExactly("REVOKED", "SUCCEEDED", "SUCCEEDED", "SUCCEEDED", "REVOKED");
   }
 
   @Test

@@ -45,6 +45,8 @@ record BatchTask(
     @Nullable Object value;
     @Nullable Throwable failure;
     private boolean hasSucceeded;
+    private boolean sharesFailure; // the method has thrown it for all
+
     private final List<JsonNode> args;
     private final Map<String, JsonNode> kwargs;
     private Supplier<@Nullable Object[]> binder = () -> new Object[0];
@@ -144,32 +146,47 @@ record BatchTask(
         reported++;
       }
     } finally {
-      Map<Integer, Outcome> ahead = new LinkedHashMap<>();
-      for (int i = reported; i < items.size(); i++) {
-        Outcome outcome = outcomeAhead(items.get(i), chunk.message(), retries);
-        if (outcome != null) {
-          ahead.put(from + i, outcome);
-        }
-      }
-      checkpoint.save(ahead);
+      saveAhead(items.subList(reported, items.size()), from + reported, checkpoint, retries);
     }
   }
 
-  /**
-   * Returns the outcome of an item's first attempt; null if it has not run, or has asked to run
-   * again, which it does together with the item before it.
-   */
-  private static @Nullable Outcome outcomeAhead(Item item, TaskMessage chunk, RetryPolicy retries) {
+  /** Saves items from an index on. Those of a batch that has asked to run again do so together. */
+  private static void saveAhead(
+      List<Item> items, int from, ChunkCheckpoint checkpoint, RetryPolicy retries) {
+    Map<Integer, Outcome> ahead = new LinkedHashMap<>();
+    List<Integer> retried = new ArrayList<>();
+    for (int i = 0; i < items.size(); i++) {
+      Item item = items.get(i);
+      Outcome outcome = outcomeAhead(item, retries, checkpoint.retries(from + i));
+      if (outcome == null) {
+        continue;
+      }
+      if (item.sharesFailure
+          && item.failure instanceof RetryLater
+          && outcome.retryAfter() != null) {
+        retried.add(from + i);
+      } else {
+        ahead.put(from + i, outcome);
+      }
+    }
+    checkpoint.save(ahead, retried);
+  }
+
+  /** Returns null if the item has not run, or snoozes with its batch. */
+  private static @Nullable Outcome outcomeAhead(Item item, RetryPolicy retries, int used) {
     Throwable thrown = item.failure;
+    TaskMessage chunk = item.context.message();
     if (thrown == null) {
       return item.hasSucceeded ? Outcome.succeeded(item.value) : null;
     }
-    return thrown instanceof RetryLater
-            || thrown instanceof Snooze
-            || thrown instanceof UndecodableException
-            || !MapTask.isRetriedByItem(chunk)
-        ? null
-        : Outcome.failed(thrown, null).retried(retries, thrown, RetryBudget.renewed(chunk));
+    if (thrown instanceof UndecodableException || !MapTask.isRetriedByItem(chunk)) {
+      return null;
+    }
+    Outcome failed = Outcome.failed(thrown, null);
+    if (thrown instanceof Snooze snooze) {
+      return item.sharesFailure ? null : failed.snoozed(snooze);
+    }
+    return failed.retried(retries, thrown, RetryBudget.withUsed(chunk, used));
   }
 
   private static List<Item> beforeFirstFailure(List<Item> some, List<Item> all) {
@@ -232,6 +249,7 @@ record BatchTask(
     Object returned;
     try {
       returned = inner.call(List.of(new POJONode(its)), Map.of(), batch);
+      batch.requireCompleted(returned);
     } catch (Throwable e) {
       if (batch.isAskedToEnd()) {
         throw e;
@@ -240,7 +258,10 @@ record BatchTask(
           || e instanceof RetryLater
           || e instanceof Snooze
           || e instanceof DoNotRetry) {
-        items.forEach(item -> item.failure = e);
+        for (Item item : items) {
+          item.failure = e;
+          item.sharesFailure = true;
+        }
       } else {
         Thread.interrupted(); // the method's own interrupt must not fail the halves
         runOrHalve(items.subList(0, items.size() / 2), batch, wanted);

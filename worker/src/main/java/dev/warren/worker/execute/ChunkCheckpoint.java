@@ -6,12 +6,12 @@ import dev.warren.wire.TaskError;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.codec.Secrets;
+import dev.warren.wire.step.CheckpointFormat;
 import dev.warren.wire.step.StepAnswer;
 import dev.warren.wire.step.StepAnswer.Verdict;
 import dev.warren.wire.step.StepRecord;
 import dev.warren.wire.step.StepRequest;
 import dev.warren.wire.step.StepRequest.Verb;
-import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -26,20 +26,17 @@ import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.IntNode;
 import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.databind.node.StringNode;
 
 /**
  * The outcomes of a stored chunk's items that have run, but are not in the reply. A reply ends at a
  * failed item or when it is full, and the store sends the other items again. So their outcomes wait
- * in steps of the chunk. Not thread-safe; blocks for the store.
- *
- * <p>One step is the index, and is written last. It has an entry for each item: an object with the
- * value or the error, or else the hash and the count of the steps that hold this object in pieces.
+ * in steps of the chunk, in the {@link CheckpointFormat}. Not thread-safe; blocks for the store.
  */
 @NullMarked
 public final class ChunkCheckpoint {
-  private static final String STEP = "warren.items";
 
   /** Only a step with an error can be replaced. */
   private static final TaskError WHY =
@@ -56,7 +53,11 @@ public final class ChunkCheckpoint {
     this.line = store;
     this.first = place == null ? 0 : place.first();
     if (store != null && mayExist(message)) {
-      read(store, STEP).forEachEntry((at, entry) -> entries.put(Integer.parseInt(at), entry));
+      store
+          .wire()
+          .mapper()
+          .readTree(read(store, CheckpointFormat.INDEX))
+          .forEachEntry((at, entry) -> entries.put(Integer.parseInt(at), entry));
       entries.headMap(first).clear();
       if (message.retries() > 0 && has(0) && load(0).has("error")) {
         entries.remove(first); // that failure has counted, and this is the retry
@@ -73,7 +74,13 @@ public final class ChunkCheckpoint {
 
   /** Returns whether the item at an index of the message has a saved outcome. */
   boolean has(int index) {
-    return entries.containsKey(first + index);
+    return entries.containsKey(first + index) && retries(index) == 0;
+  }
+
+  /** Returns the retries that an item has used together with an earlier one. */
+  int retries(int index) {
+    JsonNode entry = entries.get(first + index);
+    return entry == null ? 0 : entry.asInt(0);
   }
 
   /**
@@ -98,22 +105,20 @@ public final class ChunkCheckpoint {
   private JsonNode load(int index) {
     StepLine store = Objects.requireNonNull(line);
     JsonNode entry = Objects.requireNonNull(entries.get(first + index));
-    if (!entry.isArray()) {
-      return entry;
-    }
-    ByteArrayOutputStream json = new ByteArrayOutputStream();
-    for (int piece = 0; piece < entry.path(1).asInt(); piece++) {
-      JsonNode marked = read(store, pieceName(first + index, entry.path(0).asInt(), piece));
-      json.writeBytes(Base64.getDecoder().decode(Secrets.reveal(marked).asString()));
-    }
-    return store.wire().mapper().readTree(json.toByteArray());
+    return CheckpointFormat.load(
+        first + index, entry, step -> read(store, step), store.wire().mapper()::readTree);
   }
 
-  /** Saves more outcomes, by their indexes in the message. */
-  void save(Map<Integer, Outcome> more) {
-    if (line == null || more.isEmpty()) {
+  /**
+   * Saves more outcomes, by their indexes in the message.
+   *
+   * @param retried the items that use a retry, and run again with the first failed one
+   */
+  void save(Map<Integer, Outcome> more, List<Integer> retried) {
+    if (line == null || (more.isEmpty() && retried.isEmpty())) {
       return;
     }
+    retried.forEach(index -> entries.put(first + index, IntNode.valueOf(retries(index) + 1)));
     Map<Integer, String> all = new TreeMap<>();
     WireFormat wire = line.wire();
     entries.forEach((place, entry) -> all.put(place, wire.mapper().writeValueAsString(entry)));
@@ -131,7 +136,7 @@ public final class ChunkCheckpoint {
     }
     StringJoiner index = new StringJoiner(",", "{", "}");
     all.forEach((place, entry) -> index.add("\"" + place + "\":" + entry));
-    write(line, STEP, index.toString());
+    write(line, CheckpointFormat.INDEX, index.toString());
   }
 
   private static String entry(WireFormat wire, Outcome outcome) {
@@ -168,21 +173,14 @@ public final class ChunkCheckpoint {
       byte[] piece = Arrays.copyOfRange(json, from, Math.min(json.length, from + maxBytes));
       write(
           line,
-          pieceName(place, entry.hashCode(), count++),
+          CheckpointFormat.pieceName(place, entry.hashCode(), count++),
           Secrets.mark(StringNode.valueOf(Base64.getEncoder().encodeToString(piece))).toString());
     }
     return "[" + entry.hashCode() + "," + count + "]";
   }
 
-  /** The hash keeps a run that is lost midway from changing the pieces of an earlier index. */
-  private static String pieceName(int place, int hash, int piece) {
-    return STEP + "." + place + "." + Integer.toHexString(hash) + "." + piece;
-  }
-
-  private static JsonNode read(StepLine line, String step) {
-    return line.wire()
-        .mapper()
-        .readTree(StepLine.sliced(step, names -> ask(line, Verb.SLICE, names, List.of())));
+  private static String read(StepLine line, String step) {
+    return StepLine.sliced(step, names -> ask(line, Verb.SLICE, names, List.of()));
   }
 
   private static void write(StepLine line, String step, String json) {

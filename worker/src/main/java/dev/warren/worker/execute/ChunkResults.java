@@ -64,7 +64,7 @@ final class ChunkResults {
   /** Throws {@link EarlyEnd} at half of the limit, so that few results need a checkpoint. */
   void requireRoom() {
     if (bytes > maxBytes / 2) {
-      throw new EarlyEnd(FULL, Duration.ZERO);
+      throw full();
     }
   }
 
@@ -81,10 +81,15 @@ final class ChunkResults {
               .formatted(json.length, maxBytes));
     }
     if (bytes + json.length > maxBytes) {
-      throw new EarlyEnd(FULL, Duration.ZERO);
+      throw full();
     }
     bytes += json.length + 1;
     values.add(new RawValue(new String(json, StandardCharsets.UTF_8)));
+  }
+
+  /** Returns the end after which the store sends the remaining items at once, using no retry. */
+  static EarlyEnd full() {
+    return new EarlyEnd(FULL, Duration.ZERO);
   }
 
   /** Returns whether an exception of {@link #add} leaves the item for the next reply. */

@@ -110,10 +110,9 @@ final class MapTask implements TaskHandler {
               checkpoint,
               registry.rules(itemsContext.message()).retries());
         } else {
-          addOrSave(
-              handler.call(arguments(items.get(results.size())), Map.of(), itemsContext),
-              collected,
-              checkpoint);
+          Object value = handler.call(arguments(items.get(results.size())), Map.of(), itemsContext);
+          itemsContext.requireCompleted(value);
+          addOrSave(value, collected, checkpoint);
         }
       } catch (UnknownTaskException e) {
         throw e;
@@ -136,7 +135,7 @@ final class MapTask implements TaskHandler {
       collected.add(value);
     } catch (ChunkResults.EarlyEnd end) {
       if (ChunkResults.isFull(end)) {
-        checkpoint.save(Map.of(collected.values().size(), Outcome.succeeded(value)));
+        checkpoint.save(Map.of(collected.values().size(), Outcome.succeeded(value)), List.of());
       }
       throw end;
     }

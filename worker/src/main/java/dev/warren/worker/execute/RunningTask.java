@@ -103,6 +103,7 @@ final class RunningTask implements TaskContext {
     RunningTask items =
         new RunningTask(running.task, running.deadline, progress -> {}, running.askedToEnd, true);
     items.counts = running.counts;
+    items.isStopped = running.isStopped;
     return items;
   }
 
@@ -150,6 +151,14 @@ final class RunningTask implements TaskContext {
   void requireNotStopped() throws InterruptedException {
     if (isStopped.getAsBoolean()) {
       throw new InterruptedException("the worker stops, and the task runs again");
+    }
+  }
+
+  /** Throws if the items of a chunk may have returned early, for a stop or a cancellation. */
+  void requireCompleted(@Nullable Object value) throws InterruptedException {
+    requireNotStopped();
+    if (value == null && hasSeenCancel && !counts.test(false)) {
+      throw new InterruptedException("the item was asked to end");
     }
   }
 

@@ -183,7 +183,9 @@ public final class StepRun implements StepLine {
           isCancelled
               && ofTheCode.kind() != Outcome.Kind.SUCCEEDED
               && ofTheCode.kind() != Outcome.Kind.REVOKED;
-      return isStopped ? Outcome.terminated() : ofTheCode;
+      return isStopped
+          ? Outcome.terminated(ofTheCode.value() instanceof List<?> items ? items : null)
+          : ofTheCode;
     }
     return switch (end.verdict()) {
       case SILENT -> Outcome.notStarted("its store cannot be asked: " + end.detail());

@@ -4,6 +4,7 @@ import dev.warren.Shared;
 import dev.warren.WarrenException.ConfigurationException;
 import dev.warren.WarrenException.EncodingException;
 import dev.warren.client.result.OpenHandles;
+import dev.warren.rabbit.connection.OncePerMinute;
 import dev.warren.wire.SecretPlaces;
 import dev.warren.wire.SharedValues;
 import dev.warren.wire.codec.PlainValues;
@@ -67,6 +68,7 @@ final class TaskMethod implements TaskHandler {
   private final List<Slot> slots;
   private final int contextIndex; // -1 for none
   private final int kwargsIndex; // -1 for none
+  private final OncePerMinute reorderings = new OncePerMinute();
   private final int batchIndex; // -1 for none
   private final boolean isBatch;
   private final @Nullable Slot otherKeywords;
@@ -311,7 +313,30 @@ final class TaskMethod implements TaskHandler {
     if (batchIndex >= 0) {
       values[batchIndex] = batch;
     }
-    return call(values, context);
+    Object results = call(values, context);
+    if (!isVoid() || batchIndex >= 0) {
+      warnIfReordered(calls, values);
+    }
+    return results;
+  }
+
+  /** Only warns, because the method may have answered in the order of the calls all the same. */
+  private void warnIfReordered(List<@Nullable Object[]> calls, @Nullable Object[] values) {
+    for (int index : places) {
+      if (isOfEach(index)
+          && values[index] instanceof List<?> list
+          && isReordered(calls.stream().map(call -> call[index]).toList(), list)
+          && reorderings.tryAcquire("")) {
+        LoggerFactory.getLogger(TaskMethod.class)
+            .warn(
+                "{} has reordered its list. Its results and batch.fail count in the order of the calls, so callers may get each other's outcomes. Sort a copy, and answer in the original order",
+                this);
+      }
+    }
+  }
+
+  private static boolean isReordered(List<?> before, List<?> after) {
+    return !before.equals(after) && before.size() == after.size() && after.containsAll(before);
   }
 
   private @Nullable Object call(@Nullable Object[] values, TaskContext context) throws Throwable {

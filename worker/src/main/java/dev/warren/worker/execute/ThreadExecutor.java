@@ -144,23 +144,11 @@ public final class ThreadExecutor implements TaskExecutor {
     } catch (ChunkResults.EarlyEnd e) {
       return e.outcome(null);
     } catch (ChunkFailedException e) {
-      if (e.failure() instanceof OnceDeferredException deferred) {
-        return deferred.outcome();
-      }
-      if (e.failure() instanceof UndecodableException item) {
-        return item.outcome();
-      }
-      if (e.failure() instanceof ChunkResults.EarlyEnd end && limits.hard() == null) {
-        return end.outcome(e.values());
-      }
-      Outcome ended =
-          ended(task, e.failure(), task.wantsPartial() ? e.values() : null, limits, revoked);
-      return e.failure() instanceof Snooze snooze
-              && MapTask.isRetriedByItem(task)
-              && ended.kind() == Outcome.Kind.FAILED
-              && !ended.isTimeLimitExceeded()
-          ? ended.snoozed(snooze)
-          : ended.retried(registry.rules(task).retries(), e.failure(), task);
+      Outcome ended = chunkEnded(task, e, limits, revoked);
+      // An outcome without values would repeat or fail the finished items, so they go first.
+      return ended.value() == null && !e.values().isEmpty() && MapTask.isRetriedByItem(task)
+          ? ChunkResults.full().outcome(e.values())
+          : ended;
     } catch (Throwable thrown) {
       return failed(context, thrown, limits, revoked);
     } finally {
@@ -173,6 +161,27 @@ public final class ThreadExecutor implements TaskExecutor {
       before.restore();
       Thread.interrupted(); // a late interrupt must not hit the next task
     }
+  }
+
+  private Outcome chunkEnded(
+      TaskMessage task, ChunkFailedException e, TimeLimits limits, BooleanSupplier revoked) {
+    if (e.failure() instanceof OnceDeferredException deferred) {
+      return deferred.outcome();
+    }
+    if (e.failure() instanceof UndecodableException item) {
+      return item.outcome();
+    }
+    if (e.failure() instanceof ChunkResults.EarlyEnd end && limits.hard() == null) {
+      return end.outcome(e.values());
+    }
+    Outcome ended =
+        ended(task, e.failure(), task.wantsPartial() ? e.values() : null, limits, revoked);
+    return e.failure() instanceof Snooze snooze
+            && MapTask.isRetriedByItem(task)
+            && ended.kind() == Outcome.Kind.FAILED
+            && !ended.isTimeLimitExceeded()
+        ? ended.snoozed(snooze)
+        : ended.retried(registry.rules(task).retries(), e.failure(), task);
   }
 
   /** The last item of a stored chunk comes as a plain task, and may have run with the chunk. */
