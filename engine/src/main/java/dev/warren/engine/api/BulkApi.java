@@ -119,7 +119,7 @@ public record BulkApi(BulkOperations operations, BulkLoop loop, Broker broker, C
    *
    * @param sample the newest matches; empty without the scope {@code read}
    * @param token starts the operation
-   * @param forecast present for a retry and an erasure
+   * @param forecast present for a retry, an erasure, and a cancel that takes other items along
    */
   public record DryRunView(
       BulkView.MatchesView matches,

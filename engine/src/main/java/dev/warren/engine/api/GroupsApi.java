@@ -153,7 +153,8 @@ public record GroupsApi(
       throw new IllegalArgumentException(
           "map %s has not finished; await or cancel it first".formatted(source.id()));
     }
-    StoredTask part = store.parts(source.id(), 0, 1).stream().findFirst().orElse(null);
+    GroupItems.Failed found = new GroupItems(store).failed(source.id(), from);
+    StoredTask part = found.part();
     NewGroup group =
         new NewGroup(
             source.task(),
@@ -161,7 +162,7 @@ public record GroupsApi(
             part == null ? TaskOptions.NONE : Resubmission.untimed(part.options(), TaskOrigin.CALL),
             part != null && Objects.requireNonNull(part.part()).star(),
             source.chunkSize());
-    GroupItems.Page<JsonNode> failed = new GroupItems(store).failed(source.id(), from);
+    GroupItems.Page<JsonNode> failed = found.page();
     add(id, group, first, failed.items());
     return new Copied(first + failed.items().size(), failed.isLast() ? -1 : failed.next());
   }

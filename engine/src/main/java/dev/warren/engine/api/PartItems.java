@@ -39,7 +39,7 @@ final class PartItems {
                   isGap(outcomes.get(i), part)
                       ? without(index, part)
                       : done(index, outcomes.get(i)))
-              : i < place.done()
+              : i < place.done() || ItemOutcomes.areErased(part)
                   ? new Item(index, true, REMOVED.formatted(index))
                   : new Item(index, part.state().isFinished(), without(index, part)));
     }

@@ -12,11 +12,13 @@ import dev.warren.engine.durable.Repairs;
 import dev.warren.engine.result.CancelStatements;
 import dev.warren.engine.result.Cancellations.Cancelled;
 import dev.warren.engine.retention.Retention;
+import dev.warren.engine.search.ArgumentSearch;
 import dev.warren.engine.search.FoundTasks;
 import dev.warren.engine.search.TaskFilter;
 import dev.warren.engine.search.TaskQuery.Place;
 import dev.warren.engine.search.TaskWalk;
 import dev.warren.engine.task.Content;
+import dev.warren.engine.task.GroupPart;
 import dev.warren.engine.task.NewRow;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskReads;
@@ -222,6 +224,19 @@ final class BulkBatches {
             .map(Cancelled::task)
             .toList());
     return effect;
+  }
+
+  /** Counts the unfinished items of a chunk that a search of arguments does not match. */
+  int otherItems(StoredTask task, TaskFilter filter) {
+    GroupPart part = task.part();
+    if (part == null || part.items() == 1) {
+      return 0;
+    }
+    return reads
+        .content(task.id())
+        .map(content -> new ArgumentSearch(database, filter).matchingItems(task, content).places())
+        .map(matches -> part.left() - matches.get(part.done(), part.items()).cardinality())
+        .orElse(0);
   }
 
   private static boolean asksForUndo(TaskFilter filter) {

@@ -8,6 +8,7 @@ import dev.warren.engine.task.StoredTask;
 import dev.warren.rabbit.connection.Deadline;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -15,6 +16,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What an operation would do.
@@ -34,6 +36,7 @@ public record BulkForecast(Map<String, Long> outcomes, boolean exact, String tex
   static final String CANCELLED = "cancelled";
 
   private static final String ERASED = "erased";
+  private static final String OTHER_ITEMS = "other-items";
   private static final int AT_ONCE = 100;
   private static final Duration LONGEST = Duration.ofSeconds(2);
 
@@ -61,6 +64,28 @@ public record BulkForecast(Map<String, Long> outcomes, boolean exact, String tex
                 counted.ifAny(
                     WITHOUT_PARENT,
                     " Children of failed tasks: %d. Their parents stay failed. Retry the parents instead.")));
+  }
+
+  /** Returns null unless a search of arguments has found chunks that have other items, too. */
+  static @Nullable BulkForecast ofCancel(BulkBatches batches, TaskFilter filter, Instant now) {
+    if (filter.ofArguments().isEmpty()) {
+      return null;
+    }
+    BulkForecast counted =
+        count(
+            batches,
+            Action.CANCEL,
+            filter,
+            now,
+            tasks ->
+                Collections.nCopies(
+                    tasks.stream().mapToInt(task -> batches.otherItems(task, filter)).sum(),
+                    OTHER_ITEMS));
+    return counted.of(OTHER_ITEMS) == 0
+        ? null
+        : counted.saying(
+            "%d items that do not match will be cancelled too, because they share a chunk with a match. The retryFailed() of their map runs them."
+                .formatted(counted.of(OTHER_ITEMS)));
   }
 
   static BulkForecast ofErasure(

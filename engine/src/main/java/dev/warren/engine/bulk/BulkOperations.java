@@ -91,6 +91,8 @@ public final class BulkOperations {
   public @Nullable BulkForecast forecast(Action action, TaskFilter filter, Instant now) {
     return switch (action) {
       case RETRY -> database.read(() -> BulkForecast.ofRetry(batches, filter, now));
+      case CANCEL ->
+          database.<@Nullable BulkForecast>read(() -> BulkForecast.ofCancel(batches, filter, now));
       case ERASE ->
           database.read(
               () ->

@@ -42,15 +42,12 @@ record MatchedItems(StoredTask part, BitSet places, Set<BlobName> blobs) {
     } else if (found.mayMissSome()) {
       effect.skip(Leftover.UNSEARCHABLE.reason());
     }
-    Mentions mentions = Mentions.of(filter);
+
     Set<BlobName> blobs = new HashSet<>();
     Set<BlobName> kept = new HashSet<>();
     for (int i = 0; i < items.size(); i++) {
       String outcome = i < outcomes.size() ? outcomes.get(i) : "";
-      // The error of a batch may quote any of its items.
-      if (!ItemOutcomes.isValue(outcome) && mentions.areIn(outcome)) {
-        places.set(i);
-      }
+
       (places.get(i) ? blobs : kept).addAll(BlobName.mentionedIn(items.get(i) + outcome));
     }
     blobs.removeAll(kept);

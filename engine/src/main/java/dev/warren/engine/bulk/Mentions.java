@@ -2,13 +2,20 @@ package dev.warren.engine.bulk;
 
 import dev.warren.engine.db.Database;
 import dev.warren.engine.search.TaskFilter;
-import java.util.HashMap;
+import dev.warren.engine.task.ExactJson;
+import dev.warren.engine.task.ItemOutcomes;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /**
  * The values by which the search of an erasure names its subject: those of labels, keys and
@@ -72,44 +79,99 @@ record Mentions(Set<String> values) {
         "result",
         "error_message",
         "error_trace");
+    maskErrors(database);
     for (String key : values) {
       database.standalone("delete from gate where gate_key = ?").param("=" + key).update();
     }
   }
 
+  /** The calls of a batch share its error, which may quote any of them. */
+  private void maskErrors(Database database) {
+    String failed = "state in ('FAILED', 'REVOKED', 'EXPIRED', 'RETRYING')";
+    mask(database, "task", "id", failed, "error_message", "error_trace");
+    mask(database, "task_attempt", "task_id", "true", "error_message");
+    mask(
+        database,
+        "task_step",
+        "task_id",
+        "task_id in (select parent_id from task where state = 'FAILED')",
+        "error_message");
+    replace(
+        database,
+        new Column("task", "id", failed + " and failed > 0", "result"),
+        this::maskedOutcomes);
+    replace(
+        database,
+        new Column("task_recipient", "task_id", "true", "python_error"),
+        this::maskedJson);
+  }
+
+  private String maskedOutcomes(String outcomes) {
+    return Objects.requireNonNull(ItemOutcomes.elements(outcomes)).stream()
+        .map(
+            one ->
+                ItemOutcomes.isValue(one) || one.equals(ItemOutcomes.ERASED)
+                    ? one
+                    : maskedJson(one))
+        .collect(Collectors.joining(",", "[", "]"));
+  }
+
+  private String maskedJson(String json) {
+    return ExactJson.write(maskedTexts(ExactJson.read(json)));
+  }
+
+  private JsonNode maskedTexts(JsonNode node) {
+    if (node instanceof ObjectNode object) {
+      object.properties().forEach(member -> member.setValue(maskedTexts(member.getValue())));
+    } else if (node instanceof ArrayNode array) {
+      return array.arrayNode().addAll(array.valueStream().map(this::maskedTexts).toList());
+    }
+    return node.isString() ? StringNode.valueOf(masked(node.asString())) : node;
+  }
+
+  /** A column of the rows that meet a condition. */
+  private record Column(String table, String id, String condition, String name) {}
+
   private void mask(
       Database database, String table, String id, String condition, String... columns) {
     for (String column : columns) {
-      rows(database, table, id, condition, column)
-          .forEach(
-              (row, text) ->
-                  database
-                      .standalone("update %s set %s = ? where %s = ?".formatted(table, column, id))
-                      .params(masked(text), row)
-                      .update());
+      replace(database, new Column(table, id, condition, column), this::masked);
+    }
+  }
+
+  private void replace(Database database, Column column, UnaryOperator<String> masker) {
+    String sql =
+        "update %s set %s = ? where %s = ? and %2$s = ?"
+            .formatted(column.table, column.name, column.id);
+    for (Map.Entry<Object, String> row : rows(database, column)) {
+      String masked = masker.apply(row.getValue());
+      if (!masked.equals(row.getValue())) {
+        database.standalone(sql).params(masked, row.getKey(), row.getValue()).update();
+      }
     }
   }
 
   /** How many rows of a table mention a value. */
   int count(Database database, String table, String id, String column) {
-    return rows(database, table, id, "true", column).size();
+    return (int)
+        rows(database, new Column(table, id, "true", column)).stream()
+            .filter(row -> areIn(row.getValue()))
+            .count();
   }
 
-  private Map<Object, String> rows(
-      Database database, String table, String id, String condition, String column) {
-    Map<Object, String> rows = new HashMap<>();
+  /** The ids and texts of the rows that contain a value, also within a longer word. */
+  private Set<Map.Entry<Object, String>> rows(Database database, Column column) {
+    Set<Map.Entry<Object, String>> rows = new HashSet<>();
     String sql =
         "select %s, %s from %s where %s and position(? in %2$s) > 0"
-            .formatted(id, column, table, condition);
+            .formatted(column.id, column.name, column.table, column.condition);
     for (String value : values) {
-      database
-          .standalone(sql)
-          .param(value)
-          .query((row, index) -> Map.entry(row.getObject(1), row.getString(2)))
-          .list()
-          .stream()
-          .filter(row -> areIn(row.getValue()))
-          .forEach(row -> rows.put(row.getKey(), row.getValue()));
+      rows.addAll(
+          database
+              .standalone(sql)
+              .param(value)
+              .query((row, index) -> Map.entry(row.getObject(1), row.getString(2)))
+              .list());
     }
     return rows;
   }

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /** Reads the items of a group in pages of bounded size. Thread-safe; blocks for the database. */
@@ -29,6 +30,13 @@ public record GroupItems(QueryStore store) {
    * @param isLast whether the group has no item from that index on
    */
   public record Page<T>(List<T> items, int next, boolean isLast) {}
+
+  /**
+   * Some failed items.
+   *
+   * @param part one that has such an item, and so the options of the map; null if none has
+   */
+  public record Failed(Page<JsonNode> page, @Nullable StoredTask part) {}
 
   /** The outcomes from an index on, as {@link ItemOutcomes} has them, until one is missing. */
   public Page<String> outcomes(UUID group, int from) {
@@ -75,7 +83,8 @@ public record GroupItems(QueryStore store) {
    * @param from the first index of a part
    * @throws IllegalArgumentException if the store has removed such an item
    */
-  public Page<JsonNode> failed(UUID group, int from) {
+  public Failed failed(UUID group, int from) {
+    StoredTask last = null;
     List<JsonNode> page = new ArrayList<>();
     int next = from;
     int size = 0;
@@ -83,16 +92,21 @@ public record GroupItems(QueryStore store) {
       List<StoredTask> parts = store.parts(group, next, PARTS_AT_ONCE);
       for (StoredTask part : parts) {
         if (size > PAGE) {
-          return new Page<>(page, next, false);
+          return new Failed(new Page<>(page, next, false), last);
         }
-        size += part.state() == TaskState.SUCCEEDED || hasRetry(part) ? 0 : addFailed(part, page);
+        if (part.state() != TaskState.SUCCEEDED
+            && !ItemOutcomes.areErased(part)
+            && !hasRetry(part)) {
+          size += addFailed(part, page);
+          last = part;
+        }
         next += Objects.requireNonNull(part.part()).items();
       }
       if (parts.size() < PARTS_AT_ONCE) {
-        return new Page<>(page, next, true);
+        return new Failed(new Page<>(page, next, true), last);
       }
     }
-    return new Page<>(page, next, false);
+    return new Failed(new Page<>(page, next, false), last);
   }
 
   private boolean hasRetry(StoredTask part) {

@@ -11,6 +11,7 @@ import dev.warren.engine.output.OutputWrites;
 import dev.warren.engine.retention.Retention.Removed;
 import dev.warren.engine.search.TaskQuery.Place;
 import dev.warren.engine.task.AfterCommit;
+import dev.warren.engine.task.ItemOutcomes;
 import dev.warren.engine.task.TaskRows;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -228,7 +229,9 @@ public final class Retention {
     update("delete from task_attempt where task_id = any(:ids)", parts);
     update("delete from task_label where task_id = any(:ids)", parts);
     update(
-        "update task set error_message = null, error_fingerprint = null, labels = null, headers = null, flow = null where id = any(:ids)",
+        "update task set error_type = case when state <> 'SUCCEEDED' then '"
+            + ItemOutcomes.REMOVED.type()
+            + "' end, error_message = null, error_fingerprint = null, labels = null, headers = null, flow = null where id = any(:ids)",
         parts);
   }
 

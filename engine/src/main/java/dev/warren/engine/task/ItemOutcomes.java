@@ -47,6 +47,12 @@ public final class ItemOutcomes {
     return with(outcomes, elements);
   }
 
+  /** Whether an erasure has taken all items of a part that had not succeeded. */
+  public static boolean areErased(StoredTask part) {
+    TaskError error = part.error();
+    return error != null && error.type().equals(REMOVED.type());
+  }
+
   /** Whether an element is that of an item that has succeeded. */
   public static boolean isValue(String element) {
     return element.startsWith("{\"v\":");

@@ -12,6 +12,7 @@ import dev.warren.engine.bulk.BulkOperation.Order;
 import dev.warren.engine.bulk.BulkOperation.Progress;
 import dev.warren.engine.bulk.BulkOperation.State;
 import dev.warren.engine.durable.Repairs;
+import dev.warren.engine.group.GroupItems;
 import dev.warren.engine.schema.StoreFixture;
 import dev.warren.engine.search.ArgumentSearch;
 import dev.warren.engine.search.BriefArguments;
@@ -22,6 +23,7 @@ import dev.warren.engine.search.TaskQuery.Place;
 import dev.warren.engine.task.Content;
 import dev.warren.engine.task.DurableState;
 import dev.warren.engine.task.GroupPart;
+import dev.warren.engine.task.ItemOutcomes;
 import dev.warren.engine.task.NewRow;
 import dev.warren.engine.task.StoreIds;
 import dev.warren.engine.task.StoredTask;
@@ -30,6 +32,7 @@ import dev.warren.engine.task.TaskOptions;
 import dev.warren.engine.task.TaskState;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.inprocess.InProcessBroker;
+import dev.warren.wire.TaskError;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -294,6 +297,62 @@ public abstract class BulkContract {
     assertThat(done.progress().skipped()).containsEntry("unsearchable", 1L);
     assertThat(tasks.content(part).orElseThrow().args()).contains(hidden).doesNotContain("\"ada\"");
     assertThat(found("task:warren.erase arg:" + group)).isEmpty();
+  }
+
+  @Test
+  void anErasureMasksItsSubjectInTheErrorsOfOtherTasksAndItems() {
+    UUID other = add(TaskState.FAILED, "order", null);
+    UUID chunk =
+        addPart(
+            TaskState.FAILED,
+            new GroupPart(UUID.randomUUID(), 0, 3, 0, 0, 0, false),
+            "[\"alice\",\"bob\",\"carl\"]");
+    TaskError shared = new TaskError("DoNotRetry", "refused:\nalice", null);
+    jdbc.update(
+        "update task set error_type = 'DoNotRetry', error_message = 'refused alice', error_trace = 'for alice'");
+    jdbc.update(
+        "update task set done = 3, failed = 2, result = ? where id = ?",
+        ItemOutcomes.withValues(ItemOutcomes.withErrors(null, shared, 2), List.of("1.10")),
+        chunk);
+
+    finish(start(Action.ERASE, "arg:alice"));
+
+    assertThat(tasks.find(other).orElseThrow().error())
+        .isEqualTo(new TaskError("DoNotRetry", "refused […]", "for […]"));
+    assertThat(tasks.content(chunk).orElseThrow().args()).contains("bob").doesNotContain("alice");
+    assertThat(tasks.find(chunk).orElseThrow().result())
+        .contains("refused:\\n[…]", "1.10")
+        .doesNotContain("alice");
+  }
+
+  @Test
+  void theFailedItemsOfAMapCanRunAgainAfterAWholePartIsErased() {
+    UUID group = UUID.randomUUID();
+    addPart(TaskState.FAILED, new GroupPart(group, 0, 1, 0, 0, 0, false), "[\"alice\"]");
+    UUID kept = addPart(TaskState.FAILED, new GroupPart(group, 1, 1, 0, 0, 0, false), "[\"bob\"]");
+
+    finish(start(Action.ERASE, "arg:alice"));
+
+    var failed = new GroupItems(tasks).failed(group, 0);
+    assertThat(failed.page().items()).hasToString("[\"bob\"]");
+    assertThat(failed.part().id()).as("the part that still has its options").isEqualTo(kept);
+  }
+
+  @Test
+  void aCancelByArgumentsSaysHowManyOtherItemsItsChunksHave() {
+    addPart(
+        TaskState.QUEUED,
+        new GroupPart(UUID.randomUUID(), 0, 3, 0, 0, 0, false),
+        "[\"alice\",\"bob\",\"carl\"]");
+
+    assertThat(forecast(Action.CANCEL, "arg:alice")).contains("2 items that do not match");
+  }
+
+  private UUID addPart(TaskState state, GroupPart place, String items) {
+    UUID id = add(state, "order", place);
+    jdbc.update("update task_content set args = ? where task_id = ?", items, id);
+    jdbc.update("update task set queue = 'gone'");
+    return id;
   }
 
   @Test
