@@ -36,8 +36,8 @@ public interface StoredMap<R> {
   /**
    * Returns a call that ends when all items of a map have ended, and takes no slot meanwhile. A
    * durable task awaits it as one step: {@code context.apply("embed", StoredMap.end(id))}.
-   * Cancelling it leaves the map as it is. A durable task that is cancelled or fails while it waits
-   * cancels the map, if the map has the idempotency key of one of its steps.
+   * Cancelling it leaves the map as it is. A durable task that is cancelled, or that fails while it
+   * waits, cancels the map, if the map has the idempotency key of one of its steps.
    *
    * @throws IllegalArgumentException if this is no {@link #id}, but an idempotency key, for example
    */

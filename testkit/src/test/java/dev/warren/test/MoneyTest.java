@@ -415,6 +415,23 @@ class MoneyTest {
   }
 
   @Test
+  void aCancelledTaskCancelsAMapThatItDoesNotAwaitYet() {
+    List<StoredMap<Object>> maps = new CopyOnWriteArrayList<>();
+    TaskId<Object> id =
+        start(
+            c -> {
+              c.step("store", () -> maps.add(refundsInAnHour(c.idempotencyKey())));
+              c.step("detach", () -> maps.add(refundsInAnHour("foreign")));
+              c.sleep("first", Duration.ofMinutes(1));
+            });
+
+    tasks.cancel(id);
+    probe.advance(Duration.ofSeconds(2));
+
+    assertThat(maps).map(map -> map.status().isFinished()).containsExactly(true, false);
+  }
+
+  @Test
   void aStepIsUndoneIfItsWorkerIsLostBeforeUndoWithAndItsTaskIsCancelled() {
     AtomicBoolean isFirstRun = new AtomicBoolean(true);
     probe.loseWorker();

@@ -382,12 +382,22 @@ public final class StepTables {
     return reads.parts(group, from, limit);
   }
 
-  /** Returns the idempotency keys that lead to a group. */
-  List<String> idempotencyKeys(UUID group) {
+  /** Returns the tasks or groups that hold idempotency keys. */
+  List<UUID> holders(List<String> keys) {
     return database
-        .sql("select request_key from idempotency where task_id = ?")
-        .param(group)
-        .query((row, index) -> TaskRows.text(row, "request_key"))
+        .sql("select task_id from idempotency where request_key = any(:keys) order by task_id")
+        .param("keys", SqlValues.texts(keys))
+        .query((row, index) -> TaskRows.uuid(row, "task_id"))
+        .list();
+  }
+
+  /** Returns the task names of the groups that were accepted since a time. */
+  List<String> groupTasksSince(Instant since) {
+    return database
+        .sql(
+            "select distinct task from task_group where stage in ('SEALED', 'RELEASED') and submitted_at >= ?")
+        .param(SqlValues.time(since))
+        .query((row, index) -> TaskRows.text(row, "task"))
         .list();
   }
 

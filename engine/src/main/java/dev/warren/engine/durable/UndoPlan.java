@@ -16,9 +16,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
@@ -36,6 +40,9 @@ record UndoPlan(StepTables tables) {
   /** The end of a descendant wakes the undo, unless an engine of an earlier release records it. */
   private static final Duration LOOK_AGAIN = Duration.ofMinutes(1);
 
+  /** Another engine may have stored a map, by its own clock. */
+  private static final Duration CLOCK_SKEW = Duration.ofMinutes(1);
+
   private static final String NO_CHILDREN = "";
   private static final int RETRIES_OF_A_FENCE = 20;
 
@@ -45,7 +52,7 @@ record UndoPlan(StepTables tables) {
    */
   ArrayNode stages(StoredTask task, List<StepRecord> outline) {
     ArrayNode plan = JsonNodeFactory.instance.arrayNode();
-    for (UUID map : ownAwaitedMaps(task, outline)) {
+    for (UUID map : ownMaps(task, outline)) {
       ObjectNode call = plan.addObject().put("name", "cancel map " + map).putObject("call");
       call.put("task", PlanFormat.WORKFLOW).putArray("args").addObject().putArray("calls");
       call.putObject("kwargs")
@@ -85,8 +92,36 @@ record UndoPlan(StepTables tables) {
     return plan;
   }
 
-  /** Returns the unfinished maps that a task waits for, and that one of its steps has stored. */
-  private List<UUID> ownAwaitedMaps(StoredTask task, List<StepRecord> outline) {
+  /**
+   * Returns the unfinished maps that a task's steps have stored. Unless it is cancelled, only those
+   * that it waits for: its retry would not store the others again.
+   */
+  private List<UUID> ownMaps(StoredTask task, List<StepRecord> outline) {
+    List<UUID> keys =
+        outline.stream()
+            .filter(step -> step.kind() == Kind.STEP || step.kind() == Kind.ATTEMPT)
+            .map(step -> StepRecord.idempotencyKey(task.scope(), step.name()))
+            .toList();
+    if (keys.isEmpty()) {
+      return List.of();
+    }
+    boolean isCancelled = task.state() == TaskState.REVOKED;
+    Map<UUID, String> awaited = awaitedMaps(outline);
+    Set<String> names = new TreeSet<>(awaited.values());
+    if (isCancelled) {
+      names.addAll(tables.groupTasksSince(task.submittedAt().minus(CLOCK_SKEW)));
+    }
+    // A client puts the name of a map's task before its idempotency key.
+    return names.stream()
+        .map(name -> keys.stream().map(key -> Idempotency.ofMap(name + "\n" + key).key()).toList())
+        .flatMap(ofName -> tables.holders(ofName).stream())
+        .filter(id -> isCancelled || awaited.containsKey(id))
+        .filter(id -> tables.group(id).filter(map -> !map.isFinished()).isPresent())
+        .toList();
+  }
+
+  /** Returns the task names of the maps that open steps wait for. */
+  private Map<UUID, String> awaitedMaps(List<StepRecord> outline) {
     List<UUID> awaited =
         outline.stream()
             .filter(step -> step.endedAt() == null)
@@ -100,17 +135,7 @@ record UndoPlan(StepTables tables) {
         .flatMap(id -> Stream.ofNullable(TaskIds.parse(id)))
         .distinct()
         .flatMap(id -> tables.group(id).stream())
-        .filter(map -> !map.isFinished() && hasKeyOfAStep(map, task, outline))
-        .map(TaskGroup::id)
-        .toList();
-  }
-
-  /** A client puts the name of a map's task before its idempotency key. */
-  private boolean hasKeyOfAStep(TaskGroup map, StoredTask task, List<StepRecord> outline) {
-    List<String> keys = tables.idempotencyKeys(map.id());
-    return outline.stream()
-        .map(step -> map.task() + "\n" + StepRecord.idempotencyKey(task.scope(), step.name()))
-        .anyMatch(key -> keys.contains(Idempotency.ofMap(key).key()));
+        .collect(Collectors.toMap(TaskGroup::id, TaskGroup::task));
   }
 
   private List<StepRecord> read(
