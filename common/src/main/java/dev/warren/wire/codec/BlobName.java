@@ -1,12 +1,15 @@
 package dev.warren.wire.codec;
 
 import dev.warren.PayloadCodec.Owner;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,6 +28,17 @@ public record BlobName(String text, Instant since, @Nullable UUID storedTask) {
   private static final Pattern IDS = Pattern.compile(ID);
   private static final Pattern NAMES =
       Pattern.compile(PREFIX + "([0-9]{1,12})-" + ID + "(?:-of-(" + ID + "))?");
+
+  /**
+   * Finds the Base64 of an envelope without layers, also in a secret's mark and in quoted JSON. The
+   * reference of a shared value gets one, because it quotes an envelope.
+   */
+  private static final Pattern WRAPPED =
+      Pattern.compile(
+          Envelope.MARK
+              + "\\\\*\":\\[],\\\\*\"data[\\\\\":{]++(?:"
+              + Secrets.MARK
+              + "[\\\\\":]++)?([A-Za-z0-9+/]+)");
 
   /** The end of the year 9999, as for a task's earliest start. */
   private static final long LATEST = 253_402_300_799L;
@@ -62,13 +76,23 @@ public record BlobName(String text, Instant since, @Nullable UUID storedTask) {
     return name.matches() ? of(name.group(), name.group(1), name.group(2)) : null;
   }
 
-  /** Returns the names that occur anywhere in a text. */
+  /** Returns the names that occur anywhere in a text, also inside an envelope without layers. */
   public static List<BlobName> mentionedIn(String text) {
     return NAMES
-        .matcher(text)
+        .matcher(text + " " + unwrapped(text))
         .results()
         .map(name -> of(name.group(), name.group(1), name.group(2)))
         .toList();
+  }
+
+  private static String unwrapped(String json) {
+    return WRAPPED
+        .matcher(json)
+        .results()
+        .map(match -> match.group(1))
+        .filter(data -> data.length() % 4 != 1) // no Base64 has such a length
+        .map(data -> new String(Base64.getDecoder().decode(data), StandardCharsets.UTF_8))
+        .collect(Collectors.joining(" "));
   }
 
   private static BlobName of(String text, String since, @Nullable String task) {

@@ -3,6 +3,7 @@ package dev.warren.engine.bulk;
 import dev.warren.engine.bulk.BulkBatches.Effect;
 import dev.warren.engine.db.Database;
 import dev.warren.engine.db.DatabaseTime;
+import dev.warren.engine.retention.BlobOwners;
 import dev.warren.engine.task.NewRow;
 import dev.warren.engine.task.OrphanedBlobs.Orphan;
 import dev.warren.engine.task.StoreIds;
@@ -50,7 +51,7 @@ record WorkerCopies(Database database) {
               Collectors.joining(
                   " = any(:ids) union all select ",
                   "select * from (select ",
-                  " = any(:ids)) as texts (id, content) where content like :blob"));
+                  " = any(:ids)) as texts (id, content) where content like :blob or content like :wrapped"));
 
   /** Returns the orders for tasks that still have their rows, and counts the blobs that stay. */
   List<NewRow> orders(
@@ -75,10 +76,14 @@ record WorkerCopies(Database database) {
     database
         .sql(TEXTS, ids.stream().filter(id -> !spared.contains(id)).toList())
         .param("blob", "%" + BlobName.PREFIX + "%")
+        .param("wrapped", BlobOwners.LIKE_WRAPPED)
         .query(
             row -> {
-              withBlobs.add(TaskRows.uuid(row, "id"));
-              blobs.addAll(BlobName.mentionedIn(TaskRows.text(row, "content")));
+              List<BlobName> mentioned = BlobName.mentionedIn(TaskRows.text(row, "content"));
+              blobs.addAll(mentioned);
+              if (mentioned.stream().anyMatch(blob -> !BlobName.isShareOwner(blob.storedTask()))) {
+                withBlobs.add(TaskRows.uuid(row, "id"));
+              }
             });
     items.forEach(some -> blobs.addAll(some.blobs()));
     List<StoredTask> ofWorkers =

@@ -53,7 +53,7 @@ record ScheduleActions(SchedulesApi schedules, RequestAudit audit) {
   private static JsonNode definition(JsonNode times, JsonNode call) {
     if (!BlobName.mentionedIn(call.toString()).isEmpty()) {
       throw new IllegalArgumentException(
-          "an argument is so large that it is a blob, which would be deleted while the schedule still fires; pass an id instead");
+          "an argument is shared, or so large that it is a blob, which would be deleted while the schedule still fires; pass an id instead");
     }
     ObjectNode definition = JsonNodeFactory.instance.objectNode();
     times.forEachEntry(definition::set);

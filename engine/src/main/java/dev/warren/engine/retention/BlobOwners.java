@@ -6,15 +6,11 @@ import dev.warren.engine.task.Identity;
 import dev.warren.rabbit.connection.Deadline;
 import dev.warren.wire.codec.BlobName;
 import dev.warren.wire.codec.Envelope;
-import dev.warren.wire.codec.Secrets;
-import java.nio.charset.StandardCharsets;
-import java.util.Base64;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  * {@link dev.warren.engine.db.StoreUnavailableException} if that fails.
  */
 public final class BlobOwners {
+  /** The SQL pattern of a text whose Base64 {@link BlobName#mentionedIn} reads. */
+  public static final String LIKE_WRAPPED = "%" + Envelope.MARK + "%\":[],%";
 
   /**
    * A retry has the values of the first task, however many retries lie between them. Steps,
@@ -42,17 +40,6 @@ public final class BlobOwners {
       union all select signal_value, '', '' from task_signal where task_id between :from and :to
         and (signal_value like :name or (:anyTask and signal_value like :wrapped))
       """;
-
-  /**
-   * Finds the Base64 of an envelope without layers, also in a secret's mark and in quoted JSON. The
-   * reference of a shared value gets one, because it quotes an envelope.
-   */
-  private static final Pattern WRAPPED =
-      Pattern.compile(
-          Envelope.MARK
-              + "\\\\*\":\\[],\\\\*\"data[\\\\\":{]++(?:"
-              + Secrets.MARK
-              + "[\\\\\":]++)?([A-Za-z0-9+/]+)");
 
   // Both databases compare UUIDs without a sign.
   private static final UUID FIRST = new UUID(0, 0);
@@ -136,29 +123,19 @@ public final class BlobOwners {
         .sql(IN_RETRIES)
         .param("from", from)
         .param("to", to)
-        .param("wrapped", "%" + Envelope.MARK + "%\":[],%")
+        .param("wrapped", LIKE_WRAPPED)
         .param("anyTask", owners.stream().anyMatch(BlobName::isShareOwner))
         .param("name", "%" + BlobName.PREFIX + "%")
         .query(
             row -> {
               String all =
                   row.getString("args") + row.getString("kwargs") + row.getString("on_failure");
-              for (BlobName blob : BlobName.mentionedIn(all + unwrapped(all))) {
+              for (BlobName blob : BlobName.mentionedIn(all)) {
                 if (blob.storedTask() != null) {
                   owners.remove(blob.storedTask());
                 }
               }
             });
     return to;
-  }
-
-  private static String unwrapped(String json) {
-    return WRAPPED
-        .matcher(json)
-        .results()
-        .map(match -> match.group(1))
-        .filter(data -> data.length() % 4 != 1) // no Base64 has such a length
-        .map(data -> new String(Base64.getDecoder().decode(data), StandardCharsets.UTF_8))
-        .collect(Collectors.joining(" "));
   }
 }

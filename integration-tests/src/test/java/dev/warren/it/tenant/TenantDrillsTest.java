@@ -13,6 +13,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.rabbitmq.client.AMQP.BasicProperties;
 import com.rabbitmq.client.GetResponse;
 import dev.warren.Cron;
+import dev.warren.Shared;
 import dev.warren.StoredMap;
 import dev.warren.StoredTasks;
 import dev.warren.TaskCall;
@@ -428,6 +429,27 @@ class TenantDrillsTest {
             between -> between.contains("no route to joe") && between.contains("sent to kim"));
     UNREACHABLE.removeAll(customers);
     assertThat(mails.retryFailed().results().stream()).containsExactly("sent to joe@example.com");
+  }
+
+  @Test
+  void aSharedValueInAnUnencryptedArgumentIsReportedByAnErasureAndRefusedByASchedule()
+      throws Exception {
+    try (Warren sharing = Warren.connect(uri).codec(new BlobCodec(new FolderBlobStore(blobs)));
+        Shared<String> text = sharing.pool().share("for all")) {
+      TaskCall<String> call = MAIL.with(text).label("drill", "shared");
+      awaitFound("label.drill:shared state:succeeded", sharing.stored().enqueue(call));
+
+      assertThat(bulk("erase", "label.drill:shared").at("/skipped/blob").asInt(0)).isOne();
+      assertThat(placesOf("for all")).contains("blob");
+      assertThatThrownBy(
+              () ->
+                  sharing
+                      .stored()
+                      .schedules()
+                      .put("shared", Cron.of("0 0 1 1 *", ZoneOffset.UTC), call))
+          .hasMessageContaining("would be deleted while the schedule still fires");
+    }
+    bulk("erase", "task:warren.schedule"); // other drills would report the refused call
   }
 
   @Test
