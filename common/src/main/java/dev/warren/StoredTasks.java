@@ -261,7 +261,8 @@ public interface StoredTasks {
   /**
    * Gives a signal to a durable task. Blocks until the engine has committed it, and is no part of
    * the caller's transaction; for that, enqueue {@link Signal#to}. The task's next wait for this
-   * signal takes it, also a wait that begins later. Each signal ends one wait.
+   * signal takes it, also a wait that begins later. Each signal ends one wait. The engine logs a
+   * warning if the task waits for other signals.
    *
    * @param value not null, and at most 256 KiB as JSON
    * @throws WarrenException.NoSuchTaskException if no task has this id

@@ -141,7 +141,8 @@ const REASONS = {
 };
 
 function reasons({ reasons: all }, isBrief) {
-  const lines = all.map((one) => html`<p>${REASONS[one.code]?.(one) ?? one.detail ?? one.code}</p>`);
+  // The notices of the steps list the signals.
+  const lines = all.filter((one) => !(isBrief && one.code.startsWith("signal-"))).map((one) => html`<p>${REASONS[one.code]?.(one) ?? one.detail ?? one.code}</p>`);
   return isBrief ? html`<div class="why">${lines}</div>` : card(all[0].code === "running" ? "Where it runs" : "Why it waits", html`<div class="body grid">${lines}</div>`);
 }
 

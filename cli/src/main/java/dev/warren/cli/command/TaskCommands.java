@@ -7,6 +7,7 @@ import dev.warren.cli.exit.CliException;
 import dev.warren.cli.exit.ExitCode;
 import dev.warren.cli.output.Column;
 import dev.warren.cli.output.Terminal;
+import dev.warren.wire.step.UntakenSignal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -236,7 +237,6 @@ public final class TaskCommands {
       return ExitCode.DONE;
     }
 
-    /** A signal may come before its wait, so another name is no error. */
     private void noteUnlessAwaited(String task) {
       JsonNode untaken = api().get(task + "/steps?values=false").json().path("signals");
       if (untaken.valueStream().anyMatch(one -> name.equals(one.path("name").asString("")))) {
@@ -244,11 +244,7 @@ public final class TaskCommands {
         Set<String> awaited = new TreeSet<>(wait.path("signals").propertyNames());
         wait.path("signal").stringValueOpt().ifPresent(awaited::add);
         if (!awaited.contains(name)) {
-          note(
-              awaited.isEmpty()
-                  ? "the task has not taken %s yet; the signal is kept for it".formatted(name)
-                  : "the task waits for %s, not for %s; the signal is kept for a later wait"
-                      .formatted(String.join(" or ", awaited), name));
+          note(new UntakenSignal(name, awaited).explanation());
         }
       }
     }

@@ -58,7 +58,7 @@ public record QueriesApi(
   /** Why it is not known whether a task exists. */
   public static final String UNSURE = IntakeBarrier.UNSURE;
 
-  private static final int MAX_UNTAKEN = 100;
+  static final int MAX_UNTAKEN = 100;
 
   /** Returns the refusal of an id that leads to no task. */
   public static RefusalException unknown(UUID id) {

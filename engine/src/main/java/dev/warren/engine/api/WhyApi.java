@@ -1,6 +1,8 @@
 package dev.warren.engine.api;
 
+import dev.warren.engine.durable.DurableTasks;
 import dev.warren.engine.durable.Repairs;
+import dev.warren.engine.durable.StepStore;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.why.BrokerWatch;
 import dev.warren.engine.why.FactFinder;
@@ -32,6 +34,24 @@ public record WhyApi(FactFinder facts, QueriesApi queries, Repairs repairs) {
     if (openUndo != null) {
       reasons.add(new Reason("not-undone", openUndo, Map.of()));
     }
+    queries.stepStore().untaken(task.id(), QueriesApi.MAX_UNTAKEN).stream()
+        .distinct()
+        .forEach(signal -> reasons.add(untaken(task, signal)));
     return new WhyView(task.id(), task.state().name(), found.since(), reasons);
+  }
+
+  private static Reason untaken(StoredTask task, StepStore.Untaken signal) {
+    Map<String, Object> fields = Map.of("signal", signal.name());
+    if (signal.reason() != null) {
+      return new Reason(
+          "signal-set-aside",
+          "signal %s is set aside: %s".formatted(signal.name(), signal.reason()),
+          fields);
+    }
+    String detail =
+        task.state().isFinished()
+            ? "the task has finished without taking " + signal.name()
+            : DurableTasks.untaken(task, signal.name()).explanation();
+    return new Reason("signal-untaken", detail, fields);
   }
 }

@@ -12,15 +12,19 @@ import dev.warren.engine.task.StepState;
 import dev.warren.engine.task.StoreIds;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.worker.WorkerRegistry;
+import dev.warren.rabbit.connection.OncePerMinute;
 import dev.warren.wire.RefusalException;
+import dev.warren.wire.codec.OneLine;
 import dev.warren.wire.step.StepAnswer;
 import dev.warren.wire.step.StepRecord;
 import dev.warren.wire.step.StepRequest;
 import dev.warren.wire.step.Ticket;
+import dev.warren.wire.step.UntakenSignal;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,6 +42,7 @@ public final class DurableTasks {
 
   private final WorkerRegistry workers;
   private final Clock clock;
+  private final OncePerMinute logLimit = new OncePerMinute();
 
   public DurableTasks(
       StepStore store,
@@ -130,13 +135,38 @@ public final class DurableTasks {
    * @throws RefusalException if it does not fit the task's wait
    */
   public Signalled signal(UUID task, UUID key, String name, String value, JsonNode sent) {
-    tasks.find(task).ifPresent(receiver -> requireFitting(receiver, name, sent));
+    Optional<StoredTask> receiver = tasks.find(task);
+    receiver.ifPresent(one -> requireFitting(one, name, sent));
     Instant now = now();
-    return committed(
-        store.write(
-            now,
-            tables ->
-                new StepMachine(tables, calls, now).signal(store.own(task), key, name, value)));
+    Signalled outcome =
+        committed(
+            store.write(
+                now,
+                tables ->
+                    new StepMachine(tables, calls, now).signal(store.own(task), key, name, value)));
+    if (outcome == Signalled.ACCEPTED) {
+      receiver.ifPresent(one -> warnOfOtherWait(one, name));
+    }
+    return outcome;
+  }
+
+  /** Names that differ only in a number or an id share one warning. */
+  private void warnOfOtherWait(StoredTask task, String signal) {
+    UntakenSignal untaken = untaken(task, signal);
+    if (untaken.mayBeMistyped()
+        && logLimit.tryAcquire(task.task() + " " + signal.replaceAll("[a-f-]*\\d[\\da-f-]*", ""))) {
+      log.warn(
+          "Task {} ({}) has got a signal, but {}",
+          task.id(),
+          task.task(),
+          OneLine.of(untaken.explanation()));
+    }
+  }
+
+  /** Compares a signal with the task's present wait. */
+  public static UntakenSignal untaken(StoredTask task, String signal) {
+    StepState.Wait wait = task.waitsFor();
+    return new UntakenSignal(signal, wait == null ? Set.of() : wait.awaitedSignals());
   }
 
   /**

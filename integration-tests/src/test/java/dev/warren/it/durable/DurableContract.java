@@ -201,6 +201,25 @@ abstract class DurableContract {
   }
 
   @Test
+  void aMistypedSignalIsLoggedOnceAndExplained() throws Exception {
+    TaskId<Object> id = tasks.enqueue(durable(c -> c.awaitSignal("go", GO)));
+    awaitWaiting(id, "signal");
+
+    tasks.signal(id, Signal.of("og", String.class), "a");
+    tasks.signal(id, Signal.of("og", String.class), "b");
+
+    assertThat(producer.log()).containsOnlyOnce("waits for go, not for og");
+    assertThat(get(id, "/why").findValuesAsString("code"))
+        .containsExactly("awaits-signal", "signal-untaken");
+    tasks.signal(id, GO, "c");
+    assertThat(result(id)).isEqualTo("c");
+    Deadline.await(
+        "the cached answer ends",
+        Deadline.TASK,
+        () -> get(id, "/why").toString().contains("has finished without taking og"));
+  }
+
+  @Test
   void theFirstRunGetsTheValueAfterItsRoundTrip() throws Exception {
     assertThat(
             run(
