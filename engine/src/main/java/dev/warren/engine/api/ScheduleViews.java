@@ -10,6 +10,8 @@ import dev.warren.engine.schedule.Schedules;
 import dev.warren.engine.schedule.StoredSchedule;
 import dev.warren.engine.schedule.StoredSchedule.Status;
 import dev.warren.engine.search.KnownSecrets;
+import dev.warren.engine.worker.WorkerRegistry;
+import dev.warren.engine.worker.WorkerTasks;
 import dev.warren.wire.RefusalException.Refusal;
 import dev.warren.wire.codec.Secrets;
 import java.time.Clock;
@@ -20,7 +22,12 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Shows schedules to callers, without their secrets. Thread-safe; blocks for the database. */
-record ScheduleViews(ScheduleStore store, KnownSecrets secrets, Clock clock) {
+record ScheduleViews(
+    ScheduleStore store,
+    KnownSecrets secrets,
+    WorkerRegistry workers,
+    WorkerTasks tasks,
+    Clock clock) {
 
   List<JsonNode> of(List<StoredSchedule> all, boolean showsArguments) {
     List<String> ids = all.stream().map(StoredSchedule::id).toList();
@@ -34,11 +41,17 @@ record ScheduleViews(ScheduleStore store, KnownSecrets secrets, Clock clock) {
                 ScheduleView.of(
                     one,
                     runs.get(one.id()),
-                    ScheduleHealth.of(standings.get(one.id()), now),
+                    health(one, ScheduleHealth.of(standings.get(one.id()), now)),
                     showsArguments,
                     now))
         .map(view -> Secrets.hide(secrets.calls().mark(view)))
         .toList();
+  }
+
+  private ScheduleHealth health(StoredSchedule schedule, ScheduleHealth ofTasks) {
+    return ofTasks.level() == ScheduleHealth.Level.FAILING
+        ? ofTasks
+        : ScheduleHealth.ofUnknownTask(schedule, workers.all(), tasks.latest()).orElse(ofTasks);
   }
 
   /**

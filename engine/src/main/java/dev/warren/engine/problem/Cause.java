@@ -65,6 +65,11 @@ public enum Cause {
       Level.WARN,
       "job",
       "Read the log of that engine or worker, and check its broker, database and blob store"),
+  SCHEDULE_TASK_UNKNOWN(
+      Level.WARN,
+      "schedule",
+      "Correct the name, or start a worker that has this task",
+      "schedule get %s"),
   SCHEDULE_MISSED(Level.WARN, "schedule", "Backfill what is still needed", "schedule runs %s"),
   SCHEDULE_PAUSED(Level.WARN, "schedule", "Resume it", "schedule resume %s"),
   SCHEDULE_ORPHANED(Level.WARN, "schedule", "Delete it, or start a worker that has its annotation"),

@@ -3,7 +3,10 @@ package dev.warren.engine.problem;
 import dev.warren.WarrenException;
 import dev.warren.engine.db.Database;
 import dev.warren.engine.db.Periodic;
+import dev.warren.engine.schedule.ScheduleHealth;
+import dev.warren.engine.schedule.StoredSchedule;
 import dev.warren.engine.schedule.WorkerDeclarations;
+import dev.warren.engine.worker.KnownWorker;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.connection.Deadline;
 import dev.warren.rabbit.connection.Pace;
@@ -16,6 +19,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -62,6 +66,7 @@ public final class ProblemList implements AutoCloseable {
   // Written under the lock of this.
   private volatile StoredProblems.@Nullable Reading stored;
   private volatile @Nullable Census census;
+  private volatile List<FoundProblem> unknownScheduledTasks = List.of();
   private volatile boolean hasFailed;
   private @Nullable CensusWalk walk;
   private Deadline rest = Deadline.in(Duration.ZERO);
@@ -105,6 +110,7 @@ public final class ProblemList implements AutoCloseable {
     Instant now = clock.instant();
     StoredProblems.Reading reading = stored;
     List<FoundProblem> known = new ArrayList<>(reading == null ? List.of() : reading.problems());
+    known.addAll(unknownScheduledTasks);
     if (hasFailed) {
       String detail = "The search for stuck tasks has failed, so this list may lack some";
       known.add(new FoundProblem(Cause.DATABASE_UNREAD, null, 1, detail, now));
@@ -156,9 +162,38 @@ public final class ProblemList implements AutoCloseable {
       rest = Deadline.in(Duration.ZERO);
       hasFailed = true;
     }
+    StoredProblems.Reading reading = stored;
+    List<StoredSchedule> schedules = reading == null ? List.of() : reading.schedules();
+    checkTaskNames(schedules);
     Situation is = situation();
     meters.show(is, watch.observe(is), stored);
-    askWorkers(is);
+    askWorkers(is, !schedules.isEmpty());
+  }
+
+  /** Logs each new problem, because a put from Java has no answer that could show it. */
+  private void checkTaskNames(List<StoredSchedule> schedules) {
+    List<KnownWorker> workers = situations.workers().all();
+    Map<String, Set<String>> names = situations.tasks().latest();
+    List<FoundProblem> found = new ArrayList<>();
+    for (StoredSchedule one : schedules) {
+      ScheduleHealth.ofUnknownTask(one, workers, names)
+          .map(ScheduleHealth::problem)
+          .ifPresent(
+              detail ->
+                  found.add(
+                      new FoundProblem(
+                          Cause.SCHEDULE_TASK_UNKNOWN,
+                          one.id(),
+                          1,
+                          detail,
+                          one.revision().updatedAt())));
+    }
+    List<FoundProblem> before = unknownScheduledTasks;
+    unknownScheduledTasks = found;
+    found.stream()
+        .filter(problem -> !before.contains(problem))
+        .forEach(
+            problem -> log.warn("Schedule {} cannot work. {}", problem.name(), problem.detail()));
   }
 
   private void count() {
@@ -181,10 +216,11 @@ public final class ProblemList implements AutoCloseable {
   }
 
   /** An empty store needs no names. */
-  private void askWorkers(Situation is) {
+  private void askWorkers(Situation is, boolean hasSchedules) {
     Census counted = is.store().census();
     boolean isNeeded =
-        is.broker() == Broker.State.UP && counted != null && !counted.counts().isEmpty();
+        is.broker() == Broker.State.UP
+            && (hasSchedules || (counted != null && !counted.counts().isEmpty()));
     try {
       situations.tasks().refresh(isNeeded ? is.workers().all() : List.of());
     } catch (WarrenException e) {

@@ -9,6 +9,7 @@ import dev.warren.engine.load.Backlog;
 import dev.warren.engine.problem.Situation.QueueSituation;
 import dev.warren.engine.queue.QueuePause;
 import dev.warren.engine.worker.KnownWorker;
+import dev.warren.engine.worker.WorkerTasks;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.connection.FailingJobs;
 import dev.warren.rabbit.connection.QueueInspection;
@@ -241,7 +242,6 @@ final class ProblemWatch {
       }
     }
 
-    /** A worker that has not told its tasks may have any. */
     private void names(QueueSituation queue, Map<String, Long> waiting) {
       String name = queue.name();
       if (lacksWorker(name)) {
@@ -255,15 +255,9 @@ final class ProblemWatch {
         }
         return;
       }
-      List<String> workers = is.workers().of(name).stream().map(KnownWorker::name).toList();
-      Map<String, Set<String>> known = is.workers().tasks();
-      if (workers.isEmpty() || !known.keySet().containsAll(workers)) {
-        return;
-      }
       waiting.forEach(
           (task, tasks) -> {
-            if (workers.stream()
-                .noneMatch(one -> known.getOrDefault(one, Set.of()).contains(task))) {
+            if (WorkerTasks.isUnknown(task, name, is.workers().all(), is.workers().tasks())) {
               String detail =
                   "%s, and no worker of queue %s has this name"
                       .formatted(

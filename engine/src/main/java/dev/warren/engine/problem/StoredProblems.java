@@ -34,6 +34,7 @@ record StoredProblems(
   private static final Duration MISSED_WITHIN = Duration.ofHours(1);
   private static final Duration LATE = Duration.ofMinutes(1);
   private static final Duration FAILED_WITHIN = Duration.ofMinutes(5);
+  private static final int MAX_SCHEDULED_NAMES = 200;
   private static final int FEWEST_FAILURES = 20;
   private static final double FAILED_SHARE = 0.05;
 
@@ -52,8 +53,9 @@ record StoredProblems(
    * One reading.
    *
    * @param stoppedKeys also those beyond the list
+   * @param schedules one for each task name, which only the workers can judge
    */
-  record Reading(List<FoundProblem> problems, long stoppedKeys) {}
+  record Reading(List<FoundProblem> problems, long stoppedKeys, List<StoredSchedule> schedules) {}
 
   Reading read(Instant now) {
     List<FoundProblem> found = new ArrayList<>();
@@ -67,7 +69,9 @@ record StoredProblems(
     }
     addSchedules(found, now);
     return new Reading(
-        found, stopped.size() < ProblemList.MOST_OF_A_CAUSE ? stopped.size() : flow.stoppedKeys());
+        found,
+        stopped.size() < ProblemList.MOST_OF_A_CAUSE ? stopped.size() : flow.stoppedKeys(),
+        schedules.firstOfEachTask(MAX_SCHEDULED_NAMES));
   }
 
   /**

@@ -3,8 +3,14 @@ package dev.warren.engine.schedule;
 import dev.warren.engine.schedule.ScheduleStore.Standing;
 import dev.warren.engine.schedule.ScheduleStore.TaskOfSchedule;
 import dev.warren.engine.task.TaskState;
+import dev.warren.engine.worker.KnownWorker;
+import dev.warren.engine.worker.WorkerTasks;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,8 +27,24 @@ public record ScheduleHealth(Level level, @Nullable String problem) {
     OK,
     /** The task that ended last has failed or expired. */
     FAILING,
-    /** No worker has begun one of its tasks for a minute. */
+    /** No worker has begun one of its tasks for a minute, or none knows its task. */
     STALLED
+  }
+
+  /**
+   * Returns the health of an active schedule whose task {@link WorkerTasks#isUnknown}; else empty.
+   */
+  public static Optional<ScheduleHealth> ofUnknownTask(
+      StoredSchedule schedule, List<KnownWorker> workers, Map<String, Set<String>> names) {
+    String task = schedule.definition().task();
+    String queue = Schedules.json(schedule.definition().json()).path("queue").asString("");
+    return schedule.status() == StoredSchedule.Status.ACTIVE
+            && WorkerTasks.isUnknown(task, queue, workers, names)
+        ? Optional.of(
+            new ScheduleHealth(
+                Level.STALLED,
+                "No worker of queue '%s' knows its task '%s'".formatted(queue, task)))
+        : Optional.empty();
   }
 
   /** The health of a schedule whose tasks fare like this. */

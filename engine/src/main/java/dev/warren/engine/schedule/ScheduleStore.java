@@ -111,6 +111,16 @@ public final class ScheduleStore {
         .list();
   }
 
+  /** Returns the first active schedule of each task name, the last changed ones first. */
+  public List<StoredSchedule> firstOfEachTask(int limit) {
+    return database
+        .standalone(
+            "select s.* from (select min(id) as id from schedule where status = 'ACTIVE' group by task) f join schedule s on s.id = f.id order by s.updated_at desc limit :limit")
+        .param("limit", limit)
+        .query(ScheduleRows::schedule)
+        .list();
+  }
+
   /** How many schedules there are. */
   public int count() {
     return database.standalone("select count(*) from schedule").query(Integer.class).single();

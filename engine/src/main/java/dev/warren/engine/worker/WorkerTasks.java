@@ -39,6 +39,28 @@ public final class WorkerTasks {
     return Map.copyOf(names);
   }
 
+  /**
+   * Returns whether a queue has online workers, and none of them has a task. A worker that has not
+   * told its tasks may have any, and none tells the built-in ones.
+   *
+   * @param names see {@link #latest}
+   */
+  public static boolean isUnknown(
+      String task, String queue, List<KnownWorker> workers, Map<String, Set<String>> names) {
+    List<KnownWorker> ofQueue =
+        workers.stream()
+            .filter(
+                one ->
+                    one.status() == KnownWorker.Status.ONLINE
+                        && one.event().queues().containsKey(queue))
+            .toList();
+    return !ofQueue.isEmpty()
+        && !task.startsWith("warren.")
+        && !task.startsWith("celery.")
+        && ofQueue.stream()
+            .noneMatch(one -> names.getOrDefault(one.name(), Set.of(task)).contains(task));
+  }
+
   /** Asks the workers whose answers are missing or old. Blocks only for the first question. */
   public synchronized void refresh(List<KnownWorker> workers) {
     Map<String, WorkerEvent> online =

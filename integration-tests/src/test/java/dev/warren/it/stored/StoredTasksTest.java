@@ -299,6 +299,26 @@ class StoredTasksTest {
   }
 
   @Test
+  void aScheduleWithAMistypedTaskIsAProblemBeforeItsFirstTick() {
+    String path = "/api/v1/schedules/";
+    String yearly = "{\"when\":[{\"cron\":\"0 0 1 1 *\"}],\"task\":\"%s\",\"queue\":\"%s\"}";
+    String problem = "No worker of queue 'tasks' knows its task 's.cuont'";
+    producer.rest().put(path + "known", yearly.formatted("s.count", "tasks"));
+    producer.rest().put(path + "unserved", yearly.formatted("s.other", "idle"));
+    producer.rest().put(path + "typo", yearly.formatted("s.cuont", "tasks"));
+
+    Deadline.await("the warning", Deadline.TASK, () -> producer.log().contains(problem));
+
+    assertThat(producer.rest().get("/api/v1/overview").body())
+        .containsOnlyOnce("schedule-task-unknown")
+        .contains(problem);
+    JsonNode schedules = producer.rest().get("/api/v1/schedules").json();
+    assertThat(schedules.findValuesAsString("health")).containsExactly("OK", "STALLED", "OK");
+    assertThat(schedules.toString()).contains(problem);
+    List.of("known", "unserved", "typo").forEach(id -> producer.rest().delete(path + id));
+  }
+
+  @Test
   void whatAClientChangesIsInTheAudit() {
     String caller = TestBroker.isInProcess() ? "engine:application" : "broker:client";
     TaskId<Integer> id = tasks.enqueue(COUNT.with(tag).countdown(Duration.ofHours(1)));
