@@ -4,7 +4,6 @@ import dev.warren.engine.db.Database;
 import dev.warren.engine.search.TaskFilter;
 import dev.warren.engine.task.ExactJson;
 import dev.warren.engine.task.ItemOutcomes;
-import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -12,6 +11,7 @@ import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -143,36 +143,51 @@ record Mentions(Set<String> values) {
     String sql =
         "update %s set %s = ? where %s = ? and %2$s = ?"
             .formatted(column.table, column.name, column.id);
-    for (Map.Entry<Object, String> row : rows(database, column)) {
-      String masked = masker.apply(row.getValue());
-      if (!masked.equals(row.getValue())) {
-        database.standalone(sql).params(masked, row.getKey(), row.getValue()).update();
-      }
-    }
+    rows(database, column)
+        .forEach(
+            row -> {
+              String masked = masker.apply(row.getValue());
+              if (!masked.equals(row.getValue())) {
+                database.standalone(sql).params(masked, row.getKey(), row.getValue()).update();
+              }
+            });
   }
 
   /** How many rows of a table mention a value. */
   int count(Database database, String table, String id, String column) {
     return (int)
-        rows(database, new Column(table, id, "true", column)).stream()
+        rows(database, new Column(table, id, "true", column))
             .filter(row -> areIn(row.getValue()))
             .count();
   }
 
-  /** The ids and texts of the rows that contain a value, also within a longer word. */
-  private Set<Map.Entry<Object, String>> rows(Database database, Column column) {
-    Set<Map.Entry<Object, String>> rows = new HashSet<>();
-    String sql =
-        "select %s, %s from %s where %s and position(? in %2$s) > 0"
-            .formatted(column.id, column.name, column.table, column.condition);
-    for (String value : values) {
-      rows.addAll(
-          database
-              .standalone(sql)
-              .param(value)
-              .query((row, index) -> Map.entry(row.getObject(1), row.getString(2)))
-              .list());
-    }
-    return rows;
+  /**
+   * The ids and texts of the rows that may mention a value. Reads the texts of one id at a time.
+   */
+  private Stream<Map.Entry<Object, String>> rows(Database database, Column column) {
+    String search =
+        "select %s from %s where %s and position(? in %s) > 0"
+            .formatted(column.id, column.table, column.condition, column.name);
+    String texts =
+        "select %s from %s where %s = ? and %1$s is not null"
+            .formatted(column.name, column.table, column.id);
+    return values.stream()
+        .flatMap(
+            value ->
+                database
+                    .standalone(search)
+                    .param(value)
+                    .query((row, index) -> row.getObject(1))
+                    .list()
+                    .stream())
+        .distinct()
+        .flatMap(
+            id ->
+                database
+                    .standalone(texts)
+                    .param(id)
+                    .query((row, index) -> Map.entry(id, row.getString(1)))
+                    .list()
+                    .stream());
   }
 }

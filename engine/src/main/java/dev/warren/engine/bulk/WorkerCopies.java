@@ -1,5 +1,6 @@
 package dev.warren.engine.bulk;
 
+import dev.warren.Schedules;
 import dev.warren.engine.bulk.BulkBatches.Effect;
 import dev.warren.engine.db.Database;
 import dev.warren.engine.db.DatabaseTime;
@@ -86,12 +87,10 @@ record WorkerCopies(Database database) {
               }
             });
     items.forEach(some -> blobs.addAll(some.blobs()));
-    List<StoredTask> ofWorkers =
-        tasks.stream().filter(task -> !PlanFormat.is(task.task())).toList();
+    List<StoredTask> ofWorkers = tasks.stream().filter(WorkerCopies::hasWorkers).toList();
     // A workflow has no worker, and its blobs are where those of its members are.
     boolean isInPlan =
-        tasks.stream()
-            .anyMatch(task -> PlanFormat.is(task.task()) && withBlobs.contains(task.id()));
+        tasks.stream().anyMatch(task -> !hasWorkers(task) && withBlobs.contains(task.id()));
     effect.skip(
         Leftover.BLOB.reason(),
         blobs.stream()
@@ -137,6 +136,10 @@ record WorkerCopies(Database database) {
         .stream()
         .map(queue -> order(queue.getKey(), now, List.of(), List.of(), true, queue.getValue()))
         .toList();
+  }
+
+  private static boolean hasWorkers(StoredTask task) {
+    return !PlanFormat.is(task.task()) && !task.task().equals(Schedules.TASK);
   }
 
   /** Returns whether {@code continueAs} has deleted steps, which may have had blobs and markers. */

@@ -51,9 +51,11 @@ record ScheduleActions(SchedulesApi schedules, RequestAudit audit) {
 
   /** A value from Java is data, so it has no placeholders. */
   private static JsonNode definition(JsonNode times, JsonNode call) {
-    if (!BlobName.mentionedIn(call.toString()).isEmpty()) {
+    if (!BlobName.mentionedIn(call.toString()).stream()
+        .map(BlobName::storedTask)
+        .allMatch(BlobName::isShareOwner)) {
       throw new IllegalArgumentException(
-          "an argument is shared, or so large that it is a blob, which would be deleted while the schedule still fires; pass an id instead");
+          "an argument is so large that it is a blob, which would be deleted while the schedule still fires; pass an id instead");
     }
     ObjectNode definition = JsonNodeFactory.instance.objectNode();
     times.forEachEntry(definition::set);

@@ -24,7 +24,8 @@ public final class BlobOwners {
 
   /**
    * A retry has the values of the first task, however many retries lie between them. Steps,
-   * children and follow-ups have values of other tasks, too. Any task may have a shared value.
+   * children and follow-ups have values of other tasks, too. Any task or schedule may have a shared
+   * value.
    */
   private static final String IN_RETRIES =
       """
@@ -39,6 +40,8 @@ public final class BlobOwners {
         and (output_value like :name or (:anyTask and output_value like :wrapped))
       union all select signal_value, '', '' from task_signal where task_id between :from and :to
         and (signal_value like :name or (:anyTask and signal_value like :wrapped))
+      union all select definition, '', '' from schedule
+      where :schedules and (definition like :name or definition like :wrapped)
       """;
 
   // Both databases compare UUIDs without a sign.
@@ -119,12 +122,14 @@ public final class BlobOwners {
   /** Reads one slice, and returns its end. */
   private UUID dropMentioned(Set<UUID> owners, UUID from) {
     UUID to = endOfSlice(from);
+    boolean hasShared = owners.stream().anyMatch(BlobName::isShareOwner);
     database
         .sql(IN_RETRIES)
         .param("from", from)
         .param("to", to)
         .param("wrapped", LIKE_WRAPPED)
-        .param("anyTask", owners.stream().anyMatch(BlobName::isShareOwner))
+        .param("anyTask", hasShared)
+        .param("schedules", hasShared && from.equals(FIRST))
         .param("name", "%" + BlobName.PREFIX + "%")
         .query(
             row -> {

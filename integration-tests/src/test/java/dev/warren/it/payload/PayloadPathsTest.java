@@ -9,7 +9,9 @@ import dev.warren.AsyncResult;
 import dev.warren.Callbacks;
 import dev.warren.Chain;
 import dev.warren.Chord;
+import dev.warren.Cron;
 import dev.warren.Group;
+import dev.warren.Schedules;
 import dev.warren.Shared;
 import dev.warren.Signal;
 import dev.warren.StoredTasks;
@@ -43,6 +45,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.ZoneOffset;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -85,6 +88,7 @@ class PayloadPathsTest {
     uri = TestBroker.shared().newVirtualHost();
     producer =
         ProducerProcess.on(uri)
+            .set("warren.producer.allow-clients", "schedules")
             .queue("tasks")
             .database(TestPostgres.shared().newDatabase(), TestPostgres.USER, TestPostgres.PASSWORD)
             .startEmbedded();
@@ -472,6 +476,31 @@ class PayloadPathsTest {
 
       assertThat(warren.stored().cancel(waiting)).isTrue();
       assertThat(get(warren.stored().result(warren.stored().retry(waiting)))).isEqualTo("text");
+    }
+  }
+
+  @Test
+  void anOldSharedValueStaysWhileAScheduleHasIt() throws Exception {
+    Schedules schedules = warren.stored().schedules();
+    try (Warren sharing =
+        Warren.connect(uri).codec(FIRST_KEY).codec(new BlobCodec(new FolderBlobStore(folder)))) {
+      sharing
+          .stored()
+          .schedules()
+          .put(
+              "shared",
+              Cron.of("0 0 1 1 *", ZoneOffset.UTC),
+              TaskRef.of("nested", String.class).with(List.of(pool.share("text"))));
+    }
+    List<String> needed = files();
+    pool.share("of no task");
+
+    try (Worker sweeping = readers(blobs(Duration.ofSeconds(1)))) {
+      Deadline.await("the other value goes", Deadline.TASK, () -> needed.containsAll(files()));
+
+      assertThat(get(warren.stored().result(schedules.runNow("shared")))).isEqualTo("text");
+    } finally {
+      schedules.delete("shared");
     }
   }
 

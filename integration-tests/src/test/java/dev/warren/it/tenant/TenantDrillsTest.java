@@ -432,8 +432,7 @@ class TenantDrillsTest {
   }
 
   @Test
-  void aSharedValueInAnUnencryptedArgumentIsReportedByAnErasureAndRefusedByASchedule()
-      throws Exception {
+  void anErasureReportsASharedValueAndTheBlobOfARefusedSchedule() throws Exception {
     try (Warren sharing = Warren.connect(uri).codec(new BlobCodec(new FolderBlobStore(blobs)));
         Shared<String> text = sharing.pool().share("for all")) {
       TaskCall<String> call = MAIL.with(text).label("drill", "shared");
@@ -446,10 +445,13 @@ class TenantDrillsTest {
                   sharing
                       .stored()
                       .schedules()
-                      .put("shared", Cron.of("0 0 1 1 *", ZoneOffset.UTC), call))
+                      .put(
+                          "shared",
+                          Cron.of("0 0 1 1 *", ZoneOffset.UTC),
+                          MAIL.with("x".repeat(500_000))))
           .hasMessageContaining("would be deleted while the schedule still fires");
     }
-    bulk("erase", "task:warren.schedule"); // other drills would report the refused call
+    assertThat(bulk("erase", "task:warren.schedule").path("skipped")).hasToString("{\"blob\":1}");
   }
 
   @Test
