@@ -242,12 +242,7 @@ class StoredMapTest {
   void aCancelledChunkKeepsTheItemsThatHaveFinished() throws Exception {
 
     StoredMap<String> map = tasks.map(SMALL.with(), List.of("a", "b", "c", "d", "hold", "e"), 6);
-    Deadline.await("its second batch runs", Deadline.TASK, BatchWork.RELEASE::hasQueuedThreads);
-    String started = "/api/v1/tasks?state=STARTED&group=" + map.id();
-    Deadline.await(
-        "the store knows that",
-        Deadline.TASK,
-        () -> !producer.rest().get(started).json().path("tasks").isEmpty());
+    awaitHeld(map);
 
     map.cancel();
 
@@ -258,14 +253,34 @@ class StoredMapTest {
   }
 
   @Test
+  void aCancelledChunkBeginsNoItemBehindOneThatSwallowsTheInterrupt() throws Exception {
+    StoredMap<String> map = tasks.map(SMALL.with(), List.of("deaf", "a", "b", "c", "d"), 5);
+    awaitHeld(map);
+
+    map.cancel();
+
+    assertThat(ends(map)).endsWith("undone", "revoked");
+    assertThat(RUNS).hasSize(1);
+  }
+
+  private static void awaitHeld(StoredMap<String> map) {
+    Deadline.await("a batch holds", Deadline.TASK, BatchWork.RELEASE::hasQueuedThreads);
+    awaitPart(map, "STARTED");
+  }
+
+  private static void awaitPart(StoredMap<String> map, String state) {
+    String search = "/api/v1/tasks?state=" + state + "&group=" + map.id();
+    Deadline.await(
+        "a part is " + state,
+        Deadline.TASK,
+        () -> !producer.rest().get(search).json().path("tasks").isEmpty());
+  }
+
+  @Test
   void aCancelledChunkKeepsTheResultsThatWaitBehindARetry() throws Exception {
     String large = "b".repeat(50_000); // the third no longer fits the index
     StoredMap<String> map = tasks.map(SMALL.with(), List.of("later", large, large, large, "d"), 5);
-    String waiting = "/api/v1/tasks?state=RETRYING&group=" + map.id();
-    Deadline.await(
-        "its first item waits",
-        Deadline.TASK,
-        () -> !producer.rest().get(waiting).json().path("tasks").isEmpty());
+    awaitPart(map, "RETRYING");
 
     map.cancel();
 

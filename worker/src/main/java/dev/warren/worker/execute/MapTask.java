@@ -82,8 +82,8 @@ final class MapTask implements TaskHandler {
       throw new TaskArgumentException(
           "runs one task for each item: 'task' must not be " + task + " itself");
     }
-    ChunkResults collected =
-        new ChunkResults(isRetriedByItem(itemsContext.message()) ? registry.wire() : null);
+    boolean isStored = isRetriedByItem(itemsContext.message());
+    ChunkResults collected = new ChunkResults(isStored ? registry.wire() : null);
     List<@Nullable Object> results = collected.values();
     TaskHandler handler = registry.handler(task);
     ThreadState clean = ThreadState.now();
@@ -92,7 +92,8 @@ final class MapTask implements TaskHandler {
     int nextReport = step;
     ChunkCheckpoint checkpoint = new ChunkCheckpoint(itemsContext.message());
     while (results.size() < items.size()) {
-      if (itemsContext.takeInterrupt()) { // ignores an interrupt that an item left behind
+      // An item may leave an interrupt of its own behind, or swallow that of a cancellation.
+      if (itemsContext.takeInterrupt() || (isStored && itemsContext.isGivenUp())) {
         throw new ChunkFailedException(new InterruptedException(), results);
       }
       itemsContext.beginItem(results.size());

@@ -132,6 +132,11 @@ final class RunningTask implements TaskContext {
     counts = stillCounts;
   }
 
+  /** Returns whether the run is cancelled, stopped, or past its hard time limit. */
+  boolean isGivenUp() {
+    return !counts.test(false);
+  }
+
   /** Throws unless this worker still wants the run. */
   void requireCounting(boolean isLastCommit) throws InterruptedException {
     if (!counts.test(isLastCommit)) {
@@ -157,7 +162,7 @@ final class RunningTask implements TaskContext {
   /** Throws if the items of a chunk may have returned early, for a stop or a cancellation. */
   void requireCompleted(@Nullable Object value) throws InterruptedException {
     requireNotStopped();
-    if (value == null && hasSeenCancel && !counts.test(false)) {
+    if (value == null && hasSeenCancel && isGivenUp()) {
       throw new InterruptedException("the item was asked to end");
     }
   }
