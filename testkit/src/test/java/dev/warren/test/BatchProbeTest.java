@@ -8,6 +8,7 @@ import dev.warren.WorkerPool;
 import dev.warren.worker.Batch;
 import dev.warren.worker.Task;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -25,7 +26,28 @@ class BatchProbeTest {
   private static final TaskRef<Integer> SAME = TaskRef.of("same", Integer.class);
   private static final TaskRef<Integer> PLAIN = TaskRef.of("plain", Integer.class);
 
+  record Incomparable(int number) {
+    @Override
+    public boolean equals(Object other) {
+      throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public int hashCode() {
+      throw new UnsupportedOperationException();
+    }
+  }
+
   final class Work {
+    @Task("incomparable")
+    @Batch(size = 2, maxWait = "1m")
+    public List<Integer> incomparable(List<Incomparable> items) {
+      List<Integer> numbers = items.stream().map(Incomparable::number).toList();
+      runs.add(numbers);
+      Collections.reverse(items);
+      return numbers;
+    }
+
     @Task(value = "same", maxConcurrent = 40)
     @Batch(size = 40, maxWait = "1m")
     public List<Integer> same(String mode, List<Integer> numbers) throws Exception {
@@ -132,5 +154,15 @@ class BatchProbeTest {
     List.of(2, 1).forEach(number -> pool.applyAsync(SAME, "sort", number));
     probe.drain();
     assertThat(log).contains("has reordered its list");
+  }
+
+  @Test
+  void aBatchRunsOnceEvenIfItsArgumentsCannotBeCompared() {
+    TaskRef<Integer> task = TaskRef.of("incomparable", Integer.class);
+    range(0, 2).forEach(number -> pool.applyAsync(task, new Incomparable(number)));
+
+    probe.drain();
+
+    assertThat(runs).containsExactly(range(0, 2));
   }
 }

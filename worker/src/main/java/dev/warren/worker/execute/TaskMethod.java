@@ -22,6 +22,8 @@ import java.lang.reflect.Parameter;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -335,8 +337,15 @@ final class TaskMethod implements TaskHandler {
     }
   }
 
+  /** Compares by identity, because a user's {@code equals} may throw. */
   private static boolean isReordered(List<?> before, List<?> after) {
-    return !before.equals(after) && before.size() == after.size() && after.containsAll(before);
+    if (before.size() != after.size()
+        || IntStream.range(0, after.size()).allMatch(i -> before.get(i) == after.get(i))) {
+      return false;
+    }
+    Set<Object> kept = Collections.newSetFromMap(new IdentityHashMap<>());
+    kept.addAll(after);
+    return kept.containsAll(before);
   }
 
   private @Nullable Object call(@Nullable Object[] values, TaskContext context) throws Throwable {
