@@ -4,14 +4,15 @@ import dev.warren.engine.db.Database;
 import dev.warren.engine.search.TaskFilter;
 import dev.warren.engine.task.ExactJson;
 import dev.warren.engine.task.ItemOutcomes;
-import java.util.Map;
+import dev.warren.engine.task.TaskState;
+import java.util.EnumSet;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -62,18 +63,17 @@ record Mentions(Set<String> values) {
     return !masked(text).equals(text);
   }
 
-  /**
-   * Masks the values in the store's history. Reads whole tables, each in a statement of its own.
-   */
+  /** Masks the values in the store's history. Reads whole tables, a page in each statement. */
   void maskHistory(Database database) {
-    mask(database, "audit", "id", "true", "subject", "parameters");
-    mask(database, "bulk_operation", "id", "state <> 'RUNNING'", "task_filter");
-    mask(database, "error_group", "fingerprint", "true", "error_message");
+    mask(database, TextScan.all("audit", "id"), "subject", "parameters");
     mask(
         database,
-        "observed_task",
-        "id",
-        "true",
+        new TextScan("bulk_operation", "id", "state <> 'RUNNING'", List.of("id")),
+        "task_filter");
+    mask(database, TextScan.all("error_group", "fingerprint"), "error_message");
+    mask(
+        database,
+        TextScan.all("observed_task", "id"),
         "args",
         "kwargs",
         "result",
@@ -87,27 +87,23 @@ record Mentions(Set<String> values) {
 
   /** The calls of a batch share its error, which may quote any of them. */
   private void maskErrors(Database database) {
-    String failed = "state in ('FAILED', 'REVOKED', 'EXPIRED', 'RETRYING')";
-    mask(database, "task", "id", failed, "error_message", "error_trace");
-    mask(database, "task_attempt", "task_id", "true", "error_message");
-    mask(
-        database,
-        "task_step",
-        "task_id",
-        "task_id in (select parent_id from task where state = 'FAILED')",
-        "error_message");
-    replace(
-        database,
-        new Column("task", "id", failed + " and failed > 0", "result"),
-        this::maskedOutcomes);
-    replace(
-        database,
-        new Column("task_recipient", "task_id", "true", "python_error"),
-        this::maskedJson);
+    for (TaskState state : EnumSet.complementOf(EnumSet.of(TaskState.SUCCEEDED))) {
+      TextScan tasks =
+          new TextScan("task", "id", "state = '" + state + "'", List.of("state", "submitted_at"));
+      mask(database, tasks, "error_message", "error_trace");
+      replace(database, tasks, "result", this::maskedOutcomes);
+    }
+    mask(database, TextScan.all("task_attempt", "task_id"), "error_message");
+    mask(database, TextScan.all("task_step", "task_id"), "error_message");
+    replace(database, TextScan.all("task_recipient", "task_id"), "python_error", this::maskedJson);
   }
 
-  private String maskedOutcomes(String outcomes) {
-    return Objects.requireNonNull(ItemOutcomes.elements(outcomes)).stream()
+  private String maskedOutcomes(String result) {
+    List<String> outcomes = ItemOutcomes.elements(result);
+    if (outcomes == null) {
+      return result;
+    }
+    return outcomes.stream()
         .map(
             one ->
                 ItemOutcomes.isValue(one) || one.equals(ItemOutcomes.ERASED)
@@ -129,65 +125,33 @@ record Mentions(Set<String> values) {
     return node.isString() ? StringNode.valueOf(masked(node.asString())) : node;
   }
 
-  /** A column of the rows that meet a condition. */
-  private record Column(String table, String id, String condition, String name) {}
-
-  private void mask(
-      Database database, String table, String id, String condition, String... columns) {
+  private void mask(Database database, TextScan rows, String... columns) {
     for (String column : columns) {
-      replace(database, new Column(table, id, condition, column), this::masked);
+      replace(database, rows, column, this::masked);
     }
   }
 
-  private void replace(Database database, Column column, UnaryOperator<String> masker) {
+  private void replace(
+      Database database, TextScan rows, String column, UnaryOperator<String> masker) {
     String sql =
-        "update %s set %s = ? where %s = ? and %2$s = ?"
-            .formatted(column.table, column.name, column.id);
-    rows(database, column)
-        .forEach(
-            row -> {
-              String masked = masker.apply(row.getValue());
-              if (!masked.equals(row.getValue())) {
-                database.standalone(sql).params(masked, row.getKey(), row.getValue()).update();
-              }
-            });
+        "update %s set %s = ? where %s = ? and %2$s = ?".formatted(rows.table(), column, rows.id());
+    for (Object id : rows.idsContaining(database, column, values)) {
+      for (String text : rows.texts(database, column, id)) {
+        String masked = masker.apply(text);
+        if (!masked.equals(text)) {
+          database.standalone(sql).params(masked, id, text).update();
+        }
+      }
+    }
   }
 
   /** How many rows of a table mention a value. */
   int count(Database database, String table, String id, String column) {
+    TextScan rows = TextScan.all(table, id);
     return (int)
-        rows(database, new Column(table, id, "true", column))
-            .filter(row -> areIn(row.getValue()))
+        rows.idsContaining(database, column, values).stream()
+            .flatMap(one -> rows.texts(database, column, one).stream())
+            .filter(this::areIn)
             .count();
-  }
-
-  /**
-   * The ids and texts of the rows that may mention a value. Reads the texts of one id at a time.
-   */
-  private Stream<Map.Entry<Object, String>> rows(Database database, Column column) {
-    String search =
-        "select %s from %s where %s and position(? in %s) > 0"
-            .formatted(column.id, column.table, column.condition, column.name);
-    String texts =
-        "select %s from %s where %s = ? and %1$s is not null"
-            .formatted(column.name, column.table, column.id);
-    return values.stream()
-        .flatMap(
-            value ->
-                database
-                    .standalone(search)
-                    .param(value)
-                    .query((row, index) -> row.getObject(1))
-                    .list()
-                    .stream())
-        .distinct()
-        .flatMap(
-            id ->
-                database
-                    .standalone(texts)
-                    .param(id)
-                    .query((row, index) -> Map.entry(id, row.getString(1)))
-                    .list()
-                    .stream());
   }
 }

@@ -50,7 +50,11 @@ public final class ItemOutcomes {
   /** Whether an erasure has taken all items of a part that had not succeeded. */
   public static boolean areErased(StoredTask part) {
     TaskError error = part.error();
-    return error != null && error.type().equals(REMOVED.type());
+    // An item may fail with that type too, but then it has an outcome or a message.
+    return error != null
+        && error.type().equals(REMOVED.type())
+        && error.message().isEmpty()
+        && part.result() == null;
   }
 
   /** Whether an element is that of an item that has succeeded. */

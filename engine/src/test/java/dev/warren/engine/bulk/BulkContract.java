@@ -339,6 +339,54 @@ public abstract class BulkContract {
   }
 
   @Test
+  void anItemThatFailedOnARemovedResultOfAnotherMapCanRunAgain() {
+    UUID group = UUID.randomUUID();
+    addPart(TaskState.FAILED, new GroupPart(group, 0, 1, 0, 0, 0, false), "[\"bob\"]");
+    jdbc.update(
+        "update task set done = 1, failed = 1, error_type = ?, error_message = ?, result = ?",
+        ItemOutcomes.REMOVED.type(),
+        ItemOutcomes.REMOVED.message(),
+        ItemOutcomes.withErrors(null, ItemOutcomes.REMOVED, 1));
+
+    assertThat(new GroupItems(tasks).failed(group, 0).page().items()).hasToString("[\"bob\"]");
+  }
+
+  @Test
+  void anErasureMasksItsSubjectInTheErrorsOfUnfinishedTasksAndChunks() {
+    for (TaskState state : TaskState.values()) {
+      if (!state.isFinished()) {
+        addPart(
+            state, new GroupPart(UUID.randomUUID(), 0, 2, 0, 0, 0, false), "[\"bob\",\"carl\"]");
+      }
+    }
+    jdbc.update(
+        "update task set done = 1, failed = 1, error_type = 'Refused', error_message = 'for alice', result = ?",
+        ItemOutcomes.withErrors(null, new TaskError("Refused", "for alice", null), 1));
+
+    finish(start(Action.ERASE, "arg:alice"));
+
+    assertThat(jdbc.queryForList("select error_message || result from task", String.class))
+        .isNotEmpty()
+        .allSatisfy(text -> assertThat(text).contains("for […]").doesNotContain("alice"));
+  }
+
+  @Test
+  void aScanOfSeveralPagesFindsEachRow() {
+    List<UUID> ids = new ArrayList<>();
+    while (ids.size() <= 2 * TextScan.PAGE) {
+      ids.addAll(add(700, TaskState.QUEUED, "order"));
+      clock.tick(Duration.ofMillis(1));
+    }
+
+    for (List<String> index : List.of(List.of("id"), List.of("state", "submitted_at"))) {
+      assertThat(
+              new TextScan("task", "id", "state = 'QUEUED'", index)
+                  .idsContaining(tasks.database, "state", Set.of("UEUE", "absent")))
+          .isEqualTo(Set.copyOf(ids));
+    }
+  }
+
+  @Test
   void aCancelByArgumentsSaysHowManyOtherItemsItsChunksHave() {
     addPart(
         TaskState.QUEUED,
