@@ -90,6 +90,9 @@ public final class BulkCommands {
                   matches.path("value").asLong(0),
                   matches.path("value").asLong(0) == 1 ? "task" : "tasks",
                   forecast.isEmpty() ? "" : " " + forecast));
+      if (confirmation.isGiven() && !forecast.isEmpty()) {
+        note(forecast);
+      }
       Answer operation = send("token", trial.json().path("token").toString());
       if (wait != null) {
         return await(this, operation.json().path("id").asString(), wait);

@@ -172,7 +172,9 @@ class TenantDrillsTest {
 
     assertThat(run("bulk", "retry", "--search", failures).err())
         .contains("2 will resume", "1 will begin anew", "Skipped: 3 runs-with-parent");
-    bulk("retry", failures);
+    assertThat(run("bulk", "retry", "--search", failures, "--yes", "--wait").err())
+        .as("the forecast, also without a question")
+        .contains("1 will begin anew");
 
     awaitCount("label.drill:retry is:root state:succeeded", 3);
     assertThat(EFFECTS).containsOnlyOnce("charge kept", "mail kept", "mail undone");
