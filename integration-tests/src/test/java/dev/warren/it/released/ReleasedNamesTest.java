@@ -1,9 +1,13 @@
 package dev.warren.it.released;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.warren.cli.Main;
+import dev.warren.it.kit.AppJar;
 import dev.warren.it.kit.ProjectFiles;
 import java.io.IOException;
 import java.lang.reflect.RecordComponent;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,6 +55,13 @@ class ReleasedNamesTest {
             name + ".*." + member.getName().replaceAll("[A-Z]", "-$0").toLowerCase(Locale.ROOT));
       }
     }
+  }
+
+  @Test
+  void theDemoWorkerIsStillAtItsFirstPath() throws IOException {
+    Path released = ProjectFiles.module("worker/target/warren-worker-app.jar");
+
+    assertThat(Files.mismatch(released, AppJar.WORKER.file())).isEqualTo(-1);
   }
 
   @Test
