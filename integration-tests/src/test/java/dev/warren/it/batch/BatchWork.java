@@ -4,6 +4,7 @@ import dev.warren.Secret;
 import dev.warren.StoredMap;
 import dev.warren.TaskApi;
 import dev.warren.TaskRef;
+import dev.warren.it.journal.Journal;
 import dev.warren.worker.Batch;
 import dev.warren.worker.BatchContext;
 import dev.warren.worker.DoNotRetry;
@@ -32,6 +33,7 @@ public class BatchWork {
   static final TaskRef<String> UPPER = TaskRef.of("b.upper", String.class);
   static final TaskRef<String> SMALL = TaskRef.of("b.small", String.class);
   static final TaskRef<String> APART = TaskRef.of("b.apart", String.class);
+  static final TaskRef<String> NOTED = TaskRef.of("b.noted", String.class);
   static final TaskRef<String> PATIENT = TaskRef.of("b.patient", String.class);
   static final TaskRef<String> TAGGED = TaskRef.of("b.tagged", String.class);
   static final TaskRef<String> TENANT = TaskRef.of("b.tenant", String.class);
@@ -95,6 +97,18 @@ public class BatchWork {
   @Batch(size = 4, maxWait = "1m")
   public List<String> apart(List<String> texts, BatchContext batch) throws InterruptedException {
     return small(texts, batch).stream().map(text -> text + texts.size()).toList();
+  }
+
+  /** Notes its item. The first run of "hang" ignores interrupts, and never ends. */
+  @Task(value = "b.noted", isolation = Isolation.PROCESS)
+  public String noted(String file, String item) throws IOException {
+    Journal journal = Journal.at(file);
+    boolean hangs = item.equals("hang") && !journal.begun().contains(item);
+    journal.note(item);
+    if (hangs) {
+      new Semaphore(0).acquireUninterruptibly();
+    }
+    return item;
   }
 
   @Task("b.patient")

@@ -21,6 +21,7 @@ import dev.warren.Warren;
 import dev.warren.WarrenException.TaskFailedException;
 import dev.warren.WarrenException.TaskRefusedException;
 import dev.warren.WarrenException.TaskRevokedException;
+import dev.warren.it.journal.Journal;
 import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.EmbeddedProducer;
@@ -32,6 +33,8 @@ import dev.warren.it.kit.WorkerProcess;
 import dev.warren.payload.BlobCodec;
 import dev.warren.payload.FolderBlobStore;
 import dev.warren.wire.TaskError;
+import dev.warren.worker.WorkerProperties;
+import dev.warren.worker.plain.Worker;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -236,6 +239,56 @@ class StoredMapTest {
       assertThat(ends(map)).containsExactly("A", "B", "C", "D", "DEAF", "E");
     }
     assertThat(RUNS.stream().flatMap(List::stream)).containsOnlyOnce("a", "b", "c", "d");
+  }
+
+  @Test
+  @SuppressWarnings("try") // the worker only has to run
+  void aChunkKeepsItsFinishedItemsWhenItsWorkerKillsTheChild(@TempDir Path folder)
+      throws Exception {
+
+    List<String> items = List.of("a", "b", "hang", "c");
+    Journal cancelled = Journal.at(folder + "/cancelled");
+    Journal stopped = Journal.at(folder + "/stopped");
+    StoredMap<String> map;
+    try (Worker old = impatientWorker()) {
+      map = hanging(cancelled, items);
+      map.cancel();
+      assertThat(ends(map)).containsExactly("a", "b", "revoked", "revoked");
+
+      map = hanging(stopped, items);
+    }
+
+    try (Worker next = impatientWorker()) {
+      assertThat(ends(map)).isEqualTo(items);
+      assertThat(stopped.begun()).containsExactly("a", "b", "hang", "hang", "c");
+
+      var limited =
+          BatchWork.NOTED
+              .with(folder + "/limited")
+              .onQueue("deployed")
+              .timeLimit(Duration.ofSeconds(3));
+      assertThat(ends(tasks.map(limited, items.subList(0, 3), 3)))
+          .containsExactly("a", "b", "TimeLimitExceeded");
+    }
+  }
+
+  private static Worker impatientWorker() {
+    return Worker.builder(uri)
+        .register(new BatchWork())
+        .properties(
+            WorkerProperties.defaults()
+                .withQueue("deployed")
+                .withConcurrency(1)
+                .withDrainTimeout(Duration.ofMillis(1)))
+        .start();
+  }
+
+  private static StoredMap<String> hanging(Journal journal, List<String> items) {
+    StoredMap<String> map =
+        tasks.map(BatchWork.NOTED.with(journal.file()).onQueue("deployed"), items, items.size());
+    Deadline.await("an item hangs", Deadline.APP_START, () -> journal.begun().contains("hang"));
+    awaitPart(map, "STARTED");
+    return map;
   }
 
   @Test

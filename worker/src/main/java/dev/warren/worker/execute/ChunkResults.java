@@ -2,6 +2,7 @@ package dev.warren.worker.execute;
 
 import dev.warren.WarrenException.EncodingException;
 import dev.warren.wire.TaskError;
+import dev.warren.wire.TaskMessage;
 import dev.warren.wire.WireFormat;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -16,7 +17,7 @@ import tools.jackson.databind.util.RawValue;
  * outgrow it, and its store sends the remaining items again. Not thread-safe.
  */
 @NullMarked
-final class ChunkResults {
+public final class ChunkResults {
 
   /** Ends a stored chunk at the item behind its results. */
   static final class EarlyEnd extends RuntimeException {
@@ -45,6 +46,7 @@ final class ChunkResults {
 
   private final List<@Nullable Object> values = new ArrayList<>();
   private final @Nullable WireFormat wire;
+  private final @Nullable StepLine line = StepLine.current();
   private final long maxBytes;
   private long bytes;
 
@@ -85,6 +87,24 @@ final class ChunkResults {
     }
     bytes += json.length + 1;
     values.add(new RawValue(new String(json, StandardCharsets.UTF_8)));
+    if (line != null) {
+      line.itemFinished(json);
+    }
+  }
+
+  /**
+   * Adds the values of the finished items, if any, to the outcome of a task whose child is killed.
+   */
+  public static Outcome afterKill(TaskMessage task, Outcome killed, List<@Nullable Object> values) {
+    if (values.isEmpty()) {
+      return killed;
+    }
+    if (values.size() == MapTask.size(task)) {
+      return Outcome.succeeded(values);
+    }
+    return killed.kind() == Outcome.Kind.ABANDONED
+        ? full().outcome(values)
+        : new Outcome(killed.kind(), values, killed.error());
   }
 
   /** Returns the end after which the store sends the remaining items at once, using no retry. */

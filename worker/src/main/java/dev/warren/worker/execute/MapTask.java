@@ -52,6 +52,10 @@ final class MapTask implements TaskHandler {
     return signature instanceof JsonNode node ? node.path("task").asString("") : "";
   }
 
+  static int size(TaskMessage chunk) {
+    return argument("it", 1, ThreadExecutor.args(chunk), ThreadExecutor.kwargs(chunk)).size();
+  }
+
   /** Returns whether a store sends a chunk again from the item at which it has ended. */
   static boolean isRetriedByItem(TaskMessage chunk) {
     return chunk.wantsPartial() && RetryBudget.of(chunk.headers()) != null;

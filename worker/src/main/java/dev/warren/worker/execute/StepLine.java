@@ -42,6 +42,9 @@ public interface StepLine {
     return value.toString();
   }
 
+  /** Reports the JSON value of a chunk's next item, so that it outlasts the kill of a child. */
+  default void itemFinished(byte[] value) {}
+
   /** The format of values and calls. */
   WireFormat wire();
 

@@ -276,7 +276,7 @@ final class Child {
   private void heard(Frame frame, @Nullable ChildAttempt running) {
     lastHeard = System.nanoTime();
     switch (frame.type()) {
-      case PROGRESS, STACKS, LINES -> {
+      case PROGRESS, ITEM, STACKS, LINES -> {
         if (running != null) {
           running.heard(frame);
         }

@@ -37,6 +37,8 @@ record Frame(Type type, byte[] content) {
     REFUSED,
     /** From the child: the progress of its task, as two longs. */
     PROGRESS,
+    /** From the child: the value of the next item of its stored chunk, as JSON. */
+    ITEM,
     /** From the child: the outcome of its task, encoded as a reply. */
     DONE,
     /** From the child: the stacks of its threads; see {@link StackFrames}. */

@@ -12,6 +12,7 @@ import dev.warren.wire.LogLine;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.WireFormat;
+import dev.warren.worker.execute.ChunkResults;
 import dev.warren.worker.execute.Outcome;
 import dev.warren.worker.execute.TaskExecutor;
 import dev.warren.worker.execute.TaskRegistry;
@@ -207,7 +208,7 @@ public final class ProcessExecutor implements TaskExecutor {
       Duration exceeded = limit.passed();
       return exceeded == null
           ? Outcome.lost(String.valueOf(e.getMessage()), e.lastLines(), exposesOutput)
-          : Outcome.timeLimitExceeded(exceeded);
+          : ChunkResults.afterKill(task, Outcome.timeLimitExceeded(exceeded), attempt.items);
     } catch (IOException | RuntimeException e) {
       child.kill("it says what is not understood");
       return Outcome.lost(child + " sent an invalid outcome: " + e, "", false);
@@ -242,8 +243,10 @@ public final class ProcessExecutor implements TaskExecutor {
     String why = wasRevoked ? "its task was revoked" : "the worker stops";
     log.info("{} is killed: {}", child, why);
     child.kill(why);
+    child.doneAlready(attempt); // reads the items that have finished meanwhile
     child.awaitOver(REAP);
-    return wasRevoked ? Outcome.terminated() : Outcome.abandoned();
+    return ChunkResults.afterKill(
+        task, wasRevoked ? Outcome.terminated() : Outcome.abandoned(), attempt.items);
   }
 
   /** Lets a commit that has begun end. Returns null if the child is not done then. */
