@@ -84,7 +84,7 @@ public record BulkForecast(Map<String, Long> outcomes, boolean exact, String tex
     return counted.of(OTHER_ITEMS) == 0
         ? null
         : counted.saying(
-            "%d items that do not match will be cancelled too, because they share a chunk with a match. The retryFailed() of their map runs them."
+            "Up to %d items that do not match will be cancelled too, because they share a chunk with a match. The retryFailed() of their map runs them, and also the matches that you have not erased."
                 .formatted(counted.of(OTHER_ITEMS)));
   }
 

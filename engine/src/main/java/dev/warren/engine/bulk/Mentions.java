@@ -94,8 +94,46 @@ record Mentions(Set<String> values) {
       replace(database, tasks, "result", this::maskedOutcomes);
     }
     mask(database, TextScan.all("task_attempt", "task_id"), "error_message");
-    mask(database, TextScan.all("task_step", "task_id"), "error_message");
+    TextScan steps = TextScan.all("task_step", "task_id");
+    mask(database, steps, "error_message");
+    replace(
+        database,
+        steps,
+        "step_value",
+        "case when error_type is not null then step_value end",
+        this::maskedFailedStep);
+    replace(database, TextScan.all("task", "id"), "durable_state", this::maskedTries);
     replace(database, TextScan.all("task_recipient", "task_id"), "python_error", this::maskedJson);
+  }
+
+  /**
+   * Masks a {@code FailedStep}, or the errors in a chunk's checkpoint. What a codec has encoded
+   * stays.
+   */
+  private String maskedFailedStep(String json) {
+    JsonNode step = ExactJson.read(json);
+    step.forEach(item -> maskMembers(item, "message", "trace"));
+    String thrown = step.path("thrown").asString("");
+    if (thrown.startsWith("[")) {
+      JsonNode causes = ExactJson.read(thrown);
+      causes.forEach(cause -> maskMembers(cause, "message", "base", "fields"));
+      ((ObjectNode) step).put("thrown", ExactJson.write(causes));
+    }
+    return ExactJson.write(step);
+  }
+
+  private String maskedTries(String json) {
+    JsonNode state = ExactJson.read(json);
+    state.at("/story/tries").forEach(tries -> maskMembers(tries.path("error"), "message"));
+    return ExactJson.write(state);
+  }
+
+  private void maskMembers(JsonNode node, String... names) {
+    for (String name : names) {
+      if (node instanceof ObjectNode object && object.has(name)) {
+        object.set(name, maskedTexts(object.get(name)));
+      }
+    }
   }
 
   private String maskedOutcomes(String result) {
@@ -133,10 +171,22 @@ record Mentions(Set<String> values) {
 
   private void replace(
       Database database, TextScan rows, String column, UnaryOperator<String> masker) {
+    replace(database, rows, column, column, masker);
+  }
+
+  /**
+   * @param wanted an expression that is the column, or null in the rows to leave alone
+   */
+  private void replace(
+      Database database,
+      TextScan rows,
+      String column,
+      String wanted,
+      UnaryOperator<String> masker) {
     String sql =
         "update %s set %s = ? where %s = ? and %2$s = ?".formatted(rows.table(), column, rows.id());
-    for (Object id : rows.idsContaining(database, column, values)) {
-      for (String text : rows.texts(database, column, id)) {
+    for (Object id : rows.idsContaining(database, wanted, values)) {
+      for (String text : rows.texts(database, wanted, id)) {
         String masked = masker.apply(text);
         if (!masked.equals(text)) {
           database.standalone(sql).params(masked, id, text).update();

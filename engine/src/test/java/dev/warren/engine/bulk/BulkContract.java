@@ -30,9 +30,13 @@ import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskCapacity;
 import dev.warren.engine.task.TaskOptions;
 import dev.warren.engine.task.TaskState;
+import dev.warren.engine.task.TaskStory;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.inprocess.InProcessBroker;
 import dev.warren.wire.TaskError;
+import dev.warren.wire.step.CheckpointFormat;
+import dev.warren.wire.step.FailedStep;
+import dev.warren.wire.step.FailedTries;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -368,6 +372,47 @@ public abstract class BulkContract {
     assertThat(jdbc.queryForList("select error_message || result from task", String.class))
         .isNotEmpty()
         .allSatisfy(text -> assertThat(text).contains("for […]").doesNotContain("alice"));
+  }
+
+  @Test
+  void anErasureMasksItsSubjectInTheFailedStepsOfOtherTasksButNotInTheirValues() {
+    UUID other = add(TaskState.SUCCEEDED, "order", null);
+    Instant now = clock.instant();
+    FailedTries tries =
+        FailedTries.one("alice", now, now, new TaskError("Refused", "for alice", null));
+    jdbc.update(
+        "update task set durable_state = ?",
+        DurableState.NONE.with(new TaskStory(null, List.of(tries), List.of())).text());
+    String thrown =
+        "[{'class':'alice','message':'for\\n%s','base':['%<s'],'fields':{'Refused.to':{'value':'%<s'}}}]"
+            .replace('\'', '"');
+    String items =
+        "{'1':{'error':'Refused','message':'%s','trace':'at %<s'},'2':{'value':{'message':'alice'}}}"
+            .replace('\'', '"');
+    String insert =
+        "insert into task_step (task_id, name, step_number, kind, bytes, started_at, error_type, step_value) values (?, ?, 0, 'STEP', 0, now(), ?, ?)";
+    String value = new FailedStep(2, null, thrown.formatted("alice")).text();
+    jdbc.update(
+        insert,
+        other,
+        "failed",
+        "Refused",
+        new FailedStep(1, null, thrown.formatted("alice")).text());
+    jdbc.update(insert, other, "succeeded", null, value);
+    jdbc.update(insert, other, CheckpointFormat.INDEX, "Saved", items.formatted("alice"));
+
+    finish(start(Action.ERASE, "arg:alice"));
+
+    assertThat(jdbc.queryForList("select step_value from task_step order by name", String.class))
+        .containsExactly(
+            new FailedStep(1, null, thrown.formatted("[…]")).text(), value, items.formatted("[…]"));
+    assertThat(
+            DurableState.read(jdbc.queryForObject("select durable_state from task", String.class))
+                .story()
+                .of("alice")
+                .error()
+                .message())
+        .isEqualTo("for […]");
   }
 
   @Test
