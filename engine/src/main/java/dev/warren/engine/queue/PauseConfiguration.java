@@ -61,7 +61,13 @@ class PauseConfiguration {
    */
   @Bean
   InitializingBean reviewAnnouncement(QueuePauses pauses, PausedQueues paused) {
-    return paused.hasUnannounced() ? pauses::announceMissing : () -> {};
+    return () -> {
+      if (paused.hasUnannounced()) {
+        pauses.announceMissing();
+      }
+      // An engine in one process may have announced it, but only to its own broker.
+      paused.epoch().ifPresent(pauses::write);
+    };
   }
 
   @Bean(initMethod = "start", destroyMethod = "close")

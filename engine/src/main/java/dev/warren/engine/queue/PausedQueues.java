@@ -1,5 +1,6 @@
 package dev.warren.engine.queue;
 
+import dev.warren.wire.WireFormat;
 import java.time.Clock;
 import java.util.Collection;
 import java.util.Map;
@@ -37,6 +38,13 @@ public final class PausedQueues {
   public long version(String queue) {
     QueuePause change = latest.get(queue);
     return change == null ? 0 : change.version();
+  }
+
+  /** Returns the change that has begun the store's epoch, if it has one. */
+  Optional<QueuePause> epoch() {
+    return latest.values().stream()
+        .filter(change -> change.queue().startsWith(WireFormat.STORE_REPLIES))
+        .findAny();
   }
 
   /** Returns whether the broker lacks a change. */

@@ -205,7 +205,7 @@ public final class QueuePauses implements AutoCloseable {
   }
 
   /** Writes a change for workers that are not connected; returns whether the broker has it. */
-  private boolean write(QueuePause pause) {
+  boolean write(QueuePause pause) {
     try {
       stream.write(ControlRequest.toAll(command(pause), arguments(pause), null), TIMEOUT);
       store.announced(pause);

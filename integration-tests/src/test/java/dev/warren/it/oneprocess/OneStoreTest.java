@@ -168,6 +168,13 @@ class OneStoreTest {
         Instance rabbitAgain = new Instance(database).onRabbit(broker)) {
       handOver("a", alone, rabbit);
       handOver("b", rabbit, again);
+      // The engine in one process may be the first to announce the new epoch, to its own broker.
+      again.jdbc.execute(
+          """
+          create function announced() returns trigger language plpgsql
+            as 'begin new.announced_version = new.version; return new; end';
+          create trigger announced before update on store.queue_pause
+            for each row execute function announced()""");
       handOver("c", again, rabbitAgain); // RabbitMQ still has messages of round b
       assertThat(rabbitAgain.result(rabbitAgain.tasks().enqueue(PLAIN.with("last"))))
           .isEqualTo("last");
