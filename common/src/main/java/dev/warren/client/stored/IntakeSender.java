@@ -3,6 +3,7 @@ package dev.warren.client.stored;
 import dev.warren.WarrenException;
 import dev.warren.WarrenException.AccessRefusedException;
 import dev.warren.WarrenException.BrokerUnavailableException;
+import dev.warren.WarrenException.ConfigurationException;
 import dev.warren.WarrenException.EngineUnavailableException;
 import dev.warren.WarrenException.OutcomeUnknownException;
 import dev.warren.WarrenException.PoolClosedException;
@@ -156,6 +157,7 @@ final class IntakeSender {
   /** Whether a caller's entry that has failed so will certainly not run. */
   static boolean isCertain(@Nullable Throwable failure) {
     return failure instanceof TaskRefusedException
+        || failure instanceof ConfigurationException
         || failure instanceof StoreFullException
         || failure instanceof EngineUnavailableException
         || failure instanceof BrokerUnavailableException

@@ -47,6 +47,11 @@ public final class BrokerLink implements AutoCloseable {
   @FunctionalInterface
   public interface Connector {
     Connection connect(String name) throws IOException, TimeoutException;
+
+    /** See {@link BrokerLink#refusal}. */
+    default @Nullable String refusal() {
+      return null;
+    }
   }
 
   /** Opens a channel with its declarations and consumers, which the link keeps open. */
@@ -211,6 +216,11 @@ public final class BrokerLink implements AutoCloseable {
   /** Returns whether the broker is in this process, so that no write waits for a socket. */
   public boolean isInProcess() {
     return factory instanceof Connector;
+  }
+
+  /** Returns why a broker in this process refuses all messages for good; null if it does not. */
+  public @Nullable String refusal() {
+    return factory instanceof Connector inProcess ? inProcess.refusal() : null;
   }
 
   /** Why the broker accepts no messages from this connection; null if it accepts them. */

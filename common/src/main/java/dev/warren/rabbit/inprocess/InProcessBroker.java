@@ -103,9 +103,7 @@ public final class InProcessBroker implements AutoCloseable {
 
   /** From now on each publish fails with this reason, because nobody could receive it. */
   public void refuseMessages(String why) {
-    synchronized (host) {
-      host.refusal = why;
-    }
+    host.refusal = why;
   }
 
   /** The broker's time. */
@@ -212,6 +210,11 @@ public final class InProcessBroker implements AutoCloseable {
   private final class Factory extends ConnectionFactory implements BrokerLink.Connector {
     InProcessBroker broker() {
       return InProcessBroker.this;
+    }
+
+    @Override
+    public @Nullable String refusal() {
+      return host.refusal;
     }
 
     @Override

@@ -16,7 +16,7 @@ final class VirtualHost {
   private final Map<String, Exchange> exchanges = new HashMap<>();
 
   /** Why no message may be published; null if they may. */
-  @Nullable String refusal;
+  volatile @Nullable String refusal;
 
   VirtualHost(Clock clock) {
     this.clock = clock;

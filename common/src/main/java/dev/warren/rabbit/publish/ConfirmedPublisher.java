@@ -3,6 +3,7 @@ package dev.warren.rabbit.publish;
 import com.rabbitmq.client.AMQP.BasicProperties;
 import com.rabbitmq.client.Connection;
 import dev.warren.WarrenException.BrokerUnavailableException;
+import dev.warren.WarrenException.ConfigurationException;
 import dev.warren.WarrenException.EncodingException;
 import dev.warren.rabbit.connection.AmqpMessages;
 import dev.warren.rabbit.connection.BackgroundLoop;
@@ -145,7 +146,11 @@ public final class ConfirmedPublisher implements AutoCloseable {
     message.outcome().whenComplete((outcome, failure) -> ended(message, outcome, failure));
     String blocked = link.blockedReason();
     EncodingException unwritable = unwritable(message.routingKey(), message.properties());
-    if (unwritable != null) {
+    String refusal = link.refusal();
+    if (refusal
+        != null) { // a write would close the channel, and later calls would wait for a new one
+      message.outcome().completeExceptionally(new ConfigurationException(refusal, null));
+    } else if (unwritable != null) {
       message.outcome().completeExceptionally(unwritable);
     } else if (blocked != null) {
       message.refuse("the broker accepts no messages: " + blocked, true);

@@ -7,6 +7,7 @@ import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.Rest;
 import dev.warren.it.kit.ShopProcess;
+import dev.warren.it.kit.ShortLivedJvm;
 import dev.warren.it.kit.TaskApi;
 import dev.warren.it.kit.TestPostgres;
 import dev.warren.it.kit.Turn;
@@ -48,6 +49,7 @@ class OneProcessCrashTest {
 
   private void use(String database) {
     boolean isH2 = database.equals("h2");
+    settings.put("warren.worker.child.jvm-args", String.join(",", ShortLivedJvm.options()));
     settings.putAll(
         Map.of(
             "server.address", "127.0.0.1",
