@@ -108,6 +108,14 @@ public final class EngineLease implements AutoCloseable {
     return role() == Role.SERVES;
   }
 
+  /**
+   * Whether tasks that this engine has published may be in a broker that lets none begin. Never
+   * blocks.
+   */
+  boolean mayStrandTasks() {
+    return isInProcess && !serves();
+  }
+
   /** Tells the holder, if that is another engine, that tasks were cancelled. Never blocks. */
   public void cancelled() {
     if (!serves()) {

@@ -37,13 +37,15 @@ public final class PublishedMarker implements AutoCloseable {
   private record Mark(Lease lease, boolean sent, Instant until) {}
 
   private final OutboxClaims store;
+  private final EngineLease engine;
   private final Clock clock;
   private final LinkedBlockingQueue<Mark> waiting = new LinkedBlockingQueue<>(MOST);
   private final List<Mark> batch = new ArrayList<>(); // the loop's; kept until it is written
   private final BackgroundLoop loop =
       new BackgroundLoop("warren-marks", this::writeNext, this::flush);
 
-  public PublishedMarker(OutboxClaims store, Clock clock) {
+  public PublishedMarker(OutboxClaims store, EngineLease engine, Clock clock) {
+    this.engine = engine;
     this.store = store;
     this.clock = clock;
     loop.start();
@@ -108,7 +110,9 @@ public final class PublishedMarker implements AutoCloseable {
 
   private void write() {
     List<Lease> sent = batch.stream().filter(Mark::sent).map(Mark::lease).toList();
-    if (!sent.isEmpty()) {
+    if (!sent.isEmpty() && engine.mayStrandTasks()) {
+      store.postpone(sent, clock.instant()); // a new holder takes back only what was marked before
+    } else if (!sent.isEmpty()) {
       store.sent(sent, clock.instant());
       FailPoint.S4_MARKED.hit();
     }

@@ -2,6 +2,7 @@ package dev.warren.engine.accept;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.mockito.Mockito.mock;
 
 import dev.warren.WarrenException.BrokerUnavailableException;
 import dev.warren.WarrenException.EncodingException;
@@ -69,7 +70,7 @@ class StoredSubmissionsTest {
           new TaskMessages(wire, () -> "results", WarrenSettings.DEFAULT_INTAKE, clock, clock),
           store.outbox,
           clock);
-  private final PublishedMarker marker = new PublishedMarker(store.outbox, clock);
+  private final PublishedMarker marker = new PublishedMarker(store.outbox, mock(), clock);
   private final TaskCapacity capacity = store.capacity(2);
   private final AsyncSubmissionStore async =
       new AsyncSubmissionStore(store.inserts, store, capacity, ForkJoinPool.commonPool());

@@ -5,8 +5,10 @@ import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.Mockito.atLeastOnce;
 import static org.mockito.Mockito.doThrow;
 import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.never;
 import static org.mockito.Mockito.timeout;
 import static org.mockito.Mockito.verify;
+import static org.mockito.Mockito.when;
 
 import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.engine.task.Claim.Lease;
@@ -26,10 +28,11 @@ class PublishedMarkerTest {
   private static final Instant NOW = Instant.parse("2026-12-25T12:00:00Z");
 
   private final OutboxClaims store = mock();
+  private final EngineLease engine = mock();
 
   @AutoClose
   private final PublishedMarker marker =
-      new PublishedMarker(store, Clock.fixed(NOW, ZoneOffset.UTC));
+      new PublishedMarker(store, engine, Clock.fixed(NOW, ZoneOffset.UTC));
 
   @Test
   void aMarkIsKeptUntilTheDatabaseIsBack() {
@@ -42,6 +45,17 @@ class PublishedMarkerTest {
     marker.sent(lease);
 
     verify(store, timeout(PATIENCE_MILLIS).times(2)).sent(List.of(lease), NOW);
+  }
+
+  @Test
+  void aTaskInTheBrokerOfAnInstanceThatHasLostItsLeaseIsDueAtOnce() {
+    when(engine.mayStrandTasks()).thenReturn(true);
+    Lease lease = lease();
+
+    marker.sent(lease);
+
+    verify(store, timeout(PATIENCE_MILLIS)).postpone(List.of(lease), NOW);
+    verify(store, never()).sent(any(), any());
   }
 
   @Test
