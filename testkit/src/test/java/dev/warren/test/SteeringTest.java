@@ -84,6 +84,21 @@ class SteeringTest {
   private final Instant start = probe.clock().instant();
 
   final class Work {
+    @Durable("decline")
+    public void decline(Card card, TaskContext context) {
+      try {
+        context.step(
+            "charge",
+            Retry.times(1),
+            () -> {
+              throw new IllegalStateException("declined: " + card.number());
+            });
+      } catch (IllegalStateException e) {
+        journal.add(e.getMessage());
+      }
+      context.awaitSignal("paid", PAID);
+    }
+
     @Task("echo")
     public String echo(String text) {
       journal.add(text + "@" + Duration.between(start, probe.clock().instant()).toSeconds());
@@ -227,6 +242,20 @@ class SteeringTest {
     assertThat(found.propertyNames()).doesNotContain("mapper", "decoder", "json");
     assertThat(page.at("/items/0/failure").toString())
         .isEqualTo("{\"type\":\"IllegalStateException\",\"message\":\"broken\"}");
+  }
+
+  @Test
+  void aSecretInAStepsExceptionReachesALaterRunButNoView() {
+    TaskId<?> id =
+        tasks.enqueue(TaskRef.of("decline", Object.class).with(new Card("ann", "xyzzy")));
+    probe.drain();
+    tasks.signal(id, PAID, "cash");
+    probe.drain();
+
+    assertThat(journal).containsExactly("declined: xyzzy", "declined: xyzzy");
+    assertThat(JsonMapper.shared().writeValueAsString(tasks.steps(id)))
+        .contains("declined: [secret]")
+        .doesNotContain("xyzzy");
   }
 
   @Test

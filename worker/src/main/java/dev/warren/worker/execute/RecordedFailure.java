@@ -5,7 +5,6 @@ import dev.warren.TaskId;
 import dev.warren.WarrenException.TaskFailedException;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.codec.Causes;
-import dev.warren.wire.codec.Secrets;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
@@ -29,7 +28,6 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
-import tools.jackson.databind.node.StringNode;
 
 /**
  * Describes the exception of a step, and makes it again for a later run. No constructor of its
@@ -77,8 +75,11 @@ final class RecordedFailure {
 
   private RecordedFailure() {}
 
-  /** Returns an exception and its causes as JSON, without the run's secrets. */
-  static JsonNode describe(Throwable thrown, JsonMapper mapper, SecretTexts secrets) {
+  /**
+   * Returns an exception and its causes as JSON. Its texts keep their secrets, because a later run
+   * must get the same ones. No view shows it.
+   */
+  static JsonNode describe(Throwable thrown, JsonMapper mapper) {
     ArrayNode all = mapper.createArrayNode();
     for (Throwable one : Causes.of(thrown).stream().limit(MOST_CAUSES).toList()) {
       ObjectNode its =
@@ -89,7 +90,7 @@ final class RecordedFailure {
         describe(field, one, fields, mapper);
       }
     }
-    return hidden(all, secrets);
+    return all;
   }
 
   private static void describe(
@@ -127,12 +128,6 @@ final class RecordedFailure {
         || value instanceof Optional
         || value instanceof TaskId
         || value.getClass().getPackageName().equals("java.time");
-  }
-
-  private static JsonNode hidden(JsonNode json, SecretTexts secrets) {
-    return json.isString()
-        ? StringNode.valueOf(Outcome.bounded(secrets.hideIn(json.asString())))
-        : Secrets.inside(json, part -> hidden(part, secrets));
   }
 
   private static Base<?> base(Class<?> type) {

@@ -427,8 +427,7 @@ final class RunningSteps implements Steps {
   /** An exception's own methods may throw. Later runs then get only its class and its message. */
   private @Nullable String described(String name, Exception thrown) {
     try {
-      return values.write(
-          valueOf(name), RecordedFailure.describe(thrown, wire.mapper(), secrets), task);
+      return values.write(valueOf(name), RecordedFailure.describe(thrown, wire.mapper()), task);
     } catch (RuntimeException e) {
       return null;
     }
