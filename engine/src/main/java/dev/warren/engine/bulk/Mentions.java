@@ -5,8 +5,10 @@ import dev.warren.engine.search.TaskFilter;
 import dev.warren.engine.task.ExactJson;
 import dev.warren.engine.task.ItemOutcomes;
 import dev.warren.engine.task.TaskState;
+import dev.warren.wire.step.FailedStep;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
@@ -95,7 +97,10 @@ record Mentions(Set<String> values) {
     }
     mask(database, TextScan.all("task_attempt", "task_id"), "error_message");
     TextScan steps = TextScan.all("task_step", "task_id");
-    mask(database, steps, "error_message");
+    for (Object task : steps.idsContaining(database, "error_message", values)) {
+      dropEncodedExceptions(database, task);
+      replaceIn(database, steps, task, "error_message", "error_message", this::masked);
+    }
     replace(
         database,
         steps,
@@ -106,10 +111,32 @@ record Mentions(Set<String> values) {
     replace(database, TextScan.all("task_recipient", "task_id"), "python_error", this::maskedJson);
   }
 
-  /**
-   * Masks a {@code FailedStep}, or the errors in a chunk's checkpoint. What a codec has encoded
-   * stays.
-   */
+  /** They cannot be masked. A later run makes such an exception from its class and its message. */
+  private void dropEncodedExceptions(Database database, Object task) {
+    List<Map.Entry<String, String>> failures =
+        database
+            .standalone(
+                "select error_message, step_value from task_step where task_id = ? and kind in ('STEP', 'ATTEMPT') and error_message is not null and step_value is not null")
+            .param(task)
+            .query((row, number) -> Map.entry(row.getString(1), row.getString(2)))
+            .list();
+    for (Map.Entry<String, String> failure : failures) {
+      FailedStep step = FailedStep.read(failure.getValue());
+      if (areIn(failure.getKey()) && step.thrown() != null && !step.thrown().startsWith("[")) {
+        database
+            .standalone(
+                "update task_step set step_value = ? where task_id = ? and error_message = ? and step_value = ?")
+            .params(
+                new FailedStep(step.tries(), step.marker(), null).text(),
+                task,
+                failure.getKey(),
+                failure.getValue())
+            .update();
+      }
+    }
+  }
+
+  /** Masks a {@link FailedStep}, or the errors in a chunk's checkpoint. */
   private String maskedFailedStep(String json) {
     JsonNode step = ExactJson.read(json);
     step.forEach(item -> maskMembers(item, "message", "trace"));
@@ -183,14 +210,24 @@ record Mentions(Set<String> values) {
       String column,
       String wanted,
       UnaryOperator<String> masker) {
+    for (Object id : rows.idsContaining(database, wanted, values)) {
+      replaceIn(database, rows, id, column, wanted, masker);
+    }
+  }
+
+  private static void replaceIn(
+      Database database,
+      TextScan rows,
+      Object id,
+      String column,
+      String wanted,
+      UnaryOperator<String> masker) {
     String sql =
         "update %s set %s = ? where %s = ? and %2$s = ?".formatted(rows.table(), column, rows.id());
-    for (Object id : rows.idsContaining(database, wanted, values)) {
-      for (String text : rows.texts(database, wanted, id)) {
-        String masked = masker.apply(text);
-        if (!masked.equals(text)) {
-          database.standalone(sql).params(masked, id, text).update();
-        }
+    for (String text : rows.texts(database, wanted, id)) {
+      String masked = masker.apply(text);
+      if (!masked.equals(text)) {
+        database.standalone(sql).params(masked, id, text).update();
       }
     }
   }

@@ -416,6 +416,25 @@ public abstract class BulkContract {
   }
 
   @Test
+  void anErasureDropsAnotherTasksEncodedExceptionIfItsMessageHasTheSubject() {
+    UUID other = add(TaskState.SUCCEEDED, "order", null);
+    String encoded = new FailedStep(2, "marker", "{\"data\":\"c2VhbGVk\"}").text();
+    for (String name : List.of("alice", "malice")) {
+      jdbc.update(
+          "insert into task_step (task_id, name, step_number, kind, bytes, started_at, error_type, error_message, step_value) values (?, ?, 0, 'STEP', 0, now(), 'Refused', ?, ?)",
+          other,
+          name,
+          "for " + name,
+          encoded);
+    }
+
+    finish(start(Action.ERASE, "arg:alice"));
+
+    assertThat(jdbc.queryForList("select step_value from task_step order by name", String.class))
+        .containsExactly(new FailedStep(2, "marker", null).text(), encoded);
+  }
+
+  @Test
   void aScanOfSeveralPagesFindsEachRow() {
     List<UUID> ids = new ArrayList<>();
     while (ids.size() <= 2 * TextScan.PAGE) {
