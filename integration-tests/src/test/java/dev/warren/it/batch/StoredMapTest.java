@@ -272,6 +272,49 @@ class StoredMapTest {
     }
   }
 
+  @Test
+  @SuppressWarnings("try") // the worker only has to run
+  void anItemThatKillsItsChildFailsAloneAndNoFinishedItemRunsAgain(@TempDir Path folder)
+      throws Exception {
+    Journal journal = Journal.at(folder + "/halted");
+    List<String> items = List.of("a", "halt", "b");
+    try (Worker own = impatientWorker()) {
+      assertThat(
+              ends(tasks.map(BatchWork.NOTED.with(journal.file()).onQueue("deployed"), items, 3)))
+          .containsExactly("a", "WorkerLostError", "b");
+      assertThat(journal.begun()).containsOnlyOnce("a", "b");
+
+      assertThat(ends(tasks.map(BatchWork.APART.with().onQueue("deployed"), items, 3)))
+          .containsExactly("A1", "WorkerLostError", "B1");
+    }
+  }
+
+  @Test
+  void onlyTheSlowItemOfABatchFailsAtTheTimeLimitOfItsChunk() throws Exception {
+    List<String> items = List.of("a", "b", "c", "d", "e", "hold", "f");
+
+    assertThat(ends(tasks.map(SMALL.with().timeLimit(Duration.ofSeconds(2)), items, 7)))
+        .containsExactly("A", "B", "C", "D", "E", "TimeLimitExceeded", "F");
+    assertThat(RUNS.stream().flatMap(List::stream)).containsOnlyOnce("a", "b", "c", "d");
+  }
+
+  @Test
+  void anItemThatOutlastsTheTimeLimitFailsNoOtherItemOfItsChunk() throws Exception {
+    List<String> items = List.of("a", "stuck", "b", "slow", "c");
+    var call =
+        BatchWork.SINGLE
+            .with()
+            .softTimeLimit(Duration.ofSeconds(2))
+            .timeLimit(Duration.ofSeconds(4));
+    try {
+      assertThat(ends(tasks.map(call, items, 5)))
+          .containsExactly("a", "TimeLimitExceeded", "b", "slow", "c");
+      assertThat(RUNS.stream().flatMap(List::stream)).isEqualTo(items);
+    } finally {
+      BatchWork.RELEASE.release();
+    }
+  }
+
   private static Worker impatientWorker() {
     return Worker.builder(uri)
         .register(new BatchWork())
@@ -279,6 +322,7 @@ class StoredMapTest {
             WorkerProperties.defaults()
                 .withQueue("deployed")
                 .withConcurrency(1)
+                .withMaxLostAttempts(2)
                 .withDrainTimeout(Duration.ofMillis(1)))
         .start();
   }

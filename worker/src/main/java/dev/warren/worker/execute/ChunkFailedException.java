@@ -8,15 +8,31 @@ final class ChunkFailedException extends Exception {
   private static final long serialVersionUID = 1L;
 
   private final Throwable failure;
+  private final boolean isBetweenItems;
   private final transient List<@Nullable Object> values;
 
   /**
    * @param failure the exception that the item threw
    */
   ChunkFailedException(Throwable failure, List<@Nullable Object> values) {
+    this(failure, values, false);
+  }
+
+  private ChunkFailedException(
+      Throwable failure, List<@Nullable Object> values, boolean isBetweenItems) {
     super(null, failure, false, false);
+    this.isBetweenItems = isBetweenItems;
     this.failure = failure;
     this.values = values;
+  }
+
+  /** Returns the exception of a chunk that was asked to end before its next item began. */
+  static ChunkFailedException betweenItems(List<@Nullable Object> values) {
+    return new ChunkFailedException(new InterruptedException(), values, true);
+  }
+
+  boolean isBetweenItems() {
+    return isBetweenItems;
   }
 
   Throwable failure() {

@@ -2,7 +2,6 @@ package dev.warren.worker.execute;
 
 import dev.warren.WarrenException.EncodingException;
 import dev.warren.wire.TaskError;
-import dev.warren.wire.TaskMessage;
 import dev.warren.wire.WireFormat;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -32,7 +31,7 @@ public final class ChunkResults {
       this.retryAfter = retryAfter;
     }
 
-    Outcome outcome(@Nullable List<@Nullable Object> results) {
+    Outcome outcome(@Nullable List<?> results) {
       return new Outcome(
           retryAfter == null ? Outcome.Kind.FAILED : Outcome.Kind.RETRY,
           results,
@@ -86,29 +85,23 @@ public final class ChunkResults {
       throw full();
     }
     bytes += json.length + 1;
-    values.add(new RawValue(new String(json, StandardCharsets.UTF_8)));
+    values.add(raw(json));
     if (line != null) {
       line.itemFinished(json);
     }
   }
 
-  /**
-   * Adds the values of the finished items, if any, to the outcome of a task whose child is killed.
-   */
-  public static Outcome afterKill(TaskMessage task, Outcome killed, List<@Nullable Object> values) {
-    if (values.isEmpty()) {
-      return killed;
-    }
-    if (values.size() == MapTask.size(task)) {
-      return Outcome.succeeded(values);
-    }
-    return killed.kind() == Outcome.Kind.ABANDONED
-        ? full().outcome(values)
-        : new Outcome(killed.kind(), values, killed.error());
+  static Object raw(byte[] json) {
+    return new RawValue(new String(json, StandardCharsets.UTF_8));
+  }
+
+  /** Returns the outcome that keeps these values, and has the store send the remaining items. */
+  public static Outcome continueAfter(List<?> values) {
+    return full().outcome(values);
   }
 
   /** Returns the end after which the store sends the remaining items at once, using no retry. */
-  static EarlyEnd full() {
+  private static EarlyEnd full() {
     return new EarlyEnd(FULL, Duration.ZERO);
   }
 

@@ -1,6 +1,7 @@
 package dev.warren.worker.execute;
 
 import dev.warren.Progress;
+import dev.warren.wire.ChunkMessage;
 import dev.warren.wire.LogLine;
 import dev.warren.wire.RetryBudget;
 import dev.warren.wire.TaskMessage;
@@ -91,7 +92,7 @@ public final class IsolationRouter implements TaskExecutor {
       Consumer<Outcome> stuck) {
     TaskRules rules = registry.rules(task).or(byDefault);
     TaskExecutor executor = rules.isolation() == Isolation.PROCESS ? processExecutor() : threads;
-    Outcome outcome = executor.run(rules.limiting(task), revoked, reports, stuck);
+    Outcome outcome = runOn(executor, rules.limiting(task), revoked, reports, stuck);
     return outcome.isTimeLimitExceeded()
         ? outcome.retried(
             rules.retries(),
@@ -100,6 +101,25 @@ public final class IsolationRouter implements TaskExecutor {
                 ? RetryBudget.renewed(task)
                 : task)
         : outcome;
+  }
+
+  private Outcome runOn(
+      TaskExecutor executor,
+      TaskMessage task,
+      BooleanSupplier revoked,
+      Consumer<Progress> reports,
+      Consumer<Outcome> stuck) {
+    if (ChunkMessage.is(task.task())
+        && MapTask.isRetriedByItem(task)
+        && StepLine.current() instanceof StepRun steps) {
+      ChunkRecovery recovery =
+          new ChunkRecovery(
+              steps, revoked, (chunk, ifStuck) -> executor.run(chunk, revoked, reports, ifStuck));
+      return registry.batchRules(MapTask.called(task)) == null
+          ? recovery.runItems(task, stuck)
+          : recovery.runBatches(task, stuck);
+    }
+    return executor.run(task, revoked, reports, stuck);
   }
 
   @Override

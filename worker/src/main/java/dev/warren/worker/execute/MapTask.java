@@ -91,14 +91,14 @@ final class MapTask implements TaskHandler {
     List<@Nullable Object> results = collected.values();
     TaskHandler handler = registry.handler(task);
     ThreadState clean = ThreadState.now();
-    int together = handler instanceof BatchTask batch ? batch.rules().size() : 1;
+    boolean splitsFirstBatch = isStored && itemsContext.message().lostAttempts() > 0;
     int step = 1 + (items.size() - 1) / MOST_REPORTS;
     int nextReport = step;
     ChunkCheckpoint checkpoint = new ChunkCheckpoint(itemsContext.message());
     while (results.size() < items.size()) {
       // An item may leave an interrupt of its own behind, or swallow that of a cancellation.
       if (itemsContext.takeInterrupt() || (isStored && itemsContext.isGivenUp())) {
-        throw new ChunkFailedException(new InterruptedException(), results);
+        throw ChunkFailedException.betweenItems(results);
       }
       itemsContext.beginItem(results.size());
       try {
@@ -106,6 +106,8 @@ final class MapTask implements TaskHandler {
         if (checkpoint.has(results.size())) {
           collected.add(checkpoint.replay(results.size()));
         } else if (handler instanceof BatchTask batch) {
+          int size = batch.rules().size();
+          int together = splitsFirstBatch && results.size() < size ? 1 : size;
           batch.runItems(
               IntStream.range(results.size(), Math.min(items.size(), results.size() + together))
                   .mapToObj(place -> arguments(items.get(place)))

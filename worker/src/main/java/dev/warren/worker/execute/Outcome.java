@@ -271,8 +271,12 @@ public record Outcome(
 
   /** Whether the task exceeded one of its time limits. */
   boolean isTimeLimitExceeded() {
-    return kind == Kind.FAILED
-        && error != null
+    return kind == Kind.FAILED && hasTimeLimitError();
+  }
+
+  /** As above, also if a retry follows. */
+  boolean hasTimeLimitError() {
+    return error != null
         && (error.type().equals(TIME_LIMIT_EXCEEDED)
             || error.type().equals(SOFT_TIME_LIMIT_EXCEEDED));
   }
@@ -292,7 +296,7 @@ public record Outcome(
         "the process that ran it was lost, %s, and it ends here: %s"
             .formatted(times == 1 ? "once" : times + " times", how);
     return new Outcome(
-        Kind.FAILED, null, new TaskError("WorkerLostError", bounded(message), output()));
+        Kind.FAILED, value, new TaskError("WorkerLostError", bounded(message), output()));
   }
 
   /** The worker was lost while it held the task, so often that the task does not run again. */

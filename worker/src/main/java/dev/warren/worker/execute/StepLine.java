@@ -42,7 +42,10 @@ public interface StepLine {
     return value.toString();
   }
 
-  /** Reports the JSON value of a chunk's next item, so that it outlasts the kill of a child. */
+  /**
+   * Reports the JSON value of a chunk's next item, so that it outlasts a lost child or a stuck
+   * thread.
+   */
   default void itemFinished(byte[] value) {}
 
   /** The format of values and calls. */

@@ -15,7 +15,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Queue;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -40,6 +42,7 @@ public final class StepRun implements StepLine {
   private final Runnable progressed;
   private final AtomicReference<@Nullable StepAnswer> last = new AtomicReference<>(); // D2
   private volatile StepAnswer claimed = StepAnswer.of(Verdict.RELEASED);
+  private final Queue<byte[]> items = new ConcurrentLinkedQueue<>();
   private volatile boolean isCancelled;
   private volatile boolean hasAdvanced;
   private @Nullable Supplier<RunClaim> lateClaim; // guarded by this; null once it is sent
@@ -152,6 +155,16 @@ public final class StepRun implements StepLine {
       last.compareAndSet(null, answer);
     }
     return answer;
+  }
+
+  @Override
+  public void itemFinished(byte[] value) {
+    items.add(value);
+  }
+
+  /** Returns the values that a chunk has so far. */
+  List<Object> finishedItems() {
+    return items.stream().map(ChunkResults::raw).toList();
   }
 
   /** Whether this run has recorded a new step. */

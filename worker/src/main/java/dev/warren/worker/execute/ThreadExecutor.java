@@ -145,9 +145,10 @@ public final class ThreadExecutor implements TaskExecutor {
       return e.outcome(null);
     } catch (ChunkFailedException e) {
       Outcome ended = chunkEnded(task, e, limits, revoked);
-      // An outcome without values would repeat or fail the finished items, so they go first.
-      return ended.value() == null && !e.values().isEmpty() && MapTask.isRetriedByItem(task)
-          ? ChunkResults.full().outcome(e.values())
+      // The finished items go first if the outcome lacks them, or blames an item that has not run.
+      boolean isUnfair = ended.value() == null || (e.isBetweenItems() && ended.hasTimeLimitError());
+      return isUnfair && !e.values().isEmpty() && MapTask.isRetriedByItem(task)
+          ? ChunkResults.continueAfter(e.values())
           : ended;
     } catch (Throwable thrown) {
       return failed(context, thrown, limits, revoked);

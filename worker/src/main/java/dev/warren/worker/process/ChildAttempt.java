@@ -2,10 +2,8 @@ package dev.warren.worker.process;
 
 import dev.warren.Progress;
 import dev.warren.worker.execute.CommitWindow;
+import dev.warren.worker.execute.StepLine;
 import dev.warren.worker.process.Frame.Type;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -13,7 +11,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.util.RawValue;
 
 /**
  * One run of a task in a child. Thread-safe.
@@ -32,8 +29,7 @@ final class ChildAttempt {
   /** As the child has last reported them. Written by the slot's thread. */
   volatile Set<String> awaitedQueues = Set.of();
 
-  /** The values that a stored chunk has so far. Used by the slot's thread. */
-  final List<@Nullable Object> items = new ArrayList<>();
+  private final @Nullable StepLine line = StepLine.current();
 
   ChildAttempt(Consumer<Progress> reports) {
     this.reports = reports;
@@ -43,8 +39,8 @@ final class ChildAttempt {
   void heard(Frame frame) {
     if (frame.type() == Type.PROGRESS) {
       reports.accept(TaskFrames.progress(frame));
-    } else if (frame.type() == Type.ITEM) {
-      items.add(new RawValue(new String(frame.content(), StandardCharsets.UTF_8)));
+    } else if (frame.type() == Type.ITEM && line != null) {
+      line.itemFinished(frame.content());
     } else {
       CompletableFuture<Frame> asked = answers.remove(frame.type());
       if (asked != null) {

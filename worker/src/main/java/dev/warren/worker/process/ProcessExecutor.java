@@ -12,7 +12,6 @@ import dev.warren.wire.LogLine;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.WireFormat;
-import dev.warren.worker.execute.ChunkResults;
 import dev.warren.worker.execute.Outcome;
 import dev.warren.worker.execute.TaskExecutor;
 import dev.warren.worker.execute.TaskRegistry;
@@ -208,7 +207,7 @@ public final class ProcessExecutor implements TaskExecutor {
       Duration exceeded = limit.passed();
       return exceeded == null
           ? Outcome.lost(String.valueOf(e.getMessage()), e.lastLines(), exposesOutput)
-          : ChunkResults.afterKill(task, Outcome.timeLimitExceeded(exceeded), attempt.items);
+          : Outcome.timeLimitExceeded(exceeded);
     } catch (IOException | RuntimeException e) {
       child.kill("it says what is not understood");
       return Outcome.lost(child + " sent an invalid outcome: " + e, "", false);
@@ -245,8 +244,7 @@ public final class ProcessExecutor implements TaskExecutor {
     child.kill(why);
     child.doneAlready(attempt); // reads the items that have finished meanwhile
     child.awaitOver(REAP);
-    return ChunkResults.afterKill(
-        task, wasRevoked ? Outcome.terminated() : Outcome.abandoned(), attempt.items);
+    return wasRevoked ? Outcome.terminated() : Outcome.abandoned();
   }
 
   /** Lets a commit that has begun end. Returns null if the child is not done then. */

@@ -9,6 +9,7 @@ import dev.warren.wire.codec.Decoded;
 import dev.warren.wire.codec.OneLine;
 import dev.warren.worker.WorkerProperties;
 import dev.warren.worker.event.TaskEvents;
+import dev.warren.worker.execute.ChunkResults;
 import dev.warren.worker.execute.Outcome;
 import dev.warren.worker.execute.TaskRateLimit;
 import java.time.Clock;
@@ -156,7 +157,11 @@ public final class Settlement {
       log.warn(
           "task {} {} runs again: {}", task.task(), task.id(), FailureLog.line(outcome.error()));
       events.redelivered(delivery.queue(), task.task(), "child-lost");
-      republisher.requeueLost(delivery);
+      if (outcome.value() instanceof List<?> finished && !finished.isEmpty()) {
+        retries.schedule(delivery, task, ChunkResults.continueAfter(finished), null);
+      } else {
+        republisher.requeueLost(delivery);
+      }
     }
   }
 
@@ -233,6 +238,10 @@ public final class Settlement {
     Outcome again = outcome.retriedByTheStore(task);
     if (again == null && delivery.meaning(outcome).isHeld()) {
       retries.schedule(delivery, task, delivery.meaning(outcome.withoutOutput()), null);
+    } else if (again == null && outcome.value() != null) {
+      // One item of a stored chunk fails. A dead letter would also have the others, which go on.
+      failures.failed(task, outcome.error());
+      end(delivery, task, TaskStatus.FAILURE, outcome.withoutOutput(), null);
     } else if (again == null) {
       deadLetters.lost(delivery, task, outcome);
     } else {
