@@ -202,6 +202,14 @@ public final class OutboxClaims {
     }
   }
 
+  /** Makes tasks due again that were marked as {@link #sent} at a time, and are silent since. */
+  void unsend(Collection<Lease> leases, Instant sentAt) {
+    change(
+        "update task set publish_at = ? where id = ? and heard_at = ? and publish_at is null",
+        leases.stream().map(lease -> new Lease(lease.id(), sentAt)).toList(),
+        sentAt);
+  }
+
   /**
    * Keeps the tasks cached: they are not SCHEDULED, so the mark changes nothing that the cache has.
    * A row whose lease is over keeps its version, so its next write takes a transaction.

@@ -1,6 +1,7 @@
 package dev.warren.engine.dispatch;
 
 import dev.warren.engine.FailPoint;
+import dev.warren.engine.db.DatabaseTime;
 import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.engine.task.Claim.Lease;
 import dev.warren.rabbit.connection.BackgroundLoop;
@@ -110,11 +111,13 @@ public final class PublishedMarker implements AutoCloseable {
 
   private void write() {
     List<Lease> sent = batch.stream().filter(Mark::sent).map(Mark::lease).toList();
-    if (!sent.isEmpty() && engine.mayStrandTasks()) {
-      store.postpone(sent, clock.instant()); // a new holder takes back only what was marked before
-    } else if (!sent.isEmpty()) {
-      store.sent(sent, clock.instant());
+    if (!sent.isEmpty()) {
+      Instant now = DatabaseTime.micros(clock.instant());
+      store.sent(sent, now);
       FailPoint.S4_MARKED.hit();
+      if (engine.mayStrandTasks()) { // a new holder takes back only what was marked before
+        store.unsend(sent, now);
+      }
     }
     List<Mark> postponed = batch.stream().filter(mark -> !mark.sent).toList();
     if (!postponed.isEmpty()) {

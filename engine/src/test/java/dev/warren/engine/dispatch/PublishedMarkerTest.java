@@ -5,7 +5,6 @@ import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.Mockito.atLeastOnce;
 import static org.mockito.Mockito.doThrow;
 import static org.mockito.Mockito.mock;
-import static org.mockito.Mockito.never;
 import static org.mockito.Mockito.timeout;
 import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.when;
@@ -54,8 +53,7 @@ class PublishedMarkerTest {
 
     marker.sent(lease);
 
-    verify(store, timeout(PATIENCE_MILLIS)).postpone(List.of(lease), NOW);
-    verify(store, never()).sent(any(), any());
+    verify(store, timeout(PATIENCE_MILLIS)).unsend(List.of(lease), NOW);
   }
 
   @Test
