@@ -23,7 +23,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.locks.LockSupport;
 import org.springframework.stereotype.Component;
 
 /**
@@ -35,7 +34,7 @@ public class BatchWork {
   static final TaskRef<String> SMALL = TaskRef.of("b.small", String.class);
   static final TaskRef<String> APART = TaskRef.of("b.apart", String.class);
   static final TaskRef<String> NOTED = TaskRef.of("b.noted", String.class);
-  static final TaskRef<String> SINGLE = TaskRef.of("b.single", String.class);
+
   static final TaskRef<String> PATIENT = TaskRef.of("b.patient", String.class);
   static final TaskRef<String> TAGGED = TaskRef.of("b.tagged", String.class);
   static final TaskRef<String> TENANT = TaskRef.of("b.tenant", String.class);
@@ -111,19 +110,6 @@ public class BatchWork {
       new Semaphore(0).acquireUninterruptibly();
     } else if (item.equals("halt")) {
       Runtime.getRuntime().halt(9);
-    }
-    return item;
-  }
-
-  /** Has no batches. "stuck" ignores its interrupt, and "slow" returns with it. */
-  @Task("b.single")
-  public String single(String item) {
-    RUNS.add(List.of(item));
-    if (item.equals("stuck")) {
-      RELEASE.acquireUninterruptibly();
-    }
-    while (item.equals("slow") && !Thread.currentThread().isInterrupted()) {
-      LockSupport.park();
     }
     return item;
   }

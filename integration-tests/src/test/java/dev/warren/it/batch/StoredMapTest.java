@@ -289,32 +289,6 @@ class StoredMapTest {
     }
   }
 
-  @Test
-  void onlyTheSlowItemOfABatchFailsAtTheTimeLimitOfItsChunk() throws Exception {
-    List<String> items = List.of("a", "b", "c", "d", "e", "hold", "f");
-
-    assertThat(ends(tasks.map(SMALL.with().timeLimit(Duration.ofSeconds(2)), items, 7)))
-        .containsExactly("A", "B", "C", "D", "E", "TimeLimitExceeded", "F");
-    assertThat(RUNS.stream().flatMap(List::stream)).containsOnlyOnce("a", "b", "c", "d");
-  }
-
-  @Test
-  void anItemThatOutlastsTheTimeLimitFailsNoOtherItemOfItsChunk() throws Exception {
-    List<String> items = List.of("a", "stuck", "b", "slow", "c");
-    var call =
-        BatchWork.SINGLE
-            .with()
-            .softTimeLimit(Duration.ofSeconds(2))
-            .timeLimit(Duration.ofSeconds(4));
-    try {
-      assertThat(ends(tasks.map(call, items, 5)))
-          .containsExactly("a", "TimeLimitExceeded", "b", "slow", "c");
-      assertThat(RUNS.stream().flatMap(List::stream)).isEqualTo(items);
-    } finally {
-      BatchWork.RELEASE.release();
-    }
-  }
-
   private static Worker impatientWorker() {
     return Worker.builder(uri)
         .register(new BatchWork())

@@ -60,6 +60,7 @@ final class RunningTask implements TaskContext {
   private volatile @Nullable StepJournal journal; // as steps
   private volatile Predicate<Boolean> counts = isLast -> true; // set before the task is called
   private volatile BooleanSupplier isStopped = () -> false;
+  private volatile BooleanSupplier isTimedOut = () -> false;
   private volatile int item; // written by the task's thread, before each item of a chunk
   private volatile @Nullable Thread thread = Thread.currentThread(); // null once the task has ended
 
@@ -104,6 +105,7 @@ final class RunningTask implements TaskContext {
         new RunningTask(running.task, running.deadline, progress -> {}, running.askedToEnd, true);
     items.counts = running.counts;
     items.isStopped = running.isStopped;
+    items.isTimedOut = running.isTimedOut;
     return items;
   }
 
@@ -149,6 +151,10 @@ final class RunningTask implements TaskContext {
     isStopped = isInterruptedByStop;
   }
 
+  void timesOutIf(BooleanSupplier isPastHardLimit) {
+    isTimedOut = isPastHardLimit;
+  }
+
   /**
    * Code that returns after such an interrupt may have left its work undone, so its value does not
    * count.
@@ -159,10 +165,13 @@ final class RunningTask implements TaskContext {
     }
   }
 
-  /** Throws if the items of a chunk may have returned early, for a stop or a cancellation. */
+  /**
+   * Throws if the items of a chunk may have returned early, for a stop, a cancellation or the hard
+   * time limit.
+   */
   void requireCompleted(@Nullable Object value) throws InterruptedException {
     requireNotStopped();
-    if (value == null && hasSeenCancel && isGivenUp()) {
+    if (isTimedOut.getAsBoolean() || (value == null && hasSeenCancel && isGivenUp())) {
       throw new InterruptedException("the item was asked to end");
     }
   }

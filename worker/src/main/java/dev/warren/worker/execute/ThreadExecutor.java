@@ -118,6 +118,7 @@ public final class ThreadExecutor implements TaskExecutor {
                 && (isLast ? limits.mayCommit() : limits.hard() == null));
     context.callsAt(registry.clock());
     context.stopsIf(() -> stopping);
+    context.timesOutIf(() -> limits.hard() != null);
     CurrentTask.set(context);
     try {
       Object value = callOrReplay(task, context);

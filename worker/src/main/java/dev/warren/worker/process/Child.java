@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +28,12 @@ import org.slf4j.LoggerFactory;
 final class Child {
 
   private static final Logger log = LoggerFactory.getLogger(Child.class);
+
+  /**
+   * How long a slot may read what an ended child has sent. Another process may hold its socket
+   * open.
+   */
+  private static final Duration LAST_FRAMES = Duration.ofSeconds(10);
 
   private final ChildProcess process;
   private final ChildSocket connection;
@@ -249,7 +256,15 @@ final class Child {
 
   private void afterEnd(ChildProcess.End end) {
     ready.completeExceptionally(new ChildStartException(end.toString(), end.killedFromOutside()));
-    connection.close();
+    ChildAttempt running = attempt;
+    if (running == null) {
+      connection.close();
+    } else {
+      running
+          .ended
+          .completeOnTimeout(false, LAST_FRAMES.toMillis(), TimeUnit.MILLISECONDS)
+          .thenRun(connection::close);
+    }
   }
 
   // --- its messages ------------------------------------------------------------------------------

@@ -23,6 +23,10 @@ final class ChildAttempt {
 
   private final Consumer<Progress> reports;
   final CommitWindow commit = new CommitWindow();
+
+  /** Completes when the slot reads no more frames. */
+  final CompletableFuture<Boolean> ended = new CompletableFuture<>();
+
   private final AtomicBoolean decided = new AtomicBoolean();
   private final Map<Type, CompletableFuture<Frame>> answers = new ConcurrentHashMap<>();
 

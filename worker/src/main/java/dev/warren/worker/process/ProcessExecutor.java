@@ -214,6 +214,7 @@ public final class ProcessExecutor implements TaskExecutor {
     } finally {
       runs.remove(Thread.currentThread());
       limit.end();
+      attempt.ended.complete(true);
     }
   }
 
@@ -242,8 +243,8 @@ public final class ProcessExecutor implements TaskExecutor {
     String why = wasRevoked ? "its task was revoked" : "the worker stops";
     log.info("{} is killed: {}", child, why);
     child.kill(why);
-    child.doneAlready(attempt); // reads the items that have finished meanwhile
     child.awaitOver(REAP);
+    child.doneAlready(attempt); // reads the items that have finished meanwhile
     return wasRevoked ? Outcome.terminated() : Outcome.abandoned();
   }
 

@@ -150,17 +150,20 @@ public final class Settlement {
 
   /** Handles the loss of a child process that ran the task: another attempt, or the end. */
   private void lost(Delivery delivery, TaskMessage task, Outcome outcome) {
-    int times = delivery.countCharged() + 1;
+
+    List<?> finished = outcome.value() instanceof List<?> items ? items : List.of();
+    int times =
+        finished.isEmpty() ? delivery.countCharged() + 1 : 1; // a chunk counts for each item
     if (times >= maxLostAttempts) {
       lostTooOften(delivery, task, outcome.lostForGood(times));
     } else {
       log.warn(
           "task {} {} runs again: {}", task.task(), task.id(), FailureLog.line(outcome.error()));
       events.redelivered(delivery.queue(), task.task(), "child-lost");
-      if (outcome.value() instanceof List<?> finished && !finished.isEmpty()) {
-        retries.schedule(delivery, task, ChunkResults.continueAfter(finished), null);
-      } else {
+      if (finished.isEmpty()) {
         republisher.requeueLost(delivery);
+      } else {
+        retries.schedule(delivery, task, ChunkResults.continueAfter(finished), null);
       }
     }
   }

@@ -1,0 +1,132 @@
+package dev.warren.worker.execute;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.ArgumentMatchers.anyLong;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.when;
+
+import dev.warren.telemetry.WarrenTelemetry;
+import dev.warren.wire.ChunkMessage;
+import dev.warren.wire.RetryBudget;
+import dev.warren.wire.TaskMessage;
+import dev.warren.wire.WireFormat;
+import dev.warren.worker.Batch;
+import dev.warren.worker.Isolation;
+import dev.warren.worker.Task;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledFuture;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** A stored chunk at its time limits, which the items themselves let pass. */
+class ChunkRecoveryTest {
+  private static final Duration LIMIT = Duration.ofHours(1);
+
+  private final WireFormat wire = new WireFormat(100_000);
+  private final TaskRegistry registry = new TaskRegistry(wire);
+  private final ScheduledExecutorService timer = mock();
+  private final List<String> runs = new ArrayList<>();
+  private Runnable nextTimeout;
+
+  public final class Work {
+    @Task("single")
+    public String single(String item) throws InterruptedException {
+      return batched(List.of(item)).get(0);
+    }
+
+    @Task("batched")
+    @Batch(size = 2)
+    public List<String> batched(List<String> items) throws InterruptedException {
+      runs.add(String.join("+", items));
+      if (items.contains("hang")) {
+        nextTimeout.run();
+        throw new InterruptedException();
+      } else if (items.contains("late")) {
+        nextTimeout.run();
+      } else if (items.contains("stuck")) {
+        nextTimeout.run();
+        nextTimeout.run(); // the end of the grace
+      }
+      return items;
+    }
+  }
+
+  @BeforeEach
+  void register() {
+    PlainTasks.register(new Work(), registry);
+    when(timer.schedule(any(Runnable.class), anyLong(), any()))
+        .thenAnswer(
+            call -> {
+              nextTimeout = call.getArgument(0);
+              return mock(ScheduledFuture.class);
+            });
+  }
+
+  @Test
+  void aStuckItemKeepsTheValuesBeforeItAndBeginsNoOther() {
+    assertThat(reply(chunk("single", "a", "stuck", "b").limitedTo(LIMIT)))
+        .isEqualTo("[a] TimeLimitExceeded");
+    assertThat(runs).containsExactly("a", "stuck");
+  }
+
+  @Test
+  void anItemThatReturnsAfterTheHardLimitFailsAsItWouldAlone() {
+    assertThat(reply(chunk("single", "a", "late").limitedTo(LIMIT)))
+        .isEqualTo("[a] TimeLimitExceeded");
+    assertThat(reply(chunk("single", "late", "b").limitedTo(LIMIT)))
+        .isEqualTo("[] TimeLimitExceeded");
+  }
+
+  @Test
+  void anItemThatReturnsAfterTheSoftLimitDoesNotFailTheNextOne() {
+    assertThat(reply(chunk("single", "late", "b").softlyLimitedTo(LIMIT)))
+        .isEqualTo("[late] ChunkFull");
+  }
+
+  @Test
+  void anItemOfASlowBatchFailsOnlyOnceItHasRunFirstAndAlone() {
+    assertThat(reply(chunk("batched", "a", "b", "c", "hang", "d").limitedTo(LIMIT)))
+        .isEqualTo("[a,b] ChunkFull");
+    assertThat(reply(chunk("batched", "c", "hang", "d").softlyLimitedTo(LIMIT)))
+        .isEqualTo("[c] ChunkFull");
+    assertThat(reply(chunk("batched", "hang", "d").limitedTo(LIMIT)))
+        .isEqualTo("[] TimeLimitExceeded");
+    assertThat(runs).containsExactly("a+b", "c+hang", "c+hang", "c", "hang", "hang+d", "hang");
+  }
+
+  @Test
+  void aStuckBatchDoesNotRunAgain() {
+    assertThat(reply(chunk("batched", "a", "stuck").limitedTo(LIMIT)))
+        .isEqualTo("null TimeLimitExceeded");
+    assertThat(runs).containsExactly("a+stuck");
+  }
+
+  private TaskMessage chunk(String task, String... items) {
+    return wire.readTask(wire.writeTask(ChunkMessage.of("id", task, List.of(items), false)))
+        .value()
+        .wantingPartial()
+        .withHeaders(Map.of(RetryBudget.HEADER, "0/0"));
+  }
+
+  /** The values and the error of the outcome that counts. */
+  private String reply(TaskMessage chunk) {
+    List<Outcome> outcomes = new ArrayList<>();
+    TaskExecutor executor =
+        IsolationRouter.only(registry, Isolation.THREAD, new ThreadExecutor(registry, timer));
+    StepRun steps =
+        new StepRun(UUID.randomUUID(), wire, WarrenTelemetry.NONE, request -> null, () -> {});
+    outcomes.add(
+        StepLine.during(
+            steps, () -> executor.run(chunk, () -> false, progress -> {}, outcomes::add)));
+    Outcome first = outcomes.get(0);
+    return wire.mapper().writeValueAsString(first.value()).replace("\"", "")
+        + " "
+        + (first.error() == null ? "" : first.error().type());
+  }
+}
