@@ -26,6 +26,8 @@ public record TaskError(
   /** The type of the error of a task whose arguments a payload codec cannot decode. */
   public static final String NOT_DECODABLE = "PayloadNotDecodable";
 
+  private static final String ENDS_CHUNK = "; the rest of its chunk fails with it";
+
   /** Creates an error with the same name in Python. */
   public TaskError(String type, String message, @Nullable String trace) {
     this(type, message, trace, null);
@@ -33,4 +35,14 @@ public record TaskError(
 
   /** The type in the notice that a worker has put a task off, without running it. */
   public static final String DEFERRED = "Deferred";
+
+  /** Returns this error as one that fails all unfinished items of a stored chunk. */
+  public TaskError endingChunk() {
+    return new TaskError(type, message + ENDS_CHUNK, trace);
+  }
+
+  /** Returns whether this error comes from {@link #endingChunk}. */
+  public boolean endsChunk() {
+    return message.endsWith(ENDS_CHUNK);
+  }
 }

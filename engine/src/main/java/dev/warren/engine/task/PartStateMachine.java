@@ -83,7 +83,8 @@ public final class PartStateMachine {
       TaskStateMachine.retry(draft, update, retries, now, jitter);
       return draft.done();
     }
-    int items = before == null ? reached.left() : 1;
+    boolean failsRest = before == null || (update.error() != null && update.error().endsChunk());
+    int items = failsRest ? reached.left() : 1;
     fail(draft, reached, brief(update.error(), items), items);
     goOn(draft, now, mayRunAgain);
     return draft.done();

@@ -50,6 +50,27 @@ class PartStateMachineTest {
   }
 
   @Test
+  void anErrorThatEndsTheChunkKeepsTheValuesBeforeIt() {
+    TaskUpdate stuck =
+        new TaskUpdate(
+            ID,
+            0,
+            TaskStatus.FAILURE,
+            "[1]",
+            ERROR.endingChunk(),
+            "w",
+            1,
+            null,
+            null,
+            TaskUpdate.Extras.NONE);
+
+    StoredTask done = TaskStateMachine.after(part(4, 0), stuck, NOW, () -> 0.5);
+
+    assertThat(done.part()).isEqualTo(new GroupPart(ID, 0, 4, 4, 3, 0, false));
+    assertThat(done.result()).startsWith("[{\"v\":1},");
+  }
+
+  @Test
   void theLastItemThatIsLeftIsThePlainTask() {
     StoredTask rest = after(part(3, 0), 0, TaskStatus.FAILURE, "[1]");
 

@@ -20,6 +20,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
@@ -44,6 +45,7 @@ public class BatchWork {
   static final List<List<String>> RUNS = new CopyOnWriteArrayList<>();
   static final Set<String> BROKEN = ConcurrentHashMap.newKeySet();
   static final Semaphore RELEASE = new Semaphore(0);
+  static final CompletableFuture<Boolean> UNSTUCK = new CompletableFuture<>();
 
   /** What callers see. */
   @TaskApi
@@ -69,6 +71,7 @@ public class BatchWork {
         case "no" -> throw new DoNotRetry("all of them");
         case "halt" -> Runtime.getRuntime().halt(9);
         case "hold" -> RELEASE.acquire();
+        case "stuck" -> UNSTUCK.join();
         case "busy" -> throw RetryLater.after(Duration.ZERO);
         case "deaf" -> {
           try {

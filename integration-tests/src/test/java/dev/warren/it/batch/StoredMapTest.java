@@ -289,6 +289,23 @@ class StoredMapTest {
     }
   }
 
+  @Test
+  @SuppressWarnings("try") // the workers only have to run
+  void aShutdownThatLeavesAThreadBehindKeepsTheFinishedItemsOfItsChunk() throws Exception {
+    StoredMap<String> map;
+    try (Worker old = impatientWorker()) {
+      map = tasks.map(SMALL.with().onQueue("deployed"), List.of("a", "b", "c", "d", "stuck"), 5);
+      Deadline.await("its second batch runs", Deadline.TASK, () -> RUNS.contains(List.of("stuck")));
+    } finally {
+      BatchWork.UNSTUCK.complete(true);
+    }
+
+    try (Worker next = impatientWorker()) {
+      assertThat(ends(map)).containsExactly("A", "B", "C", "D", "STUCK");
+    }
+    assertThat(RUNS.stream().flatMap(List::stream)).containsOnlyOnce("a", "b", "c", "d");
+  }
+
   private static Worker impatientWorker() {
     return Worker.builder(uri)
         .register(new BatchWork())

@@ -1,5 +1,6 @@
 package dev.warren.worker.execute;
 
+import dev.warren.wire.TaskError;
 import dev.warren.wire.TaskMessage;
 import java.util.List;
 import java.util.Objects;
@@ -33,7 +34,7 @@ record ChunkRecovery(
   /**
    * Any item of a batch may be at fault, so one fails only if it has run first and alone. {@link
    * MapTask} splits the first batch of a chunk that has a lost attempt. A stuck batch fails the
-   * chunk, because its items would otherwise run twice at once.
+   * rest of the chunk, because its items would otherwise run twice at once.
    */
   Outcome runBatches(TaskMessage chunk, Consumer<Outcome> stuck) {
     AtomicBoolean isStuck = new AtomicBoolean();
@@ -44,7 +45,10 @@ record ChunkRecovery(
                 chunk,
                 early -> {
                   isStuck.set(true);
-                  stuck.accept(early);
+                  TaskError error = Objects.requireNonNull(early.error()).endingChunk();
+                  stuck.accept(
+                      withFinishedItems(
+                          chunk, new Outcome(early.kind(), null, error, null, early.log())));
                 }));
     if (!isAborted(outcome) || isStuck.get() || revoked.getAsBoolean()) {
       return outcome;

@@ -41,7 +41,7 @@ public final class ChunkResults {
   }
 
   private static final TaskError FULL =
-      new TaskError(TaskError.CHUNK_FULL, "the results so far fill a message", null);
+      new TaskError(TaskError.CHUNK_FULL, "its remaining items go on in a new message", null);
 
   private final List<@Nullable Object> values = new ArrayList<>();
   private final @Nullable WireFormat wire;

@@ -163,7 +163,7 @@ public final class StepRun implements StepLine {
   }
 
   /** Returns the values that a chunk has so far. */
-  List<Object> finishedItems() {
+  public List<Object> finishedItems() {
     return items.stream().map(ChunkResults::raw).toList();
   }
 

@@ -150,10 +150,9 @@ public final class Settlement {
 
   /** Handles the loss of a child process that ran the task: another attempt, or the end. */
   private void lost(Delivery delivery, TaskMessage task, Outcome outcome) {
-
     List<?> finished = outcome.value() instanceof List<?> items ? items : List.of();
-    int times =
-        finished.isEmpty() ? delivery.countCharged() + 1 : 1; // a chunk counts for each item
+    // The earlier losses of a chunk do not count against a later item.
+    int times = finished.isEmpty() ? delivery.countCharged() + 1 : 1;
     if (times >= maxLostAttempts) {
       lostTooOften(delivery, task, outcome.lostForGood(times));
     } else {

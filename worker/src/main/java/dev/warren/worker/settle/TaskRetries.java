@@ -1,6 +1,7 @@
 package dev.warren.worker.settle;
 
 import dev.warren.wire.RetryBudget;
+import dev.warren.wire.TaskError;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.TaskStatus;
 import dev.warren.wire.TraceHeaders;
@@ -64,7 +65,8 @@ final class TaskRetries {
     Instant eta = clock.instant().plus(wait);
     String error = FailureLog.line(outcome.error());
     boolean snoozes = EndNote.in(outcome.value()) == EndNote.SNOOZED;
-    String verb = snoozes ? "snoozes" : "failed";
+    boolean yields = outcome.error() != null && outcome.error().type().equals(TaskError.CHUNK_FULL);
+    String verb = snoozes ? "snoozes" : yields ? "reports its finished items" : "failed";
     if (RetryBudget.of(task.headers()) != null) {
       if (outcome.isHeld()) {
         log.warn("task {} {} is held until it is repaired: {}", task.task(), task.id(), error);

@@ -2,8 +2,10 @@ package dev.warren.worker.slot;
 
 import dev.warren.telemetry.WarrenTelemetry;
 import dev.warren.wire.ChordMessage;
+import dev.warren.wire.ChunkMessage;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.WireFormat;
+import dev.warren.worker.execute.ChunkResults;
 import dev.warren.worker.execute.Outcome;
 import dev.warren.worker.execute.ProgressReports;
 import dev.warren.worker.execute.StepLine;
@@ -56,6 +58,9 @@ public final class TaskRunner {
   private final SlotThreads threads;
   private final Clock clock;
   private final Map<Thread, Delivery> running = new ConcurrentHashMap<>();
+
+  /** What gives up each stored chunk that runs, in place of a plain requeue. */
+  private final Map<Delivery, Runnable> chunkRequeues = new ConcurrentHashMap<>();
 
   @SuppressWarnings("ThreadLocalUsage") // of this worker's slots
   private final ThreadLocal<SlotNumbers.@Nullable Held> holding = new ThreadLocal<>();
@@ -300,6 +305,9 @@ public final class TaskRunner {
             settle.accept(outcome);
           }
         };
+    if (ChunkMessage.is(task.task()) && StepLine.current() instanceof StepRun chunk) {
+      chunkRequeues.put(delivery, () -> requeueUnfinished(delivery, chunk.finishedItems(), stuck));
+    }
     try {
       if (StepLine.current() instanceof StepRun run && run.isUndoReplay()) {
         return around.apply(task, () -> executor.run(task, () -> false, progress, stuck));
@@ -313,6 +321,7 @@ public final class TaskRunner {
     } finally {
       progress.close();
       running.remove(Thread.currentThread());
+      chunkRequeues.remove(delivery);
       listener.accept(System.nanoTime() - began);
     }
   }
@@ -340,7 +349,15 @@ public final class TaskRunner {
    * no task is charged with a lost attempt.
    */
   public void requeueRunning() {
-    running().forEach(settlement::requeue);
+    running().forEach(one -> chunkRequeues.getOrDefault(one, () -> settlement.requeue(one)).run());
+  }
+
+  private void requeueUnfinished(Delivery chunk, List<?> finished, Consumer<Outcome> stuck) {
+    if (finished.isEmpty()) {
+      settlement.requeue(chunk);
+    } else {
+      stuck.accept(ChunkResults.continueAfter(finished));
+    }
   }
 
   /**

@@ -101,10 +101,12 @@ class ChunkRecoveryTest {
   }
 
   @Test
-  void aStuckBatchDoesNotRunAgain() {
+  void aStuckBatchKeepsTheValuesBeforeItAndDoesNotRunAgain() {
     assertThat(reply(chunk("batched", "a", "stuck").limitedTo(LIMIT)))
-        .isEqualTo("null TimeLimitExceeded");
-    assertThat(runs).containsExactly("a+stuck");
+        .isEqualTo("[] TimeLimitExceeded for the rest");
+    assertThat(reply(chunk("batched", "b", "c", "stuck").limitedTo(LIMIT)))
+        .isEqualTo("[b,c] TimeLimitExceeded for the rest");
+    assertThat(runs).containsExactly("a+stuck", "b+c", "stuck");
   }
 
   private TaskMessage chunk(String task, String... items) {
@@ -127,6 +129,7 @@ class ChunkRecoveryTest {
     Outcome first = outcomes.get(0);
     return wire.mapper().writeValueAsString(first.value()).replace("\"", "")
         + " "
-        + (first.error() == null ? "" : first.error().type());
+        + first.error().type()
+        + (first.error().endsChunk() ? " for the rest" : "");
   }
 }
