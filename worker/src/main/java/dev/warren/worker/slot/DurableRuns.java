@@ -228,6 +228,11 @@ public final class DurableRuns implements AutoCloseable {
       settlement.settle(delivery, task, refused, null);
       return null;
     }
+    if (!delivery.isOpen()) {
+      // The claim has outlasted the channel. The redelivery outranks it, and would run beside it.
+      delivery.abandon();
+      return null;
+    }
     delivery.forgive(run.grant().forgiven());
     if (registry.holdsFailures(task.task())) {
       delivery.holdsFailures();
