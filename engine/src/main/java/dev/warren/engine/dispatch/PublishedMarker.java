@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.LinkedBlockingQueue;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,6 +43,7 @@ public final class PublishedMarker implements AutoCloseable {
   private final Clock clock;
   private final LinkedBlockingQueue<Mark> waiting = new LinkedBlockingQueue<>(MOST);
   private final List<Mark> batch = new ArrayList<>(); // the loop's; kept until it is written
+  private @Nullable Instant firstTry; // of the batch; an earlier try may have written its marks
   private final BackgroundLoop loop =
       new BackgroundLoop("warren-marks", this::writeNext, this::flush);
 
@@ -89,8 +91,7 @@ public final class PublishedMarker implements AutoCloseable {
 
   /** Writes the waiting marks on this thread. Call it only after {@link #close}. */
   public void flush() {
-    while (!batch.isEmpty() || !waiting.isEmpty()) {
-      waiting.drainTo(batch, MOST_AT_ONCE - batch.size());
+    while (!batch.isEmpty() || waiting.drainTo(batch, MOST_AT_ONCE) > 0) {
       if (!writeBatch()) {
         return; // the leases end, and other producers take over
       }
@@ -102,6 +103,7 @@ public final class PublishedMarker implements AutoCloseable {
     try {
       write();
       batch.clear();
+      firstTry = null;
       return true;
     } catch (StoreUnavailableException e) {
       log.debug("Failed to record published tasks", e);
@@ -112,11 +114,12 @@ public final class PublishedMarker implements AutoCloseable {
   private void write() {
     List<Lease> sent = batch.stream().filter(Mark::sent).map(Mark::lease).toList();
     if (!sent.isEmpty()) {
-      Instant now = DatabaseTime.micros(clock.instant());
-      store.sent(sent, now);
+      Instant at = firstTry == null ? DatabaseTime.micros(clock.instant()) : firstTry;
+      firstTry = at;
+      store.sent(sent, at);
       FailPoint.S4_MARKED.hit();
       if (engine.mayStrandTasks()) { // a new holder takes back only what was marked before
-        store.unsend(sent, now);
+        store.unsend(sent, at);
       }
     }
     List<Mark> postponed = batch.stream().filter(mark -> !mark.sent).toList();

@@ -57,6 +57,24 @@ class PublishedMarkerTest {
   }
 
   @Test
+  void takingATaskBackAfterAnOutageUsesTheTimeOfItsMark() {
+    Clock clock = mock();
+    when(clock.instant()).thenReturn(NOW, NOW.plusSeconds(1));
+    when(engine.mayStrandTasks()).thenReturn(true);
+    doThrow(new StoreUnavailableException("away", null, true))
+        .doNothing()
+        .when(store)
+        .unsend(any(), any());
+    Lease lease = lease();
+
+    try (PublishedMarker ticking = new PublishedMarker(store, engine, clock)) {
+      ticking.sent(lease);
+
+      verify(store, timeout(PATIENCE_MILLIS).times(2)).unsend(List.of(lease), NOW);
+    }
+  }
+
+  @Test
   void aPostponedTaskIsDueAgainAtItsTime() {
     Lease lease = lease();
 
