@@ -29,7 +29,7 @@ public enum Leftover {
   KEY_LIMIT("numbers of their own that a key of the search has under a limit. Delete them");
 
   private static final String OUT_OF_REACH =
-      "No erasure reaches your application's own tables and its outbox, direct tasks and replies on the broker, log files, traces and backups.";
+      "No erasure reaches your application's own tables and its outbox, direct tasks and replies on the broker, log files, traces and backups. Nor does it search the values, logs and encrypted or large exceptions of other tasks.";
 
   private final String words;
 

@@ -589,6 +589,7 @@ class ConsoleTest extends ConsolePages {
 
     browser.awaitText("Erase: arg:[…]");
     browser.awaitText("No erasure reaches");
+    browser.awaitText("encrypted or large exceptions of other tasks");
     browser.photograph("erase-report");
   }
 
